@@ -35,8 +35,8 @@ export const BUGS = [
     id: 4,
     words: 'the newest lock is taken for the oldest',
     file: 'src/systems/tikv/resolved-ts/lock-tracker.ts',
-    right: 'lock.startTs < oldest.startTs',
-    wrong: 'lock.startTs > oldest.startTs',
+    right: 'lock.startTs < oldestLock.startTs',
+    wrong: 'lock.startTs > oldestLock.startTs',
   },
   {
     id: 6,

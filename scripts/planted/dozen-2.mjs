@@ -247,8 +247,8 @@ export const DOZEN_2 = [
     id: 211,
     words: 'redo apply skips the schema change at its checkpoint',
     file: 'src/systems/recovery/redo-apply.ts',
-    right: 'newest >= meta.checkpointTs &&',
-    wrong: 'newest > meta.checkpointTs &&',
+    right: 'maxCommitTs >= meta.checkpointTs &&',
+    wrong: 'maxCommitTs > meta.checkpointTs &&',
     source: 'pingcap/tiflow#6277',
     witness: [
       'run',

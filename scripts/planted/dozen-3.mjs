@@ -138,7 +138,7 @@ export const DOZEN_3 = [
     id: 306,
     words: 'a lock that the incremental scan finds comes without its old value',
     file: 'src/systems/tikv/cdc/scan.ts',
-    right: "lock.type === 'put' ? value : null, old)",
+    right: "lock.type === 'put' ? value : null, previousValue)",
     wrong: "lock.type === 'put' ? value : null, null)",
     source: 'tikv/tikv#9275',
     witness: [
@@ -246,7 +246,7 @@ export const DOZEN_3 = [
     id: 310,
     words: 'each step of a RENAME of several tables waits for the barrier to pass it',
     file: 'src/systems/ticdc/ddl/ddl-manager.ts',
-    right: '(isLast && (stored.barrier ?? job.ts) <= job.ts)',
+    right: '(isLastJobAtTs && (stored.barrier ?? job.ts) <= job.ts)',
     wrong: '(stored.barrier ?? job.ts) <= job.ts',
     source: 'pingcap/tiflow#12286',
     witness: [

@@ -6,7 +6,7 @@ import type { UiState, UiStore } from '../ui/state/store.ts';
 import { visitOf, Visits, type Visit } from './visit.ts';
 
 /** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
-const SETTLE_MS = 250;
+const URL_DEBOUNCE_MS = 250;
 
 /** Returns a screen's kind for the browser history. A step of the course and the screen of a broken rule count as their run. */
 function kindOf({ screen: { kind } }: UiState): UiState['screen']['kind'] {
@@ -127,14 +127,14 @@ export class AddressBar {
 
   /** Writes the page's state into the URL. Asynchronous, because encoding a link takes a moment. */
   remember(): Promise<void> {
-    const mine = ++this.version;
+    const ownVersion = ++this.version;
     const { href } = this;
     this.isTouched = true;
     this.cancelTimer();
     this.writing = this.linkOf().then(
       (link) => {
         // Skip the write if the user has followed a link meanwhile, even if its `hashchange` has not fired yet.
-        if (mine === this.version && href === this.href) this.write(link.ok ? link.value : href);
+        if (ownVersion === this.version && href === this.href) this.write(link.ok ? link.value : href);
       },
       // A crash is reported elsewhere, with its own link.
       () => undefined,
@@ -144,8 +144,8 @@ export class AddressBar {
 
   /** Brings the URL's moment up to date, and resolves when it is written. Call this when the user may be about to copy the URL. */
   flush(): Promise<void> {
-    const isBehind = this.timer !== undefined || (this.isTouched && this.store.getState().playing);
-    return isBehind && this.openings === 0 ? this.remember() : this.writing;
+    const isUrlStale = this.timer !== undefined || (this.isTouched && this.store.getState().playing);
+    return isUrlStale && this.openings === 0 ? this.remember() : this.writing;
   }
 
   /**
@@ -155,14 +155,14 @@ export class AddressBar {
   write(address: string): void {
     const { history } = this.tab;
     const [from, to] = [placeOf(this.href), placeOf(address)];
-    const known = history.state as Partial<Entry> | null;
-    const isNew = to !== from && (this.needsEntry || to === known?.from) && !this.isEmbedded;
-    const id = (isNew ? undefined : known?.id) ?? Math.random().toString(36);
-    if (isNew) {
+    const currentEntry = history.state as Partial<Entry> | null;
+    const isNewEntry = to !== from && (this.needsEntry || to === currentEntry?.from) && !this.isEmbedded;
+    const id = (isNewEntry ? undefined : currentEntry?.id) ?? Math.random().toString(36);
+    if (isNewEntry) {
       if (!this.needsEntry && this.beforeChange !== null) this.keepVisit(this.beforeChange);
       history.pushState({ id, from }, '', address);
       this.needsEntry = false;
-    } else history.replaceState({ id, from: known?.from }, '', address);
+    } else history.replaceState({ id, from: currentEntry?.from }, '', address);
     this.entry = id;
     this.beforeChange = null;
   }
@@ -190,7 +190,7 @@ export class AddressBar {
 
   private rememberSoon(): void {
     this.cancelTimer();
-    this.timer = setTimeout(() => void this.remember(), SETTLE_MS);
+    this.timer = setTimeout(() => void this.remember(), URL_DEBOUNCE_MS);
   }
 
   private cancelTimer(): void {

@@ -15,9 +15,11 @@ export class ApiCallQueue {
    * just before it makes its request, and a pause can then interrupt it.
    */
   next<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
-    const before = this.last;
+    const previousCall = this.last;
     return new Promise((resolve) => {
-      this.last = new Promise<void>((release) => resolve(before.then(() => call(release)).finally(release)));
+      this.last = new Promise<void>((release) =>
+        resolve(previousCall.then(() => call(release)).finally(release)),
+      );
     });
   }
 

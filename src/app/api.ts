@@ -29,14 +29,14 @@ declare global {
 }
 
 export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): RaftideApi {
-  const order = new ApiCallQueue(ready, () => page.controller.settled());
+  const callQueue = new ApiCallQueue(ready, () => page.controller.settled());
   const api: RaftideApi = {
     version: RELEASE_NAME,
     ready,
-    ...playingCalls(page, order, opener),
-    ...editingCalls(page, order),
-    ...lookingCalls(page, order),
-    ...rangeCalls(page, order),
+    ...playingCalls(page, callQueue, opener),
+    ...editingCalls(page, callQueue),
+    ...lookingCalls(page, callQueue),
+    ...rangeCalls(page, callQueue),
   };
   for (const name of [
     'load',
@@ -75,8 +75,10 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
         const read = await readSpec(spec);
         if (!read.ok) return read;
         release();
-        const loaded = await opener.openForScript(read.value);
-        return loaded.ok ? ok({ title: loaded.value.title, untilUs: loaded.value.untilUs }) : loaded;
+        const loadResult = await opener.openForScript(read.value);
+        return loadResult.ok
+          ? ok({ title: loadResult.value.title, untilUs: loadResult.value.untilUs })
+          : loadResult;
       }),
     play: (rate) =>
       order.next(() => {
@@ -99,11 +101,11 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
       }),
     runUntil: (condition) =>
       order.onArrival(async (release) => {
-        const read = parseCondition(condition);
-        if (!read.ok) return read;
+        const parsedCondition = parseCondition(condition);
+        if (!parsedCondition.ok) return parsedCondition;
         release();
-        const met = await controller.runUntil(read.value);
-        return met.ok ? { ok: true, value: { ...momentOf(page), met: met.value } } : met;
+        const runResult = await controller.runUntil(parsedCondition.value);
+        return runResult.ok ? { ok: true, value: { ...momentOf(page), met: runResult.value } } : runResult;
       }),
     playUntil: (goal) =>
       order.onArrival(async (release) => {
@@ -114,18 +116,18 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
         // Leave the lesson, unless the user is in its "Your turn" exercise, which can play inside the lesson. Playing to 'outcome' always
         // leaves it, since no outcome is measured in a lesson.
         if (read.value === 'outcome' || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
-        const met = await playUntil(page, read.value);
-        if (!met.ok) return met;
+        const playResult = await playUntil(page, read.value);
+        if (!playResult.ok) return playResult;
         const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
-        return ok({ ...momentOf(page), met: met.value, ...(effects === null ? {} : { effects }) });
+        return ok({ ...momentOf(page), met: playResult.value, ...(effects === null ? {} : { effects }) });
       }),
     seek: (at) =>
       order.next(async (release) => {
-        const us = readTime(at);
-        if (!us.ok) return us;
+        const parsedTime = readTime(at);
+        if (!parsedTime.ok) return parsedTime;
         release();
         exitLessonToFullView(store);
-        await controller.seek(us.value);
+        await controller.seek(parsedTime.value);
         const { crash } = store.getState();
         return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
       }),
@@ -139,8 +141,8 @@ function editingCalls(page: Page, order: ApiCallQueue) {
     do: (action) =>
       order.onArrival(async () => {
         const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
-        const read = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
-        return read.ok ? withMoment(page, await controller.act(read.value)) : read;
+        const parsedAction = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
+        return parsedAction.ok ? withMoment(page, await controller.act(parsedAction.value)) : parsedAction;
       }),
     undo: () =>
       order.onArrival(async (release) => {
@@ -156,11 +158,13 @@ function editingCalls(page: Page, order: ApiCallQueue) {
     edit: (index, command) =>
       order.onArrival(async () => {
         const { commands } = store.getState();
-        const listed = listedOf(commands)[index];
-        const place = listed === undefined ? -1 : commands.indexOf(listed);
-        if (command === null) return withMoment(page, await removeCommand(controller, place));
+        const listedCommand = listedOf(commands)[index];
+        const commandIndex = listedCommand === undefined ? -1 : commands.indexOf(listedCommand);
+        if (command === null) return withMoment(page, await removeCommand(controller, commandIndex));
         const at = readTime(command.at);
-        return at.ok ? withMoment(page, await editCommand(controller, place, at.value, command.action)) : at;
+        return at.ok
+          ? withMoment(page, await editCommand(controller, commandIndex, at.value, command.action))
+          : at;
       }),
     branches: () =>
       order.onArrival(async () => {
@@ -261,11 +265,13 @@ function readRange(wanted: RangeSelection, untilUs: number): Result<TimeRange> {
   const [from, to] = [readTime(wanted.from), readTime(wanted.to)];
   if (!from.ok) return from;
   if (!to.ok) return to;
-  const got = `got ${formatTimeToMs(from.value)} to ${formatTimeToMs(to.value)}`;
+  const actualRangeText = `got ${formatTimeToMs(from.value)} to ${formatTimeToMs(to.value)}`;
   if (to.value - from.value < RANGE_MIN_US)
-    return fail(`range: expected an end at least 1 ms after the start, ${got}`);
+    return fail(`range: expected an end at least 1 ms after the start, ${actualRangeText}`);
   if (to.value > untilUs)
-    return fail(`range: expected an end up to ${formatTimeToMs(untilUs)}, where the run ends, ${got}`);
+    return fail(
+      `range: expected an end up to ${formatTimeToMs(untilUs)}, where the run ends, ${actualRangeText}`,
+    );
   return ok({ from: from.value, to: to.value });
 }
 
@@ -287,10 +293,10 @@ function readGoal(goal: Parameters<RaftideApi['playUntil']>[0]): Result<RunCondi
 
 /** Parses a number of seconds, or a text with a unit, into microseconds. */
 function readTime(at: string | number): Result<number> {
-  const us = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
-  return us === null || !Number.isFinite(us) || us < 0
+  const timeUs = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
+  return timeUs === null || !Number.isFinite(timeUs) || timeUs < 0
     ? fail(say.errors.unknownTime(String(at)))
-    : { ok: true, value: us };
+    : { ok: true, value: timeUs };
 }
 
 /**

@@ -27,13 +27,13 @@ export function withArgumentChecks(api: RaftideApi): RaftideApi {
     load: (spec) => ifGood(runSpec('spec', spec), (good) => api.load(good)),
     seek: (at) => ifGood(seconds('at', at), (good) => api.seek(good)),
     do: (action) => ifGood(actionSpec('action', action), (good) => api.do(good)),
-    show: (wanted) => ifGood(showing('wanted', wanted), (good) => api.show(good)),
+    show: (wanted) => ifGood(showOptionsValidator('wanted', wanted), (good) => api.show(good)),
     runUntil: (condition) =>
       ifGood(runConditionValidator('condition', condition), (good) => api.runUntil(good)),
     playUntil: (goal) => ifGood(playGoal('goal', goal), (good) => api.playUntil(good)),
-    openBranch: (index) => ifGood(place('index', index), (good) => api.openBranch(good)),
+    openBranch: (index) => ifGood(indexValidator('index', index), (good) => api.openBranch(good)),
     edit: (index, command) =>
-      ifGood(place('index', index), () =>
+      ifGood(indexValidator('index', index), () =>
         ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),
       ),
     selectRange: (range) => ifGood(rangeOrNull('range', range), (good) => api.selectRange(good)),
@@ -85,7 +85,7 @@ const playGoal: Validator<Condition | number> = (name, input) => {
 };
 
 const stepKind = choiceValidator([...ENGINE_STEP_KINDS, 'selection']);
-const place = wholeNumberValidator(0, LIMITS.commands);
+const indexValidator = wholeNumberValidator(0, LIMITS.commands);
 
 const timedAction = fieldsValidator({ at: seconds, action: textValidator });
 
@@ -111,7 +111,7 @@ const anyRef = makeValidator('something like region:3', (input) =>
   typeof input === 'string' ? input : undefined,
 );
 
-const SHOWN: Readonly<Record<keyof ShowOptions, true>> = {
+const SHOW_OPTION_NAMES: Readonly<Record<keyof ShowOptions, true>> = {
   look: true,
   theme: true,
   view: true,
@@ -120,15 +120,15 @@ const SHOWN: Readonly<Record<keyof ShowOptions, true>> = {
 };
 
 /** Checks only the field names of the argument of `raftide.show`, which checks the values itself. */
-const showing: Validator<ShowOptions> = (name, input) => {
-  const given = objectValidator(name, input);
-  if (!given.ok) return given;
-  const unknown = Object.keys(given.value).find(
-    (field) => !Object.hasOwn(SHOWN, field) && given.value[field] !== undefined,
+const showOptionsValidator: Validator<ShowOptions> = (name, input) => {
+  const givenOptions = objectValidator(name, input);
+  if (!givenOptions.ok) return givenOptions;
+  const unknownOption = Object.keys(givenOptions.value).find(
+    (field) => !Object.hasOwn(SHOW_OPTION_NAMES, field) && givenOptions.value[field] !== undefined,
   );
-  return unknown === undefined
-    ? given
+  return unknownOption === undefined
+    ? givenOptions
     : fail(
-        `${name}: expected only the fields ${Object.keys(SHOWN).join(', ')}, got ${formatArgument(unknown)}`,
+        `${name}: expected only the fields ${Object.keys(SHOW_OPTION_NAMES).join(', ')}, got ${formatArgument(unknownOption)}`,
       );
 };

@@ -8,11 +8,11 @@ import type { RunToOpen } from './address.ts';
 import { readScenarioDocument } from './address.ts';
 
 /** Matches the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */
-const UNFETCHED = /dynamically imported module|Importing a module script failed|Unable to preload/;
+const MODULE_LOAD_ERROR = /dynamically imported module|Importing a module script failed|Unable to preload/;
 const KEPT = 'raftide.kept-run';
 
 export function crashKindOf(error: string): CrashKind {
-  if (error === NOT_STARTED_ERROR || UNFETCHED.test(error)) return 'unfetched';
+  if (error === NOT_STARTED_ERROR || MODULE_LOAD_ERROR.test(error)) return 'unfetched';
   return error === WORKER_ENDED_ERROR ? 'ended' : 'bug';
 }
 

@@ -40,11 +40,11 @@ export async function restartAfterCrash(
 ): Promise<void> {
   const state = store.getState();
   const { cursor, crash, selection } = state;
-  const work = state.history && {
+  const workToRestore = state.history && {
     scenario: state.history.present.document,
     clicks: clicksOf(state.history.present),
   };
-  const workToKeep = opener.isAddressLoaded ? work : null;
+  const workToKeep = opener.isAddressLoaded ? workToRestore : null;
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.kind === 'unfetched' || !(await engine.restart()).ok) {
     reloadWithRun(
@@ -52,7 +52,7 @@ export async function restartAfterCrash(
     );
     return;
   }
-  const { scenario, clicks } = work ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
+  const { scenario, clicks } = workToRestore ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
   const run = { ...runToOpenFromScenario(scenario), history: state.history ?? undefined };
   const viewpoint = { at: crash?.keyframeAt ?? 0, selection: null, clicks };
   store.setState({ crash: null });

@@ -37,7 +37,7 @@ export function embedOptions(search: string): EmbedOptions | null {
   return { pane, theme: themeNamed(query.get('theme')) };
 }
 
-const CALLS = [
+const API_METHOD_NAMES = [
   'idle',
   'load',
   'play',
@@ -68,7 +68,7 @@ const EVENT_EVERY_MS = 100;
 type Message = Partial<Readonly<Record<'raftide' | 'id' | 'call' | 'with', unknown>>>;
 
 interface Call {
-  readonly name: (typeof CALLS)[number];
+  readonly name: (typeof API_METHOD_NAMES)[number];
   readonly parameters: readonly unknown[];
 }
 
@@ -114,10 +114,10 @@ function readCall({ raftide, id, call, with: parameters = [] }: Message): Result
   if (raftide !== 1) return fail(`raftide: expected 1, got ${formatArgument(raftide)}`);
   if (typeof id !== 'number' && typeof id !== 'string')
     return fail(`id: expected a number or a text, got ${formatArgument(id)}`);
-  const name = CALLS.find((callName) => callName === call);
+  const name = API_METHOD_NAMES.find((callName) => callName === call);
   if (name === undefined) {
     const errorSubject = typeof call === 'string' ? `unknown call ${formatArgument(call)}` : 'call';
-    return fail(`${errorSubject}: expected one of ${CALLS.join(', ')}`);
+    return fail(`${errorSubject}: expected one of ${API_METHOD_NAMES.join(', ')}`);
   }
   if (!Array.isArray(parameters))
     return fail(`with: expected a list of arguments, got ${formatArgument(parameters)}`);
@@ -126,14 +126,14 @@ function readCall({ raftide, id, call, with: parameters = [] }: Message): Result
 
 function tellMoments(store: UiStore, parent: Window): void {
   let last = '';
-  let waiting = false;
+  let isWaiting = false;
   store.subscribe(({ shown, shownAt, playing }) => {
-    if (shown === null || waiting) return;
+    if (shown === null || isWaiting) return;
     const state = `${shown.fingerprint}/${Math.round(shownAt)}/${playing}`;
     if (state === last) return;
-    waiting = true;
+    isWaiting = true;
     setTimeout(() => {
-      waiting = false;
+      isWaiting = false;
       const now = store.getState();
       if (now.shown === null) return;
       last = `${now.shown.fingerprint}/${Math.round(now.shownAt)}/${now.playing}`;

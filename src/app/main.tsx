@@ -49,10 +49,10 @@ import { pageTitleOf } from '../ui/state/title.ts';
 
 const OFFLINE_DELAY_MS = 2_000;
 
-const embedded = embedOptions(location.search);
+const embedSettings = embedOptions(location.search);
 const site = PublishedSite.find();
 // Links lead to the full page, even when this one is embedded. A site's root redirects each link to its release.
-const base = site?.root ?? location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
+const baseUrl = site?.root ?? location.href.replace(embedSettings === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
 const engine = startEngine((error) => void crashed(error));
 const controller = new Controller({
@@ -63,8 +63,13 @@ const controller = new Controller({
   crashed: (error) => void crashed(error),
 });
 
-const address = new AddressBar(store, () => linkToShown(engine, store.getState()), embedded !== null, window);
-const opener = new RunOpener(store, controller, address, embedded !== null, (viewpoint) =>
+const address = new AddressBar(
+  store,
+  () => linkToShown(engine, store.getState()),
+  embedSettings !== null,
+  window,
+);
+const opener = new RunOpener(store, controller, address, embedSettings !== null, (viewpoint) =>
   openTradeOffPlot(page, viewpoint),
 );
 const root = createRoot(must(document.getElementById('root'), 'the root element'));
@@ -86,23 +91,24 @@ const page: Page = {
   linkTo: async (wanted) =>
     withBase(await (await import('../scenario/link/address.ts')).writeAddress(wanted)),
   async copyLink(wanted) {
-    const given = wanted ?? page.link();
-    const making = 'kind' in given ? page.linkTo(given) : given;
-    const copied = copyText(
-      making.then((made) => (made.ok ? made.value : Promise.reject(new Error(made.error)))),
+    const linkOrTarget = wanted ?? page.link();
+    const pendingLink = 'kind' in linkOrTarget ? page.linkTo(linkOrTarget) : linkOrTarget;
+    const copyResult = copyText(
+      pendingLink.then((made) => (made.ok ? made.value : Promise.reject(new Error(made.error)))),
     );
-    const link = await making;
+    const link = await pendingLink;
     if (!link.ok) {
       controller.toast('problem', link.error);
       return;
     }
-    if (!('kind' in given)) await address.remember();
-    if (await copied)
+    if (!('kind' in linkOrTarget)) await address.remember();
+    if (await copyResult)
       controller.toast('info', isLocal(link.value) ? say.header.copiedLocal : say.header.copied);
     else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
   },
   openInNewest() {
-    if (site !== null) window.open(site.newestAddress(), embedded === null ? '_self' : '_blank', 'noopener');
+    if (site !== null)
+      window.open(site.newestAddress(), embedSettings === null ? '_self' : '_blank', 'noopener');
   },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
     await opener.openAnother({
@@ -142,13 +148,15 @@ function isLocal(link: string): boolean {
 }
 
 function withBase(fragment: Result<string>): Result<string> {
-  return fragment.ok ? ok(`${base}${fragment.value}`) : fragment;
+  return fragment.ok ? ok(`${baseUrl}${fragment.value}`) : fragment;
 }
 
 function initialState(): Partial<UiState> {
-  const choice = embedded?.theme ?? storedThemeChoice();
+  const choice = embedSettings?.theme ?? storedThemeChoice();
   return {
-    ...(embedded === null ? { screen: guessInitialScreen(location.hash) } : embedState(embedded.pane)),
+    ...(embedSettings === null
+      ? { screen: guessInitialScreen(location.hash) }
+      : embedState(embedSettings.pane)),
     themeChoice: choice,
     theme: resolveTheme(choice),
     reducedMotion: prefersReducedMotion(),
@@ -171,7 +179,7 @@ async function forward(): Promise<void> {
 }
 
 function crashed(error: unknown): Promise<void> {
-  return showCrash(error, page, base);
+  return showCrash(error, page, baseUrl);
 }
 
 /** Mounts the panes, and opens what the address names. */
@@ -182,7 +190,7 @@ function start(): Promise<true> {
       store.setState({ ...INITIAL_UI_STATE, ...initialState() });
       applyTheme(store, store.getState().themeChoice, false);
       await applyLanguage(store, storedLanguage(), false);
-      await staying;
+      await releaseRedirect;
       await opener.openAddress(visit, await takeSavedRun());
     })
     .catch(crashed)
@@ -203,8 +211,8 @@ function reset(): void {
   flushSync(() => root.render(null));
   Reflect.deleteProperty(window, 'raftide');
   // The state is cleared, or the next load of this address would resume the former test's visit.
-  const clear = () => Promise.resolve(store.setState({ ...INITIAL_UI_STATE }));
-  void address.open(clear, location.pathname + location.search);
+  const resetUiState = () => Promise.resolve(store.setState({ ...INITIAL_UI_STATE }));
+  void address.open(resetUiState, location.pathname + location.search);
 }
 
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
@@ -212,7 +220,7 @@ watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
 store.subscribe((state, before) => {
   if (state.scenario !== before.scenario) document.title = say.app.pageTitle(pageTitleOf(state));
 });
-if (embedded === null) {
+if (embedSettings === null) {
   address.follow();
   window.addEventListener('blur', () => void address.flush());
 }
@@ -228,7 +236,7 @@ window.addEventListener('unhandledrejection', (event) => {
   void crashed(event.reason);
 });
 
-const staying = forward();
+const releaseRedirect = forward();
 const ready = start();
 void site?.newerRelease().then((newerRelease) => store.setState({ newerRelease }));
 // The loading skeleton in index.html shows the default story's outline, so keep it until that story plays. For any other page, remove it at
@@ -236,10 +244,15 @@ void site?.newerRelease().then((newerRelease) => store.setState({ newerRelease }
 const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();
-if (embedded !== null) listenToParent(window.raftide, store, staying);
+if (embedSettings !== null) listenToParent(window.raftide, store, releaseRedirect);
 watchFileDrops(page);
 // The service worker lets the page open offline. It is off in development, where nothing may be cached. A site has only one, at its root.
-if (import.meta.env.PROD && embedded === null && site?.isKeptPage !== true && 'serviceWorker' in navigator)
+if (
+  import.meta.env.PROD &&
+  embedSettings === null &&
+  site?.isKeptPage !== true &&
+  'serviceWorker' in navigator
+)
   // Registration is delayed: installing the service worker fetches every file of the build, which must not compete with the first run.
   void ready
     .then(() => new Promise((resolve) => setTimeout(resolve, OFFLINE_DELAY_MS)))

@@ -27,11 +27,13 @@ export async function applyShowOptions(
   wanted: ShowOptions,
 ): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
-  const lists = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEW_IDS };
+  const choicesByOption = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEW_IDS };
   for (const name of ['look', 'theme', 'view'] as const) {
     const value = wanted[name];
-    if (value !== undefined && !lists[name].some((each) => each === value))
-      return fail(`${name}: expected one of ${lists[name].join(', ')}, got ${JSON.stringify(value)}`);
+    if (value !== undefined && !choicesByOption[name].some((each) => each === value))
+      return fail(
+        `${name}: expected one of ${choicesByOption[name].join(', ')}, got ${JSON.stringify(value)}`,
+      );
   }
   if (typeof (caption ?? '') !== 'string') return fail('caption: expected a text or null');
   if (rate !== undefined && !(Number.isFinite(rate) && rate > 0))
@@ -86,24 +88,24 @@ export async function playUntil(
   const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
   const { episode } = store.getState();
   if (goal === 'outcome') store.setState({ heldEpisode: episode });
-  let held: SimTime | null = null;
+  let heldAt: SimTime | null = null;
   await playWhile(page, (state) => {
     const at = end(state);
     // Hold the playhead at the time that the comparison with and without the commands has reached. On a slow machine the playhead could
     // otherwise pass the comparison's end and have to jump back.
-    held = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
-    if (state.holdAt !== held) store.setState({ holdAt: held });
+    heldAt = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
+    if (state.holdAt !== heldAt) store.setState({ holdAt: heldAt });
     return state.cursor < at;
   });
   // `holdAt`, the time at which playback must pause, survives a rebuild of the run. Clear it, unless a later call has set a new one.
-  if (store.getState().holdAt === held) page.store.setState({ holdAt: null });
+  if (store.getState().holdAt === heldAt) page.store.setState({ holdAt: null });
   if (store.signal.aborted) return fail(say.until.stopped);
   const at = end(store.getState());
-  const isThere = store.getState().cursor >= at;
-  if (isThere) await controller.seek(at);
+  const hasReachedTime = store.getState().cursor >= at;
+  if (hasReachedTime) await controller.seek(at);
   else store.setState({ heldEpisode: null });
   // Reaching the end of the run, for example at a violation, also counts as an outcome.
-  if (!isThere && (goal !== 'outcome' || !controller.atEnd())) return whyNot(page);
+  if (!hasReachedTime && (goal !== 'outcome' || !controller.atEnd())) return whyNot(page);
   await controller.idle();
   const state = store.getState();
   return ok(

@@ -3,7 +3,7 @@ import { isReleaseName, RELEASE_NAME } from '../model/release.ts';
 /** Timeout for fetching `releases.json`. After it, the list counts as missing and the link opens in this release. */
 const LIST_TIMEOUT_MS = 8_000;
 /** A query parameter that keeps the reader on this page, whichever release the link names. */
-const STAY = 'newest';
+const NO_REDIRECT_PARAM = 'newest';
 
 /** A published site, which keeps the page of each release under `r/` (docs/guides/publishing.md). */
 export class PublishedSite {
@@ -37,7 +37,7 @@ export class PublishedSite {
 
   /** Returns the URL that opens the current link in the newest release. */
   newestAddress(): string {
-    return `${this.root}?${STAY}${location.hash}`;
+    return `${this.root}?${NO_REDIRECT_PARAM}${location.hash}`;
   }
 
   /**
@@ -45,7 +45,7 @@ export class PublishedSite {
    * promise never resolves, so that nothing else starts.
    */
   async forward(release: string = RELEASE_NAME): Promise<void> {
-    if (release === RELEASE_NAME || new URLSearchParams(location.search).has(STAY)) return;
+    if (release === RELEASE_NAME || new URLSearchParams(location.search).has(NO_REDIRECT_PARAM)) return;
     const { href, search, hash } = location;
     const page = await this.pageOf(release);
     if (page === null || href !== location.href) return;

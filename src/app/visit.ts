@@ -50,12 +50,12 @@ function leftLessonOf(state: UiState): LeftLesson | null {
   const { lesson } = state;
   if (lesson === null) return null;
   const { index, times } = lesson;
-  const reached = Number.isFinite(times.reached) ? times.reached : null;
+  const reachedAt = Number.isFinite(times.reached) ? times.reached : null;
   return {
     address: addressOf(lesson, state),
     index,
     times: times.at,
-    reached,
+    reached: reachedAt,
     isActing: isUserActingInLesson(state),
   };
 }
@@ -99,6 +99,6 @@ export class Visits {
 function readSlot(key: string): { readonly entry: string; readonly visit: Visit }[] {
   const text = tabStorage.get(key);
   tabStorage.set(key, null);
-  const stored = JSON.parse(text ?? 'null') as { entry: string; visit: Visit; release: string } | null;
-  return stored?.release === RELEASE_NAME ? [stored] : [];
+  const storedVisit = JSON.parse(text ?? 'null') as { entry: string; visit: Visit; release: string } | null;
+  return storedVisit?.release === RELEASE_NAME ? [storedVisit] : [];
 }

@@ -38,12 +38,12 @@ export class ByteWriter {
 
   /** Writes an integer ≥ 0 as a varint: seven bits a byte, lowest first. */
   varint(value: number): void {
-    let rest = value;
-    while (rest >= 0x80) {
-      this.byte((rest % 0x80) | 0x80);
-      rest = Math.floor(rest / 0x80);
+    let remainingValue = value;
+    while (remainingValue >= 0x80) {
+      this.byte((remainingValue % 0x80) | 0x80);
+      remainingValue = Math.floor(remainingValue / 0x80);
     }
-    this.byte(rest);
+    this.byte(remainingValue);
   }
 
   /** Writes a signed integer as a zigzag varint, so that small magnitudes are short. */
@@ -75,9 +75,9 @@ export class ByteWriter {
   }
 
   private grow(room: number): void {
-    const grown = new Uint8Array(Math.max(this.bytes.length * 2, this.count + room));
-    grown.set(this.bytes);
-    this.bytes = grown;
+    const grownBuffer = new Uint8Array(Math.max(this.bytes.length * 2, this.count + room));
+    grownBuffer.set(this.bytes);
+    this.bytes = grownBuffer;
   }
 }
 

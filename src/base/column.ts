@@ -1,8 +1,8 @@
 import { ByteReader, ByteWriter } from './bytes.ts';
 import type { SectionedBytes } from './sections.ts';
 
-const ROOM = 64;
-const NOTHING = new Uint8Array(0);
+const INITIAL_CAPACITY = 64;
+const EMPTY_BYTES = new Uint8Array(0);
 
 /**
  * A column of a serialised state: the values of one field of all objects of one shape, stored together because they are similar. The
@@ -11,8 +11,8 @@ const NOTHING = new Uint8Array(0);
  *     objects   {a, b: [c, d]} {a, b: [e]}      columns   a a ┊ [2] [1] ┊ c d e
  */
 export class SerialisedColumn {
-  readonly out = new ByteWriter(ROOM);
-  readonly from = new ByteReader(NOTHING);
+  readonly out = new ByteWriter(INITIAL_CAPACITY);
+  readonly from = new ByteReader(EMPTY_BYTES);
   private keysOfMaps: SerialisedColumn | null = null;
   private itemsOfAll: SerialisedColumn | null = null;
 
@@ -41,13 +41,13 @@ export class SerialisedColumn {
 
 /** Appends each column to `out` as one section, and clears the columns. What `out` already holds is the first section. */
 export function writeColumns(columns: readonly SerialisedColumn[], out: ByteWriter): SectionedBytes {
-  const ends = [out.length];
+  const endOffsets = [out.length];
   for (const column of columns) {
     out.appendAll(column.out);
     column.out.clear();
-    ends.push(out.length);
+    endOffsets.push(out.length);
   }
-  return { bytes: out.take(), ends };
+  return { bytes: out.take(), ends: endOffsets };
 }
 
 /** Points each column's reader at the start of its section. Columns created after the state was written have no section. */

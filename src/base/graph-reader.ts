@@ -45,7 +45,7 @@ import type { RngStreamTable } from './rng-stream-table.ts';
 import type { InternTables } from './intern-tables.ts';
 
 /** The placeholder id of an object that is referenced only once, and so needs no real id. */
-const ALONE = -1;
+const UNSHARED_OBJECT_ID = -1;
 
 /**
  * Reads one state, or one record, that `GraphCodec` has written. When a discarded state is being reused, `previous` is its value at the same
@@ -64,7 +64,7 @@ export class GraphReader {
   /** The number of objects read so far. */
   private ordinal = 0;
   /** The objects that are referenced more than once, by id. `places` and `ids` list the ordinal and id of each, in reading order. */
-  private shared: Map<number, object> = NONE;
+  private shared: Map<number, object> = EMPTY_MAP;
   private places: readonly number[] = [];
   private ids: readonly number[] = [];
   private next = 0;
@@ -191,17 +191,17 @@ export class GraphReader {
     const reusableFields = this.reuse?.fields(previous, shape) ?? null;
     if (reusableFields === null) return this.newFields(shape, previous, id);
     if (shape.isFixed)
-      return id === ALONE
+      return id === UNSHARED_OBJECT_ID
         ? this.sameFields(reusableFields, shape)
         : this.newFields(shape, reusableFields, id);
-    if (id !== ALONE) this.shared.set(id, reusableFields);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, reusableFields);
     const { columns } = shape;
     let i = 0;
     for (const key in reusableFields) {
       this.goTo(columns[i++] as SerialisedColumn);
-      const before = reusableFields[key];
-      const value = this.value(before);
-      if (value !== before) reusableFields[key] = value;
+      const previousValue = reusableFields[key];
+      const value = this.value(previousValue);
+      if (value !== previousValue) reusableFields[key] = value;
     }
     return reusableFields;
   }
@@ -215,9 +215,9 @@ export class GraphReader {
     let i = 0;
     for (const key in previous) {
       this.goTo(columns[i] as SerialisedColumn);
-      const before = previous[key];
-      const value = this.value(before);
-      if (object === null && value !== before) {
+      const previousValue = previous[key];
+      const value = this.value(previousValue);
+      if (object === null && value !== previousValue) {
         object = create(proto);
         for (let j = 0; j < i; j++) object[keys[j] as string] = previous[keys[j] as string];
       }
@@ -229,11 +229,11 @@ export class GraphReader {
 
   private newFields({ proto, keys, columns }: ObjectShape, previous: unknown, id: number): ObjectFields {
     const object = create(proto);
-    if (id !== ALONE) this.shared.set(id, object);
-    const before = this.reuse?.fieldsOfOther(previous) ?? EMPTY_OBJECT_FIELDS;
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, object);
+    const previousFields = this.reuse?.fieldsOfOther(previous) ?? EMPTY_OBJECT_FIELDS;
     for (let i = 0; i < keys.length; i++) {
       if (!this.isPlain) this.goTo(columns[i] as SerialisedColumn);
-      object[keys[i] as string] = this.value(before[keys[i] as string]);
+      object[keys[i] as string] = this.value(previousFields[keys[i] as string]);
     }
     return object;
   }
@@ -260,22 +260,22 @@ export class GraphReader {
   private empty(previous: unknown): unknown[] {
     const id = this.begin();
     const list = this.reuse?.emptyList(previous) ?? [];
-    if (id !== ALONE) this.shared.set(id, list);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, list);
     return list;
   }
 
   private array(length: number, previous: unknown): unknown[] {
     const id = this.begin();
     const reusableList = this.reuse?.list(previous) ?? null;
-    let list: unknown[] | null = reusableList?.length === length && id === ALONE ? null : [];
-    if (id !== ALONE && list !== null) this.shared.set(id, list);
+    let list: unknown[] | null = reusableList?.length === length && id === UNSHARED_OBJECT_ID ? null : [];
+    if (id !== UNSHARED_OBJECT_ID && list !== null) this.shared.set(id, list);
     this.lastRecord = 0;
     const { column } = this;
     this.goTo(column.items);
     for (let i = 0; i < length; i++) {
-      const before = reusableList?.[i];
-      const value = this.value(before);
-      if (list === null && value !== before) list = (reusableList ?? []).slice(0, i);
+      const previousItem = reusableList?.[i];
+      const value = this.value(previousItem);
+      if (list === null && value !== previousItem) list = (reusableList ?? []).slice(0, i);
       list?.push(value);
     }
     this.goTo(column);
@@ -285,7 +285,7 @@ export class GraphReader {
   private recordList(length: number, previous: unknown): RecordList<object> {
     const id = this.begin();
     const list = this.reuse?.recordList(previous) ?? new RecordList<object>();
-    if (id !== ALONE) this.shared.set(id, list);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, list);
     list.become(this.records, length === 0 ? -1 : this.from.byte(), length);
     const { from } = this.column.items;
     let number = 0;
@@ -299,7 +299,7 @@ export class GraphReader {
   private stream(number: number, previous: unknown): Rng {
     const id = this.begin();
     const stream = this.reuse?.stream(previous) ?? Rng.fromSeed(0);
-    if (id !== ALONE) this.shared.set(id, stream);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, stream);
     this.streams.restore(stream, number, this.column.items.from.varint());
     return stream;
   }
@@ -309,7 +309,7 @@ export class GraphReader {
     const reusableMap = this.reuse?.map(previous) ?? null;
     const { column } = this;
     const map =
-      reusableMap?.size === length && id === ALONE
+      reusableMap?.size === length && id === UNSHARED_OBJECT_ID
         ? this.sameMap(reusableMap, column)
         : this.entries(new Map(), length, reusableMap, column, id);
     this.goTo(column);
@@ -318,18 +318,18 @@ export class GraphReader {
 
   /** Reads a map. Returns `former` if it has the same entries in the same order, and otherwise a new map. */
   private sameMap(former: Map<unknown, unknown>, column: SerialisedColumn): Map<unknown, unknown> {
-    let done = 0;
+    let entriesRead = 0;
     for (const [formerKey, formerValue] of former) {
       this.goTo(column.keys);
       const key = this.value(undefined);
-      const before = key === formerKey ? formerValue : former.get(key);
+      const previousValue = key === formerKey ? formerValue : former.get(key);
       this.goTo(column.items);
-      const value = this.value(before);
-      if (key !== formerKey || value !== before) {
-        const map = new Map([...former].slice(0, done)).set(key, value);
-        return this.entries(map, former.size - done - 1, former, column, ALONE);
+      const value = this.value(previousValue);
+      if (key !== formerKey || value !== previousValue) {
+        const map = new Map([...former].slice(0, entriesRead)).set(key, value);
+        return this.entries(map, former.size - entriesRead - 1, former, column, UNSHARED_OBJECT_ID);
       }
-      done++;
+      entriesRead++;
     }
     return former;
   }
@@ -342,7 +342,7 @@ export class GraphReader {
     column: SerialisedColumn,
     id: number,
   ): Map<unknown, unknown> {
-    if (id !== ALONE) this.shared.set(id, map);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, map);
     for (let i = 0; i < left; i++) {
       this.goTo(column.keys);
       const key = this.value(undefined);
@@ -354,9 +354,9 @@ export class GraphReader {
 
   private set(length: number, previous: unknown): Set<unknown> {
     const id = this.begin();
-    const reusableSet = id === ALONE ? (this.reuse?.set(previous) ?? null) : null;
+    const reusableSet = id === UNSHARED_OBJECT_ID ? (this.reuse?.set(previous) ?? null) : null;
     const set = new Set<unknown>();
-    if (id !== ALONE) this.shared.set(id, set);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, set);
     const { column } = this;
     this.goTo(column.items);
     for (let i = 0; i < length; i++) set.add(this.value(undefined));
@@ -368,7 +368,7 @@ export class GraphReader {
     const kind = must(INTEGER_ARRAY_CLASSES[this.from.byte()], 'kind of array');
     const list = this.reuse?.integers(previous, kind, length) ?? new kind(length);
     const id = this.begin();
-    if (id !== ALONE) this.shared.set(id, list);
+    if (id !== UNSHARED_OBJECT_ID) this.shared.set(id, list);
     const { from } = this.column.items;
     let last = 0;
     for (let i = 0; i < length; i++) {
@@ -378,9 +378,9 @@ export class GraphReader {
     return list;
   }
 
-  /** Begins reading the next object. Returns its id if it is referenced more than once, even from its own contents; otherwise `ALONE`. */
+  /** Begins reading the next object. Returns its id if it is referenced more than once, even from its own contents; otherwise `UNSHARED_OBJECT_ID`. */
   private begin(): number {
-    if (this.ordinal++ !== this.nextPlace) return ALONE;
+    if (this.ordinal++ !== this.nextPlace) return UNSHARED_OBJECT_ID;
     const id = this.ids[this.next++] as number;
     this.nextPlace = this.places[this.next] ?? -1;
     return id;
@@ -388,7 +388,7 @@ export class GraphReader {
 }
 
 /** An empty table of multiply referenced objects. It is used when reading a record, since the objects inside a record have no ids. */
-const NONE = new Map<number, object>();
+const EMPTY_MAP = new Map<number, object>();
 
 function create(proto: object | null): ObjectFields {
   return proto === Object.prototype ? {} : (Object.create(proto) as ObjectFields);
@@ -396,7 +396,7 @@ function create(proto: object | null): ObjectFields {
 
 function sameInOrder(a: ReadonlySet<unknown>, b: ReadonlySet<unknown>): boolean {
   if (a.size !== b.size) return false;
-  const others = b.values();
-  for (const value of a) if (others.next().value !== value) return false;
+  const otherValues = b.values();
+  for (const value of a) if (otherValues.next().value !== value) return false;
   return true;
 }

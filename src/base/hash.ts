@@ -8,14 +8,14 @@ export class Fingerprint {
 
   /** Mixes in any finite number. Integers beyond 32 bits are mixed as two words. */
   number(value: number): void {
-    const low = value | 0;
-    if (low === value) {
-      this.word(low);
+    const lowWord = value | 0;
+    if (lowWord === value) {
+      this.word(lowWord);
       return;
     }
-    const top = Math.floor(value / 0x100000000);
-    this.word(value - top * 0x100000000);
-    this.word(top);
+    const highWord = Math.floor(value / 0x100000000);
+    this.word(value - highWord * 0x100000000);
+    this.word(highWord);
     // A fractional part is not expected, but must still change the hash.
     const fraction = value - Math.floor(value);
     if (fraction !== 0) this.word(Math.floor(fraction * 0x100000000));
@@ -69,9 +69,9 @@ function fnv(text: string, seed: number): number {
   return h;
 }
 
-const RECENT = 512;
-const recentTexts = Array.from({ length: RECENT }, () => '');
-const recentHashes = new Int32Array(RECENT);
+const HASH_CACHE_SIZE = 512;
+const recentTexts = Array.from({ length: HASH_CACHE_SIZE }, () => '');
+const recentHashes = new Int32Array(HASH_CACHE_SIZE);
 
 /**
  * `fnv` with a small cache. The same strings recur: every trace record names its kind and its process, and a dozen components hash the
@@ -81,7 +81,8 @@ function recentFnv(text: string): number {
   const { length } = text;
   if (length < 6) return fnv(text, 0);
   const slot =
-    (length * 97 + text.charCodeAt(0) * 31 + text.charCodeAt(5) * 13 + text.charCodeAt(length - 1)) % RECENT;
+    (length * 97 + text.charCodeAt(0) * 31 + text.charCodeAt(5) * 13 + text.charCodeAt(length - 1)) %
+    HASH_CACHE_SIZE;
   if (recentTexts[slot] !== text) {
     recentTexts[slot] = text;
     recentHashes[slot] = fnv(text, 0);

@@ -134,14 +134,14 @@ export class TimedHeap<T> implements HasNormalisableLayout {
     for (;;) {
       const first = index * 4 + 1;
       if (first >= length) break;
-      let best = first;
+      let smallestChild = first;
       let bestKey = keys[first] as number;
       let bestTie = ties[first] as number;
       const end = first + 4 < length ? first + 4 : length;
       for (let child = first + 1; child < end; child++) {
         const childKey = keys[child] as number;
         if (childKey < bestKey || (childKey === bestKey && (ties[child] as number) < bestTie)) {
-          best = child;
+          smallestChild = child;
           bestKey = childKey;
           bestTie = ties[child] as number;
         }
@@ -149,8 +149,8 @@ export class TimedHeap<T> implements HasNormalisableLayout {
       if (key < bestKey || (key === bestKey && tie < bestTie)) break;
       keys[index] = bestKey;
       ties[index] = bestTie;
-      slots[index] = slots[best] as number;
-      index = best;
+      slots[index] = slots[smallestChild] as number;
+      index = smallestChild;
     }
     keys[index] = key;
     ties[index] = tie;
@@ -161,12 +161,12 @@ export class TimedHeap<T> implements HasNormalisableLayout {
     const capacity = Math.max(64, this.keys.length * 2);
     const keys = new Float64Array(capacity);
     keys.set(this.keys);
-    const ties = new Float64Array(capacity);
-    ties.set(this.ties);
+    const tieBreakers = new Float64Array(capacity);
+    tieBreakers.set(this.ties);
     const slots = new Int32Array(capacity);
     slots.set(this.slots);
     this.keys = keys;
-    this.ties = ties;
+    this.ties = tieBreakers;
     this.slots = slots;
   }
 }

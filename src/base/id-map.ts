@@ -1,17 +1,17 @@
 /** The number of ids in each page (sub-array) of an `IdArray`. It is a round number because ranges of ids start just after round numbers. */
-const PAGE = 1_000;
+const PAGE_SIZE = 1_000;
 
 /** Maps integer ids to values. Ids come in dense ranges, so paged arrays suffice: a lookup takes one memory read where a `Map` takes three. */
 export class IdArray<V> {
   private pages: ((V | undefined)[] | undefined)[] = [];
 
   get(id: number): V | undefined {
-    return this.pages[Math.floor(id / PAGE)]?.[id % PAGE];
+    return this.pages[Math.floor(id / PAGE_SIZE)]?.[id % PAGE_SIZE];
   }
 
   set(id: number, value: V | undefined): void {
-    const page = Math.floor(id / PAGE);
-    put(put(this.pages, page, this.pages[page] ?? []), id % PAGE, value);
+    const page = Math.floor(id / PAGE_SIZE);
+    put(put(this.pages, page, this.pages[page] ?? []), id % PAGE_SIZE, value);
   }
 
   clone(copyOf: (value: V) => V): IdArray<V> {

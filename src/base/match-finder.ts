@@ -3,12 +3,12 @@ import { RECENT_DISTANCE_COUNT } from './pack-code.ts';
 /** The match finder's hash table has 2^SLOT_BITS slots. Each holds a four-byte position, keyed by a hash of the bytes at that position. */
 const SLOT_BITS = 17;
 /** The number of bytes hashed at each position. */
-const HASHED = 6;
+const HASHED_BYTES = 6;
 /**
  * The match finder indexes only one in this many positions of the delta's base. It finds a match that starts between two of them by
  * extending that match backwards.
  */
-const STRIDE = 4;
+const BASE_INDEX_STRIDE = 4;
 /** Only one in this many positions inside a copied range is indexed. */
 const COPY_STRIDE = 8;
 /**
@@ -19,8 +19,8 @@ const HOME_BITS = 8;
 const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCE_COUNT };
 const ELSEWHERE_BITS = 27;
 /** A match of this many bytes is long enough to end the search early, and ranks above any shorter match. */
-const LONG = 48;
-const ALWAYS = 10_000;
+const LONG_MATCH_BYTES = 48;
+const LONG_MATCH_BONUS = 10_000;
 
 /** The distances of the most recent copies, without duplicates, newest first. 0 marks an unused entry. */
 export class RecentDistances {
@@ -70,7 +70,7 @@ export class MatchFinder {
     private readonly bitsOf: (from: number, to: number) => number,
   ) {
     slots.fill(-1);
-    this.note(0, known, STRIDE);
+    this.note(0, known, BASE_INDEX_STRIDE);
   }
 
   /**
@@ -80,12 +80,12 @@ export class MatchFinder {
   find(offset: number, home: number, recents: RecentDistances): boolean {
     this.gain = 0;
     this.offer(offset, home, HOME_BITS);
-    if (this.gain > 0 && this.length >= LONG) return true;
+    if (this.gain > 0 && this.length >= LONG_MATCH_BYTES) return true;
     for (let i = 0; i < RECENT_DISTANCE_COUNT; i++) {
       this.offer(offset, recents.at(i), RECENT_BITS[i] as number);
-      if (this.gain > 0 && this.length >= LONG) return true;
+      if (this.gain > 0 && this.length >= LONG_MATCH_BYTES) return true;
     }
-    if (offset + HASHED > this.all.length) return this.gain > 0;
+    if (offset + HASHED_BYTES > this.all.length) return this.gain > 0;
     const slot = this.slotAt(offset);
     const place = this.slots[slot] as number;
     this.slots[slot] = offset;
@@ -112,7 +112,7 @@ export class MatchFinder {
   }
 
   private note(from: number, to: number, stride: number): void {
-    const end = Math.min(to, this.all.length - HASHED + 1);
+    const end = Math.min(to, this.all.length - HASHED_BYTES + 1);
     for (let offset = from; offset < end; offset += stride) this.slots[this.slotAt(offset)] = offset;
   }
 
@@ -123,7 +123,8 @@ export class MatchFinder {
     let end = offset;
     while (end < length && all[end] === all[end - distance]) end++;
     if (end === offset) return;
-    const gain = end - offset < LONG ? this.bitsOf(offset, end) - bits : ALWAYS + end - offset;
+    const gain =
+      end - offset < LONG_MATCH_BYTES ? this.bitsOf(offset, end) - bits : LONG_MATCH_BONUS + end - offset;
     if (gain <= this.gain) return;
     this.gain = gain;
     this.length = end - offset;
@@ -132,12 +133,12 @@ export class MatchFinder {
 
   private slotAt(offset: number): number {
     const { all } = this;
-    const low =
+    const lowWord =
       (all[offset] as number) |
       ((all[offset + 1] as number) << 8) |
       ((all[offset + 2] as number) << 16) |
       ((all[offset + 3] as number) << 24);
-    const high = (all[offset + 4] as number) | ((all[offset + 5] as number) << 8);
-    return Math.imul(Math.imul(low, 0x9e3779b1) ^ high, 0x85ebca6b) >>> (32 - SLOT_BITS);
+    const highWord = (all[offset + 4] as number) | ((all[offset + 5] as number) << 8);
+    return Math.imul(Math.imul(lowWord, 0x9e3779b1) ^ highWord, 0x85ebca6b) >>> (32 - SLOT_BITS);
   }
 }

@@ -2,11 +2,11 @@ import type { BitReader } from './bits.ts';
 import { PrefixCode } from './prefix-code.ts';
 
 /** Each integer below this has its own symbol. From here on, each power of two has two symbols, followed by the number's lower bits. */
-const PLAIN = 16;
+const DIRECT_SYMBOL_COUNT = 16;
 const PLAIN_BITS = 4;
 const NUMBER_BITS = 30;
-export const INTEGER_SYMBOL_COUNT = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
-const BYTES = 256;
+export const INTEGER_SYMBOL_COUNT = DIRECT_SYMBOL_COUNT + 2 * (NUMBER_BITS - PLAIN_BITS);
+const BYTE_SYMBOL_COUNT = 256;
 /**
  * The symbols that say where a copy in a delta comes from, in order: the same position of the base, a recently used distance, elsewhere in
  * the target, elsewhere in the base.
@@ -16,7 +16,7 @@ export const FIRST_RECENT_COPY_SYMBOL = 1;
 export const RECENT_DISTANCE_COUNT = 4;
 export const FIRST_TARGET_COPY_SYMBOL = FIRST_RECENT_COPY_SYMBOL + RECENT_DISTANCE_COUNT;
 export const FIRST_BASE_COPY_SYMBOL = FIRST_TARGET_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
-const DISTANCES = FIRST_BASE_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
+const DISTANCE_SYMBOL_COUNT = FIRST_BASE_COPY_SYMBOL + INTEGER_SYMBOL_COUNT;
 
 /**
  * A section of the compressed bytes gets its own prefix code only if that saves more than this many bits per delta, because a code takes
@@ -81,7 +81,7 @@ export class SymbolStatistics {
   differences = 0;
   readonly all = newCounts();
   readonly sections: Counts[] = [];
-  readonly distance = new Uint32Array(DISTANCES);
+  readonly distance = new Uint32Array(DISTANCE_SYMBOL_COUNT);
   readonly sameSize = new Uint32Array(INTEGER_SYMBOL_COUNT);
   readonly size = new Uint32Array(INTEGER_SYMBOL_COUNT);
 
@@ -98,21 +98,21 @@ export function countSymbol(counts: Uint32Array, symbol: number): void {
 
 /** Returns the prefix-code symbol for an integer ≥ 0. */
 export function symbolOfInteger(value: number): number {
-  if (value < PLAIN) return value;
-  const bits = extraBitCount(value);
+  if (value < DIRECT_SYMBOL_COUNT) return value;
+  const extraBits = extraBitCount(value);
   // Each power of two has two symbols. The value's highest bit is always 1, so the next bit chooses between them.
-  return PLAIN + 2 * (bits + 1 - PLAIN_BITS) + ((value >> bits) & 1);
+  return DIRECT_SYMBOL_COUNT + 2 * (extraBits + 1 - PLAIN_BITS) + ((value >> extraBits) & 1);
 }
 
 /** Returns how many low bits of an integer are written after its symbol. */
 export function extraBitCount(value: number): number {
-  return value < PLAIN ? 0 : 30 - Math.clz32(value);
+  return value < DIRECT_SYMBOL_COUNT ? 0 : 30 - Math.clz32(value);
 }
 
 export function readIntegerOfSymbol(symbol: number, from: BitReader): number {
-  if (symbol < PLAIN) return symbol;
-  const bits = PLAIN_BITS - 1 + ((symbol - PLAIN) >> 1);
-  return ((2 | (symbol & 1)) << bits) | from.read(bits);
+  if (symbol < DIRECT_SYMBOL_COUNT) return symbol;
+  const extraBits = PLAIN_BITS - 1 + ((symbol - DIRECT_SYMBOL_COUNT) >> 1);
+  return ((2 | (symbol & 1)) << extraBits) | from.read(extraBits);
 }
 
 /**
@@ -129,28 +129,28 @@ function sectionCode(counts: Counts, common: SectionPrefixCodes, savesBits: numb
 }
 
 function codeOf(counts: Uint32Array, common: PrefixCode, savesBits: number): PrefixCode {
-  const own = new PrefixCode(counts);
-  return own.bitsOfAll(counts) + savesBits < common.bitsOfAll(counts) ? own : common;
+  const fittedCode = new PrefixCode(counts);
+  return fittedCode.bitsOfAll(counts) + savesBits < common.bitsOfAll(counts) ? fittedCode : common;
 }
 
 function newCounts(): Counts {
   return {
     fresh: new Uint32Array(INTEGER_SYMBOL_COUNT),
     length: new Uint32Array(INTEGER_SYMBOL_COUNT),
-    bytes: new Uint32Array(BYTES),
-    steps: new Uint32Array(BYTES),
+    bytes: new Uint32Array(BYTE_SYMBOL_COUNT),
+    steps: new Uint32Array(BYTE_SYMBOL_COUNT),
   };
 }
 
 /** The frequencies assumed before any delta was seen: small numbers are more frequent, and bytes are uniform. */
 function firstGuess(): SymbolStatistics {
-  const guess = new SymbolStatistics();
-  const { all, distance, sameSize, size } = guess;
+  const guessedStatistics = new SymbolStatistics();
+  const { all, distance, sameSize, size } = guessedStatistics;
   for (const counts of [all.fresh, all.length, distance, sameSize, size])
     for (let symbol = 0; symbol < counts.length; symbol++)
       counts[symbol] = 1 + (counts.length >> (symbol >> 2));
   all.bytes.fill(1);
-  return guess;
+  return guessedStatistics;
 }
 
 const FIRST_GUESS = firstGuess();

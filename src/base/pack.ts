@@ -27,8 +27,8 @@ import { sectionStart } from './sections.ts';
  */
 const LEARN_FIRST = 16;
 const LEARN_AGAIN = 8;
-const SLOTS = newMatchTable();
-const PACKED = new ScratchBuffer();
+const MATCH_TABLE = newMatchTable();
+const PACK_BUFFER = new ScratchBuffer();
 
 /** A compressed delta, and the code needed to decode it. */
 export interface PackedDelta {
@@ -105,9 +105,9 @@ export class DeltaPacker {
 
 function writerOf(code: DeltaPrefixCodes, out: BitWriter): Visitor {
   const write = (prefixCode: PrefixCode, value: number, others = 0): void => {
-    const bits = extraBitCount(value);
+    const extraBits = extraBitCount(value);
     prefixCode.write(others + symbolOfInteger(value), out);
-    if (bits > 0) out.write(value & ((1 << bits) - 1), bits);
+    if (extraBits > 0) out.write(value & ((1 << extraBits) - 1), extraBits);
   };
   return {
     size: (value) => write(code.size, value),
@@ -156,7 +156,7 @@ export function unpackDelta(
 ): SectionedBytes {
   const from = new BitReader(bytes);
   const start = base.bytes.length;
-  const all = room.begin(base.bytes, from.read(30));
+  const baseAndTarget = room.begin(base.bytes, from.read(30));
   const sectionEnds = readEnds(from, code, base);
   const places = new Places(base, sectionEnds, code);
   const recents = new RecentDistances();
@@ -164,23 +164,25 @@ export function unpackDelta(
   for (;;) {
     places.goTo(offset - start);
     const copyAt = offset + readIntegerOfSymbol(places.code.fresh.read(from), from);
-    assert(copyAt <= all.length, 'more bytes than the whole has');
+    assert(copyAt <= baseAndTarget.length, 'more bytes than the whole has');
     while (offset < copyAt) {
       places.goTo(offset - start);
       const symbol = places.code.byte.read(from);
-      all[offset] = places.code.hasSteps ? symbol + places.byteAtHome(all, offset) : symbol;
+      baseAndTarget[offset] = places.code.hasSteps
+        ? symbol + places.byteAtHome(baseAndTarget, offset)
+        : symbol;
       offset++;
     }
-    if (offset === all.length) return { bytes: all.subarray(start), ends: sectionEnds };
+    if (offset === baseAndTarget.length) return { bytes: baseAndTarget.subarray(start), ends: sectionEnds };
     places.goTo(offset - start);
     const length = readIntegerOfSymbol(places.code.length.read(from), from);
     const distance = readDistance(from, code, places.home, recents);
     recents.use(distance);
     assert(
-      distance > 0 && distance <= offset && offset + length <= all.length,
+      distance > 0 && distance <= offset && offset + length <= baseAndTarget.length,
       'a piece lies outside of the whole',
     );
-    copyWithin(all, offset, length, distance);
+    copyWithin(baseAndTarget, offset, length, distance);
     offset += length;
   }
 }
@@ -252,31 +254,33 @@ class Places {
 /** Splits the bytes to compress into LZ77 sequences: literal bytes, then a copy of earlier bytes. The last sequence's copy has length 0. */
 function planOf(target: SectionedBytes, base: SectionedBytes, code: DeltaPrefixCodes): Plan {
   const start = base.bytes.length;
-  const all = PACKED.begin(base.bytes, target.bytes.length);
-  all.set(target.bytes, start);
+  const baseAndTarget = PACK_BUFFER.begin(base.bytes, target.bytes.length);
+  baseAndTarget.set(target.bytes, start);
   const places = new Places(base, target.ends, code);
-  const matches = new MatchFinder(all, start, SLOTS, (from, to) => places.bitsOf(all, from, to));
+  const matchFinder = new MatchFinder(baseAndTarget, start, MATCH_TABLE, (from, to) =>
+    places.bitsOf(baseAndTarget, from, to),
+  );
   const recents = new RecentDistances();
   const pieces: Piece[] = [];
-  let pending = start;
+  let literalStart = start;
   let offset = start;
-  while (offset < all.length) {
+  while (offset < baseAndTarget.length) {
     places.goTo(offset - start);
-    if (!matches.find(offset, places.home, recents)) {
+    if (!matchFinder.find(offset, places.home, recents)) {
       offset++;
       continue;
     }
-    const { distance } = matches;
-    const before = matches.before(offset, pending);
-    const end = offset + matches.length;
-    pieces.push({ fresh: offset - before - pending, length: end - offset + before, distance });
+    const { distance } = matchFinder;
+    const before = matchFinder.before(offset, literalStart);
+    const end = offset + matchFinder.length;
+    pieces.push({ fresh: offset - before - literalStart, length: end - offset + before, distance });
     recents.use(distance);
-    matches.copied(offset, end);
+    matchFinder.copied(offset, end);
     offset = end;
-    pending = end;
+    literalStart = end;
   }
-  pieces.push({ fresh: offset - pending, length: 0, distance: 0 });
-  return { pieces, all, code };
+  pieces.push({ fresh: offset - literalStart, length: 0, distance: 0 });
+  return { pieces, all: baseAndTarget, code };
 }
 
 function visit(
@@ -334,7 +338,7 @@ function visitEnds(target: SectionedBytes, base: SectionedBytes, visitor: Visito
 }
 
 function readEnds(from: BitReader, code: DeltaPrefixCodes, base: SectionedBytes): number[] {
-  const sections = readIntegerOfSymbol(code.size.read(from), from);
+  const sectionCount = readIntegerOfSymbol(code.size.read(from), from);
   const sectionEnds: number[] = [];
   let end = 0;
   for (;;) {
@@ -346,7 +350,7 @@ function readEnds(from: BitReader, code: DeltaPrefixCodes, base: SectionedBytes)
       end += sizeOf(base, sectionEnds.length);
       sectionEnds.push(end);
     }
-    if (sectionEnds.length >= sections) return sectionEnds;
+    if (sectionEnds.length >= sectionCount) return sectionEnds;
     const sizeDelta = zigzagDecode(readIntegerOfSymbol(code.size.read(from), from));
     end += sizeOf(base, sectionEnds.length) + sizeDelta;
     sectionEnds.push(end);

@@ -9,7 +9,7 @@ const QUICK_BITS = 9;
 const LENGTH_BITS = 4;
 
 /** The Huffman weight of one occurrence of a symbol. The escape symbol's weight is at least 1. */
-const SEEN = 16;
+const OCCURRENCE_WEIGHT = 16;
 
 /**
  * A canonical Huffman code: frequent symbols take few bits, and the code words follow from their lengths (shorter first, then by symbol). A
@@ -37,22 +37,22 @@ export class PrefixCode {
     this.lengths = lengthsOf(weightsOf(counts));
     this.words = wordsOf(this.lengths);
     const { lengths, words, table } = this;
-    const longer = new Map<number, number>();
+    const longCodeSymbols = new Map<number, number>();
     for (let symbol = 0; symbol < lengths.length; symbol++) {
       const length = lengths[symbol] as number;
       const word = words[symbol] as number;
-      if (length > QUICK_BITS) longer.set((word << LENGTH_BITS) | length, symbol);
+      if (length > QUICK_BITS) longCodeSymbols.set((word << LENGTH_BITS) | length, symbol);
       else if (length > 0)
         for (let index = word; index < table.length; index += 1 << length)
           table[index] = (symbol << LENGTH_BITS) | length;
     }
-    this.longer = longer.size > 0 ? longer : null;
+    this.longer = longCodeSymbols.size > 0 ? longCodeSymbols : null;
   }
 
   /** Returns the number of bits needed to write a symbol. */
   bitsOf(symbol: number): number {
-    const bits = this.lengths[symbol] as number;
-    return bits > 0 ? bits : (this.lengths[this.never] as number) + this.plainBits;
+    const codeLength = this.lengths[symbol] as number;
+    return codeLength > 0 ? codeLength : (this.lengths[this.never] as number) + this.plainBits;
   }
 
   /** Returns the number of bits needed to write each symbol as often as `counts` says. */
@@ -61,9 +61,9 @@ export class PrefixCode {
   }
 
   write(symbol: number, out: BitWriter): void {
-    const bits = this.lengths[symbol] as number;
-    if (bits > 0) {
-      out.write(this.words[symbol] as number, bits);
+    const codeLength = this.lengths[symbol] as number;
+    if (codeLength > 0) {
+      out.write(this.words[symbol] as number, codeLength);
     } else {
       out.write(this.words[this.never] as number, this.lengths[this.never] as number);
       out.write(symbol, this.plainBits);
@@ -95,7 +95,7 @@ function weightsOf(counts: Uint32Array): Uint32Array {
   const weights = new Uint32Array(counts.length + 1);
   let sum = 0;
   counts.forEach((count, symbol) => {
-    weights[symbol] = count * SEEN;
+    weights[symbol] = count * OCCURRENCE_WEIGHT;
     sum += count;
   });
   weights[counts.length] = 1 + (sum >> 9);
@@ -124,38 +124,40 @@ function treeDepths(weights: Uint32Array): Uint8Array {
   const parents: number[] = [];
   // Build the Huffman tree from two queues, the leaves and the inner nodes. Both are in ascending order of weight, so the lightest node is
   // at the front of one of them.
-  let leaf = 0;
-  let inner = leaves.length;
-  const lightest = (): number => {
+  let nextLeaf = 0;
+  let nextInnerNode = leaves.length;
+  const takeLightest = (): number => {
     const leafFirst =
-      leaf < leaves.length && (inner >= nodes.length || (nodes[leaf] as number) <= (nodes[inner] as number));
-    const node = leafFirst ? leaf++ : inner++;
+      nextLeaf < leaves.length &&
+      (nextInnerNode >= nodes.length || (nodes[nextLeaf] as number) <= (nodes[nextInnerNode] as number));
+    const node = leafFirst ? nextLeaf++ : nextInnerNode++;
     parents[node] = nodes.length;
     return nodes[node] as number;
   };
-  for (let mergeCount = 1; mergeCount < leaves.length; mergeCount++) nodes.push(lightest() + lightest());
-  const below = new Uint8Array(nodes.length);
+  for (let mergeCount = 1; mergeCount < leaves.length; mergeCount++)
+    nodes.push(takeLightest() + takeLightest());
+  const nodeDepths = new Uint8Array(nodes.length);
   for (let node = nodes.length - 2; node >= 0; node--)
-    below[node] = (below[parents[node] as number] as number) + 1;
+    nodeDepths[node] = (nodeDepths[parents[node] as number] as number) + 1;
   // A lone symbol has depth 0, but still needs a one-bit code word.
-  for (const [i, symbol] of leaves.entries()) depths[symbol] = Math.max(1, below[i] as number);
+  for (const [i, symbol] of leaves.entries()) depths[symbol] = Math.max(1, nodeDepths[i] as number);
   return depths;
 }
 
 /** Assigns the canonical code words, bit-reversed because the stream is written lowest bit first. */
 function wordsOf(lengths: Uint8Array): Uint16Array {
-  const words = new Uint16Array(lengths.length);
+  const codeWords = new Uint16Array(lengths.length);
   let next = 0;
   for (let length = 1; length <= WORD_BITS_MAX; length++) {
     next <<= 1;
     for (let symbol = 0; symbol < lengths.length; symbol++)
-      if (lengths[symbol] === length) words[symbol] = reversed(next++, length);
+      if (lengths[symbol] === length) codeWords[symbol] = reversed(next++, length);
   }
-  return words;
+  return codeWords;
 }
 
 function reversed(word: number, length: number): number {
-  let turned = 0;
-  for (let i = 0; i < length; i++) turned |= ((word >> i) & 1) << (length - 1 - i);
-  return turned;
+  let reversedWord = 0;
+  for (let i = 0; i < length; i++) reversedWord |= ((word >> i) & 1) << (length - 1 - i);
+  return reversedWord;
 }

@@ -1,7 +1,7 @@
 /** Each value below this has its own bin. From here on, each power of two is divided into this many bins. */
 const SUB_BINS = 64;
 const SUB_BITS = 6;
-const WORD = 0x100000000;
+const UINT32_RANGE = 0x100000000;
 
 /**
  * A compact histogram for the quantiles of many integers. Its bins grow with the value, so that a quantile is off by at most 1/128. It uses
@@ -21,12 +21,12 @@ export class QuantileSketch {
 
   /** `value` is a whole number ≥ 0; a negative one counts as 0. */
   add(value: number): void {
-    const v = value < 0 ? 0 : value;
-    const bin = binOf(v);
+    const clampedValue = value < 0 ? 0 : value;
+    const bin = binOf(clampedValue);
     this.bins.set(bin, (this.bins.get(bin) ?? 0) + 1);
     this.count++;
-    this.sum += v;
-    if (v > this.max) this.max = v;
+    this.sum += clampedValue;
+    if (clampedValue > this.max) this.max = clampedValue;
   }
 
   merge(other: QuantileSketch): void {
@@ -40,10 +40,10 @@ export class QuantileSketch {
   quantile(percent: number): number | null {
     if (this.count === 0) return null;
     const rank = Math.max(1, Math.ceil((this.count * percent) / 100));
-    let seen = 0;
+    let cumulativeCount = 0;
     for (const bin of [...this.bins.keys()].sort((a, b) => a - b)) {
-      seen += this.bins.get(bin) ?? 0;
-      if (seen >= rank) return Math.min(middleOf(bin), this.max);
+      cumulativeCount += this.bins.get(bin) ?? 0;
+      if (cumulativeCount >= rank) return Math.min(middleOf(bin), this.max);
     }
     return this.max;
   }
@@ -61,7 +61,7 @@ export class QuantileSketch {
 function binOf(value: number): number {
   if (value < SUB_BINS) return value;
   // Bit shifts work on only 32 bits (71 minutes in µs), so a larger value is halved first. Halving moves it down by `SUB_BINS` bins.
-  if (value >= WORD) return binOf(Math.floor(value / 2)) + SUB_BINS;
+  if (value >= UINT32_RANGE) return binOf(Math.floor(value / 2)) + SUB_BINS;
   const shift = 31 - Math.clz32(value) - SUB_BITS;
   return (shift + 1) * SUB_BINS + ((value >>> shift) & (SUB_BINS - 1));
 }
@@ -70,6 +70,6 @@ function middleOf(bin: number): number {
   if (bin < SUB_BINS) return bin;
   const shift = Math.floor(bin / SUB_BINS) - 1;
   if (shift > 30) return 2 * middleOf(bin - SUB_BINS);
-  const low = (SUB_BINS + (bin % SUB_BINS)) * (1 << shift);
-  return low + Math.floor((1 << shift) / 2);
+  const binLowerBound = (SUB_BINS + (bin % SUB_BINS)) * (1 << shift);
+  return binLowerBound + Math.floor((1 << shift) / 2);
 }

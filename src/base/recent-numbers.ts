@@ -1,12 +1,12 @@
-const KEPT = 12;
+const HISTORY_LENGTH = 12;
 /**
  * The largest difference from a recently written number that still gets a short code. Related counters, such as a log's indexes, are often
  * one or two apart.
  */
-const REACH = 2;
-const NEIGHBOURS = 2 * REACH + 1;
+const NEAR_DELTA_MAX = 2;
+const NEAR_DELTA_COUNT = 2 * NEAR_DELTA_MAX + 1;
 /** The number of short codes for numbers that are close to a recent one. */
-export const NEAR_NUMBER_CODE_COUNT = KEPT * NEIGHBOURS;
+export const NEAR_NUMBER_CODE_COUNT = HISTORY_LENGTH * NEAR_DELTA_COUNT;
 const NOT_NEAR = -1;
 
 /**
@@ -15,7 +15,7 @@ const NOT_NEAR = -1;
  * state.
  */
 export class RecentNumbers {
-  private readonly numbers: number[] = Array.from({ length: KEPT }, () => NaN);
+  private readonly numbers: number[] = Array.from({ length: HISTORY_LENGTH }, () => NaN);
   private next = 0;
 
   clear(): void {
@@ -25,25 +25,26 @@ export class RecentNumbers {
 
   add(value: number): void {
     this.numbers[this.next] = value;
-    this.next = (this.next + 1) % KEPT;
+    this.next = (this.next + 1) % HISTORY_LENGTH;
   }
 
   /** Returns the short code of a number that is close to a recent one, or −1. */
   nameOf(value: number): number {
-    for (let age = 0; age < KEPT; age++) {
-      const apart = value - this.at(age);
-      if (apart >= -REACH && apart <= REACH) return age * NEIGHBOURS + apart + REACH;
+    for (let age = 0; age < HISTORY_LENGTH; age++) {
+      const delta = value - this.at(age);
+      if (delta >= -NEAR_DELTA_MAX && delta <= NEAR_DELTA_MAX)
+        return age * NEAR_DELTA_COUNT + delta + NEAR_DELTA_MAX;
     }
     return NOT_NEAR;
   }
 
   /** Decodes a short code from `nameOf` to the number that it represents. */
   named(name: number): number {
-    const apart = (name % NEIGHBOURS) - REACH;
-    return this.at(Math.floor(name / NEIGHBOURS)) + apart;
+    const delta = (name % NEAR_DELTA_COUNT) - NEAR_DELTA_MAX;
+    return this.at(Math.floor(name / NEAR_DELTA_COUNT)) + delta;
   }
 
   private at(age: number): number {
-    return this.numbers[(this.next + KEPT - 1 - age) % KEPT] as number;
+    return this.numbers[(this.next + HISTORY_LENGTH - 1 - age) % HISTORY_LENGTH] as number;
   }
 }

@@ -49,8 +49,8 @@ export class RngStreamTable {
   }
 
   private grow(): void {
-    const larger = new Int32Array(this.words.length * 2);
-    larger.set(this.words);
-    this.words = larger;
+    const grownWords = new Int32Array(this.words.length * 2);
+    grownWords.set(this.words);
+    this.words = grownWords;
   }
 }

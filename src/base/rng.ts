@@ -20,8 +20,8 @@ export class Rng {
   /** The root stream of a run. `seed` is any safe integer. */
   static fromSeed(seed: number): Rng {
     assert(Number.isSafeInteger(seed), `seed must be a safe integer, got ${seed}`);
-    const high = Math.floor(seed / 0x100000000);
-    return Rng.fromWords(seed | 0, high | 0, 0x9e3779b9 | 0);
+    const seedHighWord = Math.floor(seed / 0x100000000);
+    return Rng.fromWords(seed | 0, seedHighWord | 0, 0x9e3779b9 | 0);
   }
 
   private static fromWords(s0: number, s1: number, s2: number): Rng {
@@ -104,9 +104,9 @@ export class Rng {
 
   /** Returns the number of draws since the stream's state was saved at `offset`. */
   drawsSince(words: Int32Array, offset: number): number {
-    const draws = (this.counter - (words[offset + 3] as number)) | 0;
-    assert(draws >= 0, 'a stream stands before where it was saved');
-    return draws;
+    const drawCount = (this.counter - (words[offset + 3] as number)) | 0;
+    assert(drawCount >= 0, 'a stream stands before where it was saved');
+    return drawCount;
   }
 
   clone(): Rng {

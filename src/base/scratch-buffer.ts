@@ -9,9 +9,9 @@ export class ScratchBuffer {
   begin(head: Uint8Array, length: number): Uint8Array {
     const end = head.length + length;
     if (end > this.bytes.length) {
-      const larger = new Uint8Array(Math.max(end, Math.floor(this.bytes.length * 1.25)));
-      larger.set(head);
-      this.bytes = larger;
+      const grownBuffer = new Uint8Array(Math.max(end, Math.floor(this.bytes.length * 1.25)));
+      grownBuffer.set(head);
+      this.bytes = grownBuffer;
     } else {
       this.bytes.set(head);
     }

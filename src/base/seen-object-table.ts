@@ -52,18 +52,18 @@ export class SeenObjectTable {
   }
 
   private grow(): void {
-    const room = this.state.length * 2;
-    const larger = (column: Int32Array): Int32Array<ArrayBuffer> => {
-      const copy = new Int32Array(room);
+    const newCapacity = this.state.length * 2;
+    const growColumn = (column: Int32Array): Int32Array<ArrayBuffer> => {
+      const copy = new Int32Array(newCapacity);
       copy.set(column);
       return copy;
     };
-    this.state = larger(this.state);
-    this.ordinal = larger(this.ordinal);
-    this.sharedIn = larger(this.sharedIn);
-    this.id = larger(this.id);
-    const kind = new Int8Array(room);
-    kind.set(this.kind);
-    this.kind = kind;
+    this.state = growColumn(this.state);
+    this.ordinal = growColumn(this.ordinal);
+    this.sharedIn = growColumn(this.sharedIn);
+    this.id = growColumn(this.id);
+    const kindColumn = new Int8Array(newCapacity);
+    kindColumn.set(this.kind);
+    this.kind = kindColumn;
   }
 }

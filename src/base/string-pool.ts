@@ -8,10 +8,10 @@ export const STRINGS_PER_PAGE = 1_024;
  * The number of the string pool's pages that stay uncompressed. Recent strings are read most often, and are added again by each replica
  * that holds them.
  */
-const OPEN = 4;
+const OPEN_PAGES_MAX = 4;
 /** Runs of one character are run-length encoded from this length on, because values are padded with such runs. */
 const RUN_MIN = 4;
-const NOTHING = new Uint8Array(0);
+const EMPTY_BYTES = new Uint8Array(0);
 
 /**
  * A page of the string pool, with strings by index. It is compressed once no more are added, and garbage-collected when nothing refers to
@@ -19,7 +19,7 @@ const NOTHING = new Uint8Array(0);
  */
 export class StringPage {
   private open: string[] | null = [];
-  private bytes: Uint8Array = NOTHING;
+  private bytes: Uint8Array = EMPTY_BYTES;
   /** The offset of each string in the compressed bytes. */
   private startOffsets: Uint16Array | Uint32Array = new Uint16Array(0);
 
@@ -79,11 +79,11 @@ export class StringPool extends SharedAcrossCopies {
 
   private newest(): StringPage {
     const { open } = this;
-    const newest = open[open.length - 1] as StringPage;
-    if (newest.strings.length < STRINGS_PER_PAGE) return newest;
+    const newestPage = open[open.length - 1] as StringPage;
+    if (newestPage.strings.length < STRINGS_PER_PAGE) return newestPage;
     const next = new StringPage();
     open.push(next);
-    if (open.length > OPEN) this.close(open.shift() as StringPage);
+    if (open.length > OPEN_PAGES_MAX) this.close(open.shift() as StringPage);
     return next;
   }
 
@@ -120,9 +120,9 @@ function nextRun(text: string, from: number): { readonly start: number; readonly
 }
 
 function readText(from: ByteReader): string {
-  const head = from.varint();
-  const isWide = head % 2 === 1;
-  let charsLeft = Math.floor(head / 2);
+  const header = from.varint();
+  const isWide = header % 2 === 1;
+  let charsLeft = Math.floor(header / 2);
   let text = '';
   while (charsLeft > 0) {
     const literalLength = from.varint();

@@ -2,9 +2,9 @@
 export { legacyHookDecode as decodeText } from '@exodus/bytes/encoding-lite.js';
 
 /** Matches characters that control a terminal, change the text direction, or are illegal in XML. Newlines and tabs do not match. */
-const CONTROL = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
+const CONTROL_CHARS = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
 
 /** Escapes the control characters of untrusted text as JSON does, so JSON keeps its meaning. Newlines and tabs stay. */
 export function escapeControlChars(text: string): string {
-  return text.replaceAll(CONTROL, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replaceAll(CONTROL_CHARS, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

@@ -1,14 +1,14 @@
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from './check.ts';
 import { CheckBase } from './check.ts';
 
-const COMMON = {
+const COMMON_CHECK_INFO = {
   source: 'TigerBeetle, “Simulation Testing For Liveness”',
   only: 'the action expectRecovery',
   kinds: ['run.recovered', 'run.stuck'],
 } as const;
 
 const NOT_DRAINED = {
-  ...COMMON,
+  ...COMMON_CHECK_INFO,
   id: 'not-drained',
   title: 'The cluster recovers once faults end',
   words:
@@ -17,7 +17,7 @@ const NOT_DRAINED = {
 } as const satisfies CheckInfo;
 
 const REPLICAS_DIFFER = {
-  ...COMMON,
+  ...COMMON_CHECK_INFO,
   id: 'replicas-differ',
   title: 'Replicas converge',
   words: 'After expectRecovery, all replicas of a Region end up with the same log and data.',
@@ -35,7 +35,7 @@ class Recovers extends CheckBase {
 
   observe(record: CheckedRecord<typeof NOT_DRAINED>, report: ReportViolation): void {
     const { event } = record;
-    if (COMMON.kinds.includes(event.kind)) this.evaluations++;
+    if (COMMON_CHECK_INFO.kinds.includes(event.kind)) this.evaluations++;
     if (event.kind === 'run.stuck' && event.says[0].startsWith(this.id))
       report(this.violation(record, event.region, 0, event.says));
   }

@@ -388,7 +388,7 @@ export class TraceBuilder {
 
   /** Adds changes to the changefeed's queue, written as `a@10 b@20` (key@ts). */
   inQueue(changefeed: string, changes: string): this {
-    const all = changes.split(' ').map((change) => change.split('@'));
+    const changeParts = changes.split(' ').map((change) => change.split('@'));
     return this.add({
       ...{
         kind: 'queue.appended',
@@ -401,8 +401,8 @@ export class TraceBuilder {
         messageKeys: [],
         messageValues: [],
       },
-      keys: all.map(([key = '']) => key),
-      tss: all.map(([, ts]) => Number(ts) as Ts),
+      keys: changeParts.map(([key = '']) => key),
+      tss: changeParts.map(([, ts]) => Number(ts) as Ts),
     });
   }
 
@@ -439,27 +439,27 @@ export function runCheck(
   newSharedState = () => new SharedCheckState(),
 ): CheckResult {
   const records = [...trace.records, endOf(trace)];
-  const straight = fold(spec.create(newSharedState()), records);
+  const uninterruptedResult = fold(spec.create(newSharedState()), records);
   for (const part of [0, 1, 2]) {
-    const cut = Math.floor((records.length * (part + 1)) / 4);
-    const shared = newSharedState();
-    const before = spec.create(shared);
+    const cutIndex = Math.floor((records.length * (part + 1)) / 4);
+    const sharedState = newSharedState();
+    const originalCheck = spec.create(sharedState);
     const violations: Violation[] = [];
-    for (const record of records.slice(0, cut))
-      before.observe(record, (violation) => violations.push(violation));
-    const copy = before.clone(shared.clone());
-    const fromCopy = fold(copy, records.slice(cut), violations);
-    const fromOriginal = fold(before, records.slice(cut), violations);
+    for (const record of records.slice(0, cutIndex))
+      originalCheck.observe(record, (violation) => violations.push(violation));
+    const copy = originalCheck.clone(sharedState.clone());
+    const fromCopy = fold(copy, records.slice(cutIndex), violations);
+    const fromOriginal = fold(originalCheck, records.slice(cutIndex), violations);
     for (const other of [fromCopy, fromOriginal]) {
       if (
-        JSON.stringify(other.violations) !== JSON.stringify(straight.violations) ||
-        other.evaluations !== straight.evaluations
+        JSON.stringify(other.violations) !== JSON.stringify(uninterruptedResult.violations) ||
+        other.evaluations !== uninterruptedResult.evaluations
       ) {
-        throw new Error(`${spec.id}: a clone after ${cut} records judges differently`);
+        throw new Error(`${spec.id}: a clone after ${cutIndex} records judges differently`);
       }
     }
   }
-  return straight;
+  return uninterruptedResult;
 }
 
 function fold(

@@ -28,28 +28,28 @@ export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Ar
   const positional: string[] = [];
   const valuesByFlag = new Map<string, string[]>();
   for (let i = 0; i < argv.length; i++) {
-    const word = argv[i] ?? '';
-    if (word === '--') {
+    const argument = argv[i] ?? '';
+    if (argument === '--') {
       positional.push(...argv.slice(i + 1));
       break;
     }
-    if (!word.startsWith('--')) {
-      positional.push(word);
+    if (!argument.startsWith('--')) {
+      positional.push(argument);
       continue;
     }
-    const equals = word.indexOf('=');
-    const flag = equals < 0 ? word : word.slice(0, equals);
+    const equalsIndex = argument.indexOf('=');
+    const flag = equalsIndex < 0 ? argument : argument.slice(0, equalsIndex);
     const spec = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
     if (spec === undefined)
       return fail(
         `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ') || 'none'}`}`,
       );
     if (spec.value === undefined) {
-      if (equals >= 0) return fail(`${flag}: takes no value`);
+      if (equalsIndex >= 0) return fail(`${flag}: takes no value`);
       valuesByFlag.set(flag, []);
       continue;
     }
-    const value = equals < 0 ? argv[++i] : word.slice(equals + 1);
+    const value = equalsIndex < 0 ? argv[++i] : argument.slice(equalsIndex + 1);
     if (value === undefined) return fail(`${flag}: a value is missing`);
     const values = valuesByFlag.get(flag) ?? [];
     if (spec.repeats !== true && values.length > 0) return fail(`${flag}: is given twice`);

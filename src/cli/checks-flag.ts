@@ -9,12 +9,12 @@ export function readChecksFlag(
   known: CliDependencies['checks'],
 ): Result<readonly string[] | undefined> {
   if (text === null) return ok(undefined);
-  const all = known.map(({ id }) => id);
-  const wanted = text.split(',').map((id) => id.trim());
-  const unknown = wanted.find((id) => !all.includes(id));
-  return unknown === undefined
-    ? ok(wanted)
+  const knownIds = known.map(({ id }) => id);
+  const wantedIds = text.split(',').map((id) => id.trim());
+  const unknownId = wantedIds.find((id) => !knownIds.includes(id));
+  return unknownId === undefined
+    ? ok(wantedIds)
     : fail(
-        `--checks: no check ${JSON.stringify(unknown)}${didYouMean(unknown, all) || '; `raftide checks` lists them'}`,
+        `--checks: no check ${JSON.stringify(unknownId)}${didYouMean(unknownId, knownIds) || '; `raftide checks` lists them'}`,
       );
 }

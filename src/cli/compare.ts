@@ -70,13 +70,15 @@ async function compare(args: Args, io: Io, deps: CliDependencies): Promise<Resul
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
-  const measured: FigureValues[] = [];
-  const effects = deps.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
+  const measuredFigures: FigureValues[] = [];
+  const effects = deps.effectsBetween(a.run, b.run, (figures) => measuredFigures.push(...figures));
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
   const isTooSoon = endsTooSoonAfterDivergence(a.run.scenario, b.run.scenario, b.report.outcome);
   await io.out(
-    args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all'), measured),
+    args.has('--json')
+      ? `${JSON.stringify(report)}\n`
+      : text(report, isTooSoon, args.has('--all'), measuredFigures),
   );
   return ok(exitCodeOfOutcomes([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
@@ -113,7 +115,7 @@ function text(
   measured: readonly FigureValues[],
 ): string {
   const verdict = comparisonVerdictText(effects, a.report.outcome, b.report.outcome, isTooSoon);
-  const head = [
+  const headings = [
     `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
     `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
     `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
@@ -124,7 +126,7 @@ function text(
   const results = [`a: ${resultLine(a.report.outcome)}`, `b: ${resultLine(b.report.outcome)}`];
   const parts = [
     verdict,
-    head.join('\n'),
+    headings.join('\n'),
     formatTable([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3]),
     results.join('\n'),
   ];
@@ -137,8 +139,8 @@ function timersOfBoth(a: Report, b: Report): string {
 }
 
 function violations({ outcome }: Report): string {
-  const broken = outcome.safety.violated;
-  return broken.length === 0 ? '' : `  (violates ${broken.join(', ')})`;
+  const violatedChecks = outcome.safety.violated;
+  return violatedChecks.length === 0 ? '' : `  (violates ${violatedChecks.join(', ')})`;
 }
 
 function number(value: number | null): string {

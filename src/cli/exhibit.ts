@@ -76,42 +76,52 @@ async function exhibit(args: Args, io: Io, deps: CliDependencies): Promise<Resul
   const tasks: RuleDemonstrationTask[] = [];
   const listeners: Listener[] = [];
   /** The results with the rule on, by story. Several rules share a story, which then runs only once for each seed. */
-  const shared = new Map<string, Exhibit['on']>();
+  const ruleOnResults = new Map<string, Exhibit['on']>();
   for (const rule of rules.value) {
     const scenarios = scenariosOf(rule);
     if (!scenarios.ok) return scenarios;
     const { given = [] } = rule;
     const key = [rule.story, ...given].join(' ');
-    const cachedRuns = shared.get(key);
-    const on = cachedRuns ?? { runs: 0, violated: [] };
-    shared.set(key, on);
-    const off: Exhibit['off'] = { runs: 0, missed: [], by: {} };
-    const degraded: Exhibit['degraded'] = [];
-    exhibits.push({ rule: rule.id, story: rule.story, guards: rule.guards, on, off, degraded });
+    const cachedRuns = ruleOnResults.get(key);
+    const ruleOnResult = cachedRuns ?? { runs: 0, violated: [] };
+    ruleOnResults.set(key, ruleOnResult);
+    const ruleOffResult: Exhibit['off'] = { runs: 0, missed: [], by: {} };
+    const degradedRuns: Exhibit['degraded'] = [];
+    exhibits.push({
+      rule: rule.id,
+      story: rule.story,
+      guards: rule.guards,
+      on: ruleOnResult,
+      off: ruleOffResult,
+      degraded: degradedRuns,
+    });
     for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
       if (cachedRuns === undefined) {
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         listeners.push((at, { violated: checks }) => {
-          on.runs++;
+          ruleOnResult.runs++;
           // If the rule's story runs with a deliberate defect (`given`), that defect violates other checks too, so only the rule's own
           // checks count.
           const violatedChecks =
             given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
-          if (violatedChecks.length > 0) on.violated.push({ seed: at, checks: violatedChecks.join(', ') });
+          if (violatedChecks.length > 0)
+            ruleOnResult.violated.push({ seed: at, checks: violatedChecks.join(', ') });
         });
       }
       tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.off, seed }, wanted: rule.guards });
       listeners.push((at, { violated: checks, problem: error }) => {
-        if (error !== null) degraded.push({ seed: at, words: error });
-        off.runs++;
-        if (!rule.guards.some((guard) => checks.includes(guard))) off.missed.push(at);
-        for (const check of checks) off.by[check] = (off.by[check] ?? 0) + 1;
+        if (error !== null) degradedRuns.push({ seed: at, words: error });
+        ruleOffResult.runs++;
+        if (!rule.guards.some((guard) => checks.includes(guard))) ruleOffResult.missed.push(at);
+        for (const check of checks) ruleOffResult.by[check] = (ruleOffResult.by[check] ?? 0) + 1;
       });
     }
   }
-  const violated = () => [...shared.values()].reduce((sum, on) => sum + on.violated.length, 0);
+  const countViolations = () => [...ruleOnResults.values()].reduce((sum, on) => sum + on.violated.length, 0);
   const counter = counterOf(args, io, tasks.length);
-  const problem = await runAll(tasks, jobs.value, deps, listeners, (done) => counter.show(done, violated()));
+  const problem = await runAll(tasks, jobs.value, deps, listeners, (done) =>
+    counter.show(done, countViolations()),
+  );
   counter.clear();
   if (problem !== null) return fail(problem);
   const isAllGood = exhibits.every(isGood);
@@ -143,14 +153,14 @@ async function runAll(
   note: (done: number) => void,
 ): Promise<string | null> {
   let problem: string | null = null;
-  let done = 0;
+  let doneCount = 0;
   await deps.runTasks(tasks, jobs, (answer: RuleDemonstrationResult) => {
     if (!answer.ok) {
       problem = answer.error;
       return false;
     }
-    listeners[done]?.(tasks[done]?.scenario.seed ?? 0, answer.value);
-    note(++done);
+    listeners[doneCount]?.(tasks[doneCount]?.scenario.seed ?? 0, answer.value);
+    note(++doneCount);
     return true;
   });
   return problem;
@@ -171,9 +181,12 @@ function readRules(given: readonly string[]): Result<readonly RuleSpec[]> {
 function scenariosOf({ id, story, given = [] }: RuleSpec): Result<{ on: ScenarioDoc; off: ScenarioDoc }> {
   const scenario = libraryDoc(story);
   if (scenario === null) return fail(`rule ${id}: there is no story ${JSON.stringify(story)}`);
-  const on = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
-  if (!on.ok) return on;
-  return ok({ on: on.value, off: { ...on.value, rules: withRuleSwitched(on.value.rules, id, false) } });
+  const ruleOnScenario = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
+  if (!ruleOnScenario.ok) return ruleOnScenario;
+  return ok({
+    on: ruleOnScenario.value,
+    off: { ...ruleOnScenario.value, rules: withRuleSwitched(ruleOnScenario.value.rules, id, false) },
+  });
 }
 
 function textOf(exhibits: readonly Exhibit[], seeds: SeedRange): string {

@@ -4,7 +4,7 @@ import { usageLinesOf } from './command.ts';
 import { COMMANDS } from './commands.ts';
 import { wrapText } from './table.ts';
 
-const WIDTH = 100;
+const LINE_WIDTH = 100;
 
 type Definition = readonly [term: string, text: string];
 
@@ -24,7 +24,7 @@ export function helpText(): string {
     'A scenario is a story of the library, a JSON file, or a link.',
     wrapText(
       'Exit code: 0 all good, 1 a check was violated, a comparison failed or nothing was judged, 2 bad input or output that cannot be written.',
-      WIDTH,
+      LINE_WIDTH,
       0,
     ),
   ]);
@@ -36,7 +36,7 @@ export function commandHelp(command: CliCommand): string {
   const forms = usageLinesOf(command).map((form) => `raftide ${form} [flags]`);
   return paragraphs([
     `Usage: ${forms.join('\n       ')}`,
-    wrapText(`${summary} ${details}`.trimEnd(), WIDTH, 0),
+    wrapText(`${summary} ${details}`.trimEnd(), LINE_WIDTH, 0),
     section('Arguments', Object.entries(command.arguments)),
     section(
       'Flags',
@@ -55,7 +55,7 @@ function section(title: string, definitions: readonly Definition[]): string {
   if (definitions.length === 0) return '';
   const column = Math.max(...definitions.map(([term]) => term.length)) + 4;
   const lines = definitions.map(
-    ([term, text]) => `  ${term}`.padEnd(column) + wrapText(text, WIDTH - column, column),
+    ([term, text]) => `  ${term}`.padEnd(column) + wrapText(text, LINE_WIDTH - column, column),
   );
   return [`${title}:`, ...lines].join('\n');
 }

@@ -102,13 +102,13 @@ function isOutOfMemory(error: unknown): boolean {
 }
 
 export function runInspectTask({ files, zoneLabel, plan: steps, prints }: InspectTask): InspectAnswer {
-  const readings = files.map(({ name, bytes }) => parsePastedText(name, decodeText(bytes)));
-  const imported = importByZoneLabel(readings, zoneLabel, '--zone-label');
-  if (!imported.ok) return imported;
-  const plan = steps === null ? null : parsePlanOption(imported.value, steps, '--plan');
+  const parsedFiles = files.map(({ name, bytes }) => parsePastedText(name, decodeText(bytes)));
+  const importResult = importByZoneLabel(parsedFiles, zoneLabel, '--zone-label');
+  if (!importResult.ok) return importResult;
+  const plan = steps === null ? null : parsePlanOption(importResult.value, steps, '--plan');
   if (plan?.ok === false) return plan;
-  if (prints.as === 'document') return asDocument(imported.value, prints.keepNames, plan?.value);
-  const report = inspectReport(imported.value, prints.price, plan?.value);
+  if (prints.as === 'document') return asDocument(importResult.value, prints.keepNames, plan?.value);
+  const report = inspectReport(importResult.value, prints.price, plan?.value);
   if (!report.ok) return report;
   return ok({ out: prints.as === 'json' ? JSON.stringify(report.value) : asText(report.value), notes: [] });
 }
@@ -162,16 +162,19 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
 
 /** Formats a table of the stores whose replicas the plan changes. */
 function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly string[] {
-  const change = (before: number | null, after: number | null, format: (figure: number) => string): string =>
-    [before, after].map((figure) => (figure === null ? '?' : format(figure))).join(' → ');
+  const formatChange = (
+    before: number | null,
+    after: number | null,
+    format: (figure: number) => string,
+  ): string => [before, after].map((figure) => (figure === null ? '?' : format(figure))).join(' → ');
   const rows = stores
     .filter(({ gets, before, after }) => gets !== 0 || before.replicas !== after.replicas)
     .map(({ id, zone, is, before, after }) => [
       `  ${id}${is === 'staying' ? '' : ` (${is})`}`,
       zone,
-      change(before.replicas, after.replicas, formatInteger),
-      change(before.mib, after.mib, formatMib),
-      change(before.used, after.used, formatPercent),
+      formatChange(before.replicas, after.replicas, formatInteger),
+      formatChange(before.mib, after.mib, formatMib),
+      formatChange(before.used, after.used, formatPercent),
     ]);
   return rows.length === 0 ? [] : [formatTable([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
 }

@@ -7,7 +7,7 @@ import type { TaskResult, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
 /** The `workerData` that identifies Raftide's own worker threads, as opposed to a thread in which somebody else runs this program. */
-const MARK = 'raftide job';
+const WORKER_MARKER = 'raftide job';
 
 type Reply = { readonly answer: TaskResult<Task> } | { readonly error: string };
 
@@ -23,9 +23,9 @@ export async function runTasks<T extends Task>(
   onAnswer: (answer: TaskResult<T>) => boolean | Promise<boolean>,
   stop?: AbortSignal,
 ): Promise<void> {
-  const alone = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
+  const isSequential = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
   // With `stop`, always use a worker: a busy main thread would notice the signal only after its task, which can take minutes.
-  if (alone && stop === undefined) {
+  if (isSequential && stop === undefined) {
     for (const task of tasks) {
       if (!(await onAnswer(doTask<T>(task)))) return;
       // Yield to the event loop, so that pending output is written.
@@ -33,48 +33,48 @@ export async function runTasks<T extends Task>(
     }
     return;
   }
-  const waiting = tasks[Symbol.iterator]();
+  const remainingTasks = tasks[Symbol.iterator]();
   const replies = new Map<number, Reply>();
   const workers: Worker[] = [];
-  let given = 0;
+  let dispatchedCount = 0;
   let wake = (): void => undefined;
   const start = (first: T) => {
     const worker = startThread(program);
-    let doing = 0;
-    const give = (task: T) => {
-      doing = given++;
+    let runningCount = 0;
+    const dispatch = (task: T) => {
+      runningCount = dispatchedCount++;
       worker.postMessage(task);
     };
     worker.on('error', (error) => {
-      replies.set(doing, replies.get(doing) ?? { error: error.stack ?? error.message });
+      replies.set(runningCount, replies.get(runningCount) ?? { error: error.stack ?? error.message });
       wake();
     });
     worker.on('message', (reply: Reply) => {
-      replies.set(doing, reply);
-      const next = waiting.next();
-      if (next.done !== true) give(next.value);
+      replies.set(runningCount, reply);
+      const next = remainingTasks.next();
+      if (next.done !== true) dispatch(next.value);
       wake();
     });
-    give(first);
+    dispatch(first);
     workers.push(worker);
   };
   stop?.addEventListener('abort', () => wake());
   try {
     while (workers.length < jobs) {
-      const next = waiting.next();
+      const next = remainingTasks.next();
       if (next.done === true) break;
       start(next.value);
     }
-    for (let heard = 0; ;) {
-      if (heard === given || stop?.aborted === true) return;
-      const reply = replies.get(heard);
+    for (let replyCount = 0; ;) {
+      if (replyCount === dispatchedCount || stop?.aborted === true) return;
+      const reply = replies.get(replyCount);
       if (reply === undefined) {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
         continue;
       }
-      replies.delete(heard++);
+      replies.delete(replyCount++);
       if ('error' in reply) throw new Error(reply.error);
       if (!(await onAnswer(reply.answer as TaskResult<T>))) return;
     }
@@ -86,7 +86,7 @@ export async function runTasks<T extends Task>(
 /** A thread inherits Node's flags, but not source maps that the program has switched on. */
 function startThread(program: URL): Worker {
   return new Worker(program, {
-    workerData: MARK,
+    workerData: WORKER_MARKER,
     ...(process.sourceMapsEnabled && { execArgv: ['--enable-source-maps'] }),
   });
 }
@@ -116,7 +116,7 @@ async function ask<T extends Task>(worker: Worker, task: T): Promise<TaskResult<
 
 /** In a worker thread that this module started, starts handling tasks and returns true. Returns false in any other thread. */
 export function serveTasksIfWorker(): boolean {
-  if (isMainThread || workerData !== MARK) return false;
+  if (isMainThread || workerData !== WORKER_MARKER) return false;
   const port = must(parentPort, 'the port of a worker thread');
   port.on('message', (task: Task) => {
     let reply: Reply;

@@ -28,14 +28,16 @@ export async function readLargeFiles(
   io: Io,
 ): Promise<Result<LargeFile[]>> {
   const files: LargeFile[] = [];
-  let left = Math.max(0, heapBytes - PROGRAM_BYTES);
+  let freeHeapBytes = Math.max(0, heapBytes - PROGRAM_BYTES);
   for (const name of names) {
-    const file = await io.readBytes(name, Math.min(left, fileBytes));
-    const refused = () => fail(heapTooSmallMessage(names.slice(0, files.length + 1), heapBytes));
+    const file = await io.readBytes(name, Math.min(freeHeapBytes, fileBytes));
+    const failHeapTooSmall = () => fail(heapTooSmallMessage(names.slice(0, files.length + 1), heapBytes));
     if ('problem' in file)
-      return file.isTooLarge === true && left < fileBytes ? refused() : fail(`${name}: ${file.problem}`);
-    left -= decodedSize(file.bytes);
-    if (left < 0) return refused();
+      return file.isTooLarge === true && freeHeapBytes < fileBytes
+        ? failHeapTooSmall()
+        : fail(`${name}: ${file.problem}`);
+    freeHeapBytes -= decodedSize(file.bytes);
+    if (freeHeapBytes < 0) return failHeapTooSmall();
     files.push({ name, bytes: file.bytes });
   }
   return ok(files);
@@ -46,12 +48,12 @@ export async function readLargeFiles(
  * checked first, because allocating a string that does not fit ends every thread.
  */
 function decodedSize(bytes: Uint8Array): number {
-  const marked = getBOMEncoding(bytes);
+  const bomEncoding = getBOMEncoding(bytes);
   // UTF-16 takes at most its own size.
-  if (marked !== null && marked !== 'utf-8') return bytes.length;
+  if (bomEncoding !== null && bomEncoding !== 'utf-8') return bytes.length;
   let characters = 0;
   let width = 1;
-  for (let i = marked === null ? 0 : 3; i < bytes.length; i++) {
+  for (let i = bomEncoding === null ? 0 : 3; i < bytes.length; i++) {
     const byte = bytes[i] ?? 0;
     if (byte < 0x80 || byte >= 0xc0) characters++;
     if (byte >= 0xc4) width = 2;
@@ -63,7 +65,7 @@ function decodedSize(bytes: Uint8Array): number {
 export function heapTooSmallMessage(names: readonly string[], heapBytes: number): string {
   const last = names.at(-1) === '-' ? 'standard input' : names.at(-1);
   const others = names.length === 2 ? '1 other file' : `${names.length - 1} other files`;
-  const mib = Math.round(heapBytes / MIB);
-  const more = Math.max(4_096, 2 * mib);
-  return `${last}${names.length > 1 ? ` with ${others}` : ''}: too large for a heap of ${mib} MiB; pass less text, or set NODE_OPTIONS=--max-old-space-size=${more}`;
+  const heapMib = Math.round(heapBytes / MIB);
+  const suggestedMib = Math.max(4_096, 2 * heapMib);
+  return `${last}${names.length > 1 ? ` with ${others}` : ''}: too large for a heap of ${heapMib} MiB; pass less text, or set NODE_OPTIONS=--max-old-space-size=${suggestedMib}`;
 }

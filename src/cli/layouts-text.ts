@@ -22,44 +22,46 @@ const REMEDIES: Readonly<Record<OperatorRemedy, string>> = {
 export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const { layouts, load, seeds } = plan;
   const [first, last] = [seeds[0], seeds.at(-1)];
-  const own = new Set(layouts.flatMap(customTimersOf)).size;
+  const customTimerCount = new Set(layouts.flatMap(customTimersOf)).size;
   const timers =
-    own === 0 ? 'production timers' : `production timers with ${countWithNoun(own, 'change')} (see above)`;
-  const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
+    customTimerCount === 0
+      ? 'production timers'
+      : `production timers with ${countWithNoun(customTimerCount, 'change')} (see above)`;
+  const seedsText = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
     ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
-    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, ${timers}, ${which}; modelled, not measured (see docs/validation.md)`,
+    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, ${timers}, ${seedsText}; modelled, not measured (see docs/validation.md)`,
   ].join('\n\n');
 }
 
 function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: LayoutResults): string {
-  const rest = healthyMetricsOf(layout, results.runsOf(layout));
-  const time = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
+  const healthyMetrics = healthyMetricsOf(layout, results.runsOf(layout));
+  const formatTime = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
   const bytes = (count: number | null) => (count === null ? '-' : `${(count / 1_000).toFixed(1)} kB`);
-  const each = <T>(all: Readonly<Record<string, T>>, ms: (value: T) => number | null) =>
+  const formatEach = <T>(all: Readonly<Record<string, T>>, ms: (value: T) => number | null) =>
     Object.entries(all)
-      .map(([place, value]) => `${time(ms(value))} from ${place}`)
+      .map(([place, value]) => `${formatTime(ms(value))} from ${place}`)
       .join(', ');
-  const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
+  const headings = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
   return [
-    `${layout.id}: ${dataCopyCountOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
+    `${layout.id}: ${dataCopyCountOf(layout)} copies; for each write ${bytes(healthyMetrics.crossZoneBytesPerWrite)} between zones, ${bytes(healthyMetrics.crossCityBytesPerWrite)} between cities`,
     ...(customTimersOf(layout).length > 0 ? [`its own timers: ${customTimersOf(layout).join(', ')}`] : []),
     ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
-    ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),
-    `a write        ${each(rest.writeMs, (ms) => ms)}`,
-    `a leader read  ${each(rest.reads, ({ leaderMs }) => leaderMs)}`,
-    `a stale read   ${each(rest.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
-    formatTable([head, ...results.cellsOf(layout).map(rowOf)]),
+    ...(healthyMetrics.violated.length > 0 ? [`NOT ok at rest: ${healthyMetrics.violated.join(', ')}`] : []),
+    `a write        ${formatEach(healthyMetrics.writeMs, (ms) => ms)}`,
+    `a leader read  ${formatEach(healthyMetrics.reads, ({ leaderMs }) => leaderMs)}`,
+    `a stale read   ${formatEach(healthyMetrics.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
+    formatTable([headings, ...results.cellsOf(layout).map(rowOf)]),
   ].join('\n');
 }
 
 function rowOf(cell: LayoutFailureResult): string[] {
   const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
-  const stopped = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
+  const stoppedText = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
   return [
     failure.id,
     failure.from,
-    stopped ?? 'no end',
+    stoppedText ?? 'no end',
     spanOf(lostWrites, 1, '') ?? 'unknown',
     spanOf(writeMsAfter, 1, ' ms') ?? '-',
     `${spanOf(cell.stoppedRegions, 1, '')} of ${cell.regions}`,
@@ -78,15 +80,15 @@ function notesOf({
   isStandbyStuck,
 }: LayoutFailureResult): string {
   const steps = runs.flatMap(({ step }) => step ?? []);
-  const back = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
-  const played =
+  const writesResumeText = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
+  const stepResultText =
     steps[0] === undefined
       ? 'not played'
-      : `${steps[0].commands.join(', ')}: writes ${back === null ? 'did not come back' : `after ${back}`}`;
+      : `${steps[0].commands.join(', ')}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     violated.length > 0 && `NOT ok: ${violated.join(', ')}`,
-    remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${played})` : ''}`,
+    remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${stepResultText})` : ''}`,
     remedy === null &&
       slowdown !== null &&
       `for ${spanOf(slowdown.lastsMs, 1_000, ' s')}, writes take up to ${spanOf(slowdown.writeMs, 1, ' ms')}`,

@@ -119,18 +119,18 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   const count = range.value.to - range.value.from + 1;
   if (count > LAYOUT_SEEDS_MAX)
     return fail(`--seeds: expected at most ${LAYOUT_SEEDS_MAX} seeds, got ${count}`);
-  const found: ScenarioDoc[] = [];
+  const layoutScenarios: ScenarioDoc[] = [];
   const dropped: string[][] = [];
   for (const choice of request.value.of) {
     const scenario = typeof choice === 'string' ? presetLayout(choice) : choice;
     const layout = reduceToLayout(scenario);
     if (!layout.ok) return fail(`${scenario.id} cannot be run: ${layout.error}`);
-    found.push(layout.value);
+    layoutScenarios.push(layout.value);
     dropped.push(settingsIgnoredByLayout(scenario, layout.value));
   }
   const seeds = Array.from({ length: count }, (_, i) => range.value.from + i);
   const plan = {
-    layouts: found,
+    layouts: layoutScenarios,
     dropped,
     load,
     seeds,
@@ -149,15 +149,15 @@ async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> 
   if (args.positional.length === 0) return ok(DEFAULT_LAYOUTS_REQUEST);
   let { load } = DEFAULT_LAYOUTS_REQUEST;
   const layoutSources: LayoutsRequest['of'][number][] = [];
-  for (const word of args.positional) {
-    const link = await readLink(word, io, 'layouts');
+  for (const argument of args.positional) {
+    const link = await readLink(argument, io, 'layouts');
     if (!link.ok) return link;
     if (link.value?.address.kind === 'layouts') {
       layoutSources.push(...link.value.address.request.of);
       load = link.value.address.request.load;
       continue;
     }
-    const scenario = await readDocument(word, args, io);
+    const scenario = await readDocument(argument, args, io);
     if (!scenario.ok) return scenario;
     layoutSources.push(scenario.value);
   }

@@ -5,7 +5,7 @@ import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { CliDependencies } from './dependencies.ts';
 
 /** How much simulated time a link's fingerprint covers if the link names no time, and so plays from the beginning. */
-const BEGINNING_US = 10 * US_PER_S;
+const DEFAULT_UNTIL_US = 10 * US_PER_S;
 /**
  * The most simulation events that are run to compute a link's fingerprint: a few seconds of work. The fingerprint covers no more than
  * those.
@@ -21,7 +21,7 @@ export function linkFingerprintOf(
   try {
     const engineResult = createEngine(scenario, { history: false });
     if (!engineResult.ok) return null;
-    const until = at ?? BEGINNING_US;
+    const until = at ?? DEFAULT_UNTIL_US;
     engineResult.value.advance(until, ITEMS_MAX);
     return engineResult.value.linkFingerprint(until);
   } catch {

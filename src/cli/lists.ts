@@ -12,9 +12,9 @@ import { NO_ARGUMENTS } from './command.ts';
 import type { Io } from './io.ts';
 import { wrapText } from './table.ts';
 
-const WIDTH = 100;
+const LINE_WIDTH = 100;
 /** The most stories that a search lists when none matches all of its words. */
-const NEAREST = 5;
+const PARTIAL_MATCHES_MAX = 5;
 
 export const LIST_STORIES_COMMAND: CliCommand = {
   ...listCommand('list', 'List the stories of the library by topic, or search them.', printLibrary),
@@ -65,7 +65,7 @@ function listCommand(name: string, summary: HelpText, run: CliCommand['run']): C
 function entry(id: string, ...lines: readonly string[]): string {
   return [
     id,
-    ...lines.filter((line) => line !== '').map((line) => `    ${wrapText(line, WIDTH - 4, 4)}`),
+    ...lines.filter((line) => line !== '').map((line) => `    ${wrapText(line, LINE_WIDTH - 4, 4)}`),
   ].join('\n');
 }
 
@@ -77,16 +77,18 @@ async function print(io: Io, args: Args, json: unknown, entries: readonly string
 function printLibrary(args: Args, io: Io): Promise<number> {
   const query = args.positional.join(' ').trim();
   if (query === '') return print(io, args, libraryList(), topicLines());
-  const found = storySearch()(query);
-  const full = found
+  const storyMatches = storySearch()(query);
+  const fullMatches = storyMatches
     .filter(({ isPartial }) => !isPartial)
     .map(({ story: { id, title, shows } }) => ({ id, title, shows }));
-  const nearest = found.slice(0, NEAREST).map(({ id, story }) => entry(id, story.title, story.shows));
+  const nearest = storyMatches
+    .slice(0, PARTIAL_MATCHES_MAX)
+    .map(({ id, story }) => entry(id, story.title, story.shows));
   const stories =
-    full.length > 0
-      ? full.map(({ id, title, shows }) => entry(id, title, shows))
+    fullMatches.length > 0
+      ? fullMatches.map(({ id, title, shows }) => entry(id, title, shows))
       : [`No story has all of these words.${nearest.length > 0 ? ' The nearest:' : ''}`, ...nearest];
-  return print(io, args, full, [...actionLines(query), ...stories]);
+  return print(io, args, fullMatches, [...actionLines(query), ...stories]);
 }
 
 function actionLines(query: string): readonly string[] {

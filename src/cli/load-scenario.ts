@@ -108,27 +108,35 @@ export async function loadScenario(
   io: Io,
   { breaksRule = false }: LoadOptions = {},
 ): Promise<Result<LoadedScenario>> {
-  const saved = await find(word, io);
-  const found = saved.ok && breaksRule ? withoutBrokenRule(saved.value, io) : saved;
-  if (!found.ok) return found;
-  const { droppedSecrets } = found.value;
+  const savedScenario = await find(word, io);
+  const foundScenario =
+    savedScenario.ok && breaksRule ? withoutBrokenRule(savedScenario.value, io) : savedScenario;
+  if (!foundScenario.ok) return foundScenario;
+  const { droppedSecrets } = foundScenario.value;
   if (droppedSecrets !== undefined)
     io.err(
       `warning: a password, key or token was dropped from ${droppedSecrets.join(', ')}, since links are shared\n`,
     );
-  const timed = onTimers(found.value, args, io);
-  if (!timed.ok) return timed;
-  const scenario = override(timed.value, args);
+  const scenarioWithTimers = onTimers(foundScenario.value, args, io);
+  if (!scenarioWithTimers.ok) return scenarioWithTimers;
+  const scenario = override(scenarioWithTimers.value, args);
   if (!scenario.ok) return scenario;
-  const faulty = invalidFaultError(scenario.value);
-  if (faulty !== null) return fail(faulty);
-  const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? UNKNOWN_LINK_ORIGIN : timed.value.origin;
-  const { viewpoint } = timed.value;
-  const clicks = addedCommandIndexes(
+  const faultError = invalidFaultError(scenario.value);
+  if (faultError !== null) return fail(faultError);
+  const origin = CHANGING_FLAGS.some((flag) => args.has(flag))
+    ? UNKNOWN_LINK_ORIGIN
+    : scenarioWithTimers.value.origin;
+  const { viewpoint } = scenarioWithTimers.value;
+  const addedIndexes = addedCommandIndexes(
     scenario.value.commands,
-    originalScenarioOf(timed.value.scenario, viewpoint.clicks),
+    originalScenarioOf(scenarioWithTimers.value.scenario, viewpoint.clicks),
   );
-  return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
+  return ok({
+    ...scenarioWithTimers.value,
+    scenario: scenario.value,
+    viewpoint: { ...viewpoint, clicks: addedIndexes },
+    origin,
+  });
 }
 
 /**
@@ -138,24 +146,28 @@ export async function loadScenario(
 function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
   const rule = RULES_GUARDED_BY_CHECKS.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
-  const isOwn = isScenarioForRule(rule, source.scenario);
-  const sides = withAndWithoutRule(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
-  if (!sides.ok) return sides;
-  io.err(`note: the link shows ${isOwn ? 'this run' : rule.story} without ${rule.id}\n`);
-  return ok({ ...source, scenario: sides.value.broken, origin: UNKNOWN_LINK_ORIGIN });
+  const isForRule = isScenarioForRule(rule, source.scenario);
+  const ruleVariants = withAndWithoutRule(
+    rule,
+    (isForRule ? null : libraryDoc(rule.story)) ?? source.scenario,
+  );
+  if (!ruleVariants.ok) return ruleVariants;
+  io.err(`note: the link shows ${isForRule ? 'this run' : rule.story} without ${rule.id}\n`);
+  return ok({ ...source, scenario: ruleVariants.value.broken, origin: UNKNOWN_LINK_ORIGIN });
 }
 
 /** Converts the scenario to the set of timeouts and intervals that `--timers` names: production or fast. */
 function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScenario> {
-  const given = args.value('--timers');
-  if (given === null) return ok(source);
-  const name = TIMERS_NAMES.find((each) => each === given);
-  if (name === undefined) return fail(`--timers: expected production or fast, got ${JSON.stringify(given)}`);
+  const timersFlag = args.value('--timers');
+  if (timersFlag === null) return ok(source);
+  const name = TIMERS_NAMES.find((each) => each === timersFlag);
+  if (name === undefined)
+    return fail(`--timers: expected production or fast, got ${JSON.stringify(timersFlag)}`);
   const timers = TIMERS_BY_NAME[name];
   const { scenario, viewpoint } = source;
-  const own = timersInUseOf(scenario);
-  if (own.timers === timers) return ok(source);
-  if (!own.canSwitch) {
+  const scenarioTimers = timersInUseOf(scenario);
+  if (scenarioTimers.timers === timers) return ok(source);
+  if (!scenarioTimers.canSwitch) {
     io.err('note: an imported cluster keeps its own timers\n');
     return ok(source);
   }
@@ -188,8 +200,8 @@ export async function loadScenarioWithNemesis(
   });
   if (!trial.ok) return trial;
   const { failure } = trial.value;
-  const played = must(trial.value.scenario, 'the document of a trial');
-  const scenario = { ...played, stopOnViolation: true };
+  const trialScenario = must(trial.value.scenario, 'the document of a trial');
+  const scenario = { ...trialScenario, stopOnViolation: true };
   const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, clicks: [] };
   return ok({ ...source.value, scenario, viewpoint, origin: UNKNOWN_LINK_ORIGIN, isTrial: true });
 }
@@ -235,14 +247,15 @@ async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
 }
 
 function override({ scenario: start, viewpoint, isFile }: LoadedScenario, args: Args): Result<ScenarioDoc> {
-  const changed = applyVariantChanges(start, {
+  const changedScenario = applyVariantChanges(start, {
     set: args.all('--set'),
     on: args.all('--on'),
     off: args.all('--off'),
     do: args.all('--do'),
   });
-  if (!changed.ok) return fail(addFieldPathHintToError(start, args.all('--set'), changed.error));
-  let scenario = changed.value;
+  if (!changedScenario.ok)
+    return fail(addFieldPathHintToError(start, args.all('--set'), changedScenario.error));
+  let scenario = changedScenario.value;
   const seed = args.value('--seed');
   if (seed !== null) {
     if (!/^\d+$/.test(seed) || !Number.isSafeInteger(Number(seed))) {

@@ -7,7 +7,7 @@ import { comparedFigure } from '../model/figures.ts';
  * the path. A third item names an engine measurement to use instead, since a report's latencies omit writes that still wait and mix all
  * kinds of read, and its lag is only sampled.
  */
-const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
+const MAIN_FIGURE_PATHS: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],
   [/^latency\.write\.p50Ms$/, 'write latency p50, ms', 'writeP50Ms'],
   [/^latency\.write\.p99Ms$/, 'write latency p99, ms', 'writeP99Ms'],
@@ -27,7 +27,7 @@ const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[
 ];
 
 export function mainComparisonFigures(figures: readonly Figure[], [a, b]: readonly FigureValues[]): Figure[] {
-  return MAIN.flatMap(([path, name, id]) => {
+  return MAIN_FIGURE_PATHS.flatMap(([path, name, id]) => {
     if (id !== undefined && a !== undefined && b !== undefined && (a[id] ?? b[id]) !== null)
       return comparedFigure(name, a[id], b[id]);
     return figures.flatMap((figure) =>

@@ -18,7 +18,7 @@ import type { CliDependencies } from './dependencies.ts';
 const YOUNG_BYTES = 48 * 1_048_576;
 
 /** The composition root of the command line: the real engine, checks and threads. */
-const PARTS: CliDependencies = {
+const DEPENDENCIES: CliDependencies = {
   effectsBetween: differencesBetweenRuns,
   // The memory budget of a run follows the heap limit: whoever gives Node more memory wants a larger run.
   createEngine: (scenario, options) =>
@@ -40,7 +40,7 @@ const PARTS: CliDependencies = {
 /** Runs the command line `args` and returns the exit code. By default it uses this process's streams and files. */
 export function main(args: readonly string[], io: Io = processIo()): Promise<number> {
   tuneGarbageCollector();
-  return runCli(args, io, PARTS);
+  return runCli(args, io, DEPENDENCIES);
 }
 
 if (!serveTasksIfWorker() && argv[1] !== undefined && import.meta.url === pathToFileURL(argv[1]).href) {

@@ -10,12 +10,12 @@ export function retainedHeapBytes(build: () => unknown): number | null {
   const collect = collector();
   if (collect === null) return null;
   collect();
-  const before = process.memoryUsage().heapUsed;
-  const kept = [build()];
+  const heapBefore = process.memoryUsage().heapUsed;
+  const retainedValues = [build()];
   collect();
-  const after = process.memoryUsage().heapUsed;
-  // Reading `kept` here keeps the result alive until the second measurement.
-  return kept.length === 1 ? after - before : null;
+  const heapAfter = process.memoryUsage().heapUsed;
+  // Reading `retainedValues` here keeps the result alive until the second measurement.
+  return retainedValues.length === 1 ? heapAfter - heapBefore : null;
 }
 
 /** Tunes V8's garbage collector for long runs. */

@@ -13,9 +13,9 @@ const EOF = '# EOF\n';
 const OWN_END = `# TYPE raftide_run info\n# HELP raftide_run These metrics are of a simulated run.\n${EOF}`;
 
 async function whyNotReplaceable(file: string, io: Io): Promise<string | null> {
-  const found = await io.probeFile(file, OWN_END.length);
-  if ('problem' in found) return found.problem;
-  return ['', OWN_END].includes(found.end)
+  const probeResult = await io.probeFile(file, OWN_END.length);
+  if ('problem' in probeResult) return probeResult.problem;
+  return ['', OWN_END].includes(probeResult.end)
     ? null
     : "no run wrote this file; expected a new one, or an earlier run's metrics";
 }
@@ -38,24 +38,24 @@ export class MetricsExporter {
   /** Creates the exporter from the flags; null if neither `--metrics` nor `--serve-metrics` is given. */
   static async asked(args: Args, io: Io): Promise<Result<MetricsExporter | null>> {
     const file = args.value('--metrics');
-    const word = args.value('--serve-metrics');
-    if (file === null && word === null) return ok(null);
+    const portText = args.value('--serve-metrics');
+    if (file === null && portText === null) return ok(null);
     if (file?.trim() === '') return fail('--metrics: expected the name of a file, got nothing');
     const problem = file === null ? null : await whyNotReplaceable(file, io);
     if (problem !== null) return fail(`--metrics: ${file}: ${problem}`);
-    const out = new MetricsExporter(file, io);
-    if (word === null) return ok(out);
-    const port = /^\d{1,5}$/.test(word) ? Number(word) : -1;
+    const exporter = new MetricsExporter(file, io);
+    if (portText === null) return ok(exporter);
+    const port = /^\d{1,5}$/.test(portText) ? Number(portText) : -1;
     if (port < 0 || port > PORT_MAX)
-      return fail(`--serve-metrics: expected a port from 0 to ${PORT_MAX}, got ${JSON.stringify(word)}`);
-    const served = await io.serve(port, () => openMetrics([out.newest], false));
-    if ('problem' in served) return fail(`--serve-metrics: port ${port} ${served.problem}`);
+      return fail(`--serve-metrics: expected a port from 0 to ${PORT_MAX}, got ${JSON.stringify(portText)}`);
+    const serveResult = await io.serve(port, () => openMetrics([exporter.newest], false));
+    if ('problem' in serveResult) return fail(`--serve-metrics: port ${port} ${serveResult.problem}`);
     io.err(
-      `metrics: http://127.0.0.1:${served.port}/metrics, as long as the run goes on; scrape with honor_labels: true\n`,
+      `metrics: http://127.0.0.1:${serveResult.port}/metrics, as long as the run goes on; scrape with honor_labels: true\n`,
     );
-    out.served = served;
-    out.startedMs = io.now();
-    return ok(out);
+    exporter.served = serveResult;
+    exporter.startedMs = io.now();
+    return ok(exporter);
   }
 
   /** Scrapes the engine; call after each simulated second. While metrics are served, also waits for real time to catch up. */

@@ -58,19 +58,19 @@ function onInterrupt(listener: (code: number) => void): () => void {
 
 /** Returns an `Io` backed by this process's streams, files and clock. */
 export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = process.stderr): Io {
-  let closed = false;
+  let isClosed = false;
   // Each write's callback already gets its error. Without a listener, Node would also end the process with code 1.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   return {
     async out(text) {
-      if (closed) return;
+      if (isClosed) return;
       const error = await new Promise((resolve) => void stdout.write(text, resolve));
       if (error === null || error === undefined) return;
-      closed = true;
+      isClosed = true;
       // A reader that closes the pipe early is not a failure: the command still exits with its verdict.
       if (codeOf(error) !== 'EPIPE') throw new OutputError(`standard output: ${writeProblem(error)}`);
     },
-    outIsClosed: () => closed,
+    outIsClosed: () => isClosed,
     err: (text) => void stderr.write(text),
     redraw: (line) => void stderr.write(`\r\u001b[2K${line}`),
     errIsTerminal: 'isTTY' in stderr && stderr.isTTY === true,
@@ -136,8 +136,8 @@ async function findFile(
 ): Promise<string | null> {
   for (const entry of await readdir(join(folder, below), { withFileTypes: true })) {
     const path = below + entry.name;
-    const found = entry.isDirectory() ? await findFile(folder, `${path}/`, test) : [path].find(test);
-    if (typeof found === 'string') return found;
+    const foundPath = entry.isDirectory() ? await findFile(folder, `${path}/`, test) : [path].find(test);
+    if (typeof foundPath === 'string') return foundPath;
   }
   return null;
 }

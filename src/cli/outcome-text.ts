@@ -42,7 +42,7 @@ export function outcomeText(outcome: Outcome): string {
       : []),
   ];
   const verdictText = verdicts.join(', ') || 'and held';
-  const titled = (title: string, lines: readonly string[]) =>
+  const withTitle = (title: string, lines: readonly string[]) =>
     lines.map((line, i) => [i === 0 ? title : '', line]);
   const rows = [
     [
@@ -51,10 +51,10 @@ export function outcomeText(outcome: Outcome): string {
         ? 'no check judged this run'
         : `${countWithNoun(safety.judged, 'check')} judged this run, ${verdictText}`,
     ],
-    ...titled('service', serviceLines(outcome)),
-    ...titled('reads', readsLines(outcome)),
-    ...titled('delivery', delivery.map(deliveryLine)),
-    ...titled('waiting', waitLines(outcome)),
+    ...withTitle('service', serviceLines(outcome)),
+    ...withTitle('reads', readsLines(outcome)),
+    ...withTitle('delivery', delivery.map(deliveryLine)),
+    ...withTitle('waiting', waitLines(outcome)),
   ];
   return `${formatTable(rows)}\n${resultLine(outcome)}`;
 }
@@ -64,11 +64,13 @@ export function outcomeText(outcome: Outcome): string {
  * are listed once.
  */
 function waitLines(outcome: Outcome): string[] {
-  const all = currentWaitsOf(outcome);
+  const waiters = currentWaitsOf(outcome);
   const isAlike = (a: WaiterWithCause, b: WaiterWithCause) =>
     a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
-  return all
-    .filter((wait) => wait.what[0] === 'waiter.writes' || all.find((other) => isAlike(wait, other)) === wait)
+  return waiters
+    .filter(
+      (wait) => wait.what[0] === 'waiter.writes' || waiters.find((other) => isAlike(wait, other)) === wait,
+    )
     .flatMap((wait) => {
       const { chain, says, sinceMs, endsAtMs } = wait.cause;
       const root: WaitStatement = [
@@ -104,12 +106,12 @@ function serviceLines({ service, atMs }: Outcome): string[] {
     .sort((a, b) => a.fromMs - b.fromMs);
   const [zone = null, otherZone] = new Set(shownGaps.map((gap) => gap.zone));
   const from = (each: Gap['zone']) => (each === null ? '' : ` from ${each}`);
-  const list = shownGaps.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
-  if (gaps.length > shownGaps.length) list.push(`and ${gaps.length - shownGaps.length} shorter`);
+  const gapLines = shownGaps.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
+  if (gaps.length > shownGaps.length) gapLines.push(`and ${gaps.length - shownGaps.length} shorter`);
   const zoneSuffix = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
   return [
     counts,
-    `${lackIn(gaps)} for ${formatRoundedMs(withoutServiceMs)} of ${formatRoundedMs(atMs)}${zoneSuffix}: ${list.join(', ')}`,
+    `${lackIn(gaps)} for ${formatRoundedMs(withoutServiceMs)} of ${formatRoundedMs(atMs)}${zoneSuffix}: ${gapLines.join(', ')}`,
     ...slowness,
   ];
 }
@@ -124,13 +126,15 @@ function readsLines({ reads }: Outcome): string[] {
   const { answered, failed, waiting, longestGap, openGaps } = reads;
   const counts = `${countWithNoun(answered + failed + waiting, 'read')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting`;
   if (longestGap === null) return [counts];
-  const list = openGaps.slice(0, GAPS_SHOWN).map((gap) => `reader ${gap.reader} since ${moment(gap.fromMs)}`);
-  if (openGaps.length > list.length) list.push(`and ${openGaps.length - list.length} more`);
+  const gapLines = openGaps
+    .slice(0, GAPS_SHOWN)
+    .map((gap) => `reader ${gap.reader} since ${moment(gap.fromMs)}`);
+  if (openGaps.length > gapLines.length) gapLines.push(`and ${openGaps.length - gapLines.length} more`);
   if (longestGap.lengthMs > (openGaps[0]?.lengthMs ?? 0))
-    list.unshift(
+    gapLines.unshift(
       `reader ${longestGap.reader} at ${moment(longestGap.fromMs)} for ${formatRoundedMs(longestGap.lengthMs)}`,
     );
-  return [counts, `no answer for up to ${formatRoundedMs(longestGap.lengthMs)}: ${list.join(', ')}`];
+  return [counts, `no answer for up to ${formatRoundedMs(longestGap.lengthMs)}: ${gapLines.join(', ')}`];
 }
 
 /** Describes reads that went unanswered, which the result line mentions unless a check was violated. Null if there are none. */
@@ -227,9 +231,9 @@ function problemsOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   const { failed, waiting, stalled, blockedThreads, gaps } = service;
   const failedReads = service.failedReads + (reads?.failed ?? 0);
   const { stuck: stuckReads, stopped: stoppedReaders } = reads ?? { stuck: 0, stopped: 0 };
-  const open = gaps.filter(({ untilMs }) => untilMs === null);
-  const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
-  const longestMs = Math.max(0, ...open.map((gap) => gapLengthMs(gap, atMs)));
+  const openGaps = gaps.filter(({ untilMs }) => untilMs === null);
+  const isWaiting = openGaps.some(({ cause }) => cause === 'silence' || cause === 'wait');
+  const longestMs = Math.max(0, ...openGaps.map((gap) => gapLengthMs(gap, atMs)));
   const stall = isWaiting
     ? `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
     : `there has been no service for ${formatRoundedMs(longestMs)}`;
@@ -273,8 +277,8 @@ function writesText({ offered, answered, waiting, gaps }: Outcome['service']): s
 }
 
 function wellOf({ service, delivery }: Outcome): string[] {
-  const following = delivery.filter(({ state }) => state === 'following');
-  const starting = following.filter((each) => each.starting);
+  const followingFeeds = delivery.filter(({ state }) => state === 'following');
+  const startingFeeds = followingFeeds.filter((each) => each.starting);
   const listDeliveries = (deliveries: readonly Delivery[], one: string, many: string): string[] => {
     if (deliveries.length === 0) return [];
     const names =
@@ -284,11 +288,11 @@ function wellOf({ service, delivery }: Outcome): string[] {
   return [
     writesText(service),
     ...listDeliveries(
-      following.filter((each) => !each.starting),
+      followingFeeds.filter((each) => !each.starting),
       'follows',
       'follow',
     ),
-    ...listDeliveries(starting, 'is starting', 'are starting'),
+    ...listDeliveries(startingFeeds, 'is starting', 'are starting'),
   ];
 }
 
@@ -323,20 +327,20 @@ export function comparisonVerdictText(
   );
   if (lines.length > 0) return lines.join('\n');
   if (isTooSoon) return 'too soon to tell: the runs end before the change can show; raise --until';
-  const none = `no difference beyond chance in ${comparedIn(a)}`;
-  if (a.result !== b.result) return `${none}, but a is ${a.result} and b is ${b.result}`;
-  return `${none}${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
+  const noDifferenceText = `no difference beyond chance in ${comparedIn(a)}`;
+  if (a.result !== b.result) return `${noDifferenceText}, but a is ${a.result} and b is ${b.result}`;
+  return `${noDifferenceText}${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
 }
 
 function comparedIn({ delivery, reads }: Outcome): string {
-  const has = (wanted: Delivery['kind']) => delivery.some(({ kind }) => kind === wanted);
+  const hasKind = (wanted: Delivery['kind']) => delivery.some(({ kind }) => kind === wanted);
   return (
     [
       'service',
       'write latency',
       ...(reads === undefined ? [] : ['reads']),
-      ...(has('changefeed') ? ['lag'] : []),
-      ...(has('view') ? ['view age', 'restarted views'] : []),
+      ...(hasKind('changefeed') ? ['lag'] : []),
+      ...(hasKind('view') ? ['view age', 'restarted views'] : []),
     ].join(', ') + ' or cross-zone traffic'
   );
 }

@@ -29,17 +29,17 @@ export class HuntThreadPool {
    * are free.
    */
   readonly runJobs: HuntJobExecutor = async (jobs, onAnswer) => {
-    const arrived: (readonly [HuntJobResult, number])[] = [];
-    for (let given = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {
+    const arrivedResults: (readonly [HuntJobResult, number])[] = [];
+    for (let dispatchedCount = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {
       if (this.failure !== null) throw this.failure;
-      const answer = arrived.shift();
-      const job = jobs[given];
+      const answer = arrivedResults.shift();
+      const job = jobs[dispatchedCount];
       if (answer !== undefined) {
         heard++;
         if (!onAnswer(...answer)) return;
       } else if (job !== undefined && (this.idle.length > 0 || this.threads.length < this.size)) {
-        const index = given++;
-        void this.give(job, (each) => arrived.push([each, index]));
+        const index = dispatchedCount++;
+        void this.give(job, (each) => arrivedResults.push([each, index]));
       } else {
         await new Promise<void>((resolve) => {
           this.wake = resolve;

@@ -43,7 +43,7 @@ interface Job {
   readonly command: ShardedWork['command'];
   /** The job's name, from a hash of its arguments and its number of shards, so that the reports of different jobs do not get mixed up. */
   readonly name: string;
-  /** The command-line arguments of each shard, up to `--shard`. All match {@link PLAIN}, so they can be quoted safely. */
+  /** The command-line arguments of each shard, up to `--shard`. All match {@link SHELL_SAFE_TEXT}, so they can be quoted safely. */
   readonly words: readonly string[];
   readonly shards: number;
   readonly threads: number;
@@ -66,7 +66,7 @@ const SCHEDULERS = new Map([
  * Matches arguments that quoting makes safe in every job file. Kubernetes expands `$(…)` and GitHub `${{ … }}` inside any quotes, and a
  * line break ends a YAML block.
  */
-const PLAIN = /^[\w @%+=:,./#?&~[\]-]*$/;
+const SHELL_SAFE_TEXT = /^[\w @%+=:,./#?&~[\]-]*$/;
 
 /** The memory that a job requests per thread. A run stops at a budget of 1 GB, and its thread needs some more. */
 const MIB_PER_THREAD = 1_536;
@@ -77,34 +77,42 @@ const GITHUB_STEP_MAX = 21_000;
 /** `--shards N --print SCHEDULER`: prints the job file that runs this sweep or hunt on that scheduler, and runs nothing. */
 export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): Promise<Result<number>> {
   const { command, threads } = work;
-  const within = command === 'sweep' ? ' for these seeds' : '';
-  const wanted = args.value('--print');
-  const scheduler = SCHEDULERS.get(wanted ?? '');
+  const seedsSuffix = command === 'sweep' ? ' for these seeds' : '';
+  const schedulerName = args.value('--print');
+  const scheduler = SCHEDULERS.get(schedulerName ?? '');
   const names = [...SCHEDULERS.keys()].join(', ');
-  if (wanted === null) return fail(`${command}: --print is missing; expected ${names}`);
-  if (scheduler === undefined) return fail(`--print: expected ${names}, got ${JSON.stringify(wanted)}`);
+  if (schedulerName === null) return fail(`${command}: --print is missing; expected ${names}`);
+  if (scheduler === undefined)
+    return fail(`--print: expected ${names}, got ${JSON.stringify(schedulerName)}`);
   if (args.has('--shard')) return fail(`${command}: --shard runs one shard; with --print it is --shards N`);
-  if (args.has('--image') && wanted !== 'kubernetes') return fail('--image: is only for --print kubernetes');
+  if (args.has('--image') && schedulerName !== 'kubernetes')
+    return fail('--image: is only for --print kubernetes');
   const count = args.value('--shards');
   if (count === null) return fail(`${command}: --shards is missing; expected a number such as 8`);
-  const most = Math.min(scheduler.shardsMax, work.shardsMax);
+  const shardLimit = Math.min(scheduler.shardsMax, work.shardsMax);
   const shards = /^\d{1,9}$/.test(count) ? Number(count) : 0;
-  if (shards < 1 || shards > most)
-    return fail(`--shards: expected 1 to ${most}${within} on ${wanted}, got ${JSON.stringify(count)}`);
-  const odd = ['--base', '--image', '--goal'].find((flag) => !PLAIN.test(args.value(flag) ?? ''));
-  if (odd !== undefined)
-    return fail(`${odd}: ${JSON.stringify(args.value(odd))} has characters that a job cannot carry`);
+  if (shards < 1 || shards > shardLimit)
+    return fail(
+      `--shards: expected 1 to ${shardLimit}${seedsSuffix} on ${schedulerName}, got ${JSON.stringify(count)}`,
+    );
+  const unsafeFlag = ['--base', '--image', '--goal'].find(
+    (flag) => !SHELL_SAFE_TEXT.test(args.value(flag) ?? ''),
+  );
+  if (unsafeFlag !== undefined)
+    return fail(
+      `${unsafeFlag}: ${JSON.stringify(args.value(unsafeFlag))} has characters that a job cannot carry`,
+    );
   const scenario = work.scenario === null ? ok([]) : await scenarioWords(work.scenario, work.flags, args);
   if (!scenario.ok) return scenario;
-  const words = [command, ...scenario.value, ...work.flags, '--jobs', String(threads), '--json'];
+  const commandArgs = [command, ...scenario.value, ...work.flags, '--jobs', String(threads), '--json'];
   const job: Job = {
-    ...{ command, words, shards, threads },
-    name: `raftide-${shortHashOf(JSON.stringify([words, shards])).slice(0, 8)}`,
+    ...{ command, words: commandArgs, shards, threads },
+    name: `raftide-${shortHashOf(JSON.stringify([commandArgs, shards])).slice(0, 8)}`,
     program: quoteForShell(io.program ?? ['raftide']),
     image: args.value('--image') ?? `raftide:${VERSION}`,
   };
   const { length } = githubStep(job);
-  if (wanted === 'github' && length >= GITHUB_STEP_MAX)
+  if (schedulerName === 'github' && length >= GITHUB_STEP_MAX)
     return fail(
       `--print: a step on github may have ${GITHUB_STEP_MAX} characters, and the link of this scenario makes it ${length}; use slurm or kubernetes`,
     );
@@ -122,11 +130,11 @@ async function scenarioWords(
   args: Args,
 ): Promise<Result<readonly string[]>> {
   // Skip flags that are already passed: a hunt has flags of its own with the same names as a scenario's.
-  const own = Object.keys(SCENARIO_FLAGS).filter((flag) => !flags.includes(flag));
-  const typed = [...args.positional, ...flagsToArgv(args, own)];
+  const scenarioFlags = Object.keys(SCENARIO_FLAGS).filter((flag) => !flags.includes(flag));
+  const typedArgs = [...args.positional, ...flagsToArgv(args, scenarioFlags)];
   // A URI may hold a secret, which a link leaves out.
-  const isPlain = typed.every((word) => PLAIN.test(word) && !word.includes('://'));
-  if (isPlain && libraryDoc(typed[0] ?? '') !== null) return ok(typed);
+  const isShellSafe = typedArgs.every((word) => SHELL_SAFE_TEXT.test(word) && !word.includes('://'));
+  if (isShellSafe && libraryDoc(typedArgs[0] ?? '') !== null) return ok(typedArgs);
   const link = await writeAddress(runAddress(scenario));
   return link.ok
     ? ok([link.value])
@@ -151,11 +159,11 @@ exec ${program} ${quoteForShell(words)} --shard "$SLURM_ARRAY_TASK_ID/${shards}"
 
 function kubernetes({ command, name, words, shards, threads, image }: Job): string {
   const args = [...words, '--shard', `$(JOB_COMPLETION_INDEX)/${shards}`];
-  const logs = `kubectl logs -l job-name=${name} --tail=-1 --ignore-errors`;
+  const logsCommand = `kubectl logs -l job-name=${name} --tail=-1 --ignore-errors`;
   const results =
     command === 'sweep'
-      ? `# Merge: ${logs} | grep '^{.*"complete":true' | raftide sweep merge -`
-      : `# Finds: ${logs} | ${FOUND}`;
+      ? `# Merge: ${logsCommand} | grep '^{.*"complete":true' | raftide sweep merge -`
+      : `# Finds: ${logsCommand} | ${FOUND}`;
   return `# Save this as ${command}.yaml. The image is built from Raftide's Containerfile.
 # Run:   kubectl create -f ${command}.yaml
 ${results}

@@ -50,8 +50,8 @@ async function raftFuzz(args: Args, io: Io, deps: CliDependencies): Promise<Resu
   if (!seeds.ok) return seeds;
   const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
-  const off = readRules(args.all('--off'));
-  if (!off.ok) return off;
+  const disabledRules = readRules(args.all('--off'));
+  if (!disabledRules.ok) return disabledRules;
   const { from, to } = seeds.value;
   const tasks: FuzzTask[] = [];
   for (let first = from; first <= to; first += SEEDS_PER_TASK) {
@@ -59,7 +59,7 @@ async function raftFuzz(args: Args, io: Io, deps: CliDependencies): Promise<Resu
       kind: 'raft-fuzz',
       from: first,
       to: Math.min(to, first + SEEDS_PER_TASK - 1),
-      off: off.value,
+      off: disabledRules.value,
     });
   }
   const counter = new ProgressCounter(
@@ -69,7 +69,7 @@ async function raftFuzz(args: Args, io: Io, deps: CliDependencies): Promise<Resu
     'histories',
   );
   const sums = { histories: 0, committed: 0, terms: 0, confChanges: 0, snapshots: 0, reads: 0, relayed: 0 };
-  const broken: HistoryReport[] = [];
+  const failedHistories: HistoryReport[] = [];
   await deps.runTasks(tasks, jobs.value, (report: FuzzReport) => {
     sums.histories += report.histories;
     sums.committed += report.committed;
@@ -78,40 +78,42 @@ async function raftFuzz(args: Args, io: Io, deps: CliDependencies): Promise<Resu
     sums.snapshots += report.snapshots;
     sums.reads += report.reads;
     sums.relayed += report.relayed;
-    broken.push(...report.broken);
-    counter.show(sums.histories, broken.length);
+    failedHistories.push(...report.broken);
+    counter.show(sums.histories, failedHistories.length);
     return true;
   });
   counter.clear();
-  const replay = (seed: number) =>
-    ['raft-fuzz', `--seeds ${seed}`, ...off.value.map((rule) => `--off ${rule}`)].join(' ');
+  const replayCommand = (seed: number) =>
+    ['raft-fuzz', `--seeds ${seed}`, ...disabledRules.value.map((rule) => `--off ${rule}`)].join(' ');
   if (args.has('--json')) {
-    const violations = broken.map(({ seed, broken: property, message }) => ({
+    const violations = failedHistories.map(({ seed, broken: property, message }) => ({
       seed,
       property,
       message,
-      replay: replay(seed),
+      replay: replayCommand(seed),
     }));
-    await io.out(`${JSON.stringify({ ...sums, off: off.value, ok: broken.length === 0, violations })}\n`);
-    return ok(broken.length === 0 ? 0 : 1);
+    await io.out(
+      `${JSON.stringify({ ...sums, off: disabledRules.value, ok: failedHistories.length === 0, violations })}\n`,
+    );
+    return ok(failedHistories.length === 0 ? 0 : 1);
   }
-  const lines = broken
+  const lines = failedHistories
     .slice(0, SHOWN_MAX)
     .map(
       ({ seed, broken: property, message }) =>
-        `seed ${seed}: ${property}: ${message}; replay: ${replay(seed)}`,
+        `seed ${seed}: ${property}: ${message}; replay: ${replayCommand(seed)}`,
     );
-  if (broken.length > SHOWN_MAX) lines.push(`… and ${broken.length - SHOWN_MAX} more`);
+  if (failedHistories.length > SHOWN_MAX) lines.push(`… and ${failedHistories.length - SHOWN_MAX} more`);
   lines.push(
     `${sums.committed} entries committed in ${sums.terms} terms, ${sums.confChanges} membership changes, ${sums.snapshots} snapshots, ${sums.reads} reads, ${sums.relayed} relayed appends`,
-    `${sums.histories} ${sums.histories === 1 ? 'history' : 'histories'}, ${broken.length} ${broken.length === 1 ? 'violation' : 'violations'}`,
+    `${sums.histories} ${sums.histories === 1 ? 'history' : 'histories'}, ${failedHistories.length} ${failedHistories.length === 1 ? 'violation' : 'violations'}`,
   );
   await io.out(`${lines.join('\n')}\n`);
-  return ok(broken.length === 0 ? 0 : 1);
+  return ok(failedHistories.length === 0 ? 0 : 1);
 }
 
 function readRules(given: readonly string[]): Result<readonly RuleId[]> {
-  const off: RuleId[] = [];
+  const disabledRules: RuleId[] = [];
   for (const id of given.flatMap((text) => text.split(','))) {
     const rule = RULE_IDS.find((each) => each === id);
     if (rule === undefined) {
@@ -119,7 +121,7 @@ function readRules(given: readonly string[]): Result<readonly RuleId[]> {
         `--off: no rule ${JSON.stringify(id)} of the raft core${didYouMean(id, RULE_IDS)}; there are ${RULE_IDS.join(', ')}`,
       );
     }
-    if (!off.includes(rule)) off.push(rule);
+    if (!disabledRules.includes(rule)) disabledRules.push(rule);
   }
-  return ok(off);
+  return ok(disabledRules);
 }

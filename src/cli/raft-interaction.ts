@@ -30,20 +30,20 @@ async function raftInteraction(args: Args, io: Io, deps: CliDependencies): Promi
     if ('problem' in file) return fail(`${path}: ${file.problem}`);
     scripts.push({ path, text: file.text });
   }
-  let passed = 0;
-  let failed = 0;
+  let passedCount = 0;
+  let failedCount = 0;
   for (const { path, text } of scripts) {
     const report = deps.runScriptText(path, text);
-    passed += report.passed;
+    passedCount += report.passed;
     if (args.has('--rewrite') && report.failed > 0 && report.rewritten !== null) {
       const problem = await io.writeFile(path, report.rewritten);
       if (problem !== null) return fail(`${path}: ${problem}`);
       await io.out(`${path}: ${report.failed} of ${report.passed + report.failed} outputs rewritten\n`);
       continue;
     }
-    failed += report.failed;
+    failedCount += report.failed;
     for (const difference of report.differences) await io.out(`${difference}\n`);
   }
-  await io.out(`${passed} passed, ${failed} failed\n`);
-  return ok(failed === 0 ? EXIT_OK : EXIT_FAILED);
+  await io.out(`${passedCount} passed, ${failedCount} failed\n`);
+  return ok(failedCount === 0 ? EXIT_OK : EXIT_FAILED);
 }

@@ -96,16 +96,16 @@ export function reportText(report: Report): string {
 
 /** Formats two tables about the read clients: what each got, and how its reads were served and at what cost. */
 function readersText(readers: readonly ReaderReport[]): string[] {
-  const time = (ms?: number) => (ms === undefined ? '—' : formatMs(ms));
-  const got = readers.map(
+  const formatTime = (ms?: number) => (ms === undefined ? '—' : formatMs(ms));
+  const resultRows = readers.map(
     ({ id, az, issued, answered, failed, waiting, latency, staleness, longestGapMs }) => [
       ...[id, az, ...[issued, answered, failed, waiting].map((count) => groupDigits(count))],
       ...[latency?.p50Ms, latency?.p99Ms, staleness?.p50Ms, issued === 0 ? undefined : longestGapMs].map(
-        time,
+        formatTime,
       ),
     ],
   );
-  const ways = readers.map(({ id, served: { lease, readIndex, follower, stale }, ...rest }) => [
+  const readPathRows = readers.map(({ id, served: { lease, readIndex, follower, stale }, ...rest }) => [
     ...[id, ...[lease, readIndex, follower, stale, rest.fallbacks].map((count) => groupDigits(count))],
     ...[bytesText(rest.crossAzBytes), `$${rest.costUsd.toFixed(8)}`],
   ]);
@@ -124,14 +124,14 @@ function readersText(readers: readonly ReaderReport[]): string[] {
           'staleness',
           'longest gap',
         ],
-        ...got,
+        ...resultRows,
       ],
       [2, 3, 4, 5, 6, 7, 8, 9],
     ),
     formatTable(
       [
         ['keys served', 'lease', 'read index', 'follower', 'stale', 'fallbacks', 'between zones', 'cost'],
-        ...ways,
+        ...readPathRows,
       ],
       [1, 2, 3, 4, 5, 6, 7],
     ),
@@ -141,16 +141,16 @@ function readersText(readers: readonly ReaderReport[]): string[] {
 function streamText(stream: StreamReport): string {
   const { id, scope, barrierRpc, barrierMs, openBarriers, views, restarts, logKeptBytes, rowsRepeated } =
     stream;
-  const time = (ms: number | null = null) => (ms === null ? '—' : formatMsAsSeconds(ms));
+  const formatTime = (ms: number | null = null) => (ms === null ? '—' : formatMsAsSeconds(ms));
   const open =
     openBarriers === null
       ? ''
-      : `; ${openBarriers.count} open, the oldest for ${time(openBarriers.oldestMs)}`;
+      : `; ${openBarriers.count} open, the oldest for ${formatTime(openBarriers.oldestMs)}`;
   const rows = views.map(({ name, committedEpoch, safeEpoch, lagMs, feedLagMs: changefeedLagMs, heldBy }) => [
     name,
     String(committedEpoch ?? '—'),
     String(safeEpoch ?? '—'),
-    ...[lagMs?.p50, lagMs?.p99, changefeedLagMs].map(time),
+    ...[lagMs?.p50, lagMs?.p99, changefeedLagMs].map(formatTime),
     heldBy ?? '',
   ]);
   return [
@@ -159,7 +159,7 @@ function streamText(stream: StreamReport): string {
       [['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'changefeed lag', ''], ...rows],
       [1, 2, 3, 4, 5],
     ),
-    `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}${open}`,
+    `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${formatTime(barrierMs?.p50)}, p99 ${formatTime(barrierMs?.p99)}${open}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected, waiting }) =>
         `restart at ${formatMsAsSeconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${formatMsAsSeconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
@@ -216,8 +216,8 @@ function replicationText({
   if (entries === 0) return '—';
   const copies = `${(copiesAcrossZone / entries).toFixed(2)} copies of an entry between zones`;
   if (mode === 'leader') return copies;
-  const direct = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${groupDigits(count)}`);
-  return `${mode}: ${copies}, ${bytesText(savedBytes)} saved; sent directly: ${direct.join(', ') || 'nothing'}`;
+  const fallbackTexts = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${groupDigits(count)}`);
+  return `${mode}: ${copies}, ${bytesText(savedBytes)} saved; sent directly: ${fallbackTexts.join(', ') || 'nothing'}`;
 }
 
 function quantileRow(name: string, quantiles: Quantiles | null): string[] {
@@ -230,19 +230,19 @@ const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 function bytesText(bytes: number): string {
   let value = bytes;
-  let unit = 0;
-  while (value >= 1_024 && unit < BYTE_UNITS.length - 1) {
+  let unitIndex = 0;
+  while (value >= 1_024 && unitIndex < BYTE_UNITS.length - 1) {
     value /= 1_024;
-    unit++;
+    unitIndex++;
   }
-  return `${value.toFixed(unit === 0 ? 0 : 1)} ${BYTE_UNITS[unit] ?? ''}`;
+  return `${value.toFixed(unitIndex === 0 ? 0 : 1)} ${BYTE_UNITS[unitIndex] ?? ''}`;
 }
 
 function throughputText(throughput: Report['throughput']): string {
   if (throughput === null) return '—';
-  const rate = (perS: number): string => groupDigits(Math.round(perS));
+  const formatRate = (perS: number): string => groupDigits(Math.round(perS));
   return (
-    `${rate(throughput.opsPerS)} operations/s: ${rate(throughput.readsPerS)} reads/s, ${rate(throughput.writesPerS)} writes/s, ` +
+    `${formatRate(throughput.opsPerS)} operations/s: ${formatRate(throughput.readsPerS)} reads/s, ${formatRate(throughput.writesPerS)} writes/s, ` +
     `over ${throughput.seconds.toFixed(1)} s`
   );
 }

@@ -58,22 +58,22 @@ export async function runScenario(
   const userCommands = options.isTrial === true ? new Set<string>() : userCommandTexts(scenario);
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
-  let refused = 0;
+  let refusedCount = 0;
   let second = 0;
   for (;;) {
     const nextUs = options.eachSecond === undefined ? scenario.untilUs : (second + 1) * US_PER_S;
-    const moved = engine.advance(Math.min(scenario.untilUs, nextUs), SLICE_ITEMS);
-    for (const refusal of engine.refusals.slice(refused)) {
+    const advanceResult = engine.advance(Math.min(scenario.untilUs, nextUs), SLICE_ITEMS);
+    for (const refusal of engine.refusals.slice(refusedCount)) {
       progress.clear();
       if (userCommands.has(formatTimedCommand(refusal))) return fail(refusedCommandText(refusal));
       const reason = formatStatement(refusal.reason, english);
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
-    refused = engine.refusals.length;
+    refusedCount = engine.refusals.length;
     if ((await options.afterSlice?.()) === false) break;
-    if (moved.at >= nextUs) await options.eachSecond?.(engine, ++second);
-    if (moved.ended || moved.at >= scenario.untilUs) break;
-    progress.update((seconds) => progressText(moved.at, scenario.untilUs, seconds));
+    if (advanceResult.at >= nextUs) await options.eachSecond?.(engine, ++second);
+    if (advanceResult.ended || advanceResult.at >= scenario.untilUs) break;
+    progress.update((seconds) => progressText(advanceResult.at, scenario.untilUs, seconds));
   }
   progress.clear();
   await options.atEnd?.(engine);

@@ -30,8 +30,8 @@ export function readShard(text: string | null): Result<Shard> {
   if (text === null) return ok(ALL_SEEDS_SHARD);
   const match = /^(\d{1,15})\/(\d{1,15})$/.exec(text);
   const index = Number(match?.[1]);
-  const of = Number(match?.[2]);
-  if (match === null || of < 1 || index >= of)
+  const shardCount = Number(match?.[2]);
+  if (match === null || shardCount < 1 || index >= shardCount)
     return fail(`--shard: expected i/n with i from 0 to n − 1, such as 0/4, got ${JSON.stringify(text)}`);
-  return ok({ index, of });
+  return ok({ index, of: shardCount });
 }

@@ -28,15 +28,15 @@ export const SERVE_COMMAND: CliCommand = {
 
 /** Serves the page that is bundled with an installed package, until the process ends. */
 async function servePage(args: Args, io: Io): Promise<Result<number>> {
-  const word = args.value('--port') ?? process.env['PORT'] ?? DEFAULT_PORT;
-  if (!/^\d{1,5}$/.test(word) || Number(word) > 65_535)
-    return fail(`serve: expected a port from 0 to 65535, got ${JSON.stringify(word)}`);
+  const portText = args.value('--port') ?? process.env['PORT'] ?? DEFAULT_PORT;
+  if (!/^\d{1,5}$/.test(portText) || Number(portText) > 65_535)
+    return fail(`serve: expected a port from 0 to 65535, got ${JSON.stringify(portText)}`);
   const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
   if (!existsSync(folder))
     return fail('serve: only an installed package has the page; in a checkout use npm start');
-  const served = await startPageServer(folder, Number(word));
-  if ('problem' in served)
-    return fail(`serve: port ${word} ${served.problem}; for another one: raftide serve --port 8080`);
-  await io.out(`Raftide is at http://localhost:${served.port}/\n`);
+  const serveResult = await startPageServer(folder, Number(portText));
+  if ('problem' in serveResult)
+    return fail(`serve: port ${portText} ${serveResult.problem}; for another one: raftide serve --port 8080`);
+  await io.out(`Raftide is at http://localhost:${serveResult.port}/\n`);
   return ok(0);
 }

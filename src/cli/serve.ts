@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { RequestListener } from 'node:http';
 import type { RunningServer } from './io.ts';
 
-const TYPE = 'application/openmetrics-text; version=1.0.0; charset=utf-8';
+const CONTENT_TYPE = 'application/openmetrics-text; version=1.0.0; charset=utf-8';
 const PROBLEMS: Readonly<Record<string, string>> = {
   EADDRINUSE: 'is taken',
   EACCES: 'may not be used',
@@ -14,9 +14,9 @@ export function serveMetrics(
   text: () => string,
 ): Promise<RunningServer | { readonly problem: string }> {
   return listenOnLocalhost(port, (request, response) => {
-    const found = request.url === '/metrics';
-    response.writeHead(found ? 200 : 404, { 'content-type': TYPE });
-    response.end(found ? text() : '');
+    const isMetricsPath = request.url === '/metrics';
+    response.writeHead(isMetricsPath ? 200 : 404, { 'content-type': CONTENT_TYPE });
+    response.end(isMetricsPath ? text() : '');
   });
 }
 

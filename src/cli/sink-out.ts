@@ -3,7 +3,7 @@ import type { HeadlessEngine } from './dependencies.ts';
 import type { Io } from './io.ts';
 
 /** The file in which `--sink-out` lists what a run wrote, so that a later run can tell its own output from anybody else's. */
-const LIST = '.raftide-files';
+const MANIFEST_NAME = '.raftide-files';
 const LIST_BYTES_MAX = 100_000_000;
 
 /** Creates the folder of `--sink-out` before the run begins, and refuses one that has other files. Returns an error message, or null. */
@@ -29,13 +29,13 @@ function pathsIn(folder: string, file: string | null): string[] {
 
 /** `beside` has the other files that this run writes into the folder. */
 async function whyNotReplaceable(folder: string, io: Io, beside: readonly string[]): Promise<string | null> {
-  const list = await io.readFile(`${folder}/${LIST}`, LIST_BYTES_MAX);
-  const own = new Set([LIST, ...beside, ...('text' in list ? list.text.split('\n') : [])]);
-  const found = await io.findFile(folder, (path) => !own.has(path));
-  if ('problem' in found) return `--sink-out: ${folder}: ${found.problem}`;
-  return found.path === null
+  const list = await io.readFile(`${folder}/${MANIFEST_NAME}`, LIST_BYTES_MAX);
+  const ownPaths = new Set([MANIFEST_NAME, ...beside, ...('text' in list ? list.text.split('\n') : [])]);
+  const foreignFile = await io.findFile(folder, (path) => !ownPaths.has(path));
+  if ('problem' in foreignFile) return `--sink-out: ${folder}: ${foreignFile.problem}`;
+  return foreignFile.path === null
     ? null
-    : `--sink-out: ${folder} has ${found.path}, which no run wrote there; expected a new or empty folder, or an earlier run's`;
+    : `--sink-out: ${folder} has ${foreignFile.path}, which no run wrote there; expected a new or empty folder, or an earlier run's`;
 }
 
 /**
@@ -51,19 +51,20 @@ export async function writeSinkFiles(
   if (folder === null) return null;
   const files = engine.written();
   // The engine's paths are already safe. Check again anyway, so that a mistake there cannot overwrite a file outside the folder.
-  const outside = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
-  if (outside !== undefined) return `--sink-out: ${outside.path} lies outside ${folder}; nothing was written`;
-  const beside = pathsIn(folder, metrics);
+  const escapingFile = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
+  if (escapingFile !== undefined)
+    return `--sink-out: ${escapingFile.path} lies outside ${folder}; nothing was written`;
+  const metricsPaths = pathsIn(folder, metrics);
   // Look again, since a file may have been put there during a long run.
-  const refusal = await whyNotReplaceable(folder, io, beside);
+  const refusal = await whyNotReplaceable(folder, io, metricsPaths);
   if (refusal !== null) return refusal;
-  const uncleared = await io.emptyFolder(folder);
-  if (uncleared !== null) return `--sink-out: ${folder}: ${uncleared}`;
-  const listed = [...files.map(({ path }) => path), ...beside];
+  const emptyingProblem = await io.emptyFolder(folder);
+  if (emptyingProblem !== null) return `--sink-out: ${folder}: ${emptyingProblem}`;
+  const manifestPaths = [...files.map(({ path }) => path), ...metricsPaths];
   // The list comes first, so that the files of an interrupted run are known too.
-  for (const { path, text } of listed.length === 0
+  for (const { path, text } of manifestPaths.length === 0
     ? []
-    : [{ path: LIST, text: listed.join('\n') }, ...files]) {
+    : [{ path: MANIFEST_NAME, text: manifestPaths.join('\n') }, ...files]) {
     const problem = await io.writeFile(`${folder}/${path}`, text);
     if (problem !== null) return `--sink-out: ${folder}/${path}: ${problem}`;
   }

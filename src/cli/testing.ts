@@ -178,11 +178,11 @@ export async function cli(
 ): Promise<CliResult> {
   let out = '';
   let err = '';
-  let clock = 0;
-  let cpu = 0;
-  let hunted = 0;
+  let clockMs = 0;
+  let cpuTimeMs = 0;
+  let huntCount = 0;
   const scenarios: ScenarioDoc[] = [];
-  const written: Record<string, string> = {};
+  const writtenFiles: Record<string, string> = {};
   let interrupt = (): void => undefined;
   const io: Io = {
     onInterrupt: (listener) => {
@@ -209,7 +209,7 @@ export async function cli(
       );
     },
     writeFile: (path, text) => {
-      written[path] = text;
+      writtenFiles[path] = text;
       return Promise.resolve(null);
     },
     probeFile: () => Promise.resolve({ end: '' }),
@@ -217,8 +217,8 @@ export async function cli(
     findFile: () => Promise.resolve({ path: null }),
     emptyFolder: () => Promise.resolve(null),
     serve: (port) => Promise.resolve(port === 1 ? { problem: 'is taken' } : { port, close: () => undefined }),
-    now: () => (clock += 3_000),
-    cpuMs: () => (cpu += 400),
+    now: () => (clockMs += 3_000),
+    cpuMs: () => (cpuTimeMs += 400),
     sleep: () => Promise.resolve(),
   };
   const deps: CliDependencies = {
@@ -248,7 +248,7 @@ export async function cli(
     },
     startThread: () => ({
       run: (job) => {
-        if (hunted++ === options.interruptAfter) interrupt();
+        if (huntCount++ === options.interruptAfter) interrupt();
         return Promise.resolve(doTask({ kind: 'hunt', job }));
       },
       close: () => Promise.resolve(),
@@ -256,9 +256,9 @@ export async function cli(
     heapBytes: options.heapBytes ?? 2 ** 32,
     cpus: 1,
     runTasks: async (tasks, _jobs, onAnswer, stop) => {
-      let done = 0;
+      let doneCount = 0;
       for (const task of tasks) {
-        if (done++ === options.interruptAfter) interrupt();
+        if (doneCount++ === options.interruptAfter) interrupt();
         if (stop?.aborted === true || !(await onAnswer(doTask(task)))) break;
       }
     },
@@ -266,5 +266,5 @@ export async function cli(
     describe: describeRecord,
   };
   const code = await runCli(argv, io, deps);
-  return { code, out, err, scenarios, files: written };
+  return { code, out, err, scenarios, files: writtenFiles };
 }

@@ -64,9 +64,9 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   if (!checks.ok) return checks;
   const source = await loadScenarioWithNemesis(args, io, { checks: checks.value, breaksRule: true });
   if (!source.ok) return source;
-  const unseen = new Set([...(kinds.value ?? [])].filter((kind) => !TRACE_KINDS.includes(kind)));
+  const unseenKinds = new Set([...(kinds.value ?? [])].filter((kind) => !TRACE_KINDS.includes(kind)));
   if (format === 'perfetto' || format === 'shiviz') {
-    for (const kind of unseen) return noSuchKind(kind);
+    for (const kind of unseenKinds) return noSuchKind(kind);
     if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
     return picture(format, source.value, kinds.value, io);
   }
@@ -76,31 +76,31 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
     isTrial: source.value.isTrial,
   };
   if (format === 'jepsen') return clientHistory(source.value.scenario, runOptions, io, deps);
-  let pending: string[] = [];
-  let chars = 0;
+  let pendingLines: string[] = [];
+  let pendingChars = 0;
   const flush = async () => {
-    if (pending.length === 0) return;
-    const text = pending.join('');
-    pending = [];
-    chars = 0;
+    if (pendingLines.length === 0) return;
+    const text = pendingLines.join('');
+    pendingLines = [];
+    pendingChars = 0;
     await io.out(text);
   };
   const report = await runScenario(source.value.scenario, deps, io, {
     ...runOptions,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
-      unseen.delete(each.event.kind);
+      unseenKinds.delete(each.event.kind);
       const line = format === 'jsonl' ? `${traceRecordJson(each)}\n` : textLine(each, deps);
-      pending.push(line);
-      chars += line.length;
+      pendingLines.push(line);
+      pendingChars += line.length;
     },
     afterSlice: async () => {
-      if (chars >= CHUNK_CHARS) await flush();
+      if (pendingChars >= CHUNK_CHARS) await flush();
       return !io.outIsClosed();
     },
   });
   await flush();
-  if (report.ok && !io.outIsClosed()) for (const kind of unseen) return noSuchKind(kind);
+  if (report.ok && !io.outIsClosed()) for (const kind of unseenKinds) return noSuchKind(kind);
   return report.ok ? ok(report.value.ok ? 0 : 1) : report;
 }
 
@@ -164,13 +164,13 @@ function readKinds(text: string | null): Result<ReadonlySet<string> | null> {
   if (text === null) return ok(null);
   const kinds = new Set<string>();
   for (const pattern of text.split(',').map((part) => part.trim())) {
-    const matched = TRACE_KINDS.filter((kind) =>
+    const matchedKinds = TRACE_KINDS.filter((kind) =>
       pattern.endsWith('*') ? kind.startsWith(pattern.slice(0, -1)) : kind === pattern,
     );
     // An event that is being tried out is not listed yet, so a name of its form is refused only if it never comes.
     const mayBeNew = /^[a-z]+\.[a-z-]+$/.test(pattern) && didYouMean(pattern, TRACE_KINDS) === '';
-    if (matched.length === 0 && !mayBeNew) return noSuchKind(pattern);
-    for (const kind of matched.length === 0 ? [pattern] : matched) kinds.add(kind);
+    if (matchedKinds.length === 0 && !mayBeNew) return noSuchKind(pattern);
+    for (const kind of matchedKinds.length === 0 ? [pattern] : matchedKinds) kinds.add(kind);
   }
   return ok(kinds);
 }

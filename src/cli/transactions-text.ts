@@ -12,7 +12,7 @@ const REASONS = {
 
 /** Formats the sections about transactions in the report of `run`. */
 export function transactionsText({ committed, aborted, lockWait, named }: TransactionsReport): string[] {
-  const counted = <K extends string>(
+  const formatCounts = <K extends string>(
     counts: Readonly<Record<K, number>>,
     names: Readonly<Record<K, string>>,
   ) =>
@@ -31,8 +31,8 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
         ];
   const totals = formatTable(
     [
-      ['committed', counted(committed, COMMIT_PROTOCOL_TEXT)],
-      ['aborted', counted(aborted, REASONS)],
+      ['committed', formatCounts(committed, COMMIT_PROTOCOL_TEXT)],
+      ['aborted', formatCounts(aborted, REASONS)],
       ...waits,
     ],
     [],

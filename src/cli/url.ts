@@ -67,9 +67,9 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
     scenario,
     viewpoint: { tool: linked, ...viewpoint },
   } = source.value;
-  const opened = tool ?? (pageMode === 'story' || pageMode === 'lesson' ? undefined : linked);
-  const moment = at.value ?? viewpoint.at;
-  if (moment !== null && moment > interactiveEndTime(scenario))
+  const toolToOpen = tool ?? (pageMode === 'story' || pageMode === 'lesson' ? undefined : linked);
+  const cursorAt = at.value ?? viewpoint.at;
+  if (cursorAt !== null && cursorAt > interactiveEndTime(scenario))
     io.err(
       `note: the run ends at ${formatTimeToMs(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
@@ -79,12 +79,12 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
         scenario,
         {
           ...viewpoint,
-          at: moment,
+          at: cursorAt,
           selection: selection ?? viewpoint.selection,
           ...(pageMode === null ? {} : { look: pageMode }),
-          ...(opened === undefined ? {} : { tool: opened }),
+          ...(toolToOpen === undefined ? {} : { tool: toolToOpen }),
         },
-        linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, moment, deps),
+        linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, cursorAt, deps),
       ),
     { packsOrigin: true },
   );

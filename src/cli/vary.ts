@@ -101,13 +101,13 @@ async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
   const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
   const { scenario, viewpoint } = source.value;
-  const linked = parseVary(viewpoint.vary ?? '');
-  if (!linked.ok) return fail(`link: vary: ${linked.error}`);
+  const linkedRequest = parseVary(viewpoint.vary ?? '');
+  if (!linkedRequest.ok) return fail(`link: vary: ${linkedRequest.error}`);
   return checkedVaryPlan(scenario, viewpoint.clicks ?? [], {
-    over: args.has('--over') ? args.all('--over') : linked.value.over,
-    against: args.value('--against') ?? linked.value.against,
-    figures: args.value('--figures') ?? linked.value.figures,
-    until: args.has('--until') ? scenario.untilUs : linked.value.until,
+    over: args.has('--over') ? args.all('--over') : linkedRequest.value.over,
+    against: args.value('--against') ?? linkedRequest.value.against,
+    figures: args.value('--figures') ?? linkedRequest.value.figures,
+    until: args.has('--until') ? scenario.untilUs : linkedRequest.value.until,
   });
 }
 
@@ -141,7 +141,7 @@ function baselineText({ against, request, dial, runs }: VaryPlan): string | unde
   }
 }
 
-const amount = (value: number) => value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0);
+const formatAmount = (value: number) => value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0);
 
 function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[] {
   const ownLinePoints = points.filter(({ line }) => line === 'own');
@@ -149,7 +149,7 @@ function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[
   if (flat === null) return [];
   const words =
     'id' in flat
-      ? flatCurveWords[flat.is](flat.id, amount(flat.least), amount(flat.most))
+      ? flatCurveWords[flat.is](flat.id, formatAmount(flat.least), formatAmount(flat.most))
       : flatCurveWords[flat.is];
   return [ownLinePoints.length < points.length ? `line own: ${words}` : words];
 }
@@ -157,20 +157,20 @@ function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[
 function text(plan: VaryPlan, { points }: VaryReport): string {
   const first = must(plan.runs[0], 'a run');
   const baseline = points.some(({ line }) => line === 'baseline') ? baselineText(plan) : undefined;
-  const cell = ({ figures, status }: VaryPoint, id: PlottedFigureId) => {
+  const formatCell = ({ figures, status }: VaryPoint, id: PlottedFigureId) => {
     const value = figures[id];
-    return value === null ? '—' : `${isFigureLowerBound(id, status) ? '≥ ' : ''}${amount(value)}`;
+    return value === null ? '—' : `${isFigureLowerBound(id, status) ? '≥ ' : ''}${formatAmount(value)}`;
   };
   const notes = notesOnTradeOff(plan);
-  const added =
+  const extraFigureIds =
     plan.request.figures === undefined
       ? points.flatMap((point) => unplottedLowerBoundFigures(point, plan.figures))
       : [];
-  const columns = [...plan.figures, ...new Set(added)];
+  const columns = [...plan.figures, ...new Set(extraFigureIds)];
   const rows = points.map((point) => [
     escapeControlChars(point.value),
     point.line,
-    ...columns.map((id) => cell(point, id)),
+    ...columns.map((id) => formatCell(point, id)),
     point.status,
     point.why ?? '',
   ]);

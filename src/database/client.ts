@@ -10,7 +10,7 @@ import type { SqliteWorkerApi } from './sqlite-worker.ts';
 export type { QueryResult } from './mirror.ts';
 
 /** The timeout of a query. It is longer than any query over a few thousand rows takes. */
-const QUERY_MS = 2_000;
+const QUERY_TIMEOUT_MS = 2_000;
 
 /** The part of the `Worker` interface that the client uses. */
 interface WorkerPort extends Endpoint {
@@ -63,17 +63,17 @@ class Client implements Database {
 
   private async ask(text: string): Promise<Result<QueryResult>> {
     await this.ready;
-    const committed = await this.source(this.position);
-    if (committed === null) return fail('there is no such database at this moment');
+    const sqlHistory = await this.source(this.position);
+    if (sqlHistory === null) return fail('there is no such database at this moment');
     let timer: ReturnType<typeof setTimeout> | undefined;
     const timeout = new Promise<null>((resolve) => {
-      timer = setTimeout(() => resolve(null), QUERY_MS);
+      timer = setTimeout(() => resolve(null), QUERY_TIMEOUT_MS);
     });
-    const reply = await Promise.race([this.remote.query(committed, text), timeout]);
+    const reply = await Promise.race([this.remote.query(sqlHistory, text), timeout]);
     clearTimeout(timer);
     if (reply === null) {
       this.startOver();
-      return fail(`no answer within ${QUERY_MS / 1_000} s: stopped`);
+      return fail(`no answer within ${QUERY_TIMEOUT_MS / 1_000} s: stopped`);
     }
     this.position = reply.followed;
     return reply.answer;

@@ -13,7 +13,7 @@ export const ROWS_MAX = 200;
  * Matches statements that only read. `query_only` protects the rows but not the connection: BEGIN, DETACH or a PRAGMA would break all that
  * follows. So after any other statement, the mirror is rebuilt from scratch.
  */
-const READS = /^\s*(SELECT|WITH|VALUES)\b/i;
+const READ_STATEMENT = /^\s*(SELECT|WITH|VALUES)\b/i;
 
 export interface QueryResult {
   readonly columns: readonly string[];
@@ -61,7 +61,7 @@ export class SqliteMirror {
     } catch (error) {
       return fail(error instanceof Error ? error.message : String(error));
     } finally {
-      if (!READS.test(text)) this.startOver();
+      if (!READ_STATEMENT.test(text)) this.startOver();
     }
   }
 

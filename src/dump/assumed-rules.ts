@@ -17,20 +17,21 @@ export function assumedPlacementRules(
   imported: ImportedCluster,
 ): (region: Region) => readonly PlacementRule[] {
   const byShape = new Map<string, PlacementRule>();
-  const known = new Map<PlacementRule, PlacementRule>();
-  const assumed = areLocationLabelsKnown(imported) || imported.zoneLabel === null ? [] : [imported.zoneLabel];
-  const canonical = (rule: PlacementRule): PlacementRule => {
+  const canonicalRules = new Map<PlacementRule, PlacementRule>();
+  const assumedLabels =
+    areLocationLabelsKnown(imported) || imported.zoneLabel === null ? [] : [imported.zoneLabel];
+  const canonicalize = (rule: PlacementRule): PlacementRule => {
     const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
-    const labels = locationLabels.length === 0 && isDefaultRule(rule) ? assumed : locationLabels;
-    const plain = { id: '', role, count, constraints, locationLabels: labels, isolationLevel };
-    const shape = JSON.stringify(plain);
-    const same = byShape.get(shape) ?? plain;
-    byShape.set(shape, same);
-    known.set(rule, same);
-    return same;
+    const labels = locationLabels.length === 0 && isDefaultRule(rule) ? assumedLabels : locationLabels;
+    const normalizedRule = { id: '', role, count, constraints, locationLabels: labels, isolationLevel };
+    const shapeKey = JSON.stringify(normalizedRule);
+    const canonicalRule = byShape.get(shapeKey) ?? normalizedRule;
+    byShape.set(shapeKey, canonicalRule);
+    canonicalRules.set(rule, canonicalRule);
+    return canonicalRule;
   };
   return (region) =>
     rulesOfRegion({ ...region, end: `${region.start ?? ''}\0` }, imported).map(
-      (rule) => known.get(rule) ?? canonical(rule),
+      (rule) => canonicalRules.get(rule) ?? canonicalize(rule),
     );
 }

@@ -45,61 +45,63 @@ function usualVoters(
 /** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */
 export function importCluster(pasted: readonly ParsedText[], chosenLabel: string | null = null) {
   const { readings, members, details, isInvented } = mergeParsedTexts(pasted);
-  const all = <T>(of: (reading: ParsedText) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
-  const reports = all((each) => each.stores);
+  const collectAll = <T>(of: (reading: ParsedText) => Iterable<T>): T[] =>
+    readings.flatMap((each) => [...of(each)]);
+  const reports = collectAll((each) => each.stores);
   const stores = mergeStoreReports(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
-  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
-  const regions = newestRegions(all((each) => each.regions));
+  const tikvStores = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const regions = newestRegions(collectAll((each) => each.regions));
   const holes = holesIn(regions);
-  const whole = new Set(all((each) => each.whole));
+  const whole = new Set(collectAll((each) => each.whole));
   // If the Regions cover the key space without a hole, the list is complete, whichever command printed it.
   if (regions.length > 0 && holes.length === 0) whole.add('region');
-  const config = new Map(all((each) => each.config));
+  const config = new Map(collectAll((each) => each.config));
   const versions = [
-    commonest(tikv.map((store) => store.version)),
+    commonest(tikvStores.map((store) => store.version)),
     config.get('cluster-version'),
     ...readings.map((each) => each.version),
   ];
   const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
-  const settings = importedSettingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
-  const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
+  const settings = importedSettingsOf(config, version, usualVoters(regions, tikvStores, whole) ?? 3);
+  const labels = unique(tikvStores.flatMap((store) => [...store.labels.keys()])).sort();
   const placement = placementRulesInForce(readings, settings);
   const replicationMode = replicationModeOf(readings);
   const ofRules = placement.rules.flatMap(({ locationLabels = [] }) => locationLabels);
-  const named = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
-  const places = [...named, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
+  const configuredLabels = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
+  const placementLabels = [...configuredLabels, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
     labels.includes(label),
   );
   const zoneLabel =
     labels.find((label) => label === chosenLabel?.toLowerCase()) ??
-    places.find((label) => groupStoresByLabel(label, tikv).size > 1) ??
-    places[0] ??
+    placementLabels.find((label) => groupStoresByLabel(label, tikvStores).size > 1) ??
+    placementLabels[0] ??
     null;
   const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
-  const stamps = [
-    ...all((each) => each.changefeeds).flatMap((changefeed) => [
+  const timestamps = [
+    ...collectAll((each) => each.changefeeds).flatMap((changefeed) => [
       changefeed.checkpointMs,
       changefeed.resolvedMs,
       changefeed.errorMs,
     ]),
-    ...all((each) => each.safePoints).map(({ atMs }) => atMs),
+    ...collectAll((each) => each.safePoints).map(({ atMs }) => atMs),
   ];
   const schedulers =
-    readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ?? all((each) => each.schedulers);
-  const zones = groupStoresByLabel(zoneLabel ?? '', tikv);
+    readings.findLast((each) => each.whole.has('scheduler'))?.schedulers ??
+    collectAll((each) => each.schedulers);
+  const zones = groupStoresByLabel(zoneLabel ?? '', tikvStores);
   return {
     ...{ readings: pasted, whole, version, config, settings, labels, zoneLabel, schedulers },
     ...placement,
     replicationMode,
     storeLimits: storeLimitsOf(readings, stores, config),
-    kinds: new Set(all((each) => each.kinds)),
+    kinds: new Set(collectAll((each) => each.kinds)),
     /** The time of the newest store heartbeat or log line in the pasted texts, which the analysis treats as "now". */
     nowMs: maxBy(times, (ms) => ms ?? 0) ?? null,
     /**
      * The newest time among heartbeats, log lines, changefeeds and safe points: a lower bound on the current time, even if no text says
      * when it was taken.
      */
-    latestMs: maxBy([...times, ...stamps], (ms) => ms ?? 0) ?? null,
+    latestMs: maxBy([...times, ...timestamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
     /** All pasted status reports of the stores, including older ones, since two reports of one store give a rate of change. */
     reports,
@@ -109,9 +111,9 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
     details,
     /** True if the stores come from a topology file and the Regions are made up. */
     isInvented,
-    assumed: all((each) => each.assumed),
+    assumed: collectAll((each) => each.assumed),
     /** The TiKV stores: all stores except tombstones and TiFlash. */
-    tikv,
+    tikv: tikvStores,
     /** The TiKV stores by zone name. The key '' holds the stores without the zone label. */
     zones,
     /** Maps a zone's name in lower case to its original spelling. */
@@ -119,35 +121,35 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
     /** The Regions, in key order. */
     regions,
     holes,
-    checks: all((each) => each.checks),
-    paused: all((each) => each.paused),
-    evicted: sortedUnique(all((each) => each.evicted)),
-    granted: sortedUnique(all((each) => each.granted)),
-    operators: all((each) => each.operators),
+    checks: collectAll((each) => each.checks),
+    paused: collectAll((each) => each.paused),
+    evicted: sortedUnique(collectAll((each) => each.evicted)),
+    granted: sortedUnique(collectAll((each) => each.granted)),
+    operators: collectAll((each) => each.operators),
     safePoints: maxByPerKey(
-      all((each) => each.safePoints),
+      collectAll((each) => each.safePoints),
       ({ service }) => service,
       ({ atMs }) => atMs,
     ),
     gcSafePoint: maxBy(readings.map((each) => each.gcSafePoint).filter(Boolean), Number) ?? '',
     changefeeds: maxByPerKey(
-      all((each) => each.changefeeds),
+      collectAll((each) => each.changefeeds),
       ({ id, checkpointMs }) => (id === '?' ? checkpointMs : id),
       (changefeed) => 2 * changefeed.checkpointMs + Number(changefeed.resolvedMs !== null),
     ),
     unstarted: maxByPerKey(
-      all((each) => each.unstarted),
+      collectAll((each) => each.unstarted),
       ({ id }) => id,
       () => 0,
     ),
     heat: maxByPerKey(
-      all((each) => each.heat),
+      collectAll((each) => each.heat),
       (each) => `${each.of} ${each.store} ${each.regions === null}`,
       () => 0,
     ),
-    logs: all((each) => each.logs).sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+    logs: collectAll((each) => each.logs).sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
     actors: maxByPerKey(
-      all((each) => each.actors),
+      collectAll((each) => each.actors),
       ({ id }) => id,
       () => 0,
     ),
@@ -159,10 +161,10 @@ export function groupStoresByLabel(
   label: string,
   stores: readonly Store[],
 ): ReadonlyMap<string, readonly Store[]> {
-  const nameOf = (store: Store): string => store.labels.get(label) ?? '';
+  const labelValueOf = (store: Store): string => store.labels.get(label) ?? '';
   return new Map(
-    [...groupBy(stores, (store) => nameOf(store).toLowerCase()).values()]
-      .map((members) => [nameOf(members[0]), members] as const)
+    [...groupBy(stores, (store) => labelValueOf(store).toLowerCase()).values()]
+      .map((members) => [labelValueOf(members[0]), members] as const)
       .sort(([a], [b]) => compareText(a, b)),
   );
 }
@@ -172,8 +174,9 @@ export const REPLICA_COUNT_TOLERANCE = 0.25;
 
 /** Returns the stores' total replicas divided by their total leaders, since each Region has one leader. Null if the counts cannot be right. */
 export function replicasPerRegion(stores: readonly Store[]): number | null {
-  const each = sum(stores, ({ replicas }) => replicas ?? NaN) / sum(stores, ({ leaders }) => leaders ?? NaN);
-  return each >= 1 && each <= stores.length ? each : null;
+  const replicasPerLeader =
+    sum(stores, ({ replicas }) => replicas ?? NaN) / sum(stores, ({ leaders }) => leaders ?? NaN);
+  return replicasPerLeader >= 1 && replicasPerLeader <= stores.length ? replicasPerLeader : null;
 }
 
 /**
@@ -181,8 +184,8 @@ export function replicasPerRegion(stores: readonly Store[]): number | null {
  * since it more likely includes a learner.
  */
 function countedVoters(stores: readonly Store[]): number | undefined {
-  const each = replicasPerRegion(stores) ?? 0;
-  return [5, 7].find((voters) => Math.abs(each - voters) <= REPLICA_COUNT_TOLERANCE);
+  const replicaCount = replicasPerRegion(stores) ?? 0;
+  return [5, 7].find((voters) => Math.abs(replicaCount - voters) <= REPLICA_COUNT_TOLERANCE);
 }
 
 /**
@@ -190,20 +193,20 @@ function countedVoters(stores: readonly Store[]): number | undefined {
  * version wins.
  */
 function newestRegions(reports: readonly Region[]): Region[] {
-  const sorted = maxByPerKey(
+  const sortedRegions = maxByPerKey(
     reports,
     ({ id }) => id,
     ({ version, confVer, start }) => (start === null ? -1 : version + confVer),
   ).sort((a, b) => compareText(a.start ?? '~', b.start ?? '~') || a.id - b.id);
-  const kept: Region[] = [];
-  for (const region of sorted) {
-    const last = kept.at(-1);
+  const keptRegions: Region[] = [];
+  for (const region of sortedRegions) {
+    const last = keptRegions.at(-1);
     const end = last?.end ?? null;
     if (last === undefined || end === null || region.start === null || (end !== '' && end <= region.start))
-      kept.push(region);
-    else if (region.version > last.version) kept[kept.length - 1] = region;
+      keptRegions.push(region);
+    else if (region.version > last.version) keptRegions[keptRegions.length - 1] = region;
   }
-  return kept;
+  return keptRegions;
 }
 
 /** Returns the Regions that do not begin where the previous one ends, and the last Region if it ends before the key space does. */

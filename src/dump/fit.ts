@@ -18,15 +18,15 @@ export interface StoreReplica extends Replica {
 /** The most replicas of a Region that is fitted to the rules. Fitting tries subsets of the replicas, and no real Region has more. */
 const REPLICAS_MAX = 12;
 
-const labelsOf = new WeakMap<Store, Labels>();
-const fitsOf = new WeakMap<ImportedCluster, Map<string, RegionFit<StoreReplica> | null>>();
+const labelsByStore = new WeakMap<Store, Labels>();
+const fitsByCluster = new WeakMap<ImportedCluster, Map<string, RegionFit<StoreReplica> | null>>();
 
 /** Returns a store's id and labels in the form that the functions of `model/placement` take. */
 export function labelledStore(id: number, imported: ImportedCluster): Labelled & { readonly id: number } {
   const store = imported.stores.get(id);
   if (store === undefined) return { id, labels: {} };
-  const labels = labelsOf.get(store) ?? Object.fromEntries(store.labels);
-  labelsOf.set(store, labels);
+  const labels = labelsByStore.get(store) ?? Object.fromEntries(store.labels);
+  labelsByStore.set(store, labels);
   return { id, labels };
 }
 
@@ -78,28 +78,28 @@ export function tiflashRule(count: number): PlacementRule {
 export function placementRuleFitter(
   imported: ImportedCluster,
 ): (region: Region) => RegionFit<StoreReplica> | null {
-  const known = fitsOf.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();
-  fitsOf.set(imported, known);
-  const shapes = new Map<PlacementRule, number>();
+  const cachedFits = fitsByCluster.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();
+  fitsByCluster.set(imported, cachedFits);
+  const shapeIds = new Map<PlacementRule, number>();
   const numbers = new Map<string, number>();
   for (const rule of imported.rules) {
     const shape = ruleShapeKey(rule);
     numbers.set(shape, numbers.get(shape) ?? numbers.size);
-    shapes.set(rule, numbers.get(shape) ?? 0);
+    shapeIds.set(rule, numbers.get(shape) ?? 0);
   }
   return (region) => {
     const rules = rulesOfRegion(region, imported);
-    const silent = unresponsiveStoresOf(region, imported);
+    const silentStores = unresponsiveStoresOf(region, imported);
     const { voters, learners, leader } = region;
     const key = [
-      rules.map((rule) => `${shapes.get(rule)}*${rule.count}`),
+      rules.map((rule) => `${shapeIds.get(rule)}*${rule.count}`),
       voters,
       learners,
       leader,
-      silent,
+      silentStores,
     ].join(' ');
-    if (!known.has(key)) known.set(key, fit(region, rules, silent, imported));
-    return known.get(key) ?? null;
+    if (!cachedFits.has(key)) cachedFits.set(key, fit(region, rules, silentStores, imported));
+    return cachedFits.get(key) ?? null;
   };
 }
 

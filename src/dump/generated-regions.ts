@@ -26,7 +26,7 @@ export function generateRegionsForNewStores(
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';
   const settings = importedSettingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
   const { ruleList } = placementRulesInForce(readings, settings);
-  const sites = stores.map(({ id, labels }) => ({ id, labels: Object.fromEntries(labels) }));
+  const labelledStores = stores.map(({ id, labels }) => ({ id, labels: Object.fromEntries(labels) }));
   const count = Math.min(LIMITS.regions, Math.max(REGIONS_MIN, REGIONS_A_STORE * stores.length));
   const keyOf = (i: number): string => (i === 0 || i === count ? '' : encodedTidbRowKey(1, i));
   const rng = Rng.fromSeed(1);
@@ -34,7 +34,7 @@ export function generateRegionsForNewStores(
   const regions: Region[] = [];
   for (let i = 0; i < count; i++) {
     // Stores that are nearly equally full are ordered at random, or the same stores would always share Regions.
-    const order = sites
+    const orderedStores = labelledStores
       .map((site) => ({ site, load: 100 * (replicas.get(site.id) ?? 0) + rng.below(300) }))
       .sort((a, b) => a.load - b.load);
     const [start, end] = [keyOf(i), keyOf(i + 1)];
@@ -42,19 +42,31 @@ export function generateRegionsForNewStores(
       ...rule,
       count: Math.min(rule.count, LIMITS.replicas),
     }));
-    const placed = placeRegion(
+    const placedReplicas = placeRegion(
       rules,
-      order.map(({ site }) => site),
+      orderedStores.map(({ site }) => site),
     );
-    const having = (...roles: string[]): number[] =>
-      placed.flatMap(({ rule, store }) => (store !== null && roles.includes(rule.role) ? [store.id] : []));
-    const voters = having('leader', 'voter', 'follower');
-    const leader = having('leader')[0] ?? maxBy(having('voter'), (id) => -(leaders.get(id) ?? 0));
+    const storesWithRole = (...roles: string[]): number[] =>
+      placedReplicas.flatMap(({ rule, store }) =>
+        store !== null && roles.includes(rule.role) ? [store.id] : [],
+      );
+    const voters = storesWithRole('leader', 'voter', 'follower');
+    const leader =
+      storesWithRole('leader')[0] ?? maxBy(storesWithRole('voter'), (id) => -(leaders.get(id) ?? 0));
     if (leader === undefined) return [];
-    for (const id of [...voters, ...having('learner')]) addCount(replicas, id, 1);
+    for (const id of [...voters, ...storesWithRole('learner')]) addCount(replicas, id, 1);
     addCount(leaders, leader, 1);
     regions.push({
-      ...{ id: i + 1, start, end, version: 1, confVer: 1, voters, outgoing: [], learners: having('learner') },
+      ...{
+        id: i + 1,
+        start,
+        end,
+        version: 1,
+        confVer: 1,
+        voters,
+        outgoing: [],
+        learners: storesWithRole('learner'),
+      },
       ...{ leader, down: [], downMs: 0, pending: [], mib: settings.splitMib, keys: 0, written: 0, read: 0 },
     });
   }

@@ -28,7 +28,8 @@ export function mergeStoreReports<S extends Store>(reports: readonly S[], keyOf:
     group
       .toSorted((a, b) => (a.heartbeatMs ?? 0) - (b.heartbeatMs ?? 0))
       .reduce((older, newer) => {
-        const figures = older.heartbeatMs === null || older.heartbeatMs === newer.heartbeatMs ? older : newer;
+        const figuresSource =
+          older.heartbeatMs === null || older.heartbeatMs === newer.heartbeatMs ? older : newer;
         const { state = false, labels = false } = newer.lacks ?? {};
         return {
           ...newer,
@@ -42,7 +43,7 @@ export function mergeStoreReports<S extends Store>(reports: readonly S[], keyOf:
             labels: labels && older.lacks?.labels === true,
           },
           regionWeight: newer.regionWeight ?? older.regionWeight,
-          ...figuresOf(newer, figures),
+          ...figuresOf(newer, figuresSource),
         };
       }),
   );
@@ -84,43 +85,46 @@ const LAYOUT_DEFAULTS = [
 export function mergeParsedTexts(pasted: readonly ParsedText[]) {
   const [first, last] = [emptyParsedText(''), emptyParsedText('')];
   const { members, servers, extent } = serversOf(pasted);
-  const listed = mergeStoreReports(
+  const listedStores = mergeStoreReports(
     pasted.flatMap(({ stores }) => stores),
     ({ id }) => id,
   );
-  const isWhole = (kind: PastedContentKind): boolean =>
+  const isListComplete = (kind: PastedContentKind): boolean =>
     [...pasted, last].some(({ whole }) => whole.has(kind));
-  const isLikely = (kind: PastedContentKind): boolean =>
+  const isLikelyComplete = (kind: PastedContentKind): boolean =>
     pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
-  const judge = (kind: 'store' | 'region', verdict: ListCompleteness): void => {
+  const setCompleteness = (kind: 'store' | 'region', verdict: ListCompleteness): void => {
     if (verdict !== 'part') last.whole.add(kind);
     if (verdict === 'likely') last.assumed.push([`assumed.all-${kind}s`]);
   };
 
-  const mayNumber = !namesStores(pasted) && !isWhole('store') && !isLikely('store');
-  const { matched, numbered, unmatched, isCovered } = matchServers(servers, listed, mayNumber);
+  const mayNumber = !namesStores(pasted) && !isListComplete('store') && !isLikelyComplete('store');
+  const { matched, numbered, unmatched, isCovered } = matchServers(servers, listedStores, mayNumber);
   for (const store of [...matched, ...numbered]) first.stores.push(store);
   if (first.stores.length > 0) last.kinds.add('store');
   if (unmatched[0] !== undefined)
     last.assumed.push(['assumed.unmatched', unmatched[0].address, unmatched.length - 1]);
-  if (!isWhole('store')) judge('store', areAllStores(isCovered ? extent : 'part', isLikely('store')));
+  if (!isListComplete('store'))
+    setCompleteness('store', areAllStores(isCovered ? extent : 'part', isLikelyComplete('store')));
 
-  const stores = mergeStoreReports([...first.stores, ...listed], ({ id }) => id);
+  const stores = mergeStoreReports([...first.stores, ...listedStores], ({ id }) => id);
   const details = mergedDetails(pasted.flatMap((each) => each.details));
   const regions = maxByPerKey(
     pasted.flatMap((each) => each.regions.filter(({ lacks }) => lacks !== undefined)),
     ({ id }) => id,
     () => 0,
   );
-  if (!isWhole('region') && isLikely('region') && isWhole('store')) judge('region', areAll(regions, stores));
-  for (const region of completed(regions, details, stores, isWhole('region'))) last.regions.push(region);
+  if (!isListComplete('region') && isLikelyComplete('region') && isListComplete('store'))
+    setCompleteness('region', areAll(regions, stores));
+  for (const region of completed(regions, details, stores, isListComplete('region')))
+    last.regions.push(region);
 
   for (const [name, value] of pasted.flatMap(({ plannedConfig }) => [...plannedConfig]))
     first.config.set(name, value);
   const isInvented =
     numbered.length > 0 &&
-    listed.length === 0 &&
-    isWhole('store') &&
+    listedStores.length === 0 &&
+    isListComplete('store') &&
     pasted.every(({ kinds }) => [...kinds].every((kind) => WITHOUT_IDS.includes(kind)));
   if (isInvented) {
     for (const [name, value] of LAYOUT_DEFAULTS) if (!first.config.has(name)) first.config.set(name, value);
@@ -146,29 +150,34 @@ function matchServers(
   listed: readonly Store[],
   mayNumber: boolean,
 ) {
-  const matched: Store[] = [];
-  const others: ServerKnownByAddress[] = [];
+  const matchedStores: Store[] = [];
+  const otherServers: ServerKnownByAddress[] = [];
   for (const server of servers) {
     // Earlier stores on the same machine had the same address, so take the newest store that is no tombstone.
     const store = maxBy(
       listed.filter((each) => isAtServerAddress(each, server)),
       ({ id, state }) => (state === 'Tombstone' ? 0 : id),
     );
-    if (store === undefined) others.push(server);
-    else matched.push({ ...server, id: store.id });
+    if (store === undefined) otherServers.push(server);
+    else matchedStores.push({ ...server, id: store.id });
   }
-  const covers = listed.every(
+  const coversListedStores = listed.every(
     (store) => store.state === 'Tombstone' || servers.some((server) => isAtServerAddress(store, server)),
   );
-  const adds = covers && mayNumber;
+  const addsStores = coversListedStores && mayNumber;
   const lastId = maxBy(listed, ({ id }) => id)?.id ?? 0;
-  const numbered = (adds ? others : []).map((server, i): Store => ({
+  const numberedStores = (addsStores ? otherServers : []).map((server, i): Store => ({
     ...server,
     id: lastId + i + 1,
     lacks: { ...server.lacks, id: true },
   }));
-  const unmatched = adds ? [] : others.filter(({ state }) => state !== 'Tombstone');
-  return { matched, numbered, unmatched, isCovered: servers.length > 0 && covers && unmatched.length === 0 };
+  const unmatchedServers = addsStores ? [] : otherServers.filter(({ state }) => state !== 'Tombstone');
+  return {
+    matched: matchedStores,
+    numbered: numberedStores,
+    unmatched: unmatchedServers,
+    isCovered: servers.length > 0 && coversListedStores && unmatchedServers.length === 0,
+  };
 }
 
 /**
@@ -200,20 +209,23 @@ function serversOf(pasted: readonly ParsedText[]) {
   const lists = pasted
     .flatMap(({ serverLists }) => serverLists)
     .sort((a, b) => Number(b.isPlanned) - Number(a.isPlanned));
-  const all = lists.flatMap(({ servers }) => servers);
-  const own = (list: (typeof lists)[number] | undefined, isMember: boolean): ServerKnownByAddress[] => {
+  const allServers = lists.flatMap(({ servers }) => servers);
+  const serversOfList = (
+    list: (typeof lists)[number] | undefined,
+    isMember: boolean,
+  ): ServerKnownByAddress[] => {
     const isWanted = ({ role }: ServerKnownByAddress): boolean => (role === 'pd') === isMember;
     const known =
       list === undefined
-        ? all
+        ? allServers
         : lists
             .slice(list.isPlanned ? 0 : lists.indexOf(list))
             .filter((each) => each === list || each.isPlanned === list.isPlanned)
             .flatMap(({ servers }) => servers);
     const keyOf = (server: ServerKnownByAddress): string | undefined =>
       known.find((each) => isAtServerAddress(server, each))?.address;
-    const matched = all.filter((server) => isWanted(server) && keyOf(server) !== undefined);
-    return mergeStoreReports(matched, keyOf);
+    const matchedServers = allServers.filter((server) => isWanted(server) && keyOf(server) !== undefined);
+    return mergeStoreReports(matchedServers, keyOf);
   };
   const ofStores = lists.findLast(
     ({ extent, servers }) => extent !== 'part' && servers.some(({ role }) => role === 'tikv'),
@@ -222,8 +234,8 @@ function serversOf(pasted: readonly ParsedText[]) {
     ({ hasAllMembers, servers }) => hasAllMembers && servers.some(({ role }) => role === 'pd'),
   );
   return {
-    servers: own(ofStores, false),
-    members: ofMembers === undefined ? [] : own(ofMembers, true),
+    servers: serversOfList(ofStores, false),
+    members: ofMembers === undefined ? [] : serversOfList(ofMembers, true),
     extent: ofStores?.extent ?? 'part',
   };
 }
@@ -233,29 +245,30 @@ const COUNT_SLACK = 0.02;
 
 /** Returns whether a list of Regions without keys is complete, by comparing it with the stores' counts. */
 function areAll(regions: readonly Region[], stores: readonly Store[]): ListCompleteness {
-  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
-  const agrees = (listed: number, counted: number) =>
+  const tikvStores = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const countsAgree = (listed: number, counted: number) =>
     listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';
-  if (tikv.every(({ leaders }) => leaders !== null) && !storesLackLeaders(tikv))
-    return agrees(
+  if (tikvStores.every(({ leaders }) => leaders !== null) && !storesLackLeaders(tikvStores))
+    return countsAgree(
       regions.length,
-      sum(filterByNonNullFields(tikv, 'leaders'), ({ leaders }) => leaders),
+      sum(filterByNonNullFields(tikvStores, 'leaders'), ({ leaders }) => leaders),
     );
-  const held = regions.flatMap(({ voters, learners }) => [...voters, ...learners]);
-  if (tikv.every(({ replicas }) => replicas !== null))
-    return agrees(
-      held.length,
-      sum(filterByNonNullFields(tikv, 'replicas'), ({ replicas }) => replicas),
+  const replicaStoreIds = regions.flatMap(({ voters, learners }) => [...voters, ...learners]);
+  if (tikvStores.every(({ replicas }) => replicas !== null))
+    return countsAgree(
+      replicaStoreIds.length,
+      sum(filterByNonNullFields(tikvStores, 'replicas'), ({ replicas }) => replicas),
     );
-  return regions.length >= tikv.length && tikv.every(({ id, state }) => state !== 'Up' || held.includes(id))
+  return regions.length >= tikvStores.length &&
+    tikvStores.every(({ id, state }) => state !== 'Up' || replicaStoreIds.includes(id))
     ? 'likely'
     : 'part';
 }
 
 function mergedDetails(details: readonly PartialRegionInfo[]): ReadonlyMap<number, PartialRegionInfo> {
-  const merged = new Map<number, PartialRegionInfo>();
-  for (const detail of details) merged.set(detail.id, { ...merged.get(detail.id), ...detail });
-  return merged;
+  const mergedRegions = new Map<number, PartialRegionInfo>();
+  for (const detail of details) mergedRegions.set(detail.id, { ...mergedRegions.get(detail.id), ...detail });
+  return mergedRegions;
 }
 
 /** Completes Regions from a SQL table or from jq: sizes and keys come from other tables, and replicas on TiFlash become learners. */
@@ -280,7 +293,7 @@ function completed(
       learners.length < region.voters.length ? region.voters.filter((id) => !tiflash.has(id)) : region.voters;
     const hasLeader = region.lacks?.leader !== true;
     const leader = hasLeader ? region.leader : (named ?? 0);
-    const isLed = hasLeader || voters.includes(leader);
+    const isLeaderKnown = hasLeader || voters.includes(leader);
     return {
       ...{
         ...region,
@@ -289,8 +302,8 @@ function completed(
         learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
       },
       ...(takesKeys ? {} : { start: region.start, end: region.end }),
-      leader: isLed ? leader : fallbackLeader(region.id, voters),
-      lacks: { ...region.lacks, leader: !isLed },
+      leader: isLeaderKnown ? leader : fallbackLeader(region.id, voters),
+      lacks: { ...region.lacks, leader: !isLeaderKnown },
     };
   });
 }

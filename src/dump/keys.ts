@@ -1,6 +1,6 @@
 /** Reads keys as PD prints them. Keys are kept as lower-case hexadecimal text, which sorts as the bytes do. */
 
-const GROUP = 16;
+const GROUP_HEX_DIGITS = 16;
 const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13 };
 
 /** Parses a key in hexadecimal, or in Go's escapes as printed up to v2.1. Null if the text is neither. */
@@ -9,9 +9,9 @@ export function readKey(text: string): string | null {
   if (!text.includes('\\')) return null;
   return text.replaceAll(/\\x[\da-f]{2}|\\[0-3][0-7]{2}|\\?./gis, (piece) => {
     const last = piece.charCodeAt(piece.length - 1);
-    const numbered =
+    const numericEscape =
       piece[1] === 'x' ? Number.parseInt(piece.slice(2), 16) : Number.parseInt(piece.slice(1), 8);
-    const byte = piece.length === 4 ? numbered : (ESCAPES[piece.slice(1)] ?? last);
+    const byte = piece.length === 4 ? numericEscape : (ESCAPES[piece.slice(1)] ?? last);
     return (byte & 0xff).toString(16).padStart(2, '0');
   });
 }
@@ -19,11 +19,12 @@ export function readKey(text: string): string | null {
 /** Decodes a memcomparable key and drops any timestamp after it. Returns the key unchanged if it is not memcomparable. */
 export function decodeHexKey(key: string): string {
   let out = '';
-  for (let i = 0; i + GROUP < key.length; i += GROUP + 2) {
-    const pad = 2 * (0xff - Number.parseInt(key.slice(i + GROUP, i + GROUP + 2), 16));
-    if (pad > GROUP) return key;
-    out += key.slice(i, i + GROUP - pad);
-    if (pad > 0) return out;
+  for (let i = 0; i + GROUP_HEX_DIGITS < key.length; i += GROUP_HEX_DIGITS + 2) {
+    const paddingDigits =
+      2 * (0xff - Number.parseInt(key.slice(i + GROUP_HEX_DIGITS, i + GROUP_HEX_DIGITS + 2), 16));
+    if (paddingDigits > GROUP_HEX_DIGITS) return key;
+    out += key.slice(i, i + GROUP_HEX_DIGITS - paddingDigits);
+    if (paddingDigits > 0) return out;
   }
   return key;
 }
@@ -46,9 +47,9 @@ export interface TableKey {
 
 /** Reads a decoded key of TiDB: `t`, and the table's id with its sign bit flipped. */
 export function parseTableKey(userKey: string): TableKey | null {
-  const found = /^(?:78(.{6}))?74800(.{13})(.*)$/.exec(userKey);
-  if (found === null) return null;
-  const [, keyspace = '', table = '', rest = ''] = found;
+  const keyMatch = /^(?:78(.{6}))?74800(.{13})(.*)$/.exec(userKey);
+  if (keyMatch === null) return null;
+  const [, keyspace = '', table = '', rest = ''] = keyMatch;
   const row = /^5f72800(.{13})$/.exec(rest)?.[1];
   return {
     keyspace,
@@ -60,15 +61,15 @@ export function parseTableKey(userKey: string): TableKey | null {
 
 /** Returns an id of the key's table, equal for all keys of one table; '' for a key outside of tables. */
 export function tableOfEncodedKey(key: string): string {
-  const found = parseTableKey(decodeHexKey(key));
-  return found === null ? '' : `${found.keyspace}/${found.table}`;
+  const tableKey = parseTableKey(decodeHexKey(key));
+  return tableKey === null ? '' : `${tableKey.keyspace}/${tableKey.table}`;
 }
 
 /** Formats a key for display as TiDB does, such as `t60_r120000`. */
 export function describeKey(key: string): string {
   const userKey = decodeHexKey(key);
-  const found = parseTableKey(userKey);
-  if (found === null) return printableText(userKey) ?? userKey;
-  const rest = found.rest.replace(/^5f72/, '_r').replace(/^5f69/, '_i');
-  return `t${found.table}${found.row === null ? rest : `_r${found.row}`}`;
+  const tableKey = parseTableKey(userKey);
+  if (tableKey === null) return printableText(userKey) ?? userKey;
+  const rest = tableKey.rest.replace(/^5f72/, '_r').replace(/^5f69/, '_i');
+  return `t${tableKey.table}${tableKey.row === null ? rest : `_r${tableKey.row}`}`;
 }

@@ -9,15 +9,15 @@ import type { Sentence } from './words/index.ts';
 /** An upper bound on the share of Regions that PD is moving at one time. Each of those Regions has one extra replica for a while. */
 export const MOVING_REGIONS_SHARE = 0.05;
 
-const known = new WeakMap<ImportedCluster, Sentence | false>();
+const warningCache = new WeakMap<ImportedCluster, Sentence | false>();
 
 /**
  * Returns a warning if the texts hint at placement rules that were not pasted, with the command that prints the rules. False if there is no
  * such hint.
  */
 export function missingRulesWarning(imported: ImportedCluster): Sentence | false {
-  const doubt = known.get(imported) ?? findDoubt(imported);
-  known.set(imported, doubt);
+  const doubt = warningCache.get(imported) ?? findDoubt(imported);
+  warningCache.set(imported, doubt);
   return doubt;
 }
 
@@ -33,24 +33,27 @@ function findDoubt(imported: ImportedCluster): Sentence | false {
   const { maxReplicas } = settings;
   const isCommon = (some: readonly Region[]): boolean =>
     some.length > Math.max(1, MOVING_REGIONS_SHARE * regions.length);
-  const settled = regions.filter(
+  const settledRegions = regions.filter(
     ({ outgoing, pending, down }) => outgoing.length + pending.length + down.length === 0,
   );
   // Find the Regions whose number of voters suggests a placement rule that was not pasted. Too few voters may come from a fault instead, so
   // that counts only if at least three remain and at least two are missing.
-  const other = settled.filter(
+  const deviatingRegions = settledRegions.filter(
     ({ voters: { length } }) => length > maxReplicas || (length >= 3 && length <= maxReplicas - 2),
   );
-  if (isCommon(other) || other.some(({ voters }) => Math.abs(voters.length - maxReplicas) > 1))
-    return ['doubt.voters', idsOf(other), maxReplicas];
-  const learning = settled.filter(({ learners }) =>
+  if (
+    isCommon(deviatingRegions) ||
+    deviatingRegions.some(({ voters }) => Math.abs(voters.length - maxReplicas) > 1)
+  )
+    return ['doubt.voters', idsOf(deviatingRegions), maxReplicas];
+  const regionsWithLearners = settledRegions.filter(({ learners }) =>
     learners.some((id) => imported.stores.has(id) && !isTiflash(imported.stores.get(id))),
   );
-  if (isCommon(learning)) return ['doubt.learners', idsOf(learning)];
-  const each =
+  if (isCommon(regionsWithLearners)) return ['doubt.learners', idsOf(regionsWithLearners)];
+  const replicaCount =
     imported.whole.has('store') && !imported.whole.has('region') ? replicasPerRegion(imported.tikv) : null;
-  if (each !== null && each > maxReplicas + REPLICA_COUNT_TOLERANCE)
-    return ['doubt.counts', each, maxReplicas];
-  const reserved = imported.tikv.filter(({ id }) => !meetsConstraints(labelledStore(id, imported)));
-  return reserved.length > 0 && ['doubt.reserved', idsOf(reserved)];
+  if (replicaCount !== null && replicaCount > maxReplicas + REPLICA_COUNT_TOLERANCE)
+    return ['doubt.counts', replicaCount, maxReplicas];
+  const reservedStores = imported.tikv.filter(({ id }) => !meetsConstraints(labelledStore(id, imported)));
+  return reservedStores.length > 0 && ['doubt.reserved', idsOf(reservedStores)];
 }

@@ -44,25 +44,30 @@ const lastOfEach = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
 /** Returns the placement rules that PD applies. Rules carry no time, so a later list of all rules replaces those pasted before it. */
 export function placementRulesInForce(readings: readonly ParsedText[], settings: ImportedSettings) {
   const from = readings.findLastIndex(({ whole }) => whole.has('rules'));
-  const pasted = lastOfEach(
+  const pastedRules = lastOfEach(
     settings.usesRules ? readings.slice(Math.max(0, from)).flatMap(({ placement }) => placement.rules) : [],
     ruleName,
   );
-  const given = lastOfEach(
+  const pastedGroups = lastOfEach(
     readings.flatMap(({ placement }) => placement.groups),
     ({ id }) => id,
   );
-  const others = unique(pasted.map(ruleGroupOf)).filter((group) => !given.some(({ id }) => id === group));
-  const ruleGroups = [...given, ...others.map((id) => usualGroup(id, pasted))];
+  const otherGroupIds = unique(pastedRules.map(ruleGroupOf)).filter(
+    (group) => !pastedGroups.some(({ id }) => id === group),
+  );
+  const ruleGroups = [...pastedGroups, ...otherGroupIds.map((id) => usualGroup(id, pastedRules))];
   // PD refuses rules that leave a range without a voter, so a list that does so must be incomplete.
   const hasRules =
     from >= 0 &&
-    buildRuleList(pasted, ruleGroups).every(({ rules }) =>
+    buildRuleList(pastedRules, ruleGroups).every(({ rules }) =>
       rules.some(({ role }) => role === 'voter' || role === 'leader'),
     );
   const { maxReplicas, locationLabels, isolationLevel } = settings;
-  const usual = defaultRule(maxReplicas, { locationLabels: locationLabels.filter(Boolean), isolationLevel });
-  const rules = hasRules || pasted.some(isDefaultRule) ? pasted : [usual, ...pasted];
+  const fallbackRule = defaultRule(maxReplicas, {
+    locationLabels: locationLabels.filter(Boolean),
+    isolationLevel,
+  });
+  const rules = hasRules || pastedRules.some(isDefaultRule) ? pastedRules : [fallbackRule, ...pastedRules];
   return {
     /**
      * The placement rules. PD's default rule is added, unless that rule or all rules were pasted. Keys are hexadecimal, like those of
@@ -77,7 +82,7 @@ export function placementRulesInForce(readings: readonly ParsedText[], settings:
     /** The rule groups for which the texts do not say whether they override other groups. */
     unknownGroups: readings.some(({ whole }) => whole.has('rule-groups'))
       ? []
-      : others.filter((id) => id !== 'pd' && id !== 'tiflash' && !TIDB_GROUP.test(id)),
+      : otherGroupIds.filter((id) => id !== 'pd' && id !== 'tiflash' && !TIDB_GROUP.test(id)),
     policies: lastOfEach(
       readings.flatMap(({ placement }) => placement.policies),
       ({ target }) => target,
@@ -87,9 +92,13 @@ export function placementRulesInForce(readings: readonly ParsedText[], settings:
 
 /** Infers a rule group that was not pasted. The group of a TiDB partition takes the index of its rules, which is higher than a table's. */
 function usualGroup(id: string, rules: readonly PlacementRule[]): RuleGroup {
-  const override = TIDB_GROUP.test(id);
-  const own = rules.find((rule) => ruleGroupOf(rule) === id)?.index ?? 0;
-  return { id, index: GROUP_INDEX.get(id) ?? (override ? Math.max(TABLE_INDEX, own) : 0), override };
+  const isOverride = TIDB_GROUP.test(id);
+  const groupIndex = rules.find((rule) => ruleGroupOf(rule) === id)?.index ?? 0;
+  return {
+    id,
+    index: GROUP_INDEX.get(id) ?? (isOverride ? Math.max(TABLE_INDEX, groupIndex) : 0),
+    override: isOverride,
+  };
 }
 
 /** Returns each store's limits. A store without a pasted limit gets PD's default, with `remove-peer` lifted if the store is Offline. */
@@ -98,15 +107,17 @@ export function storeLimitsOf(
   stores: readonly Store[],
   config: ReadonlyMap<string, string>,
 ): ReadonlyMap<number, StoreLimit & { readonly isPasted: boolean }> {
-  const pasted = new Map(readings.flatMap(({ placement }) => [...placement.limits]));
+  const pastedLimits = new Map(readings.flatMap(({ placement }) => [...placement.limits]));
   // Up to v4.0.1, one setting gives the limit of all stores.
   const rate = asNonNegativeNumber(config.get('store-balance-rate')) || null;
   return new Map(
     stores.map((store) => {
-      const usual = rate ?? (isTiflash(store) ? TIFLASH_LIMIT : TIKV_LIMIT);
-      const { addPeer = usual, removePeer = store.state === 'Offline' ? LIFTED_STORE_LIMIT : usual } =
-        pasted.get(store.id) ?? {};
-      const isPasted = pasted.has(store.id) || rate !== null;
+      const defaultLimit = rate ?? (isTiflash(store) ? TIFLASH_LIMIT : TIKV_LIMIT);
+      const {
+        addPeer = defaultLimit,
+        removePeer = store.state === 'Offline' ? LIFTED_STORE_LIMIT : defaultLimit,
+      } = pastedLimits.get(store.id) ?? {};
+      const isPasted = pastedLimits.has(store.id) || rate !== null;
       return [
         store.id,
         { addPeer: addPeer || LIFTED_STORE_LIMIT, removePeer: removePeer || LIFTED_STORE_LIMIT, isPasted },

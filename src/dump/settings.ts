@@ -9,57 +9,58 @@ export type ImportedSettings = ReturnType<typeof importedSettingsOf>;
  * default for `max-replicas`.
  */
 export function importedSettingsOf(config: ReadonlyMap<string, string>, version: string, voters: number) {
-  const figure = (name: string, usual: number): number => asNonNegativeNumber(config.get(name)) ?? usual;
-  const flag = (name: string, usual: boolean): boolean =>
+  const numberSetting = (name: string, usual: number): number =>
+    asNonNegativeNumber(config.get(name)) ?? usual;
+  const booleanSetting = (name: string, usual: boolean): boolean =>
     (config.get(name) ?? String(usual)).toLowerCase() === 'true';
   const defaults = defaultsOf(version);
-  const mergeMib = figure('max-merge-region-size', defaults.mergeMib);
+  const mergeMib = numberSetting('max-merge-region-size', defaults.mergeMib);
   return {
-    maxReplicas: figure('max-replicas', voters) || voters,
+    maxReplicas: numberSetting('max-replicas', voters) || voters,
     locationLabels: (config.get('location-labels') ?? '')
       .toLowerCase()
       .split(',')
       .map((label) => label.trim()),
     isolationLevel: (config.get('isolation-level') ?? '').toLowerCase(),
-    usesRules: flag('enable-placement-rules', true),
+    usesRules: booleanSetting('enable-placement-rules', true),
     mergeMib,
-    mergeKeys: figure('max-merge-region-keys', 0) || mergeMib * KEYS_PER_MIB,
+    mergeKeys: numberSetting('max-merge-region-keys', 0) || mergeMib * KEYS_PER_MIB,
     // The Region split size is a TiKV setting, which PD never prints. Without a version, infer it from the merge size, whose default grew
     // in the same release.
     splitMib: version === '' && mergeMib <= 20 ? 96 : defaults.splitMib,
     crossTableMerge:
-      flag('enable-cross-table-merge', defaults.crossTableMerge) ||
+      booleanSetting('enable-cross-table-merge', defaults.crossTableMerge) ||
       (config.get('key-type') ?? 'table') !== 'table',
-    oneWayMerge: flag('enable-one-way-merge', false),
+    oneWayMerge: booleanSetting('enable-one-way-merge', false),
     splitMergeMs: parseDurationMs(config.get('split-merge-interval')) ?? HOUR,
     storeDownMs: parseDurationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
-    lowSpaceRatio: figure('low-space-ratio', 0.8),
-    highSpaceRatio: figure('high-space-ratio', 0.7),
+    lowSpaceRatio: numberSetting('low-space-ratio', 0.8),
+    highSpaceRatio: numberSetting('high-space-ratio', 0.7),
     // A cluster that was upgraded from v4 has an empty score formula, which PD treats as v1.
     scoreFormula:
       (config.get('region-score-formula-version') ?? defaults.scoreFormula) === 'v2'
         ? ('v2' as const)
         : ('v1' as const),
-    isHalted: flag('halt-scheduling', false),
+    isHalted: booleanSetting('halt-scheduling', false),
     /** The switches of the replica checker that are off. That checker replaces the rule checker if placement rules are disabled. */
-    repairsOff: flag('enable-placement-rules', true)
+    repairsOff: booleanSetting('enable-placement-rules', true)
       ? []
-      : Object.values(REPAIR_SWITCHES).filter((name) => !flag(name, true)),
+      : Object.values(REPAIR_SWITCHES).filter((name) => !booleanSetting(name, true)),
     /** True if PD refuses a `store delete` that would leave too few stores. */
     guardsDelete: defaults.guardsDelete,
     /** A store with fewer replicas than this is not full as long as it has 8 GiB free. */
     fewReplicas: defaults.fewReplicas,
-    maxSnapshots: figure('max-snapshot-count', defaults.maxSnapshots),
-    maxPendingPeers: figure('max-pending-peer-count', defaults.maxPendingPeers),
+    maxSnapshots: numberSetting('max-snapshot-count', defaults.maxSnapshots),
+    maxPendingPeers: numberSetting('max-pending-peer-count', defaults.maxPendingPeers),
     /** False with `store-limit-version` v2, in which the speed of snapshots sets the pace and store limits do not apply. */
     usesStoreLimits: config.get('store-limit-version') !== 'v2',
-    tolerantSizeRatio: figure('tolerant-size-ratio', 0),
+    tolerantSizeRatio: numberSetting('tolerant-size-ratio', 0),
     leadersBySize: (config.get('leader-schedule-policy') ?? defaults.leaderPolicy) === 'size',
-    leaderLimit: figure('leader-schedule-limit', 4),
-    regionLimit: figure('region-schedule-limit', 2_048),
-    replicaLimit: figure('replica-schedule-limit', 64),
-    mergeLimit: figure('merge-schedule-limit', 8),
-    hotLimit: figure('hot-region-schedule-limit', 4),
+    leaderLimit: numberSetting('leader-schedule-limit', 4),
+    regionLimit: numberSetting('region-schedule-limit', 2_048),
+    replicaLimit: numberSetting('replica-schedule-limit', 64),
+    mergeLimit: numberSetting('merge-schedule-limit', 8),
+    hotLimit: numberSetting('hot-region-schedule-limit', 4),
   };
 }
 

@@ -40,10 +40,10 @@ export function logLine(
   fields: Readonly<Record<string, string | number>>,
   time = '18:00:00',
 ): string {
-  const rest = Object.entries(fields).map(
+  const fieldTexts = Object.entries(fields).map(
     ([name, value]) => `[${name}=${/[\s"[]/.test(String(value)) ? JSON.stringify(value) : value}]`,
   );
-  return `[2025/03/04 ${time}.000 +08:00] [WARN] [file.go:12] ["${message}"] ${rest.join(' ')}\n`;
+  return `[2025/03/04 ${time}.000 +08:00] [WARN] [file.go:12] ["${message}"] ${fieldTexts.join(' ')}\n`;
 }
 
 /**
@@ -71,11 +71,11 @@ export function slowTableLine(checkpoint: number, resolved: number, stages: read
 export function safePointText(
   ...points: (readonly [service: string, tso: string, leftS?: number])[]
 ): string {
-  const list = points.map(
+  const safePointTexts = points.map(
     ([service, at, leftS]) =>
       `  {"service_id": "${service}", "expired_at": ${leftS === undefined ? '9223372036854775807' : NOW_S + leftS}, "safe_point": ${at}}`,
   );
-  return `{"service_gc_safe_points": [\n${list.join(',\n')}\n]}\n`;
+  return `{"service_gc_safe_points": [\n${safePointTexts.join(',\n')}\n]}\n`;
 }
 
 export const changefeedText = (

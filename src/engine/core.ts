@@ -96,8 +96,8 @@ interface History {
 
 /** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
 export function createEngineCore(scenario: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
-  const started = startRun(scenario, options.history, options.memoryBytes);
-  return started.ok ? ok(new EngineCore(started.value, options)) : started;
+  const startResult = startRun(scenario, options.history, options.memoryBytes);
+  return startResult.ok ? ok(new EngineCore(startResult.value, options)) : startResult;
 }
 
 /** Plays, seeks and changes a run. Contains no English text: `readings.ts` has that, and `engine.ts` joins the two. */
@@ -243,23 +243,23 @@ export class EngineCore implements Omit<
   advance(goal: SimTime, itemsMax = Infinity, sparse = false): AdvanceResult {
     // Simulated time is in whole microseconds, but the page's playhead may be fractional.
     const until = Math.floor(goal);
-    let handled = 0;
+    let handledCount = 0;
     const { history, run } = this;
-    if (until < run.world.now) return { at: this.at, ended: this.ended, handled };
+    if (until < run.world.now) return { at: this.at, ended: this.ended, handled: handledCount };
     if (history === null) {
-      handled = run.advance(until, itemsMax);
+      handledCount = run.advance(until, itemsMax);
       this.note();
-      return { at: this.at, ended: this.ended, handled };
+      return { at: this.at, ended: this.ended, handled: handledCount };
     }
     const spacing = sparse ? SPARSE_KEYFRAME_SPACING : KEYFRAME_SPACING;
     for (;;) {
-      const portion = Math.min(itemsMax - handled, history.keyframes.itemsLeft(run, spacing));
-      const count = run.advance(until, portion);
-      handled += count;
+      const batchSize = Math.min(itemsMax - handledCount, history.keyframes.itemsLeft(run, spacing));
+      const count = run.advance(until, batchSize);
+      handledCount += count;
       this.note(spacing);
-      if (count < portion || handled >= itemsMax || this.hasMet) break;
+      if (count < batchSize || handledCount >= itemsMax || this.hasMet) break;
     }
-    return { at: this.at, ended: this.ended, handled };
+    return { at: this.at, ended: this.ended, handled: handledCount };
   }
 
   advanceUntil(
@@ -268,14 +268,14 @@ export class EngineCore implements Omit<
     until: SimTime,
     itemsMax = Infinity,
   ): AdvanceResult & { readonly met: string | null } {
-    const waiting = new ConditionWatcher(condition, this.run, describe);
-    this.waiting = waiting;
+    const watcher = new ConditionWatcher(condition, this.run, describe);
+    this.waiting = watcher;
     // A caption at a fixed time leaves no trace record, so stop at its time explicitly.
     const beats = condition.on === 'caption' ? this.document.beats : [];
     const timedAt = Math.min(...beats.flatMap(({ on }) => ('at' in on && on.at > this.at ? on.at : [])));
     try {
-      const advanced = this.advance(Math.min(until, timedAt), itemsMax);
-      return { ...advanced, met: waiting.met ?? (this.at === timedAt ? this.caption().caption : null) };
+      const advanceResult = this.advance(Math.min(until, timedAt), itemsMax);
+      return { ...advanceResult, met: watcher.met ?? (this.at === timedAt ? this.caption().caption : null) };
     } finally {
       this.waiting = null;
     }
@@ -288,17 +288,18 @@ export class EngineCore implements Omit<
       if (!this.run.step()) break;
       if (what === 'event') break;
       // Stop only if the message or tick was really handled: a command or a metric sample due at the same time may have come first.
-      const isIt =
+      const isMatch =
         what === 'message' ? next?.type === 'deliver' : next?.type === 'timer' && next.timer?.kind === 'tick';
-      if (isIt && this.run.world.handled > handled) break;
+      if (isMatch && this.run.world.handled > handled) break;
     }
     this.note();
   }
 
   seek(at: SimTime): void {
-    const goal = Math.floor(Math.max(0, Math.min(at, this.document.untilUs)));
-    if (goal < this.at || this.history?.keyframes.hasNearer(this.run, goal) === true) this.restore(goal);
-    this.advance(goal);
+    const targetAt = Math.floor(Math.max(0, Math.min(at, this.document.untilUs)));
+    if (targetAt < this.at || this.history?.keyframes.hasNearer(this.run, targetAt) === true)
+      this.restore(targetAt);
+    this.advance(targetAt);
   }
 
   act(action: Action): Result<null, RefusalStatement> {
@@ -345,10 +346,10 @@ export class EngineCore implements Omit<
     for (const { at, do: actionName } of commands)
       if (!Number.isInteger(at) || at < 0 || at > untilUs)
         return fail(['no.moment', actionName, at, untilUs]);
-    const sorted = sortCommands(commands);
-    const differsAt = firstDifferingTime(document.commands, sorted);
+    const sortedCommands = sortCommands(commands);
+    const differsAt = firstDifferingTime(document.commands, sortedCommands);
     const { at } = this;
-    this.setCommands(sorted);
+    this.setCommands(sortedCommands);
     // Changing the time of the last command can change earlier trace records, because that time decides when the run counts as finished
     // (drained).
     const [lastBefore, last] = [lastCommandAt(document), lastCommandAt(this.document)];
@@ -357,7 +358,8 @@ export class EngineCore implements Omit<
         ? Infinity
         : Math.max(this.idleState.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
     // Adding or removing `continueRun` changes whether and when the run ends.
-    const isEndMoved = document.commands.some(isContinueRunCommand) !== sorted.some(isContinueRunCommand);
+    const isEndMoved =
+      document.commands.some(isContinueRunCommand) !== sortedCommands.some(isContinueRunCommand);
     const endsAt = isEndMoved
       ? Math.min(this.idleState.firstQuietAt ?? Infinity, this.newestAt, untilUs)
       : Infinity;
@@ -431,9 +433,9 @@ export class EngineCore implements Omit<
 
   marks(): readonly TimeAxisMark[] {
     const { marks } = this.analysisHistory.analysis;
-    const worded = this.wordedMarks.get(marks) ?? withCaptionText(marks, this.document.beats);
-    this.wordedMarks.set(marks, worded);
-    return worded;
+    const captionedMarks = this.wordedMarks.get(marks) ?? withCaptionText(marks, this.document.beats);
+    this.wordedMarks.set(marks, captionedMarks);
+    return captionedMarks;
   }
 
   caption(): Caption {
@@ -625,9 +627,9 @@ export class EngineCore implements Omit<
     const traceLength = world.traceLength;
     const hadDrained = this.drained;
     if (this.history === null) {
-      const started = startRun(this.document, false, options.memoryBytes);
-      assert(started.ok, 'a cluster that was built before cannot be built again');
-      this.run = started.value;
+      const startResult = startRun(this.document, false, options.memoryBytes);
+      assert(startResult.ok, 'a cluster that was built before cannot be built again');
+      this.run = startResult.value;
       this.analysisHistory = new AnalysisHistory(this.document, false, options.checks);
       this.listen();
     } else {
@@ -677,8 +679,8 @@ export class EngineCore implements Omit<
   /** After a seek back, discards everything computed beyond the current time, including the later commands. */
   private dropFuture(): void {
     const { history, run } = this;
-    const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
-    if (!isPast || history === null) return;
+    const isReplaying = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
+    if (!isReplaying || history === null) return;
     this.setCommands(this.document.commands.slice(0, run.schedule.executed));
     this.cut();
   }
@@ -703,10 +705,10 @@ export class EngineCore implements Omit<
     const { run, history } = this;
     run.checker = this.analysisHistory;
     run.listener = (record) => {
-      const isNew = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
-      history?.trace.note(record, isNew);
-      if (isNew) history?.journal.note(record);
-      if (isNew) this.onRecord?.(record);
+      const isNewRecord = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
+      history?.trace.note(record, isNewRecord);
+      if (isNewRecord) history?.journal.note(record);
+      if (isNewRecord) this.onRecord?.(record);
       if (this.waiting?.onRecord(record) === true) run.halt();
     };
     run.world.onSometimes = (id, process, region, at) => {

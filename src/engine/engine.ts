@@ -14,15 +14,15 @@ import { startRun } from './run/start.ts';
 
 /** Builds the cluster of a document, and returns an engine at time 0. Fails with a one-line message if the cluster cannot be built. */
 export function createEngine(scenario: ScenarioDoc, options: EngineOptions): Result<Engine> {
-  const started = startRun(scenario, options.history, options.memoryBytes);
-  return started.ok ? ok(new WholeEngine(started.value, options)) : started;
+  const startResult = startRun(scenario, options.history, options.memoryBytes);
+  return startResult.ok ? ok(new WholeEngine(startResult.value, options)) : startResult;
 }
 
 /** The engine core together with the queries of `readings.ts`. The page's worker has only the core, and loads those queries on first use. */
 class WholeEngine extends EngineCore implements Engine {
   inspect(ref: EntityRef): ReturnType<Engine['inspect']> {
-    const found = inspectEntity(this, ref);
-    return found === null ? null : formatInspection(found, english);
+    const inspection = inspectEntity(this, ref);
+    return inspection === null ? null : formatInspection(inspection, english);
   }
 
   details(ref: EntityRef): ReturnType<Engine['details']> {

@@ -30,9 +30,9 @@ export function withLoadEndingAt(scenario: ScenarioDoc, endAtUs: number): Scenar
 
 /** Creates an engine at the beginning of a run; throws if the document is invalid. Tests only. */
 export function engineOf(scenario: ScenarioDoc, history = true): Engine {
-  const built = createEngine(scenario, { history });
-  if (!built.ok) throw new Error(built.error);
-  return built.value;
+  const engineResult = createEngine(scenario, { history });
+  if (!engineResult.ok) throw new Error(engineResult.error);
+  return engineResult.value;
 }
 
 /** Creates an engine with history, and advances it to `until` µs. Tests only. */

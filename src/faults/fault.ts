@@ -56,29 +56,29 @@ export interface FaultParam {
 /** Longest extra delay and largest clock error: an hour, as long as a run can be. */
 const HOUR_US = 3_600_000_000;
 
-const base = { standard: null, choices: [], min: 0, max: 0 } as const;
+const paramDefaults = { standard: null, choices: [], min: 0, max: 0 } as const;
 
 export function zoneParam(name: string, words: string): FaultParam {
-  return { ...base, name, type: 'az', words };
+  return { ...paramDefaults, name, type: 'az', words };
 }
 
 export function processParam(name: string, words: string): FaultParam {
-  return { ...base, name, type: 'process', words };
+  return { ...paramDefaults, name, type: 'process', words };
 }
 
 /** Declares a parameter that names a process, or a whole zone as `az:az-1`. */
 export function endpointParam(name: string, words: string): FaultParam {
-  return { ...base, name, type: 'endpoint', words };
+  return { ...paramDefaults, name, type: 'endpoint', words };
 }
 
 /** Declares a duration parameter, given in whole µs or as a text such as `300ms`. */
 export function durationParam(name: string, words: string, standard: number): FaultParam {
-  return { ...base, name, type: 'duration', words, standard, min: 1, max: HOUR_US };
+  return { ...paramDefaults, name, type: 'duration', words, standard, min: 1, max: HOUR_US };
 }
 
 /** Declares a duration parameter that may be negative. */
 export function signedDurationParam(name: string, words: string, standard: number): FaultParam {
-  return { ...base, name, type: 'offset', words, standard, min: -HOUR_US, max: HOUR_US };
+  return { ...paramDefaults, name, type: 'offset', words, standard, min: -HOUR_US, max: HOUR_US };
 }
 
 export function numberParam(
@@ -89,7 +89,7 @@ export function numberParam(
   max: number,
   drawn: NonNullable<FaultParam['drawn']>,
 ): FaultParam {
-  return { ...base, name, type: 'number', words, standard, min, max, drawn };
+  return { ...paramDefaults, name, type: 'number', words, standard, min, max, drawn };
 }
 
 export function choiceParam(
@@ -98,7 +98,7 @@ export function choiceParam(
   choices: readonly string[],
   standard: string,
 ): FaultParam {
-  return { ...base, name, type: 'choice', words, choices, standard };
+  return { ...paramDefaults, name, type: 'choice', words, choices, standard };
 }
 
 /** Validates the given values against the parameters of fault `id`, and fills in the defaults. */
@@ -111,16 +111,16 @@ export function checkParams(
     if (!params.some((param) => param.name === name))
       return fail(['no.fault-parameter', id, name, params.map((param) => param.name).join(', ')]);
   }
-  const complete: [string, string | number][] = [];
+  const filledParams: [string, string | number][] = [];
   for (const param of params) {
     const value = given[param.name] ?? param.standard;
     if (value === null) return fail(['no.fault-value', id, param.name, expectation(param)]);
     const read = readParam(param, value);
     if (read === null)
       return fail(['no.fault-value-like', id, param.name, expectation(param), JSON.stringify(value)]);
-    complete.push([param.name, read]);
+    filledParams.push([param.name, read]);
   }
-  return ok(Object.fromEntries(complete));
+  return ok(Object.fromEntries(filledParams));
 }
 
 export function paramText(params: FaultParams, name: string): string {
@@ -131,15 +131,15 @@ export function paramNumber(params: FaultParams, name: string): number {
   return Number(must(params[name], `fault parameter ${name}`));
 }
 
-const NAME = /^[A-Za-z0-9][A-Za-z0-9_-]*$/;
+const NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9_-]*$/;
 
 function readParam(param: FaultParam, value: string | number): string | number | null {
   switch (param.type) {
     case 'az':
     case 'process':
-      return typeof value === 'string' && NAME.test(value) ? value : null;
+      return typeof value === 'string' && NAME_PATTERN.test(value) ? value : null;
     case 'endpoint':
-      return typeof value === 'string' && NAME.test(value.replace(/^az:/, '')) ? value : null;
+      return typeof value === 'string' && NAME_PATTERN.test(value.replace(/^az:/, '')) ? value : null;
     case 'choice':
       return typeof value === 'string' && param.choices.includes(value) ? value : null;
     case 'number':

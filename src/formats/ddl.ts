@@ -7,7 +7,7 @@ import { columnsOf, tableInfoOf } from './row-change.ts';
 import type { ColumnInfo, TableInfo } from './row-change.ts';
 import { quoteIdentifier } from './sql.ts';
 
-const TEXT = 'VARCHAR(255)';
+const TEXT_SQL_TYPE = 'VARCHAR(255)';
 
 /** TiDB's codes for the kinds of DDL job (ActionType). */
 export const TIDB_DDL_ACTION_CODES: Readonly<Record<DdlOp, number>> = {
@@ -34,15 +34,15 @@ export function ddlStatement(job: DdlJob): string {
   const table = nameOf(must(before ?? after, 'table of a job'));
   switch (op) {
     case 'addColumn': {
-      const added = columnsOf(must(after, 'altered table')).find(({ name }) => name === column);
-      return `ALTER TABLE ${table} ADD COLUMN ${field(must(added, 'added column'), TEXT)}`;
+      const addedColumn = columnsOf(must(after, 'altered table')).find(({ name }) => name === column);
+      return `ALTER TABLE ${table} ADD COLUMN ${field(must(addedColumn, 'added column'), TEXT_SQL_TYPE)}`;
     }
     case 'dropColumn':
       return `ALTER TABLE ${table} DROP COLUMN ${quoteIdentifier(column)}`;
     case 'addIndex':
       return `ALTER TABLE ${table} ADD ${index(column)}`;
     case 'createTable':
-      return `CREATE TABLE ${definition(must(after, 'created table'), TEXT)}`;
+      return `CREATE TABLE ${definition(must(after, 'created table'), TEXT_SQL_TYPE)}`;
     case 'truncateTable':
       return `TRUNCATE TABLE ${table}`;
     case 'renameTable':
@@ -65,7 +65,7 @@ export function createSchemaStatements(
   return [
     ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoteIdentifier(schema)}`),
     ...tables.flatMap((table) => [
-      `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'LONGTEXT' : TEXT)}`,
+      `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'LONGTEXT' : TEXT_SQL_TYPE)}`,
       ...(table.indexes ?? []).map((column) => `ALTER TABLE ${nameOf(table)} ADD ${index(column)}`),
     ]),
   ];
@@ -83,8 +83,8 @@ function definition(table: Table, text: string): string {
 
 function field(column: ColumnInfo, text: string): string {
   const type = column.type === 'int' ? 'BIGINT' : text;
-  const standard = column.default === undefined ? '' : ` DEFAULT ${column.default}`;
-  return `${quoteIdentifier(column.name)} ${type}${column.key ? ' NOT NULL' : standard}`;
+  const defaultClause = column.default === undefined ? '' : ` DEFAULT ${column.default}`;
+  return `${quoteIdentifier(column.name)} ${type}${column.key ? ' NOT NULL' : defaultClause}`;
 }
 
 function index(column: string): string {

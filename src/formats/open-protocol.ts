@@ -27,15 +27,15 @@ export interface OpenProtocolMessage {
 }
 
 /** MySQL's numeric code for each column type. */
-const CODES: Readonly<Record<ColumnInfo['type'], number>> = { int: 8, text: 15 };
-const ROW = 1;
-const DDL = 2;
-const RESOLVED = 3;
+const COLUMN_TYPE_CODES: Readonly<Record<ColumnInfo['type'], number>> = { int: 8, text: 15 };
+const ROW_EVENT_TYPE = 1;
+const DDL_EVENT_TYPE = 2;
+const RESOLVED_EVENT_TYPE = 3;
 /** The flags `f` of a key column. The bits: 1 binary (set for numbers), 2 identifies the row, 8 in the primary key, 64 may be null. */
 const KEY_FLAGS = 1 + 2 + 8;
-const FLAGS: Readonly<Record<ColumnInfo['type'], number>> = { int: 1 + 64, text: 64 };
+const COLUMN_FLAGS: Readonly<Record<ColumnInfo['type'], number>> = { int: 1 + 64, text: 64 };
 /** The event type of TiKV-CDC for all changes of raw keys (migration: cdc/cdc/model/sink.go). */
-const RAW = 4;
+const RAW_EVENT_TYPE = 4;
 const RAW_PUT = 1;
 const RAW_DELETE = 2;
 const U64_BYTES = 8;
@@ -43,18 +43,18 @@ const U64_BYTES = 8;
 export function encodeOpenRow(change: RowChange): OpenProtocolEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
   // Sort the columns by name, because Go's JSON encoder sorts a map's keys.
-  const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
+  const sortedColumns = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
   const rowJson = (values: readonly (string | null)[]): string =>
-    `{${sorted.map(([i, column]) => `${JSON.stringify(column.name)}:${cell(column, values[i])}`).join(',')}}`;
+    `{${sortedColumns.map(([i, column]) => `${JSON.stringify(column.name)}:${cell(column, values[i])}`).join(',')}}`;
   const value =
     type === 'DELETE'
       ? `{"d":${rowJson(data)}}`
       : `{"u":${rowJson(data)}${old === null ? '' : `,"p":${rowJson(old)}`}}`;
   const handle = data[columns.findIndex(({ key }) => key)];
   // Omit `rid` if it is 0, as TiCDC's JSON encoder in Go omits fields that are zero or empty.
-  const rid = handle === '0' ? '' : `,"rid":${handle}`;
+  const rowIdField = handle === '0' ? '' : `,"rid":${handle}`;
   return {
-    key: `{"ts":${formatRealTso(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rid},"t":${ROW}}`,
+    key: `{"ts":${formatRealTso(commitTs)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)}${rowIdField},"t":${ROW_EVENT_TYPE}}`,
     value,
   };
 }
@@ -62,7 +62,7 @@ export function encodeOpenRow(change: RowChange): OpenProtocolEvent {
 export function encodeOpenDdl(job: CommittedDdlJob): OpenProtocolEvent {
   const { schema, table } = tableAfterDdlJob(job);
   return {
-    key: `{"ts":${formatRealTso(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
+    key: `{"ts":${formatRealTso(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL_EVENT_TYPE}}`,
     value: `{"q":${JSON.stringify(ddlStatement(job))},"t":${TIDB_DDL_ACTION_CODES[job.op]}}`,
   };
 }
@@ -77,11 +77,11 @@ const base64 = (text: string): string => toBase64(utf8fromStringLoose(text));
 
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
 export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenProtocolEvent {
-  const ex = expireS === undefined ? '' : `,"ex":${toUnixMs(expireS * 1_000) / 1_000}`;
-  const v = value === null || value === '' ? '' : `,"v":"${base64(expandPadding(value))}"`;
+  const expiryField = expireS === undefined ? '' : `,"ex":${toUnixMs(expireS * 1_000) / 1_000}`;
+  const valueField = value === null || value === '' ? '' : `,"v":"${base64(expandPadding(value))}"`;
   return {
-    key: `{"ts":${formatRealTso(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
-    value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
+    key: `{"ts":${formatRealTso(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW_EVENT_TYPE}}`,
+    value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${valueField}${expiryField}}`,
   };
 }
 
@@ -121,13 +121,13 @@ export function encodeOpenMessage(events: readonly OpenProtocolEvent[]): OpenPro
 
 /** Encodes a watermark, which says that everything up to `ts` has been sent at least once. */
 export function encodeOpenWatermark(ts: Ts): OpenProtocolMessage {
-  return encodeOpenMessage([{ key: `{"ts":${formatRealTso(ts)},"t":${RESOLVED}}`, value: '' }]);
+  return encodeOpenMessage([{ key: `{"ts":${formatRealTso(ts)},"t":${RESOLVED_EVENT_TYPE}}`, value: '' }]);
 }
 
 function cell(column: ColumnInfo, value: string | null | undefined): string {
-  const flags = column.key ? KEY_FLAGS : FLAGS[column.type];
+  const flags = column.key ? KEY_FLAGS : COLUMN_FLAGS[column.type];
   const text = literalOf(column, value ?? null);
-  return `{"t":${CODES[column.type]}${column.key ? ',"h":true' : ''},"f":${flags},"v":${text}}`;
+  return `{"t":${COLUMN_TYPE_CODES[column.type]}${column.key ? ',"h":true' : ''},"f":${flags},"v":${text}}`;
 }
 
 function literalOf({ type }: ColumnInfo, value: string | null): string {

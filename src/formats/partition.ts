@@ -6,7 +6,7 @@ import type { RowChange } from './row-change.ts';
 /** How a changefeed spreads its changes over the partitions of a topic. */
 type Dispatcher = QueueTarget['dispatcher'];
 
-const POLYNOMIAL = 0xedb88320;
+const CRC32_POLYNOMIAL = 0xedb88320;
 
 /** Returns the partition to which a dispatcher sends a row change (tiflow: cdc/sink/dmlsink/mq/dispatcher/partition/). */
 export function partitionOf(change: RowChange, dispatcher: Dispatcher, partitions: number): number {
@@ -31,7 +31,7 @@ export function rawPartitionOf(key: string, partitions: number): number {
 
 /** MurmurHash3, 32 bits (public domain, A. Appleby), of a text whose characters are bytes. */
 export function murmur3(bytes: string): number {
-  const mixed = (word: number): number => {
+  const mixWord = (word: number): number => {
     const k = Math.imul(word, 0xcc9e2d51);
     return Math.imul((k << 15) | (k >>> 17), 0x1b873593);
   };
@@ -40,11 +40,11 @@ export function murmur3(bytes: string): number {
   for (let i = 0; i < bytes.length; i++) {
     word |= (bytes.charCodeAt(i) & 0xff) << (8 * (i % 4));
     if (i % 4 < 3) continue;
-    hash ^= mixed(word);
+    hash ^= mixWord(word);
     hash = (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0;
     word = 0;
   }
-  hash ^= mixed(word) ^ bytes.length;
+  hash ^= mixWord(word) ^ bytes.length;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return (hash ^ (hash >>> 16)) >>> 0;
@@ -55,7 +55,7 @@ export function crc32(bytes: string): number {
   let crc = 0xffffffff;
   for (let i = 0; i < bytes.length; i++) {
     crc ^= bytes.charCodeAt(i);
-    for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1;
+    for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ CRC32_POLYNOMIAL : crc >>> 1;
   }
   return (crc ^ 0xffffffff) >>> 0;
 }

@@ -33,7 +33,7 @@ export interface RedoMeta {
   readonly resolvedTs: Ts;
 }
 
-const LOG = /_(?:row|ddl)_(\d+)_\d+\.log$/;
+const LOG_FILE_PATTERN = /_(?:row|ddl)_(\d+)_\d+\.log$/;
 
 export function redoFolder(changefeed: ChangefeedId): string {
   return `redo/${changefeed}/`;
@@ -72,8 +72,8 @@ export function isMetaFile(path: string): boolean {
 
 /** Returns the largest commit ts in a redo log file, read from its name; null for other files. */
 export function maxCommitTsOfFile(path: string): Ts | null {
-  const found = LOG.exec(path)?.[1];
-  return found === undefined ? null : (Number(found) as Ts);
+  const commitTsText = LOG_FILE_PATTERN.exec(path)?.[1];
+  return commitTsText === undefined ? null : (Number(commitTsText) as Ts);
 }
 
 export function rowsText(rows: readonly RedoRow[]): string {

@@ -49,7 +49,7 @@ export interface KeyValueChange {
 const FIRST_VERSION = 1 as Ts;
 
 /** The primary key column. It is the row's handle, so it is stored in the record's key and not in its value. */
-const HANDLE: ColumnInfo = { name: 'id', type: 'int', key: true };
+const HANDLE_COLUMN: ColumnInfo = { name: 'id', type: 'int', key: true };
 
 /**
  * Attaches to a row the definition that its table had at `ts`, by default just before the commit. Returns null for a late row whose table
@@ -77,13 +77,13 @@ export function rowChangeOf({ key, value, oldValue = null, ts, table }: KeyValue
   const [after = null, before = null] = [value, oldValue].map((row) =>
     row !== null && isEncodedRow(row) ? textsOf(handle, decodeRow(table, row)) : null,
   );
-  const data = after ?? before;
-  if (data === null) return null;
-  const written = before === null ? 'INSERT' : 'UPDATE';
+  const rowCells = after ?? before;
+  if (rowCells === null) return null;
+  const writeType = before === null ? 'INSERT' : 'UPDATE';
   return {
-    type: after === null ? 'DELETE' : written,
+    type: after === null ? 'DELETE' : writeType,
     ...tableInfoOf(table),
-    data,
+    data: rowCells,
     old: after === null ? null : before,
     commitTs: ts,
   };
@@ -96,7 +96,7 @@ export function tableInfoOf(definition: Table): TableInfo {
 }
 
 export function columnsOf(table: Table): readonly ColumnInfo[] {
-  return [HANDLE, ...table.columns.map((column) => ({ ...column, key: false }))];
+  return [HANDLE_COLUMN, ...table.columns.map((column) => ({ ...column, key: false }))];
 }
 
 function textsOf(handle: number, cells: readonly Cell[]): readonly (string | null)[] {

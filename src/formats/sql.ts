@@ -45,13 +45,13 @@ export function sqlStatementsForTxns(
   replicatingTs: Ts,
 ): readonly SqlStatement[] {
   const statements: SqlStatement[] = [];
-  let insert = !options.safeMode;
+  let usesPlainInsert = !options.safeMode;
   for (const { commitTs, changes } of txns) {
     // Once one upstream transaction needs REPLACE, all later ones in the same downstream transaction use it too.
-    insert &&= commitTs > replicatingTs;
+    usesPlainInsert &&= commitTs > replicatingTs;
     const rows = changes.flatMap((change) => divided(change, options.safeMode || commitTs < replicatingTs));
-    if (options.batch && rows.length > 1) statements.push(...batched(rows, insert, options));
-    else statements.push(...rows.map((row) => single(row, insert)));
+    if (options.batch && rows.length > 1) statements.push(...batched(rows, usesPlainInsert, options));
+    else statements.push(...rows.map((row) => single(row, usesPlainInsert)));
   }
   return statements;
 }
@@ -78,12 +78,12 @@ function single(row: RowChange, insert: boolean): SqlStatement {
     case 'INSERT':
       return inserted([row], insert);
     case 'UPDATE': {
-      const set = row.columns.map(
+      const setClauses = row.columns.map(
         (column, i) => `${quoteIdentifier(column.name)} = ${literal(column, row.data[i])}`,
       );
       return {
         ...effect('update', [row]),
-        text: `UPDATE ${tableOf(row)} SET ${set.join(', ')} WHERE ${whereOf(row)} LIMIT 1`,
+        text: `UPDATE ${tableOf(row)} SET ${setClauses.join(', ')} WHERE ${whereOf(row)} LIMIT 1`,
       };
     }
     case 'DELETE':
@@ -110,7 +110,7 @@ function batched(rows: readonly RowChange[], insert: boolean, options: Options):
 function updated(rows: readonly RowChange[], options: Options): readonly SqlStatement[] {
   const bytes = rows.reduce((sum, { data }) => sum + data.join('').length, 0);
   if (options.tidb && bytes < options.multiUpdateBytesMax * rows.length) {
-    const set = (rows[0]?.columns ?? []).map((column, i) => {
+    const setClauses = (rows[0]?.columns ?? []).map((column, i) => {
       const cases = rows.map((row) => ` WHEN ${whereOf(row)} THEN ${literal(column, row.data[i])}`);
       return `${quoteIdentifier(column.name)}=CASE${cases.join('')} END`;
     });
@@ -118,7 +118,7 @@ function updated(rows: readonly RowChange[], options: Options): readonly SqlStat
     return [
       {
         ...effect('update', rows),
-        text: `UPDATE ${tableOf(rows[0])} SET ${set.join(', ')} WHERE (${where})`,
+        text: `UPDATE ${tableOf(rows[0])} SET ${setClauses.join(', ')} WHERE (${where})`,
       },
     ];
   }

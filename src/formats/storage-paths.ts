@@ -48,13 +48,13 @@ export function schemaFile(
 ): { readonly path: string; readonly body: string } {
   const { schema, table, columns } = info;
   const version = formatRealTso(info.tableVersion);
-  const origin =
+  const ddlFields =
     job === undefined
       ? { Query: '', Type: 0 }
       : { Query: ddlStatement(job), Type: TIDB_DDL_ACTION_CODES[job.op] };
   const fields = columns.map(schemaColumn);
   const definition = {
-    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...origin },
+    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...ddlFields },
     ...{ TableColumns: fields, TableColumnsTotal: fields.length },
   };
   // The version is spliced in as text, because it has more digits than a JavaScript number holds.

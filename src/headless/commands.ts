@@ -16,8 +16,8 @@ export function invalidFaultError(scenario: ScenarioDoc): string | null {
   for (const [i, command] of scenario.commands.entries()) {
     if (command.do !== 'fault') continue;
     const kind = findFault(command.fault);
-    const checked = kind.ok ? kind.value.check(command.with) : kind;
-    if (!checked.ok) return `commands[${i}]: ${formatStatement(checked.error, english)}`;
+    const checkedParams = kind.ok ? kind.value.check(command.with) : kind;
+    if (!checkedParams.ok) return `commands[${i}]: ${formatStatement(checkedParams.error, english)}`;
   }
   return null;
 }
@@ -28,9 +28,9 @@ export function invalidFaultError(scenario: ScenarioDoc): string | null {
  */
 export function userCommandTexts(scenario: ScenarioDoc): ReadonlySet<string> {
   const story = libraryDoc(scenario.id);
-  const script = story === null ? [] : [...story.commands, ...withTimers(story, 'real').commands];
-  const own = new Set(script.map(timedText));
-  return new Set(scenario.commands.map(timedText).filter((text) => !own.has(text)));
+  const storyCommands = story === null ? [] : [...story.commands, ...withTimers(story, 'real').commands];
+  const storyCommandTexts = new Set(storyCommands.map(timedText));
+  return new Set(scenario.commands.map(timedText).filter((text) => !storyCommandTexts.has(text)));
 }
 
 function timedText(command: ScenarioCommand): string {

@@ -30,10 +30,10 @@ export function importByZoneLabel(
   label: string | null,
   option: string,
 ): Result<ImportedCluster> {
-  const imported = importCluster(readings, label);
-  if (label === null || imported.zoneLabel === label.toLowerCase()) return ok(imported);
+  const importedCluster = importCluster(readings, label);
+  if (label === null || importedCluster.zoneLabel === label.toLowerCase()) return ok(importedCluster);
   return fail(
-    `${option}: expected a label of the stores (${imported.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
+    `${option}: expected a label of the stores (${importedCluster.labels.join(', ') || 'they have none'}), got ${JSON.stringify(label)}`,
   );
 }
 
@@ -68,10 +68,10 @@ export function inspectReport(
     const report = worded(diagnoseCluster(imported, usdPerGb));
     return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
   }
-  const today = diagnoseProblemsOnly(imported);
-  const own = { topic: 'plan', facts: planFacts(plan, usdPerGb, today) } as const;
-  const sections = [own, ...today.sections];
-  return ok({ ...worded({ ...today, sections }), plan: planReportOf(plan, usdPerGb) });
+  const currentFindings = diagnoseProblemsOnly(imported);
+  const planSection = { topic: 'plan', facts: planFacts(plan, usdPerGb, currentFindings) } as const;
+  const sections = [planSection, ...currentFindings.sections];
+  return ok({ ...worded({ ...currentFindings, sections }), plan: planReportOf(plan, usdPerGb) });
 }
 
 function worded({ summary, problems, sections }: ClusterFindings) {

@@ -75,9 +75,9 @@ export const LAYOUT_SEEDS_MAX = 200;
 /** Returns a one-line error if `only` names a failure that none of the layouts has; otherwise null. */
 export function unknownFailureError({ layouts, only }: LayoutsPlan): string | null {
   const ids = [...new Set(layouts.flatMap(possibleFailuresOf).map(({ id }) => id))];
-  const unknown = only?.find((id) => !ids.includes(id));
-  if (unknown === undefined) return null;
-  return `no failure ${JSON.stringify(unknown)} in these layouts${didYouMean(unknown, ids) || `; there are ${ids.join(', ')}`}`;
+  const unknownId = only?.find((id) => !ids.includes(id));
+  if (unknownId === undefined) return null;
+  return `no failure ${JSON.stringify(unknownId)} in these layouts${didYouMean(unknownId, ids) || `; there are ${ids.join(', ')}`}`;
 }
 
 export function layoutJobsOfPlan({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {
@@ -95,8 +95,8 @@ export class LayoutResults {
   /** Records the result of one run of a deployment layout. Returns a one-line error if the layout cannot be run. */
   add({ layout, run }: LayoutJob, answer: LayoutJobResult): Result<null> {
     if (!answer.ok) return fail(`${layout.id} cannot be run: ${answer.error}`);
-    const own = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();
-    this.played.set(layout, own.set(run, [...(own.get(run) ?? []), answer.value]));
+    const runsByFailure = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();
+    this.played.set(layout, runsByFailure.set(run, [...(runsByFailure.get(run) ?? []), answer.value]));
     return ok(null);
   }
 
@@ -107,8 +107,8 @@ export class LayoutResults {
   }
 
   cellsOf(layout: ScenarioDoc): LayoutFailureResult[] {
-    const known = this.runsOf(layout);
-    return possibleFailuresOf(layout).flatMap((failure) => layoutFailureResultOf(failure, known) ?? []);
+    const layoutRuns = this.runsOf(layout);
+    return possibleFailuresOf(layout).flatMap((failure) => layoutFailureResultOf(failure, layoutRuns) ?? []);
   }
 
   /** Builds the layouts report, with links that begin with `base`. */
@@ -126,9 +126,9 @@ export class LayoutResults {
         ),
       })),
     );
-    const held = ({ atRest, failures }: LayoutReport) =>
+    const hasPassed = ({ atRest, failures }: LayoutReport) =>
       atRest.violated.length === 0 && failures.every(({ runs }) => runs.every((run) => run.ok));
-    return { v: 1, load, seeds, ok: layouts.every(held), layouts };
+    return { v: 1, load, seeds, ok: layouts.every(hasPassed), layouts };
   }
 
   private async failureReport(

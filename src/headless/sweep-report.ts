@@ -88,8 +88,10 @@ const OF_OUTAGE: readonly WhyNotJudged[] = ['rest', 'check'];
 
 /** True if a sweep's only verdicts are those of seeds that ended degraded, and that their outage kept from being judged to the end. */
 export function isJudgedInPart({ seeds, judged, results, notJudged }: SweepReport): boolean {
-  const voided = new Set(notJudged.filter(({ why }) => !OF_OUTAGE.includes(why)).map(({ seed }) => seed));
-  return judged === 0 && (results?.['degraded'] ?? 0) > 0 && voided.size < seeds;
+  const unjudgedSeeds = new Set(
+    notJudged.filter(({ why }) => !OF_OUTAGE.includes(why)).map(({ seed }) => seed),
+  );
+  return judged === 0 && (results?.['degraded'] ?? 0) > 0 && unjudgedSeeds.size < seeds;
 }
 
 /** True if a sweep reached a verdict on none of its seeds. Always false for a single shard, since the other shards may have verdicts. */

@@ -59,10 +59,15 @@ export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
   if (!trial.ok || !task.shrink) return trial;
   const { failure, scenario } = trial.value;
   if (failure === null || scenario === null) return trial;
-  const small = shrinkFailingScenario(scenario, failure, task.checks);
-  const rerunResult = runTrial(small.scenario, { nemesis: false, checks: task.checks });
+  const shrinkResult = shrinkFailingScenario(scenario, failure, task.checks);
+  const rerunResult = runTrial(shrinkResult.scenario, { nemesis: false, checks: task.checks });
   const { linkFingerprint } = rerunResult.ok ? rerunResult.value : trial.value;
-  return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, linkFingerprint });
+  return ok({
+    ...trial.value,
+    failure: shrinkResult.failure,
+    scenario: shrinkResult.scenario,
+    linkFingerprint,
+  });
 }
 
 export async function sweepFindingsOfTrial(trial: SeedTrialResult, base: string): Promise<SweepFindings> {
@@ -98,10 +103,20 @@ async function failedSeed(trial: SeedTrialResult, base: string): Promise<FailedS
 export function sweepReport(sweep: SweepRequest, totals: SweepTotals, version: string): SweepReport {
   const { scenario, from, to, shard, nemesis, mix, options } = sweep;
   const count = seedCount(sweep, shard);
-  const complete = totals.seeds === count;
-  const next = complete ? null : firstSeedOfShard(from, shard) + totals.seeds * shard.of;
+  const isComplete = totals.seeds === count;
+  const next = isComplete ? null : firstSeedOfShard(from, shard) + totals.seeds * shard.of;
   const document = digestOf(scenario);
-  const coverage = { from, to, shard, empty: count === 0, complete, next, options, document, version };
+  const coverage = {
+    from,
+    to,
+    shard,
+    empty: count === 0,
+    complete: isComplete,
+    next,
+    options,
+    document,
+    version,
+  };
   return totals.report({ scenario: scenario.id, timers: timersReport(scenario), nemesis, mix, coverage });
 }
 

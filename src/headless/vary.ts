@@ -21,9 +21,9 @@ export function checkedVaryPlan(
   const plan = planVary(scenario, clicks, request);
   if (!plan.ok) return plan;
   for (const { run, value, line } of plan.value.points) {
-    const faulty = invalidFaultError(run);
-    if (faulty !== null)
-      return fail(`${line === 'own' ? `--over ${plan.value.over[0]}=${value}` : '--against'}: ${faulty}`);
+    const faultError = invalidFaultError(run);
+    if (faultError !== null)
+      return fail(`${line === 'own' ? `--over ${plan.value.over[0]}=${value}` : '--against'}: ${faultError}`);
   }
   return plan;
 }

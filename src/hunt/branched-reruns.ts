@@ -15,7 +15,7 @@ import type {
 } from './state.ts';
 
 export const RERUNS_PER_BRANCH_POINT = 12;
-const MOMENTS = 12;
+const BRANCH_POINT_COUNT = 12;
 /** When a failing run is rerun with new random draws, branch points are placed around at most this many of its last command times. */
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
@@ -30,7 +30,7 @@ export function scenarioReseededAt(
   later: CommandsAfterBranchPoint,
   future: number,
 ): ScenarioDoc {
-  const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
+  const laterCommands = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
   // Allow extra time: the verdict on a hang comes a fixed time after the last progress, which other random draws may delay.
   const graceUs = expectsRecovery(scenario) ? noProgressTimeoutUs(scenario) : 0;
   return {
@@ -39,7 +39,7 @@ export function scenarioReseededAt(
     commands: [
       ...scenario.commands.filter((command) => command.at <= at),
       { at, do: 'reroll', salt: future + 1 },
-      ...after.filter((command) => command.at > at),
+      ...laterCommands.filter((command) => command.at > at),
     ],
   };
 }
@@ -60,15 +60,15 @@ export function expectsRecovery({ commands }: ScenarioDoc): boolean {
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!expectsRecovery(scenario)) return [];
   const { commands } = scenario;
-  const needless = faultEndingCommands(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
-  const earlier = commands.filter((command) => command.at <= at);
-  const ending = migrationCommandsOf(scenario);
-  const isEnding = ending.some((step) => step.at <= at);
+  const needlessEndings = faultEndingCommands(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
+  const earlierCommands = commands.filter((command) => command.at <= at);
+  const migrationCommands = migrationCommandsOf(scenario);
+  const hasMigrationBegun = migrationCommands.some((step) => step.at <= at);
   return commands.filter(
     (command) =>
       command.do === 'expectRecovery' ||
-      (isFaultRepairCommand(command, earlier) && !needless.includes(command)) ||
-      (isEnding && ending.includes(command)),
+      (isFaultRepairCommand(command, earlierCommands) && !needlessEndings.includes(command)) ||
+      (hasMigrationBegun && migrationCommands.includes(command)),
   );
 }
 
@@ -81,17 +81,17 @@ export function branchTimesOfFailingRun({ scenario, finding }: FailingRun): read
   const steps = expectsRecovery(scenario)
     ? commands.filter((each) => !isFaultRepairCommand(each, commands) && each.do !== 'expectRecovery')
     : commands;
-  const given = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
-  const around = given.flatMap((at) => [Math.max(0, at - 1), at]);
-  const moments = [...new Set([0, ...around, finding.seenAt])].sort((a, b) => a - b);
-  while (moments.length < MOMENTS) {
-    const gaps = moments.slice(1).map((at, i) => at - (moments[i] ?? 0));
-    const widest = gaps.indexOf(Math.max(...gaps));
-    const between = middleOf(moments[widest] ?? 0, moments[widest + 1] ?? 0);
-    if (between === null) break;
-    moments.splice(widest + 1, 0, between);
+  const commandTimes = [...new Set(steps.map(({ at }) => at))].slice(-COMMANDS_MAX);
+  const timesAroundCommands = commandTimes.flatMap((at) => [Math.max(0, at - 1), at]);
+  const branchTimes = [...new Set([0, ...timesAroundCommands, finding.seenAt])].sort((a, b) => a - b);
+  while (branchTimes.length < BRANCH_POINT_COUNT) {
+    const gaps = branchTimes.slice(1).map((at, i) => at - (branchTimes[i] ?? 0));
+    const widestGapIndex = gaps.indexOf(Math.max(...gaps));
+    const midpointTime = middleOf(branchTimes[widestGapIndex] ?? 0, branchTimes[widestGapIndex + 1] ?? 0);
+    if (midpointTime === null) break;
+    branchTimes.splice(widestGapIndex + 1, 0, midpointTime);
   }
-  return moments;
+  return branchTimes;
 }
 
 /** Returns a round time about halfway between two times; null if there is none between them. */
@@ -111,13 +111,13 @@ export async function rerunFromBranchPoints(
   onFutures: (futures: BranchedRerunResults) => void,
 ): Promise<void> {
   const { scenario } = run;
-  let futures: BranchedRerunResults = { dropped: [], kept: [], inevitable: null };
+  let rerunResults: BranchedRerunResults = { dropped: [], kept: [], inevitable: null };
   const update = (change: Partial<BranchedRerunResults>) => {
-    futures = { ...futures, ...change };
-    onFutures(futures);
+    rerunResults = { ...rerunResults, ...change };
+    onFutures(rerunResults);
   };
-  const add = (later: CommandsAfterBranchPoint, branching: BranchPointResults) =>
-    update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
+  const addBranchResult = (later: CommandsAfterBranchPoint, branching: BranchPointResults) =>
+    update({ [later]: [...rerunResults[later], branching].sort((a, b) => a.at - b.at) });
   const jobsAt = (at: SimTime, later: CommandsAfterBranchPoint): HuntJob[] =>
     Array.from({ length: RERUNS_PER_BRANCH_POINT }, (_, future) => ({
       ...judged,
@@ -125,46 +125,56 @@ export async function rerunFromBranchPoints(
       nemesis: false,
       control: null,
     }));
-  const curve = (moments: readonly SimTime[], later: CommandsAfterBranchPoint) => {
-    const fails: boolean[] = [];
+  const rerunFromTimes = (moments: readonly SimTime[], later: CommandsAfterBranchPoint) => {
+    const failureFlags: boolean[] = [];
     return runner.each(
       moments.flatMap((at) => jobsAt(at, later)),
       ({ finding }, i) => {
-        fails.push(finding !== null);
-        if (fails.length === RERUNS_PER_BRANCH_POINT)
-          add(later, { at: moments[Math.floor(i / RERUNS_PER_BRANCH_POINT)] ?? 0, fails: fails.splice(0) });
+        failureFlags.push(finding !== null);
+        if (failureFlags.length === RERUNS_PER_BRANCH_POINT)
+          addBranchResult(later, {
+            at: moments[Math.floor(i / RERUNS_PER_BRANCH_POINT)] ?? 0,
+            fails: failureFlags.splice(0),
+          });
         return true;
       },
     );
   };
 
   update({});
-  const moments = branchTimesOfFailingRun(run);
-  await curve(moments, 'dropped');
+  const branchTimes = branchTimesOfFailingRun(run);
+  await rerunFromTimes(branchTimes, 'dropped');
   if (runner.halted) return;
 
-  const lastEscape = futures.dropped.findLastIndex(({ fails }) => fails.includes(false));
-  let doomed = moments[lastEscape + 1];
-  if (doomed !== undefined) {
-    let open = moments[lastEscape] ?? doomed;
-    for (let at = middleOf(open, doomed); at !== null; at = middleOf(open, doomed)) {
-      let failed = 0;
-      await runner.each(jobsAt(at, 'dropped'), ({ finding }) => finding !== null && ++failed > 0);
+  const lastEscape = rerunResults.dropped.findLastIndex(({ fails }) => fails.includes(false));
+  let inevitableAt = branchTimes[lastEscape + 1];
+  if (inevitableAt !== undefined) {
+    let avoidableAt = branchTimes[lastEscape] ?? inevitableAt;
+    for (
+      let at = middleOf(avoidableAt, inevitableAt);
+      at !== null;
+      at = middleOf(avoidableAt, inevitableAt)
+    ) {
+      let failedCount = 0;
+      await runner.each(jobsAt(at, 'dropped'), ({ finding }) => finding !== null && ++failedCount > 0);
       if (runner.halted) return;
-      if (failed === RERUNS_PER_BRANCH_POINT) doomed = at;
-      else open = at;
+      if (failedCount === RERUNS_PER_BRANCH_POINT) inevitableAt = at;
+      else avoidableAt = at;
     }
-    if (!moments.includes(doomed))
-      add('dropped', { at: doomed, fails: Array.from({ length: RERUNS_PER_BRANCH_POINT }, () => true) });
-    const command = scenario.commands.findLast(({ at }) => at === doomed) ?? null;
-    update({ inevitable: { at: doomed, command } });
+    if (!branchTimes.includes(inevitableAt))
+      addBranchResult('dropped', {
+        at: inevitableAt,
+        fails: Array.from({ length: RERUNS_PER_BRANCH_POINT }, () => true),
+      });
+    const command = scenario.commands.findLast(({ at }) => at === inevitableAt) ?? null;
+    update({ inevitable: { at: inevitableAt, command } });
   }
 
   // Reruns that branch off after the last command are the same whether later commands are kept or dropped, so reuse their results.
   const lastCommandAt = scenario.commands.at(-1)?.at ?? 0;
-  update({ kept: futures.dropped.filter(({ at }) => at >= lastCommandAt) });
-  await curve(
-    moments.filter((at) => at < lastCommandAt),
+  update({ kept: rerunResults.dropped.filter(({ at }) => at >= lastCommandAt) });
+  await rerunFromTimes(
+    branchTimes.filter((at) => at < lastCommandAt),
     'kept',
   );
 }

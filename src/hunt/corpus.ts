@@ -20,12 +20,12 @@ interface Lead {
   readonly uses: number;
 }
 
-const SALTS = 1_000_000;
+const SALT_RANGE = 1_000_000;
 /**
  * The possible lead times, in ms, by which a new trial branches off an earlier one before the rare code branch (coverage point) that it
  * reached. Branching a little early explores similar cases.
  */
-const BEFORE_MS = [0, 0, 0, 5, 50, 500] as const;
+const BRANCH_LEAD_TIMES_MS = [0, 0, 0, 5, 50, 500] as const;
 /**
  * The weight of a coverage point that has been used once, in the random choice of the next point to branch a trial from. Weights fall with
  * the square of the number of uses.
@@ -60,25 +60,25 @@ export class CoverageGuidedCorpus {
     for (const { mark } of marks) this.reaches.set(mark, (this.reaches.get(mark) ?? 0) + 1);
     if (finding !== null) return;
     const demandedAt = scenario.commands.find((command) => command.do === 'expectRecovery')?.at ?? Infinity;
-    for (const reached of marks.filter(({ at }) => at < demandedAt))
-      this.byMark.set(reached.mark, {
+    for (const coverageHit of marks.filter(({ at }) => at < demandedAt))
+      this.byMark.set(coverageHit.mark, {
         scenario,
-        reached,
-        uses: (this.byMark.get(reached.mark)?.uses ?? 0) + 1,
+        reached: coverageHit,
+        uses: (this.byMark.get(coverageHit.mark)?.uses ?? 0) + 1,
       });
   }
 
   follow(rng: Rng): ReturnType<typeof trialBranchingFrom> {
     const leads = [...this.byMark.values()];
     const weightOf = ({ uses }: Lead): number => Math.ceil(WEIGHT_MAX / (uses * uses));
-    let left = rng.below(leads.reduce((sum, lead) => sum + weightOf(lead), 0));
-    const drawn = leads.find((each) => {
-      left -= weightOf(each);
-      return left < 0;
+    let remainingWeight = rng.below(leads.reduce((sum, lead) => sum + weightOf(lead), 0));
+    const drawnLead = leads.find((each) => {
+      remainingWeight -= weightOf(each);
+      return remainingWeight < 0;
     });
-    const lead = must(drawn, 'a lead');
+    const lead = must(drawnLead, 'a lead');
     this.byMark.set(lead.reached.mark, { ...lead, uses: lead.uses + 1 });
-    const at = Math.max(0, lead.reached.at - pick(BEFORE_MS, rng) * US_PER_MS);
+    const at = Math.max(0, lead.reached.at - pick(BRANCH_LEAD_TIMES_MS, rng) * US_PER_MS);
     return trialBranchingFrom(lead.scenario, { ...lead.reached, at }, rng);
   }
 }
@@ -92,11 +92,13 @@ export function trialBranchingFrom(
   { at, process, region }: Omit<SearchBranchPoint, 'salt'>,
   rng: Rng,
 ): { readonly scenario: ScenarioDoc; readonly branch: SearchBranchPoint } {
-  const ending = migrationCommandsOf(played);
+  const migrationCommands = migrationCommandsOf(played);
   const isLastOfEnding = (command: ScenarioCommand): boolean =>
-    ending.findLast((step) => step.do === command.do) === command;
+    migrationCommands.findLast((step) => step.do === command.do) === command;
   const commands = played.commands.filter((command) =>
-    ending.includes(command) || command.at > at ? isLastOfEnding(command) : command.do !== 'expectRecovery',
+    migrationCommands.includes(command) || command.at > at
+      ? isLastOfEnding(command)
+      : command.do !== 'expectRecovery',
   );
   // A workload that is still running when the new trial branches off continues until that trial's faults end.
   const workload = played.workload.map((spec) =>
@@ -110,6 +112,6 @@ export function trialBranchingFrom(
       stopWhenDrained: false,
       untilUs: Math.max(played.untilUs, commands.at(-1)?.at ?? 0),
     },
-    branch: { at, process, region, salt: 1 + rng.below(SALTS) },
+    branch: { at, process, region, salt: 1 + rng.below(SALT_RANGE) },
   };
 }

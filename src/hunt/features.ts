@@ -2,7 +2,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { OptionalSystemFeature, RuleSpec } from '../scenario/rules/rule.ts';
 import { hasReadWorkloads } from '../scenario/workloads/traits.ts';
 
-const HAS: Readonly<Record<OptionalSystemFeature, (scenario: ScenarioDoc) => boolean>> = {
+const FEATURE_PREDICATES: Readonly<Record<OptionalSystemFeature, (scenario: ScenarioDoc) => boolean>> = {
   hlc: ({ config }) => config.causalTs.generation === 'hlc',
   // In follower replication, an agent relays entries within its zone, so some zone must have two stores.
   relay: ({ config, cluster: { stores } }) =>
@@ -18,5 +18,8 @@ const HAS: Readonly<Record<OptionalSystemFeature, (scenario: ScenarioDoc) => boo
  * has. Also true if no rules are given.
  */
 export function canRulesApplyToScenario(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
-  return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
+  return (
+    rules.length === 0 ||
+    rules.some(({ needs }) => needs === undefined || FEATURE_PREDICATES[needs](scenario))
+  );
 }

@@ -34,32 +34,36 @@ export async function huntUserVisibleHarm(
     harm = { ...harm, ...change };
     onHarm(harm);
   };
-  const searching = () => harm.find === null && budgetLeft > 0 && !runner.halted;
-  const planned = (trial: number): Omit<PlannedTrial, 'hear'> => {
+  const shouldKeepSearching = () => harm.find === null && budgetLeft > 0 && !runner.halted;
+  const planTrial = (trial: number): Omit<PlannedTrial, 'hear'> => {
     const rng = Rng.fromSeed(plan.seed).fork(`harm/${trial}`);
-    const moment = { at: rng.below(finding.at + 1) >> rng.below(2), process: null, region: null };
+    const branchPoint = { at: rng.below(finding.at + 1) >> rng.below(2), process: null, region: null };
     const { job, plain } =
       trial % 2 === 0
         ? trials.next(trial)
         : trials.branching(
-            trialBranchingFrom(scenario, rng.chance(1, 2) ? moment : { ...moment, at: finding.at }, rng),
+            trialBranchingFrom(
+              scenario,
+              rng.chance(1, 2) ? branchPoint : { ...branchPoint, at: finding.at },
+              rng,
+            ),
           );
     return { job: { ...job, harmOnly: true }, plain };
   };
 
   update({});
-  while (searching()) {
+  while (shouldKeepSearching()) {
     const first = from + harm.runs;
-    const round = Array.from({ length: TRIALS_PER_ROUND }, (_, i) => planned(first + i));
+    const round = Array.from({ length: TRIALS_PER_ROUND }, (_, i) => planTrial(first + i));
     const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
       last = round[i];
       budgetLeft -= Math.max(1, played.events);
       const { finding: failure, control, linkFingerprint } = played;
       // A failed assertion (a failure without `says`) breaks only an internal invariant, so it does not count as a user-visible violation.
-      const isHarm =
+      const isUserVisibleHarm =
         failure !== null && failure.says !== null && failure.check !== 'replicas-differ' && control === null;
-      const find: FailingTrial | null = isHarm
+      const harmfulTrial: FailingTrial | null = isUserVisibleHarm
         ? {
             trial: first + i,
             base: played.scenario.id,
@@ -69,8 +73,8 @@ export async function huntUserVisibleHarm(
             control: 'clean',
           }
         : null;
-      update({ runs: harm.runs + 1, find });
-      return searching();
+      update({ runs: harm.runs + 1, find: harmfulTrial });
+      return shouldKeepSearching();
     });
   }
   if (harm.find !== null && last !== undefined)

@@ -32,12 +32,12 @@ export async function hunt(
     state = { ...state, ...change };
     onState(state);
   };
-  const searching = () =>
+  const shouldKeepSearching = () =>
     state.find === null && state.tried.events < plan.budget && !isSpent() && !runner.halted;
 
   update({});
   let last: PlannedTrial | undefined;
-  while (searching()) {
+  while (shouldKeepSearching()) {
     const from = state.next;
     const round = Array.from({ length: TRIALS_PER_ROUND }, (_, i) => trials.value.next(from + i));
     const jobs = round.map(({ job }) => job);
@@ -45,7 +45,7 @@ export async function hunt(
       last = round[i];
       last?.hear(played);
       update(afterTrial(state, played, plan));
-      return searching();
+      return shouldKeepSearching();
     });
   }
 
@@ -53,8 +53,8 @@ export async function hunt(
   if (find !== null && last !== undefined) {
     const { goal, checks } = last.job;
     update({ phase: 'shrinking' });
-    const smallest = await shrinkFailure(find, last, runner, (shrunk) => update({ shrunk }));
-    const shrunk = await withNoticed(smallest, plan, runner);
+    const shrunkRun = await shrinkFailure(find, last, runner, (shrunk) => update({ shrunk }));
+    const shrunk = await withNoticed(shrunkRun, plan, runner);
     update({ shrunk });
     // If the given scenario failed unchanged, search from that same trial: shrinking cut the run off at its first violation, and a
     // user-visible one may come later.
@@ -64,14 +64,14 @@ export async function hunt(
         update({ phase: 'harm', harm }),
       );
     if (plan.futures && !runner.halted)
-      await rerunFromBranchPoints(smallest, { goal, checks }, runner, (futures) =>
+      await rerunFromBranchPoints(shrunkRun, { goal, checks }, runner, (futures) =>
         update({ phase: 'futures', futures }),
       );
   }
-  const unrelated: FailingTrial[] = [];
-  for (const each of state.unrelated) unrelated.push(await withNoticed(each, plan, runner));
+  const unrelatedFailures: FailingTrial[] = [];
+  for (const each of state.unrelated) unrelatedFailures.push(await withNoticed(each, plan, runner));
   if (runner.problem !== null) return fail(runner.problem);
-  update({ phase: 'done', unrelated, stopped: runner.halted });
+  update({ phase: 'done', unrelated: unrelatedFailures, stopped: runner.halted });
   return ok(state);
 }
 

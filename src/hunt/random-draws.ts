@@ -13,6 +13,6 @@ export function randomDurationUs(rng: Rng): number {
 
 /** Returns a random duration in microseconds, from `leastMs` up to `octaves` doublings of that, with each doubling equally likely. */
 export function logUniformUs(leastMs: number, octaves: number, rng: Rng): number {
-  const fromMs = leastMs << rng.below(octaves);
-  return rng.between(fromMs, 2 * fromMs) * US_PER_MS;
+  const octaveStartMs = leastMs << rng.below(octaves);
+  return rng.between(octaveStartMs, 2 * octaveStartMs) * US_PER_MS;
 }

@@ -25,19 +25,23 @@ export class HuntJobRunner {
     onPlayed: (played: TrialResult, index: number) => boolean,
   ): Promise<void> {
     if (this.halted || jobs.length === 0) return;
-    const waiting = new Map<number, HuntJobResult>();
-    let heard = 0;
-    let wanted = true;
+    const pendingResults = new Map<number, HuntJobResult>();
+    let nextResultIndex = 0;
+    let wantsMoreResults = true;
     await this.runJobs(jobs, (answer, index) => {
-      waiting.set(index, answer);
-      for (let next = waiting.get(heard); next !== undefined && wanted; next = waiting.get(heard)) {
-        if (next.ok) wanted = onPlayed(next.value, heard++);
+      pendingResults.set(index, answer);
+      for (
+        let next = pendingResults.get(nextResultIndex);
+        next !== undefined && wantsMoreResults;
+        next = pendingResults.get(nextResultIndex)
+      ) {
+        if (next.ok) wantsMoreResults = onPlayed(next.value, nextResultIndex++);
         else this.problem = next.error;
-        wanted &&= !this.halted;
+        wantsMoreResults &&= !this.halted;
       }
-      return wanted && !this.halted;
+      return wantsMoreResults && !this.halted;
     });
-    if (wanted && heard < jobs.length) this.abandoned = true;
-    wanted = false;
+    if (wantsMoreResults && nextResultIndex < jobs.length) this.abandoned = true;
+    wantsMoreResults = false;
   }
 }

@@ -22,7 +22,7 @@ const EVENTS_MAX = 800_000;
 const TRIES_MIN = 24;
 /** How many candidates are run at once. The first that still fails is taken. */
 const AT_ONCE = 8;
-const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
+const ROUNDING_STEPS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
 
 interface Candidate {
   readonly scenario: ScenarioDoc;
@@ -74,10 +74,10 @@ export class Shrinker {
   *steps(): Steps<void> {
     yield* this.dropInBulk(commandGroupsOf);
     yield* this.dropSingly();
-    const before = this.best.scenario;
+    const previousScenario = this.best.scenario;
     yield* this.lighten();
     yield* this.roundTimes();
-    if (this.best.scenario !== before) yield* this.dropSingly();
+    if (this.best.scenario !== previousScenario) yield* this.dropSingly();
   }
 
   /**
@@ -95,16 +95,16 @@ export class Shrinker {
     const { best } = this;
     const candidate = must(this.offered[index], 'the candidate of an answer');
     this.tried.add(JSON.stringify(candidate.scenario));
-    const spent = { tries: best.tries + 1, events: best.events + events };
+    const totalEffort = { tries: best.tries + 1, events: best.events + events };
     if (finding === null || !isSameFailure(finding, best.finding) || control !== null) {
-      this.best = { ...best, ...spent };
+      this.best = { ...best, ...totalEffort };
       return !this.isExhausted;
     }
     // The shrunk scenario omits the commands that were refused as impossible, and those that came after the failure.
     const keptIndexes = candidate.kept
       .filter((_, i) => !refused.includes(i))
       .slice(0, scenario.commands.length);
-    this.best = { scenario, finding, linkFingerprint, kept: keptIndexes, ...spent };
+    this.best = { scenario, finding, linkFingerprint, kept: keptIndexes, ...totalEffort };
     this.acceptedIndex = index;
     return false;
   }
@@ -118,11 +118,11 @@ export class Shrinker {
   private *first(candidates: readonly Candidate[]): Steps<number> {
     // Skip invalid candidates. One part of a scenario may need another, as a changefeed needs the workload that it waits for, and a read
     // client the bank workload.
-    const valid = candidates.filter(
+    const validCandidates = candidates.filter(
       ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && validate(scenario) === null,
     );
-    for (let from = 0; from < valid.length && !this.isExhausted; from += AT_ONCE) {
-      this.offered = valid.slice(from, from + AT_ONCE);
+    for (let from = 0; from < validCandidates.length && !this.isExhausted; from += AT_ONCE) {
+      this.offered = validCandidates.slice(from, from + AT_ONCE);
       this.acceptedIndex = -1;
       yield this.offered.map(({ scenario }) => ({ ...this.judgeOptions, scenario, nemesis: false }));
       const acceptedCandidate = this.offered[this.acceptedIndex];
@@ -188,9 +188,11 @@ export class Shrinker {
    */
   private *dropSingly(): Steps<void> {
     const parts = () => {
-      const units = commandGroupsOf(this.best.scenario.commands);
-      if (isHang(this.best.finding)) return units;
-      return units.flatMap((unit) => (unit.length > 1 ? [unit, ...unit.slice(1).map((i) => [i])] : [unit]));
+      const commandGroups = commandGroupsOf(this.best.scenario.commands);
+      if (isHang(this.best.finding)) return commandGroups;
+      return commandGroups.flatMap((unit) =>
+        unit.length > 1 ? [unit, ...unit.slice(1).map((i) => [i])] : [unit],
+      );
     };
     while (yield* this.pass(() => parts().map((part) => this.without(part))));
   }
@@ -201,8 +203,10 @@ export class Shrinker {
     const { limits, ...unlimited } = this.best.scenario;
     if (limits !== undefined && (yield* this.first([{ scenario: unlimited, kept: this.best.kept }])) < 0)
       yield* this.pass(() => {
-        const lowered = Object.entries(this.best.scenario.limits ?? {});
-        return lowered.map((_, i) => this.changed({ limits: Object.fromEntries(lowered.toSpliced(i, 1)) }));
+        const loweredLimits = Object.entries(this.best.scenario.limits ?? {});
+        return loweredLimits.map((_, i) =>
+          this.changed({ limits: Object.fromEntries(loweredLimits.toSpliced(i, 1)) }),
+        );
       });
     yield* this.pass(() => {
       const { workload, churn } = this.best.scenario;
@@ -222,9 +226,9 @@ export class Shrinker {
   private *roundTimes(): Steps<void> {
     const { commands, untilUs } = this.best.scenario;
     const candidates: Candidate[] = [];
-    for (const unit of ROUNDINGS_US) {
-      if (commands.every(({ at }) => at % unit === 0)) break;
-      const round = (at: number) => Math.min(untilUs, Math.round(at / unit) * unit);
+    for (const roundingStepUs of ROUNDING_STEPS_US) {
+      if (commands.every(({ at }) => at % roundingStepUs === 0)) break;
+      const round = (at: number) => Math.min(untilUs, Math.round(at / roundingStepUs) * roundingStepUs);
       candidates.push(this.changed({ commands: commands.map((each) => ({ ...each, at: round(each.at) })) }));
     }
     yield* this.first(candidates);
@@ -267,21 +271,22 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
 
 /** Groups the commands that belong together, such as a fault and its end, or a crash and its restart. */
 export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
-  const units: number[][] = [];
-  const open = new Map<string, number[]>();
+  const commandGroups: number[][] = [];
+  const openGroupsBySubject = new Map<string, number[]>();
   for (const [i, command] of commands.entries()) {
     const subject = subjectOf(command);
-    const openIndexes = open.get(subject);
+    const openIndexes = openGroupsBySubject.get(subject);
     if (openIndexes !== undefined) {
       openIndexes.push(i);
     } else {
-      const unit = [i];
-      units.push(unit);
-      if (subject !== '') open.set(subject, unit);
+      const commandGroup = [i];
+      commandGroups.push(commandGroup);
+      if (subject !== '') openGroupsBySubject.set(subject, commandGroup);
     }
-    if (command.do === 'restart' || command.do === 'resume' || command.do === 'heal') open.delete(subject);
+    if (command.do === 'restart' || command.do === 'resume' || command.do === 'heal')
+      openGroupsBySubject.delete(subject);
   }
-  return units;
+  return commandGroups;
 }
 
 /** Groups commands like `commandGroupsOf`, and also joins a zone's restart or a changefeed's resumption to the command whose effect it ends. */
@@ -290,10 +295,10 @@ function causesOf(commands: readonly ScenarioCommand[]): Groups {
     end === undefined ? -1 : commands.indexOf(end),
   );
   const causes: number[][] = [];
-  for (const unit of commandGroupsOf(commands)) {
-    const ended = causes.find((cause) => cause.some((i) => endingIndexes[i] === unit[0]));
-    if (ended === undefined) causes.push([...unit]);
-    else ended.push(...unit);
+  for (const commandGroup of commandGroupsOf(commands)) {
+    const endedCause = causes.find((cause) => cause.some((i) => endingIndexes[i] === commandGroup[0]));
+    if (endedCause === undefined) causes.push([...commandGroup]);
+    else endedCause.push(...commandGroup);
   }
   return causes;
 }

@@ -37,7 +37,7 @@ export type TrialSource = { readonly share: number } & (
 );
 
 /** Pairs each group of rules with the library topic that it is about, regardless of which stories show the rules. */
-const AREAS: readonly (readonly [StoryTopicId, readonly RuleSpec[]])[] = [
+const RULES_BY_TOPIC: readonly (readonly [StoryTopicId, readonly RuleSpec[]])[] = [
   ['timestamps', TIMESTAMP_RULES],
   ['txn', TXN_RULES],
   ['disaster', RECOVERY_RULES],
@@ -47,7 +47,7 @@ const AREAS: readonly (readonly [StoryTopicId, readonly RuleSpec[]])[] = [
 ];
 
 /** How a hunt with rules switched off divides its budget among the kinds of trial, in percent. */
-const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
+const SOURCE_SHARES_PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
 /**
  * The percentage of the budget that a hunt with all safety rules on spends on racing Region operations against faults. The rest goes to
  * random scenarios.
@@ -80,33 +80,37 @@ export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSourc
       ...withLeads({ use: 'races', share: RACES_PERCENT }),
     ];
 
-  const own = scenariosOf(rules.map(({ story }) => story));
-  const allowed = (scenario: ScenarioDoc) =>
+  const ruleScenarios = scenariosOf(rules.map(({ story }) => story));
+  const isAllowed = (scenario: ScenarioDoc) =>
     canRulesApplyToScenario(rules, scenario) &&
-    !own.some((story) => story === scenario || copies(scenario, story));
+    !ruleScenarios.some((story) => story === scenario || copies(scenario, story));
   const topics = rules.flatMap(topicsOf);
 
   const isByFeature = rules.every(({ needs }) => needs !== undefined);
 
-  const scripted = scenariosOf(
+  const scriptedSources = scenariosOf(
     CATALOGUE.filter(({ group }) => isByFeature || topics.includes(group)).map(({ id }) => id),
   )
-    .filter(allowed)
+    .filter(isAllowed)
     .map((scenario) => ({ scenario, share: kinship(scenario, rules) }))
     .sort((a, b) => b.share - a.share);
-  const shares = scripted.reduce((sum, { share }) => sum + share, 0);
+  const shares = scriptedSources.reduce((sum, { share }) => sum + share, 0);
   const stories = (use: 'script' | 'nemesis') =>
-    scripted.map(({ scenario, share }): TrialSource => ({
+    scriptedSources.map(({ scenario, share }): TrialSource => ({
       scenario,
       use,
-      share: (PERCENT[use] * share) / shares,
+      share: (SOURCE_SHARES_PERCENT[use] * share) / shares,
     }));
-  const scenarios = scripted.flatMap(({ scenario, share }) => Array<ScenarioDoc>(share).fill(scenario));
+  const scenarios = scriptedSources.flatMap(({ scenario, share }) =>
+    Array<ScenarioDoc>(share).fill(scenario),
+  );
   return [
     ...stories('script'),
     ...stories('nemesis'),
-    ...(scenarios.length === 0 ? [] : [{ use: 'incidents', scenarios, share: PERCENT.incidents } as const]),
-    ...withLeads({ use: 'drawn', plots: outlinesForTopics(topics), share: PERCENT.drawn }),
+    ...(scenarios.length === 0
+      ? []
+      : [{ use: 'incidents', scenarios, share: SOURCE_SHARES_PERCENT.incidents } as const]),
+    ...withLeads({ use: 'drawn', plots: outlinesForTopics(topics), share: SOURCE_SHARES_PERCENT.drawn }),
   ];
 }
 
@@ -118,7 +122,7 @@ function withLeads(base: TrialSource & { readonly use: 'drawn' | 'races' }): rea
 }
 
 function topicsOf(rule: RuleSpec): readonly StoryTopicId[] {
-  const area = AREAS.flatMap(([topic, rules]) => (rules.includes(rule) ? topic : []));
+  const area = RULES_BY_TOPIC.flatMap(([topic, rules]) => (rules.includes(rule) ? topic : []));
   return [...area, topicOfStory(rule.story) ?? []].flat();
 }
 
@@ -127,11 +131,11 @@ function topicsOf(rule: RuleSpec): readonly StoryTopicId[] {
  * guarding check as one of `rules`, 2 if they share any guarding check, and otherwise 1.
  */
 function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
-  const shown = RULES.filter(({ story }) => story === id);
-  const some = (akin: (a: RuleSpec, b: RuleSpec) => boolean) =>
-    shown.some((a) => rules.some((b) => akin(a, b)));
-  if (some((a, b) => a.guards[0] === b.guards[0])) return 4;
-  return some((a, b) => a.guards.some((guard) => b.guards.includes(guard))) ? 2 : 1;
+  const storyRules = RULES.filter(({ story }) => story === id);
+  const hasRelatedRule = (akin: (a: RuleSpec, b: RuleSpec) => boolean) =>
+    storyRules.some((a) => rules.some((b) => akin(a, b)));
+  if (hasRelatedRule((a, b) => a.guards[0] === b.guards[0])) return 4;
+  return hasRelatedRule((a, b) => a.guards.some((guard) => b.guards.includes(guard))) ? 2 : 1;
 }
 
 function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
@@ -146,11 +150,11 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
     return commands.length > 0 && firstDifferingTime(scenario.commands, commands) === Infinity;
   const kinds = commands.map(commandKindOf);
-  const matched = scenario.commands.reduce(
+  const matchedKindCount = scenario.commands.reduce(
     (count, command) => count + Number(commandKindOf(command) === kinds[count]),
     0,
   );
-  return matched === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
+  return matchedKindCount === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
 }
 
 /**

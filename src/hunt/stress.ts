@@ -22,7 +22,7 @@ const STRAINS: readonly Strain[] = [
 ];
 
 /** The numeric settings, with their upper bounds. */
-const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
+const BOUNDED_SETTINGS = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
   Object.entries(settings).flatMap(([name, { kind }]) =>
     'max' in kind ? { group, name, max: kind.max } : [],
   ),
@@ -35,15 +35,15 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
  */
 export function withStressedSettings(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const config = { ...scenario.config } as Groups<unknown>;
-  const drawn = [rng.below(STRAINS.length), rng.below(STRAINS.length)];
-  for (const [names, valueAt] of STRAINS.filter((_, i) => drawn.includes(i))) {
+  const strainIndexes = [rng.below(STRAINS.length), rng.below(STRAINS.length)];
+  for (const [names, valueAt] of STRAINS.filter((_, i) => strainIndexes.includes(i))) {
     const level = rng.below(4);
-    for (const { group, name, max } of BOUNDED) {
+    for (const { group, name, max } of BOUNDED_SETTINGS) {
       if (!names.test(`${group}.${name}`)) continue;
       const value = Math.min(max, valueAt(level, Number(config[group]?.[name])));
       config[group] = { ...config[group], [name]: value };
     }
   }
-  const changed = withGcSafeForLateFeeds({ ...scenario, config: config as SystemConfig });
-  return validate(changed) === null ? changed : scenario;
+  const stressedScenario = withGcSafeForLateFeeds({ ...scenario, config: config as SystemConfig });
+  return validate(stressedScenario) === null ? stressedScenario : scenario;
 }

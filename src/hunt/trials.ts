@@ -30,7 +30,7 @@ import { STORY_CONFIG } from '../scenario/library/story.ts';
  * everything after a few seconds.
  */
 const STORY_MAX_US = 20 * US_PER_S;
-const SEEDS = 1_000_000;
+const SEED_RANGE = 1_000_000;
 const REDRAWS_MAX = 100;
 /** The assumed cost of a trial in events, by kind, until a trial from the same source has been run. */
 const GUESSED_EVENTS = {
@@ -78,9 +78,9 @@ export class TrialPlanner {
     private readonly rules: readonly RuleSpec[],
   ) {
     const { scenario } = plan;
-    const bases =
+    const trialSources =
       scenario === null ? trialSourcesFor(rules) : [{ scenario, use: 'steady', share: 1 } as const];
-    this.accounts = bases.map((base) => ({ base, planned: 0, runs: 0, events: 0 }));
+    this.accounts = trialSources.map((base) => ({ base, planned: 0, runs: 0, events: 0 }));
   }
 
   static of(plan: HuntPlan): Result<TrialPlanner> {
@@ -100,17 +100,17 @@ export class TrialPlanner {
       )
       .reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
     const { base } = account;
-    const turn = account.planned++;
-    const hear = (played: TrialResult) => {
+    const trialIndex = account.planned++;
+    const recordResult = (played: TrialResult) => {
       account.runs++;
       account.events += played.events + BUILDING_EVENTS;
       const kind = base.use === 'leads' ? base.of : base.use;
       if (kind === 'drawn' || kind === 'races') this.leads[kind].note(played);
     };
     const rng = Rng.fromSeed(this.plan.seed).fork(`trial/${trial}`);
-    if (base.use !== 'leads') return { ...this.job(base, turn, rng), hear };
+    if (base.use !== 'leads') return { ...this.job(base, trialIndex, rng), hear: recordResult };
     const leads = this.leads[base.of];
-    return { ...this.branching(leads.follow(rng), leads), hear };
+    return { ...this.branching(leads.follow(rng), leads), hear: recordResult };
   }
 
   /** Returns a trial that continues from a moment of an earlier trial. */
@@ -125,22 +125,22 @@ export class TrialPlanner {
   }
 
   private unchanged(): PlannedTrial {
-    const given = must(this.plan.scenario, 'the scenario of the plan');
-    const scenario = { ...given, rules: this.switched(given.rules, false), beats: [] };
-    const job = { scenario, nemesis: false, ...this.judging(given) };
-    return { job, plain: given.config, hear: () => undefined };
+    const plannedScenario = must(this.plan.scenario, 'the scenario of the plan');
+    const scenario = { ...plannedScenario, rules: this.switched(plannedScenario.rules, false), beats: [] };
+    const job = { scenario, nemesis: false, ...this.judging(plannedScenario) };
+    return { job, plain: plannedScenario.config, hear: () => undefined };
   }
 
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
     const { goal, scenario } = this.plan;
     // Some protocol rules matter only under special settings (`given`), which also break guarantees that the rule does not protect. With
     // those settings, run only the rule's own checks.
-    const remedies = this.rules.some(
+    const hasRuleSettings = this.rules.some(
       ({ given }) => given !== undefined && (scenario === null || hasSettings(scenario, given)),
     );
     return {
       goal,
-      checks: remedies ? this.rules.flatMap(({ guards }) => guards) : undefined,
+      checks: hasRuleSettings ? this.rules.flatMap(({ guards }) => guards) : undefined,
       control: this.rules.length === 0 ? null : this.switched(rules, true),
     };
   }
@@ -151,15 +151,20 @@ export class TrialPlanner {
     rng: Rng,
   ): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
-    const plain = scenario ?? this.prepared(this.varied(base, turn, rng));
+    const baseScenario = scenario ?? this.prepared(this.varied(base, turn, rng));
     // Use extreme settings only if a protocol rule is off. Only then is there a control run, with the rule on, to distinguish a real
     // failure from one that the settings cause.
-    const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
-    const drawn = isStrained ? withStressedSettings(plain, rng) : plain;
+    const usesStressedSettings = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
+    const trialScenario = usesStressedSettings ? withStressedSettings(baseScenario, rng) : baseScenario;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
     const job: HuntJob = {
-      scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
-      ...this.judging(drawn),
+      scenario: {
+        ...trialScenario,
+        seed: rng.below(SEED_RANGE),
+        rules: this.switched(trialScenario.rules, false),
+        beats: [],
+      },
+      ...this.judging(trialScenario),
       nemesis,
       rare: this.leads.drawn.rare,
       // A user who gives a scenario and no rule is asking about that very cluster, so keep its load and settings.
@@ -171,7 +176,7 @@ export class TrialPlanner {
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
           : undefined,
     };
-    return { job, plain: base.use === 'drawn' || base.use === 'races' ? STORY_CONFIG : plain.config };
+    return { job, plain: base.use === 'drawn' || base.use === 'races' ? STORY_CONFIG : baseScenario.config };
   }
 
   /**
@@ -209,9 +214,10 @@ export class TrialPlanner {
    */
   private prepared(story: ScenarioDoc): ScenarioDoc {
     const scenario = { ...story, rules: { ...story.rules, off: [] } };
-    const given = this.rules.flatMap((rule) => rule.given ?? []);
-    const set = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
-    return set.ok ? set.value : scenario;
+    const ruleSettings = this.rules.flatMap((rule) => rule.given ?? []);
+    const updatedScenario =
+      ruleSettings.length === 0 ? ok(scenario) : setScenarioFields(scenario, ruleSettings);
+    return updatedScenario.ok ? updatedScenario.value : scenario;
   }
 
   private switched(rules: RuleSet, on: boolean): RuleSet {
@@ -221,14 +227,16 @@ export class TrialPlanner {
 
 /** Returns the rules that a plan switches off. Fails with a one-line message for an unknown id. */
 export function disabledRulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> {
-  const unknown = off.find((id) => !RULE_IDS.includes(id));
-  if (unknown === undefined) return ok(RULES.filter(({ id }) => off.includes(id)));
-  return fail(`no rule ${JSON.stringify(unknown)}${didYouMean(unknown, RULE_IDS) || '; try rules'}`);
+  const unknownRuleId = off.find((id) => !RULE_IDS.includes(id));
+  if (unknownRuleId === undefined) return ok(RULES.filter(({ id }) => off.includes(id)));
+  return fail(
+    `no rule ${JSON.stringify(unknownRuleId)}${didYouMean(unknownRuleId, RULE_IDS) || '; try rules'}`,
+  );
 }
 
 function hasSettings(scenario: ScenarioDoc, settings: readonly string[]): boolean {
-  const set = setScenarioFields(scenario, settings);
-  return set.ok && isDeepEqual(set.value.config, scenario.config);
+  const updatedScenario = setScenarioFields(scenario, settings);
+  return updatedScenario.ok && isDeepEqual(updatedScenario.value.config, scenario.config);
 }
 
 /**

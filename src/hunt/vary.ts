@@ -13,14 +13,14 @@ type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) 
 
 const CHANGES_MAX = 3;
 /** The time by which a cluster has elected its leaders. */
-const STARTED_US = 600 * US_PER_MS;
+const CLUSTER_READY_US = 600 * US_PER_MS;
 /** The choices for how long a run continues after its only incident. */
-const AFTERMATHS_US = [2 * US_PER_S, 6 * US_PER_S];
+const SETTLE_TIMES_US = [2 * US_PER_S, 6 * US_PER_S];
 /**
  * The limits for a story's workloads in a trial that injects a single incident: at most this many threads each, with at least this think
  * time.
  */
-const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
+const LIGHT_LOAD = { threads: 2, thinkUs: 150 * US_PER_MS };
 
 /**
  * Makes a few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the scenario invalid
@@ -31,10 +31,10 @@ export function varyScenarioRandomly(
   others: readonly ScenarioDoc[],
   rng: Rng,
 ): ScenarioDoc {
-  let varied = scenario.workload.length === 0 && rng.chance(1, 3) ? addLoad(scenario, rng) : scenario;
+  let variedScenario = scenario.workload.length === 0 && rng.chance(1, 3) ? addLoad(scenario, rng) : scenario;
   for (let left = rng.between(1, CHANGES_MAX); left > 0; left--)
-    varied = ifValid(pick(CHANGES, rng)(varied, rng, others), varied);
-  return varied;
+    variedScenario = ifValid(pick(CHANGES, rng)(variedScenario, rng, others), variedScenario);
+  return variedScenario;
 }
 
 /**
@@ -43,23 +43,26 @@ export function varyScenarioRandomly(
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = drawIncident(scenario, rng);
-  const at = STARTED_US + rng.between(400, 1_400) * US_PER_MS;
+  const at = CLUSTER_READY_US + rng.between(400, 1_400) * US_PER_MS;
   const endAtUs = at + Math.max(0, ...commands.map((each) => each.at)) + US_PER_S / 2;
-  const untilUs = endAtUs + pick(AFTERMATHS_US, rng);
+  const untilUs = endAtUs + pick(SETTLE_TIMES_US, rng);
   // The story's own load is too heavy for many trials, and may end before the incident.
   const workload = scenario.workload.flatMap((spec) =>
     'thinkUs' in spec && spec.kind !== 'mixed'
       ? {
           ...spec,
-          threads: Math.min(spec.threads, LIGHT.threads),
-          thinkUs: Math.max(spec.thinkUs, LIGHT.thinkUs),
+          threads: Math.min(spec.threads, LIGHT_LOAD.threads),
+          thinkUs: Math.max(spec.thinkUs, LIGHT_LOAD.thinkUs),
           endAtUs: Math.max(spec.startAtUs, endAtUs),
         }
       : [],
   );
-  const quiet = { ...scenario, workload, commands: [], churn: [], untilUs, stopWhenDrained: false };
-  const calm = addLoad(quiet, rng, 2 * LIGHT.thinkUs);
-  return ifValid(inserted(rng.chance(1, 3) ? addBurst(calm, at, rng) : calm, commands, at), scenario);
+  const emptyScenario = { ...scenario, workload, commands: [], churn: [], untilUs, stopWhenDrained: false };
+  const faultFreeScenario = addLoad(emptyScenario, rng, 2 * LIGHT_LOAD.thinkUs);
+  return ifValid(
+    inserted(rng.chance(1, 3) ? addBurst(faultFreeScenario, at, rng) : faultFreeScenario, commands, at),
+    scenario,
+  );
 }
 
 /** Adds heavy traffic for the half second around `at`. Such traffic empties caches and fills queues, but costs too much for a whole run. */
@@ -85,8 +88,8 @@ export function prepareForFaultInjection(scenario: ScenarioDoc, rng: Rng): Scena
     0,
     rng.chance(1, 2) ? undefined : rng.below(scenario.commands.length + 1),
   );
-  const loaded = scenario.workload.length === 0 ? addLoad(scenario, rng) : scenario;
-  return { ...loaded, commands, untilUs: 2 * scenario.untilUs };
+  const scenarioWithLoad = scenario.workload.length === 0 ? addLoad(scenario, rng) : scenario;
+  return { ...scenarioWithLoad, commands, untilUs: 2 * scenario.untilUs };
 }
 
 function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
@@ -98,23 +101,23 @@ function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
  * draws a time in the first half of the run.
  */
 function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
-  if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
+  if (commands.length === 0) return rng.between(Math.min(CLUSTER_READY_US, untilUs >> 1), untilUs >> 1);
   return pick(commands, rng).at + (rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng));
 }
 
 function withCommands(scenario: ScenarioDoc, commands: readonly ScenarioCommand[]): ScenarioDoc {
-  const within = commands.filter(({ at }) => at <= scenario.untilUs);
+  const commandsWithinRun = commands.filter(({ at }) => at <= scenario.untilUs);
   return {
     ...scenario,
-    commands: sortCommands(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))),
+    commands: sortCommands(commandsWithinRun.map((each) => ({ ...each, at: Math.max(0, each.at) }))),
   };
 }
 
 /** Picks a random group of a scenario's commands: a fault with its healing, a crash with its restart, or a single command. */
 function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   if (commands.length === 0) return [];
-  const unit = pick(commandGroupsOf(commands), rng);
-  return commands.filter((_, i) => unit.includes(i));
+  const commandGroup = pick(commandGroupsOf(commands), rng);
+  return commands.filter((_, i) => commandGroup.includes(i));
 }
 
 /**
@@ -122,35 +125,36 @@ function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand
  * commands that would come after the run's end.
  */
 function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
-  const by = Math.max(0, at) - (commands[0]?.at ?? 0);
-  const moved = commands.map((each) =>
+  const shiftUs = Math.max(0, at) - (commands[0]?.at ?? 0);
+  const shiftedCommands = commands.map((each) =>
     each.do === 'fault' || each.do === 'heal'
-      ? { ...each, at: each.at + by, id: `${each.id}-${scenario.commands.length}` }
-      : { ...each, at: each.at + by },
+      ? { ...each, at: each.at + shiftUs, id: `${each.id}-${scenario.commands.length}` }
+      : { ...each, at: each.at + shiftUs },
   );
-  return withCommands(scenario, [...scenario.commands, ...moved]);
+  return withCommands(scenario, [...scenario.commands, ...shiftedCommands]);
 }
 
 /** Shifts the time of one command, or of one command and all that follow it. */
-const shift: Change = (scenario, rng) => {
+const shiftCommands: Change = (scenario, rng) => {
   const first = rng.below(Math.max(1, scenario.commands.length));
   const last = rng.chance(1, 2) ? first : Infinity;
-  const by = rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng);
+  const shiftUs = rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng);
   return withCommands(
     scenario,
-    scenario.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + by })),
+    scenario.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + shiftUs })),
   );
 };
 
-const drop: Change = (scenario, rng) => {
+const dropCommands: Change = (scenario, rng) => {
   const unit = someUnit(scenario, rng);
   return { ...scenario, commands: scenario.commands.filter((each) => !unit.includes(each)) };
 };
 
-const repeat: Change = (scenario, rng) => inserted(scenario, someUnit(scenario, rng), moment(scenario, rng));
+const repeatCommands: Change = (scenario, rng) =>
+  inserted(scenario, someUnit(scenario, rng), moment(scenario, rng));
 
 /** Inserts some or all commands of another example scenario. */
-const borrow: Change = (scenario, rng, others) => {
+const borrowCommands: Change = (scenario, rng, others) => {
   const other = pick(others, rng);
   return inserted(scenario, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(scenario, rng));
 };
@@ -162,17 +166,21 @@ const addIncident: Change = (scenario, rng) =>
  * Replaces an operation with another on the same Region, or a fault with another of the same process. Later commands are delayed until the
  * new operation's last step.
  */
-const replace: Change = (scenario, rng) => {
+const replaceCommands: Change = (scenario, rng) => {
   const unit = someUnit(scenario, rng);
   const [first] = unit;
   if (first === undefined) return scenario;
-  const instead = drawReplacementCommands(unit, scenario, rng);
-  if (instead.length === 0) return scenario;
-  const longerUs = 'region' in first ? (instead.at(-1)?.at ?? 0) : 0;
-  const rest = scenario.commands
+  const replacementCommands = drawReplacementCommands(unit, scenario, rng);
+  if (replacementCommands.length === 0) return scenario;
+  const addedDurationUs = 'region' in first ? (replacementCommands.at(-1)?.at ?? 0) : 0;
+  const otherCommands = scenario.commands
     .filter((each) => !unit.includes(each))
-    .map((each) => (each.at > first.at ? { ...each, at: each.at + longerUs } : each));
-  return inserted({ ...scenario, commands: rest, untilUs: scenario.untilUs + longerUs }, instead, first.at);
+    .map((each) => (each.at > first.at ? { ...each, at: each.at + addedDurationUs } : each));
+  return inserted(
+    { ...scenario, commands: otherCommands, untilUs: scenario.untilUs + addedDurationUs },
+    replacementCommands,
+    first.at,
+  );
 };
 
 /** Adds clients that constantly read and write a few keys, and so notice violations that a script's single put would miss. */
@@ -190,15 +198,15 @@ function addLoad(scenario: ScenarioDoc, rng: Rng, leastThinkUs = US_PER_S / 20):
 }
 
 const CHANGES: readonly Change[] = [
-  shift,
-  shift,
-  drop,
-  repeat,
-  borrow,
-  borrow,
+  shiftCommands,
+  shiftCommands,
+  dropCommands,
+  repeatCommands,
+  borrowCommands,
+  borrowCommands,
   addIncident,
-  replace,
-  replace,
-  replace,
-  replace,
+  replaceCommands,
+  replaceCommands,
+  replaceCommands,
+  replaceCommands,
 ];

@@ -75,13 +75,13 @@ export function fieldsValidator<T extends object>(shapes: {
   readonly [Field in keyof T]: Validator<T[Field]>;
 }): Validator<T> {
   return (name, input) => {
-    const given = objectValidator(name, input);
-    if (!given.ok) return given;
+    const inputObject = objectValidator(name, input);
+    if (!inputObject.ok) return inputObject;
     const fields: Record<string, unknown> = {};
     for (const [field, shape] of Object.entries<Validator<unknown>>(shapes)) {
-      const read = shape(`${name}.${field}`, given.value[field]);
-      if (!read.ok) return read;
-      fields[field] = read.value;
+      const parsedField = shape(`${name}.${field}`, inputObject.value[field]);
+      if (!parsedField.ok) return parsedField;
+      fields[field] = parsedField.value;
     }
     return ok(fields as T);
   };
@@ -94,8 +94,8 @@ const region = nullableValidator(wholeNumberValidator(1, 1_000_000_000));
 const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;
   // A duration given as text must have a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
-  const us = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
-  return us === null ? undefined : us / US_PER_MS;
+  const durationUs = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
+  return durationUs === null ? undefined : durationUs / US_PER_MS;
 });
 
 type Kind = RunCondition['on'];

@@ -94,20 +94,20 @@ export function lastSchemaVersionOf({ version, more = [] }: DdlJob): number {
 /** Returns the catalogue with `job` committed at `ts`. Adding the same job again changes nothing. */
 export function withCommittedJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
-  const done = splitIntoSingleTableJobs(job).map((step) => ({
+  const committedJobs = splitIntoSingleTableJobs(job).map((step) => ({
     ...step,
     ts,
     after: step.after && { ...step.after, changedTs: ts },
   }));
-  return { ...catalogue, jobs: [...catalogue.jobs, ...done].toSorted((a, b) => a.ts - b.ts) };
+  return { ...catalogue, jobs: [...catalogue.jobs, ...committedJobs].toSorted((a, b) => a.ts - b.ts) };
 }
 
 /** Returns the tables after `job` has run, ascending by id. */
 export function tablesAfterDdlJob(tables: readonly Table[], job: DdlJob): readonly Table[] {
   if (job.more !== undefined) return splitIntoSingleTableJobs(job).reduce(tablesAfterDdlJob, tables);
   const { before, after } = job;
-  const others = tables.filter(({ id }) => id !== before?.id);
-  return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
+  const otherTables = tables.filter(({ id }) => id !== before?.id);
+  return after === null ? otherTables : [...otherTables, after].toSorted((a, b) => a.id - b.id);
 }
 
 /** Returns the id of every table so far, including dropped tables. */
@@ -162,7 +162,7 @@ export function isGlobalBarrier(op: DdlOp): boolean {
   return op === 'createTable' || op === 'renameTable';
 }
 
-const VERBS: Readonly<Record<DdlOp, string>> = {
+const DDL_VERBS: Readonly<Record<DdlOp, string>> = {
   addColumn: 'ADD COLUMN',
   dropColumn: 'DROP COLUMN',
   addIndex: 'ADD INDEX',
@@ -173,12 +173,12 @@ const VERBS: Readonly<Record<DdlOp, string>> = {
 };
 
 export function ddlVerbOf(op: DdlOp): string {
-  return VERBS[op];
+  return DDL_VERBS[op];
 }
 
 /** Returns the verb and table by which messages name a DDL job, such as `ADD INDEX` and `bank.journal`. */
 export function ddlVerbAndTable({ op, before, after }: DdlJob): readonly [verb: string, table: string] {
-  return [VERBS[op], (before ?? after)?.name ?? ''];
+  return [DDL_VERBS[op], (before ?? after)?.name ?? ''];
 }
 
 /** Returns the pseudo changefeed id under which a capture subscribes to the DDL job table. A real changefeed id has no slash. */

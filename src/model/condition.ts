@@ -30,8 +30,8 @@ export function toRunCondition(given: Condition): RunCondition | null {
   if (typeof given === 'string') return parseStopCondition(given);
   if (given.on !== 'lag' || typeof given.aboveMs !== 'string') return given as RunCondition;
   // A duration given as text must have a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
-  const aboveUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
-  return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
+  const thresholdUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
+  return thresholdUs === null ? null : { ...given, aboveMs: thresholdUs / US_PER_MS };
 }
 
 export const STOP_CONDITION_METRICS: readonly StopConditionMetric[] = ['write', 'resolved-ts', 'checkpoint'];
@@ -53,10 +53,10 @@ export function parseStopCondition(text: string): RunCondition | null {
       if (tail === '') return { on: 'caption' };
       break;
     case 'lag': {
-      const of = STOP_CONDITION_METRICS.find((lag) => lag === rest[0]);
-      const aboveUs = parseDuration(rest[1] ?? '');
-      if (of !== undefined && aboveUs !== null && rest.length === 2)
-        return { on: 'lag', of, aboveMs: aboveUs / US_PER_MS };
+      const metric = STOP_CONDITION_METRICS.find((lag) => lag === rest[0]);
+      const thresholdUs = parseDuration(rest[1] ?? '');
+      if (metric !== undefined && thresholdUs !== null && rest.length === 2)
+        return { on: 'lag', of: metric, aboveMs: thresholdUs / US_PER_MS };
       break;
     }
     case 'log':

@@ -6,7 +6,7 @@ import type { SimTime } from './time.ts';
  * The coverage points, which record that a run reached a rare branch or a moment between two durable steps. The part before the dot names
  * the subsystem.
  */
-const PLACES = [
+const COVERAGE_POINT_NAMES = [
   // Raft and the raftstore.
   'raft.apply-overtaken-by-snapshot',
   'raft.empty-region-created',
@@ -199,11 +199,11 @@ const PLACES = [
  * The id of a coverage point: something that a thorough search should reach at least once. Each server limit has one, for when it is
  * reached.
  */
-export type CoveragePointId = (typeof PLACES)[number] | `limit.${LimitId}`;
+export type CoveragePointId = (typeof COVERAGE_POINT_NAMES)[number] | `limit.${LimitId}`;
 
 /** Every coverage point. Servers import only the type, which keeps this list out of the page's first load. */
 export const COVERAGE_POINT_IDS: readonly CoveragePointId[] = [
-  ...PLACES,
+  ...COVERAGE_POINT_NAMES,
   ...LIMIT_IDS.map((id) => `limit.${id}` as const),
 ];
 

@@ -27,10 +27,10 @@ import type {
 export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
   const service = [...describeWriteService(outcome), ...describeReads(outcome)];
-  const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
+  const wasAllAnswered = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
   const [first, ...rest] = describeDelivery(outcome);
   const statements: OutcomeStatement[] =
-    isCalm && first?.[0] === 'outcome.behind'
+    wasAllAnswered && first?.[0] === 'outcome.behind'
       ? [['outcome.behind', first[1], first[2], first[3], true], ...rest]
       : [...service, ...(first === undefined ? [] : [first]), ...rest];
   return [...statements, ...tellCaveats(outcome)];
@@ -52,8 +52,8 @@ export function describeCommandProblems({ notCarriedOut, discouraged }: Outcome)
 export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
   const { writes, failed, gaps, lost, blockedThreads, failedReads } = outcome.service;
   const { offered, answered, slowestMs } = writes;
-  const present = describeOpenOutages(outcome);
-  const statements = present.length > 0 ? present : tellClosedGaps(outcome);
+  const openOutageStatements = describeOpenOutages(outcome);
+  const statements = openOutageStatements.length > 0 ? openOutageStatements : tellClosedGaps(outcome);
   const hasHadGap = statements.length > 0;
   const isDisaster = gaps.some(({ cause }) => cause === 'disaster');
 
@@ -61,7 +61,7 @@ export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
   if (failed > 0 && !isDisaster) statements.push(['outcome.failed', failed, offered]);
   if (blockedThreads > 0) statements.push(['outcome.blocked', blockedThreads]);
   if (failedReads > 0) statements.push(['outcome.reads-failed', failedReads]);
-  if (present.length > 0 || failed + lost + blockedThreads > 0) return statements;
+  if (openOutageStatements.length > 0 || failed + lost + blockedThreads > 0) return statements;
   if (answered === 0) return [...statements, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
   if (hasHadGap) return [...statements, ['outcome.answered-in-the-end', answered]];
   return [['outcome.all-answered', answered, slowestMs ?? 0], ...statements];
@@ -85,9 +85,9 @@ export function describeReadProblems({ reads }: Outcome): OutcomeStatement[] {
 
 /** Describes the outages and failures of the `reads` workloads, or else how many reads were answered; empty without such a workload. */
 export function describeReads(outcome: Outcome): OutcomeStatement[] {
-  const lack = describeReadProblems(outcome);
-  return lack.length > 0 || outcome.reads === undefined
-    ? lack
+  const readProblems = describeReadProblems(outcome);
+  return readProblems.length > 0 || outcome.reads === undefined
+    ? readProblems
     : [['outcome.reads-answered', outcome.reads.answered]];
 }
 
@@ -103,33 +103,33 @@ export function describeReadDifference({
 /** Describes the write outages that are in progress; empty if there are none. */
 export function describeOpenOutages(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
-  const open = service.gaps.filter(({ untilMs }) => untilMs === null);
+  const openGaps = service.gaps.filter(({ untilMs }) => untilMs === null);
   const withCause = (...causes: Gap['cause'][]) =>
-    open.filter((gap) => !isLockWaitGap(gap) && causes.includes(gap.cause));
+    openGaps.filter((gap) => !isLockWaitGap(gap) && causes.includes(gap.cause));
   const [down] = withCause('disaster', 'switchover');
   if (down !== undefined) return [['outcome.down', gapLengthMs(down, atMs)]];
   const [client] = withCause('client');
   if (client !== undefined) return [['outcome.client-stopped', gapLengthMs(client, atMs)]];
-  if (open.every(isLockWaitGap)) return tellLockWait(open, atMs);
+  if (openGaps.every(isLockWaitGap)) return tellLockWait(openGaps, atMs);
 
-  const stopped = withCause('silence', 'no-majority', 'no-leader', 'refused');
+  const stoppageGaps = withCause('silence', 'no-majority', 'no-leader', 'refused');
   const allWait = service.threads > 0 && service.waiting + service.blockedThreads >= service.threads;
-  if (stopped.length === 0) return [waitingOf(outcome)];
-  const where = tellStopped(stopped, atMs);
-  if (withCause('silence', 'wait').length === 0) return [where];
-  return [where, allWait ? ['outcome.all-threads-wait', service.threads] : waitingOf(outcome)];
+  if (stoppageGaps.length === 0) return [waitingOf(outcome)];
+  const stoppageStatement = tellStopped(stoppageGaps, atMs);
+  if (withCause('silence', 'wait').length === 0) return [stoppageStatement];
+  return [stoppageStatement, allWait ? ['outcome.all-threads-wait', service.threads] : waitingOf(outcome)];
 }
 
 function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
   const [first, second] = gaps;
-  const everywhere = gaps.find(({ regions }) => regions.length === 0);
-  if (everywhere !== undefined && gaps.every(({ zone }) => zone !== null))
-    return ['outcome.silent', [], gapLengthMs(everywhere, atMs)];
+  const clusterWideGap = gaps.find(({ regions }) => regions.length === 0);
+  if (clusterWideGap !== undefined && gaps.every(({ zone }) => zone !== null))
+    return ['outcome.silent', [], gapLengthMs(clusterWideGap, atMs)];
   const areFew = gaps.length <= 2 && gaps.every(({ cause }) => cause === 'silence');
   if (!areFew || first === undefined)
     return [
       'outcome.gap-open',
-      regionsOfOutages(gaps.filter((gap) => gap !== everywhere)),
+      regionsOfOutages(gaps.filter((gap) => gap !== clusterWideGap)),
       longestMs(gaps, atMs),
     ];
   if (second === undefined) return ['outcome.silent', regionsOfOutages([first]), gapLengthMs(first, atMs)];
@@ -147,15 +147,15 @@ function waitingOf({ service }: Outcome): OutcomeStatement {
 }
 
 function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {
-  const moved = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
-  if (moved !== undefined) return [['outcome.back', gapLengthMs(moved, atMs)]];
+  const failoverGap = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
+  if (failoverGap !== undefined) return [['outcome.back', gapLengthMs(failoverGap, atMs)]];
   const outages = gaps.filter((gap) => !isLockWaitGap(gap));
   if (outages.length === 0) return tellLockWait(gaps, atMs);
   // Regions with only a short outage are left out, so that they are not reported with the length of the longest.
   const longest = longestMs(outages, atMs);
   const regions = regionsOfOutages(outages.filter((gap) => 2 * gapLengthMs(gap, atMs) >= longest));
-  const longer = gaps.filter((gap) => gapLengthMs(gap, atMs) > longest);
-  return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
+  const longerGaps = gaps.filter((gap) => gapLengthMs(gap, atMs) > longest);
+  return [['outcome.gap-over', regions, longest], ...tellLockWait(longerGaps, atMs)];
 }
 
 /** Describes the longest of the given write outages, if it is a wait for a row lock. */
@@ -186,7 +186,8 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
   const views = delivery.filter(({ kind }) => kind === 'view');
   const stuck = changefeeds.filter(isDeliveryStuck);
-  const worst = stuck.find(({ state }) => state === 'failed') ?? mostLaggingDelivery(stuck, 'changefeed');
+  const worstDelivery =
+    stuck.find(({ state }) => state === 'failed') ?? mostLaggingDelivery(stuck, 'changefeed');
   const nameOf = (each: Delivery): ReplicationTargetName =>
     each.target === DOWNSTREAM_CLUSTER_TARGET_ID && changefeeds.length === 1
       ? ['name.second-cluster']
@@ -195,15 +196,17 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   const statements = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.wrong > 0 ? [['outcome.wrong', nameOf(each), each.wrong]] : [],
   );
-  if (worst !== null) statements.push(...describeStuckChangefeed(worst, nameOf(worst)));
+  if (worstDelivery !== null)
+    statements.push(...describeStuckChangefeed(worstDelivery, nameOf(worstDelivery)));
   if (stuck.length > 1) statements.push(['outcome.more-stuck', stuck.length - 1]);
-  const overtaken = changefeeds.flatMap((each): OutcomeStatement[] =>
+  const overtakenStatements = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.overtaken === undefined ? [] : [['outcome.overtaken', nameOf(each), each.overtaken]],
   );
-  if (views.length > 0) return [...statements, ...overtaken, ...tellViews(views, stuck.length === 0)];
+  if (views.length > 0)
+    return [...statements, ...overtakenStatements, ...tellViews(views, stuck.length === 0)];
 
   const last = mostLaggingDelivery(changefeeds, 'changefeed');
-  if (statements.length > 0 || last === null) return [...statements, ...overtaken];
+  if (statements.length > 0 || last === null) return [...statements, ...overtakenStatements];
   if (last.starting) return [['outcome.starting', nameOf(last)]];
   const hasAll =
     atRest &&
@@ -211,7 +214,7 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
     !isAnyCheckpointProvenWrong(outcome);
   return [
     hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0],
-    ...overtaken,
+    ...overtakenStatements,
   ];
 }
 
@@ -228,17 +231,23 @@ export function describeStuckChangefeed(
 }
 
 function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): OutcomeStatement[] {
-  const oldestMs = (deliveries: readonly Delivery[]) => mostLaggingDelivery(deliveries, 'view')?.lagMs ?? 0;
-  const stopped = views.filter(({ state }) => state === 'stopped' || state === 'failed');
+  const maxViewLagMs = (deliveries: readonly Delivery[]) =>
+    mostLaggingDelivery(deliveries, 'view')?.lagMs ?? 0;
+  const stoppedViews = views.filter(({ state }) => state === 'stopped' || state === 'failed');
   const laggingViews = views.filter(({ state }) => state === 'behind');
-  const stopReason = stopped[0]?.why ?? null;
+  const stopReason = stoppedViews[0]?.why ?? null;
   const statements: OutcomeStatement[] = [];
-  if (stopReason !== null) statements.push(['outcome.views-stopped', stopped.length, stopReason]);
+  if (stopReason !== null) statements.push(['outcome.views-stopped', stoppedViews.length, stopReason]);
   if (laggingViews.length > 0)
-    statements.push(['outcome.views-old', laggingViews.length, oldestMs(laggingViews), changefeedsFollow]);
-  const readable = views.filter(({ starting, lagMs }) => !starting && lagMs !== null);
-  if (statements.length > 0 || readable.length === 0) return statements;
-  return [['outcome.views-follow', readable.length, oldestMs(readable)]];
+    statements.push([
+      'outcome.views-old',
+      laggingViews.length,
+      maxViewLagMs(laggingViews),
+      changefeedsFollow,
+    ]);
+  const readableViews = views.filter(({ starting, lagMs }) => !starting && lagMs !== null);
+  if (statements.length > 0 || readableViews.length === 0) return statements;
+  return [['outcome.views-follow', readableViews.length, maxViewLagMs(readableViews)]];
 }
 
 /**
@@ -246,10 +255,10 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
  * judge (other than unfinished work).
  */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
-  const damaged = damage.find((says) => !isUpstreamWriteLoss(says));
-  const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
+  const damageStatement = damage.find((says) => !isUpstreamWriteLoss(says));
+  const unjudgedCaveat = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
   const statements: OutcomeStatement[] = [];
-  if (damaged !== undefined) statements.push(['outcome.damage', damaged]);
-  if (unjudged !== undefined) statements.push(['outcome.not-judged', unjudged.says]);
+  if (damageStatement !== undefined) statements.push(['outcome.damage', damageStatement]);
+  if (unjudgedCaveat !== undefined) statements.push(['outcome.not-judged', unjudgedCaveat.says]);
   return statements;
 }

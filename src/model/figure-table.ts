@@ -54,11 +54,11 @@ type Measure<T> = (stretch: RangeMeasurements) => T;
 
 const count = <T extends number | null>(of: Measure<T>) => ({ unit: 'count', of }) as const;
 const bytes = (of: Measure<number | null>) => ({ unit: 'bytes', of }) as const;
-const ms = <T extends number | null>(of: Measure<T>) => ({ unit: 'ms', of }) as const;
-const fromUs = (of: Measure<number | null | undefined>) =>
-  ms((stretch) => {
-    const us = of(stretch) ?? null;
-    return us === null ? null : us / US_PER_MS;
+const msFigure = <T extends number | null>(of: Measure<T>) => ({ unit: 'ms', of }) as const;
+const msFigureFromUs = (of: Measure<number | null | undefined>) =>
+  msFigure((stretch) => {
+    const valueUs = of(stretch) ?? null;
+    return valueUs === null ? null : valueUs / US_PER_MS;
   });
 
 /** Every metric that is shown for a time range of a run. A metric that was not measured is null. */
@@ -76,44 +76,46 @@ export const FIGURES = {
   /** The number of writes that were retried after a Region error or a timeout. Each counts once, at its first retry. */
   retriedWrites: count(({ writes }) => writes.retried),
 
-  writeP50Ms: fromUs(({ writes }) => writes.latency.quantile(50)),
-  writeP99Ms: fromUs(({ writes }) => writes.latency.quantile(99)),
-  slowestWriteMs: fromUs(({ writes: { latency } }) => (latency.count === 0 ? null : latency.max)),
-  meanWriteMs: fromUs(({ writes }) => writes.latency.mean),
+  writeP50Ms: msFigureFromUs(({ writes }) => writes.latency.quantile(50)),
+  writeP99Ms: msFigureFromUs(({ writes }) => writes.latency.quantile(99)),
+  slowestWriteMs: msFigureFromUs(({ writes: { latency } }) => (latency.count === 0 ? null : latency.max)),
+  meanWriteMs: msFigureFromUs(({ writes }) => writes.latency.mean),
   /** The mean latency of the writes that took no longer than network distance explains; null if there are too few. */
-  quickWriteMs: fromUs(({ writes: { quick } }) => (quick.count < MIN_WRITES_FOR_MEAN ? null : quick.mean)),
+  quickWriteMs: msFigureFromUs(({ writes: { quick } }) =>
+    quick.count < MIN_WRITES_FOR_MEAN ? null : quick.mean,
+  ),
   /** The total time in which some keys had no write service. Overlapping outages count once. */
-  withoutServiceMs: ms(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
+  withoutServiceMs: msFigure(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
   /** The total time during which some write was delayed, whether or not that counted as an outage. */
-  waitingMs: ms(({ waitingUs }) => waitingUs / US_PER_MS),
+  waitingMs: msFigure(({ waitingUs }) => waitingUs / US_PER_MS),
 
-  readP50Ms: fromUs(({ reads }) => reads?.quantile(50)),
-  readP99Ms: fromUs(({ reads }) => reads?.quantile(99)),
+  readP50Ms: msFigureFromUs(({ reads }) => reads?.quantile(50)),
+  readP99Ms: msFigureFromUs(({ reads }) => reads?.quantile(99)),
 
-  lagMs: fromUs(({ lag }) => lag.presentUs),
-  medianLagMs: fromUs(({ lag }) => lag.medianUs),
-  worstLagMs: fromUs(({ lag }) => lag.worstUs),
+  lagMs: msFigureFromUs(({ lag }) => lag.presentUs),
+  medianLagMs: msFigureFromUs(({ lag }) => lag.medianUs),
+  worstLagMs: msFigureFromUs(({ lag }) => lag.worstUs),
   /** The p99 of the time from a write upstream until the downstream cluster has it. */
-  cdcP99Ms: fromUs(({ observed }) => observed?.cdc.quantile(99)),
+  cdcP99Ms: msFigureFromUs(({ observed }) => observed?.cdc.quantile(99)),
   /** The number of times that a running capture found its etcd session gone. */
   sessionsLost: count(({ sessionsLost }) => sessionsLost),
 
   /** The time span of data that a recovery would lose; once a recovery has begun, what it does lose. */
-  atRiskMs: fromUs(({ observed }) =>
+  atRiskMs: msFigureFromUs(({ observed }) =>
     observed?.loss ? observed.loss.rpoMs * US_PER_MS : observed?.atRisk.presentUs,
   ),
-  medianAtRiskMs: fromUs(({ observed }) => observed?.atRisk.medianUs),
-  rpoMs: ms(({ observed }) => observed?.loss?.rpoMs ?? null),
-  rtoMs: ms(({ observed }) => observed?.loss?.rtoMs ?? null),
+  medianAtRiskMs: msFigureFromUs(({ observed }) => observed?.atRisk.medianUs),
+  rpoMs: msFigure(({ observed }) => observed?.loss?.rpoMs ?? null),
+  rtoMs: msFigure(({ observed }) => observed?.loss?.rtoMs ?? null),
 
   /** The bytes sent between zones for each answered write. */
   crossZoneBytes: bytes(({ crossZoneBytes, writes: { answered } }) =>
     answered < MIN_WRITES_FOR_MEAN ? null : crossZoneBytes / answered,
   ),
   /** The median time from a leader's append until a replica in another zone has the entry on disk. */
-  replicaLagP50Ms: fromUs(({ observed }) => observed?.replicaLag.quantile(50)),
+  replicaLagP50Ms: msFigureFromUs(({ observed }) => observed?.replicaLag.quantile(50)),
 
-  othersAgeMs: fromUs(({ views }) => views?.othersWorstUs),
+  othersAgeMs: msFigureFromUs(({ views }) => views?.othersWorstUs),
   /** The peak size of the materialized views' change logs. */
   logKeptBytes: bytes(({ views }) => views?.logBytes ?? null),
 } as const;

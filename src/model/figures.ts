@@ -44,14 +44,16 @@ export function compareReport(
 }
 
 /** Report fields that are not compared, because they describe the run's setup or the host machine. */
-const APART: readonly string[] = ['seed', 'timers', 'wallMs'];
+const UNCOMPARED_FIELDS: readonly string[] = ['seed', 'timers', 'wallMs'];
 
 /** Pairs up every number of two reports by its path, with a reader's numbers under its id. A number that only one report has is included. */
 export function compareReportNumbers(a: Report, b: Report): readonly Figure[] {
-  const left = numbersOf(a);
-  const right = numbersOf(b);
-  const names = [...left.keys(), ...[...right.keys()].filter((name) => !left.has(name))];
-  return names.map((name) => comparedFigure(name, left.get(name) ?? null, right.get(name) ?? null));
+  const numbersOfA = numbersOf(a);
+  const numbersOfB = numbersOf(b);
+  const names = [...numbersOfA.keys(), ...[...numbersOfB.keys()].filter((name) => !numbersOfA.has(name))];
+  return names.map((name) =>
+    comparedFigure(name, numbersOfA.get(name) ?? null, numbersOfB.get(name) ?? null),
+  );
 }
 
 export function comparedFigure(name: string, a: number | null, b: number | null): Figure {
@@ -59,16 +61,16 @@ export function comparedFigure(name: string, a: number | null, b: number | null)
 }
 
 function numbersOf(report: Report): ReadonlyMap<string, number> {
-  const found = new Map<string, number>();
+  const numbersByPath = new Map<string, number>();
   const visit = (value: unknown, path: string) => {
-    if (typeof value === 'number') found.set(path, value);
-    else if (typeof value === 'boolean') found.set(path, value ? 1 : 0);
+    if (typeof value === 'number') numbersByPath.set(path, value);
+    else if (typeof value === 'boolean') numbersByPath.set(path, value ? 1 : 0);
     else if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
       for (const [name, inner] of Object.entries(value)) visit(inner, path === '' ? name : `${path}.${name}`);
     }
   };
   for (const [name, value] of Object.entries(report)) {
-    if (!APART.includes(name)) visit(value, name);
+    if (!UNCOMPARED_FIELDS.includes(name)) visit(value, name);
     // Lists each `reads` workload's numbers next to the totals of reads, not after the long list of message kinds.
     if (name === 'outcome') for (const reader of report.reads ?? []) visit(reader, `reads.${reader.id}`);
   }
@@ -78,7 +80,7 @@ function numbersOf(report: Report): ReadonlyMap<string, number> {
     for (const { name, lagMs } of views) visit(lagMs, `${path}.views.${name}.lagMs`);
   }
   for (const check of report.checks) {
-    if (check.violations > 0) found.set(`violations.${check.id}`, check.violations);
+    if (check.violations > 0) numbersByPath.set(`violations.${check.id}`, check.violations);
   }
-  return found;
+  return numbersByPath;
 }

@@ -53,8 +53,8 @@ export function testCard(
   process: string,
   more: Partial<ExplanationCard> = {},
 ): ExplanationCard {
-  const plain = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
-  return { at: ms(time), process, ...plain, ...more };
+  const defaultFields = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
+  return { at: ms(time), process, ...defaultFields, ...more };
 }
 
 /** A violation whose statement has only the leading parameters that a test needs. */

@@ -210,7 +210,7 @@ export interface PreventingRuleResult {
 export const VIOLATION_GRACE_US = 1_000_000;
 
 /** A message that takes longer than this counts as slow, and becomes part of the explanation of a violation. */
-const SLOW_US = 100_000;
+const SLOW_MESSAGE_US = 100_000;
 
 export const isSlowMessage = ({ sentAt, at }: Pick<SentMessage, 'sentAt' | 'at'>): boolean =>
-  at - sentAt > SLOW_US;
+  at - sentAt > SLOW_MESSAGE_US;

@@ -8,24 +8,24 @@ import { decodeRecordKey, encodeRecordKey, isRecordKey } from './record-key.ts';
  * unit per byte, so that `<` on strings is `memcmp` on bytes. User keys are ASCII.
  */
 
-const GROUP = 8;
-const MARKER = 0xff;
+const GROUP_BYTES = 8;
+const GROUP_MARKER = 0xff;
 /** The prefix of every raw key: 'r' and the three bytes of the default keyspace. */
 const RAW_PREFIX = 'r\0\0\0';
 /** End of the range of raw keys, greater than every encoded one. */
 export const RAW_KEYS_END = 's';
 
 /** A cache of encoded keys, because client, store, capture and checks each encode the key of one write. */
-const ENCODED = new Map<string, string>();
+const ENCODED_KEY_CACHE = new Map<string, string>();
 const ENCODED_MAX = 8_192;
 
 /** Memcomparable encoding: groups of eight bytes, each with a marker 0xFF − padding. */
 export function encodeMemcomparable(bytes: string): string {
   let out = '';
-  for (let i = 0; i <= bytes.length; i += GROUP) {
-    const group = bytes.slice(i, i + GROUP);
-    const pad = GROUP - group.length;
-    out += group + '\0'.repeat(pad) + String.fromCharCode(MARKER - pad);
+  for (let i = 0; i <= bytes.length; i += GROUP_BYTES) {
+    const group = bytes.slice(i, i + GROUP_BYTES);
+    const pad = GROUP_BYTES - group.length;
+    out += group + '\0'.repeat(pad) + String.fromCharCode(GROUP_MARKER - pad);
   }
   return out;
 }
@@ -33,10 +33,10 @@ export function encodeMemcomparable(bytes: string): string {
 /** Inverse of {@link encodeMemcomparable}; reads one encoded value from the start of `encoded`. */
 export function decodeMemcomparable(encoded: string): string {
   let out = '';
-  for (let i = 0; i + GROUP < encoded.length; i += GROUP + 1) {
-    const pad = MARKER - encoded.charCodeAt(i + GROUP);
-    assert(pad >= 0 && pad <= GROUP, 'not a memcomparable key');
-    out += encoded.slice(i, i + GROUP - pad);
+  for (let i = 0; i + GROUP_BYTES < encoded.length; i += GROUP_BYTES + 1) {
+    const pad = GROUP_MARKER - encoded.charCodeAt(i + GROUP_BYTES);
+    assert(pad >= 0 && pad <= GROUP_BYTES, 'not a memcomparable key');
+    out += encoded.slice(i, i + GROUP_BYTES - pad);
     if (pad > 0) return out;
   }
   return out;
@@ -47,11 +47,11 @@ export function decodeMemcomparable(encoded: string): string {
  * this form, without a ts.
  */
 export function encodeRawKey(userKey: string): string {
-  let encoded = ENCODED.get(userKey);
+  let encoded = ENCODED_KEY_CACHE.get(userKey);
   if (encoded === undefined) {
     encoded = encodeMemcomparable(isRecordKey(userKey) ? encodeRecordKey(userKey) : RAW_PREFIX + userKey);
-    if (ENCODED.size >= ENCODED_MAX) ENCODED.clear();
-    ENCODED.set(userKey, encoded);
+    if (ENCODED_KEY_CACHE.size >= ENCODED_MAX) ENCODED_KEY_CACHE.clear();
+    ENCODED_KEY_CACHE.set(userKey, encoded);
   }
   return encoded;
 }
@@ -90,7 +90,7 @@ export function encodeTsSuffix(ts: Ts): string {
 }
 
 export function decodeTsSuffix(versionedKey: string): Ts {
-  const offset = versionedKey.length - GROUP;
+  const offset = versionedKey.length - GROUP_BYTES;
   let high = 0;
   let low = 0;
   for (let i = 0; i < 4; i++) {
@@ -102,7 +102,7 @@ export function decodeTsSuffix(versionedKey: string): Ts {
 
 /** Returns a versioned key without its eight ts bytes. */
 export function stripTs(versionedKey: string): string {
-  return versionedKey.slice(0, versionedKey.length - GROUP);
+  return versionedKey.slice(0, versionedKey.length - GROUP_BYTES);
 }
 
 const FLAG_TTL = '\u0001';
@@ -121,7 +121,7 @@ export function encodeRawValue(value: string | null, expireS = 0): string {
 function bigEndian(number: number): string {
   let out = '';
   let rest = number;
-  for (let i = 0; i < GROUP; i++) {
+  for (let i = 0; i < GROUP_BYTES; i++) {
     out = String.fromCharCode(rest % 256) + out;
     rest = Math.floor(rest / 256);
   }
@@ -133,7 +133,7 @@ export function expiryOfRawValue(encoded: string): number {
   const end = encoded.length - 1;
   if ((encoded.charCodeAt(end) & 1) === 0) return 0;
   let seconds = 0;
-  for (let i = end - GROUP; i < end; i++) seconds = seconds * 256 + encoded.charCodeAt(i);
+  for (let i = end - GROUP_BYTES; i < end; i++) seconds = seconds * 256 + encoded.charCodeAt(i);
   return seconds;
 }
 
@@ -142,5 +142,5 @@ export function decodeRawValue(encoded: string): string | null {
   const flags = encoded.charCodeAt(encoded.length - 1);
   assert(flags <= 3, `unknown value flags ${flags}`);
   if ((flags & 2) !== 0) return null;
-  return encoded.slice(0, (flags & 1) === 0 ? -1 : -1 - GROUP);
+  return encoded.slice(0, (flags & 1) === 0 ? -1 : -1 - GROUP_BYTES);
 }

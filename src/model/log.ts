@@ -16,7 +16,7 @@ export interface LogWindow {
 }
 
 /** Matches text in quotation marks. The capture group makes `split` return that text at the odd indexes. */
-const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
+const QUOTED_TEXT_PATTERN = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
 
 /**
  * Names the processes in a text as the page's cluster drawing does: `store 3`, `capture A`, and `capture A #2` after a restart. Quoted text
@@ -24,7 +24,7 @@ const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
  */
 export function withDisplayNames(words: string): string {
   return words
-    .split(QUOTED)
+    .split(QUOTED_TEXT_PATTERN)
     .map((part, i) => (i % 2 === 0 ? renamed(part) : part))
     .join('');
 }

@@ -40,6 +40,6 @@ export function priorityOf([name]: OperatorStatement): Priority {
 
 /** True if this operator would make PD refuse a user's request for the Region. */
 export function blocksUserOperators(operator: OperatorStatement, region: RegionId): boolean {
-  const isTarget = operator[0] === 'do.merge-region' && operator[2] === region;
-  return (operator[1] === region || isTarget) && priorityOf(operator) === urgent;
+  const isMergeTarget = operator[0] === 'do.merge-region' && operator[2] === region;
+  return (operator[1] === region || isMergeTarget) && priorityOf(operator) === urgent;
 }

@@ -266,8 +266,8 @@ export function isDeliveryStuck({ state }: Pick<Delivery, 'state'>): boolean {
 
 /** The changefeed or view with the greatest lag, null if none has one. */
 export function mostLaggingDelivery(delivery: readonly Delivery[], kind: Delivery['kind']): Delivery | null {
-  const lagging = delivery.filter((each) => each.kind === kind && each.lagMs !== null);
-  return lagging.toSorted((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0))[0] ?? null;
+  const laggingDeliveries = delivery.filter((each) => each.kind === kind && each.lagMs !== null);
+  return laggingDeliveries.toSorted((a, b) => (b.lagMs ?? 0) - (a.lagMs ?? 0))[0] ?? null;
 }
 
 export function isLockWaitGap({ lockedKey }: Gap): boolean {

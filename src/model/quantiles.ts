@@ -11,7 +11,13 @@ export interface Quantiles {
 
 /** Returns the quantiles, in ms, of a sketch of microseconds; null if the sketch is empty. */
 export function quantilesOf(sketch: QuantileSketch): Quantiles | null {
-  const ms = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
+  const quantileMs = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
   if (sketch.count === 0) return null;
-  return { count: sketch.count, p50Ms: ms(50), p95Ms: ms(95), p99Ms: ms(99), maxMs: sketch.max / US_PER_MS };
+  return {
+    count: sketch.count,
+    p50Ms: quantileMs(50),
+    p95Ms: quantileMs(95),
+    p99Ms: quantileMs(99),
+    maxMs: sketch.max / US_PER_MS,
+  };
 }

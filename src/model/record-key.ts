@@ -5,15 +5,15 @@ import { assert } from '../base/assert.ts';
  * flipped so that their order is that of the numbers (TiDB, tablecodec). People write them in decimals: `t1_r42`.
  */
 
-const TEXT = /^t(\d{1,15})_r(\d{1,15})$/;
+const RECORD_KEY_PATTERN = /^t(\d{1,15})_r(\d{1,15})$/;
 const NUMBER_BYTES = 8;
-const SIGN = 0x80;
+const SIGN_BIT = 0x80;
 /** The length of a record key: 't', eight bytes, '_r', eight bytes. */
 const RECORD_BYTES = 1 + NUMBER_BYTES + 2 + NUMBER_BYTES;
 
 /** Whether a user key names a record of a table. Everything else is a key of RawKV. */
 export function isRecordKey(userKey: string): boolean {
-  return userKey.startsWith('t') && TEXT.test(userKey);
+  return userKey.startsWith('t') && RECORD_KEY_PATTERN.test(userKey);
 }
 
 export function recordKey(table: number, handle: number): string {
@@ -22,8 +22,8 @@ export function recordKey(table: number, handle: number): string {
 
 /** Table and handle that a record's key names; null for other keys. */
 export function parseRecordKey(userKey: string): { readonly table: number; readonly handle: number } | null {
-  const found = TEXT.exec(userKey);
-  return found === null ? null : { table: Number(found[1]), handle: Number(found[2]) };
+  const match = RECORD_KEY_PATTERN.exec(userKey);
+  return match === null ? null : { table: Number(match[1]), handle: Number(match[2]) };
 }
 
 /** The id of the table in which the workload `append` keeps its lists. It has no schema, so table formats skip it like raw keys. */
@@ -52,12 +52,12 @@ export function tableOfKey(userKey: string): number {
 
 /** The id of the syncpoint table (TiCDC: tidb_cdc.syncpoint_v1), which pairs timestamps. It belongs to TiCDC, not to the user. */
 const SYNCPOINT_TABLE = 999;
-const CHANGEFEEDS = 100_000;
-const POINTS = 1_000_000_000;
+const CHANGEFEED_NUMBER_RANGE = 100_000;
+const SYNCPOINT_TIME_RANGE = 1_000_000_000;
 
 /** Returns the key of a changefeed's syncpoint row for the time `n` ms. For `n` = 0, returns the key of the index that lists those rows. */
 export function syncpointKey(changefeed: number, n: number): string {
-  return recordKey(SYNCPOINT_TABLE, (changefeed % CHANGEFEEDS) * POINTS + n);
+  return recordKey(SYNCPOINT_TABLE, (changefeed % CHANGEFEED_NUMBER_RANGE) * SYNCPOINT_TIME_RANGE + n);
 }
 
 export function isSyncpointKey(userKey: string): boolean {
@@ -81,14 +81,14 @@ function encodeInt(value: number): string {
   let rest = value;
   for (let i = 0; i < NUMBER_BYTES; i++) {
     const byte = rest % 256;
-    out = String.fromCharCode(i === NUMBER_BYTES - 1 ? byte + SIGN : byte) + out;
+    out = String.fromCharCode(i === NUMBER_BYTES - 1 ? byte + SIGN_BIT : byte) + out;
     rest = Math.floor(rest / 256);
   }
   return out;
 }
 
 function decodeInt(bytes: string): number {
-  let value = bytes.charCodeAt(0) - SIGN;
+  let value = bytes.charCodeAt(0) - SIGN_BIT;
   for (let i = 1; i < NUMBER_BYTES; i++) value = value * 256 + bytes.charCodeAt(i);
   return value;
 }

@@ -34,38 +34,43 @@ export class RegionTable<Row extends { readonly region: Region }> {
 
   /** Rows that overlap `[startKey, endKey)` in key order, at most `limit`. */
   scan(startKey: string, endKey: string, limit: number): Row[] {
-    const found: Row[] = [];
+    const matchingRows: Row[] = [];
     const range = { startKey, endKey };
-    for (let i = Math.max(0, this.floor(startKey)); i < this.rows.length && found.length < limit; i++) {
+    for (
+      let i = Math.max(0, this.floor(startKey));
+      i < this.rows.length && matchingRows.length < limit;
+      i++
+    ) {
       const row = this.rows[i] as Row;
       if (endKey !== '' && row.region.startKey >= endKey) break;
-      if (rangesOverlap(row.region, range)) found.push(row);
+      if (rangesOverlap(row.region, range)) matchingRows.push(row);
     }
-    return found;
+    return matchingRows;
   }
 
   /** Inserts or updates `row`. Returns the rows that it replaced, or null if it is stale. */
   upsert(row: Row): readonly Row[] | null {
     const { region } = row;
-    const known = this.ids.get(region.id);
-    if (known !== undefined) {
-      const { epoch } = known.region;
+    const existingRow = this.ids.get(region.id);
+    if (existingRow !== undefined) {
+      const { epoch } = existingRow.region;
       if (epoch.version > region.epoch.version || epoch.confVer > region.epoch.confVer) return null;
     }
-    const replaced = this.scan(region.startKey, region.endKey, Infinity);
-    for (const old of replaced) if (old.region.epoch.version > region.epoch.version) return null;
-    if (known !== undefined && !replaced.includes(known)) replaced.push(known);
+    const overlappingRows = this.scan(region.startKey, region.endKey, Infinity);
+    for (const old of overlappingRows) if (old.region.epoch.version > region.epoch.version) return null;
+    if (existingRow !== undefined && !overlappingRows.includes(existingRow))
+      overlappingRows.push(existingRow);
     // Fast path for nearly every heartbeat: no other row has to move.
-    if (replaced.length === 1 && known?.region.startKey === region.startKey) {
+    if (overlappingRows.length === 1 && existingRow?.region.startKey === region.startKey) {
       this.replace(row);
-      return replaced;
+      return overlappingRows;
     }
-    for (const old of replaced) this.remove(old.region.id);
+    for (const old of overlappingRows) this.remove(old.region.id);
     const index = this.floor(region.startKey) + 1;
     this.rows.splice(index, 0, row);
     this.starts.splice(index, 0, region.startKey);
     this.ids.set(region.id, row);
-    return replaced;
+    return overlappingRows;
   }
 
   /** Replaces the row of a Region whose range is unchanged. */

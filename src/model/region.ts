@@ -84,10 +84,10 @@ export function isInJointConsensus(region: Region): boolean {
 
 /** True if the peers for which `agrees` holds are a majority of the voters; in joint consensus, of both configurations. */
 export function hasQuorum(region: Region, agrees: (peer: Peer) => boolean): boolean {
-  const majority = (half: readonly Peer[]): boolean => half.filter(agrees).length * 2 > half.length;
+  const hasMajority = (half: readonly Peer[]): boolean => half.filter(agrees).length * 2 > half.length;
   return (
-    majority(region.peers.filter(staysVoter)) &&
-    majority(region.peers.filter((peer) => peer.role === 'voter' || peer.role === 'demoting'))
+    hasMajority(region.peers.filter(staysVoter)) &&
+    hasMajority(region.peers.filter((peer) => peer.role === 'voter' || peer.role === 'demoting'))
   );
 }
 

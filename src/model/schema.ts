@@ -28,7 +28,7 @@ export interface DdlRequest {
 /** The highest column id. TiDB's small row format has one byte for a column id. */
 const COLUMN_ID_MAX = 250;
 
-const PARAMETERS: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[]>> = {
+const PARAMETERS_BY_DDL_OP: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[]>> = {
   addColumn: ['column', 'default'],
   dropColumn: ['column'],
   addIndex: ['column'],
@@ -54,9 +54,9 @@ export function schemaAfterDdlJob({ tables, tableIdMax }: Schema, job: DdlJob): 
 export function planDdlJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
   const { op, table, to } = request;
   for (const parameter of ['column', 'default', 'to'] as const) {
-    const takes = PARAMETERS[op].includes(parameter);
-    if (!takes && request[parameter] !== undefined) return fail(['no.ddl-takes', op, parameter]);
-    if (takes && parameter !== 'default' && request[parameter] === undefined)
+    const takesParameter = PARAMETERS_BY_DDL_OP[op].includes(parameter);
+    if (!takesParameter && request[parameter] !== undefined) return fail(['no.ddl-takes', op, parameter]);
+    if (takesParameter && parameter !== 'default' && request[parameter] === undefined)
       return fail(['no.ddl-needs', op, parameter]);
   }
   const [tables, names] = [table.split(','), to?.split(',') ?? ['']];
@@ -71,25 +71,28 @@ export function planDdlJob(schema: Schema, request: DdlRequest): Result<DdlJob, 
     if (!step.ok) return step;
     steps.push(step.value);
   }
-  const more = steps.slice(1).map(({ before, after }) => ({ before, after }));
-  return ok({ ...must(steps[0], 'first step'), ...(more.length === 0 ? {} : { more }) });
+  const extraTableChanges = steps.slice(1).map(({ before, after }) => ({ before, after }));
+  return ok({
+    ...must(steps[0], 'first step'),
+    ...(extraTableChanges.length === 0 ? {} : { more: extraTableChanges }),
+  });
 }
 
 function planStep(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
   const { op, column } = request;
   const name = qualifiedTableName(request.table);
-  const before = schema.tables.find((table) => table.name === name) ?? null;
-  if (op === 'createTable' && before !== null) return fail(['no.table-twice', name]);
-  if (op !== 'createTable' && before === null)
+  const tableBefore = schema.tables.find((table) => table.name === name) ?? null;
+  if (op === 'createTable' && tableBefore !== null) return fail(['no.table-twice', name]);
+  if (op !== 'createTable' && tableBefore === null)
     return fail(['no.table', name, schema.tables.map((table) => table.name).join(', ')]);
-  const after = changed(before ?? { id: 0, name, columns: INITIAL_COLUMNS }, request, schema);
-  if (!after.ok) return after;
+  const tableAfter = changed(tableBefore ?? { id: 0, name, columns: INITIAL_COLUMNS }, request, schema);
+  if (!tableAfter.ok) return tableAfter;
   return ok({
     version: schema.version + 1,
     op,
     ...(column === undefined ? {} : { column }),
-    before,
-    after: after.value,
+    before: tableBefore,
+    after: tableAfter.value,
   });
 }
 
@@ -117,8 +120,12 @@ function altered(table: Table, request: DdlRequest): Result<Table, RefusalStatem
     if (column !== undefined || name === 'id') return fail(['no.column-twice', table.name, name]);
     if (columnIdMax === COLUMN_ID_MAX) return fail(['no.more-ids']);
     const id = columnIdMax + 1;
-    const standard = request.default === undefined ? {} : { default: request.default };
-    return ok({ ...table, columnIdMax: id, columns: [...columns, { id, name, type: 'int', ...standard }] });
+    const defaultField = request.default === undefined ? {} : { default: request.default };
+    return ok({
+      ...table,
+      columnIdMax: id,
+      columns: [...columns, { id, name, type: 'int', ...defaultField }],
+    });
   }
   if (column === undefined)
     return fail(['no.column', table.name, name, columns.map((each) => each.name).join(', ')]);

@@ -10,21 +10,26 @@ const SECRET_NAME =
 const HARMLESS_NAME = /(?:file|path|url)$|^(?:ssl|tls|start|end)key$/;
 /** Matches Kafka's `key` where it names the file of a TLS key. */
 const KEY_FILE = /^key=[\w./~-]+\.(?:pem|key)$/i;
-const SCHEME = /^\s*[a-z][a-z\d+.-]*:\/\//i;
+const SCHEME_PATTERN = /^\s*[a-z][a-z\d+.-]*:\/\//i;
 /** A URI within other text ends at a blank or a double quote. A single quote ends it only at the end of a word. */
 const URI_IN_TEXT = /:\/\/[^\s"]*[^\s"']/g;
 
 /** The URI without its password and its secret parameters. An empty value is no secret. The scheme may be missing. */
 export function withoutSecrets(uri: string): string {
-  const scheme = SCHEME.exec(uri)?.[0] ?? '';
+  const scheme = SCHEME_PATTERN.exec(uri)?.[0] ?? '';
   const rest = withoutPassword(uri.slice(scheme.length));
-  const mark = rest.search(/[?#&;]/);
-  if (mark < 0) return scheme + rest;
-  const kept = rest
-    .slice(mark + 1)
+  const queryStart = rest.search(/[?#&;]/);
+  if (queryStart < 0) return scheme + rest;
+  const keptParameters = rest
+    .slice(queryStart + 1)
     .split('&')
     .filter((pair) => !isSecret(pair));
-  return scheme + (kept.length === 0 ? rest.slice(0, mark) : rest.slice(0, mark + 1) + kept.join('&'));
+  return (
+    scheme +
+    (keptParameters.length === 0
+      ? rest.slice(0, queryStart)
+      : rest.slice(0, queryStart + 1) + keptParameters.join('&'))
+  );
 }
 
 /** {@link withoutSecrets} for every URI in a text, such as a caption or a command line. */
@@ -38,14 +43,14 @@ export const SECRET_IN_URI_ERROR =
 
 /** Removes the password from a URI without its scheme. People paste passwords unescaped, so one may contain `/`, `?`, `#` and `@`. */
 function withoutPassword(rest: string): string {
-  const colon = rest.search(/[:/?#]/);
-  if (rest[colon] !== ':') return rest;
-  const after = rest.slice(colon + 1);
-  const query = after.search(/\?[\w%.-]+=/);
-  let end = after.lastIndexOf('@', query < 0 ? Infinity : query);
+  const delimiterIndex = rest.search(/[:/?#]/);
+  if (rest[delimiterIndex] !== ':') return rest;
+  const afterColon = rest.slice(delimiterIndex + 1);
+  const query = afterColon.search(/\?[\w%.-]+=/);
+  let end = afterColon.lastIndexOf('@', query < 0 ? Infinity : query);
   // Behind `host:port`, an `@` in the query belongs to a parameter.
-  if (end < 0 && !/^\d+[/?,]/.test(after) && !rest.startsWith('[')) end = after.lastIndexOf('@');
-  return end > 0 ? rest.slice(0, colon) + after.slice(end) : rest;
+  if (end < 0 && !/^\d+[/?,]/.test(afterColon) && !rest.startsWith('[')) end = afterColon.lastIndexOf('@');
+  return end > 0 ? rest.slice(0, delimiterIndex) + afterColon.slice(end) : rest;
 }
 
 function isSecret(pair: string): boolean {

@@ -11,8 +11,8 @@ export interface FormattedRowChange {
 
 /** Returns the balance in a formatted row, such as 103 for `balance=103 note=…`; null for any other row. */
 export function parseAccountBalance(value: string | null): number | null {
-  const found = /^balance=(-?\d+)/.exec(value ?? '');
-  return found === null ? null : Number(found[1]);
+  const match = /^balance=(-?\d+)/.exec(value ?? '');
+  return match === null ? null : Number(match[1]);
 }
 
 /** Formats a row change as SQL short enough for a diagram, showing only the first column. Null for a raw key. */

@@ -17,16 +17,16 @@ function parametersOf(uri: string): UriParameters {
 export function whySinkUriRefused(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;
-  const given = parametersOf(uri);
-  const interval = given.get('flush-interval') ?? '';
+  const uriParameters = parametersOf(uri);
+  const interval = uriParameters.get('flush-interval') ?? '';
   if (spec.value.kind === 's3' && interval !== '' && parseGoDurationUs(interval) === null)
     return `CDC:ErrStorageSinkInvalidConfig: flush-interval: expected a duration such as 5s, got ${JSON.stringify(interval)}`;
   const { kind } = spec.value;
   if (kind !== 'kafka' && kind !== 's3') return null;
-  const atomicity = given.get('transaction-atomicity') || 'none';
+  const atomicity = uriParameters.get('transaction-atomicity') || 'none';
   if (atomicity !== 'none' && (kind === 'kafka' || atomicity !== 'table'))
     return `CDC:ErrSinkURIInvalid: ${atomicity} level atomicity is not supported by ${kind} scheme`;
-  const extension = given.get('enable-tidb-extension') || 'false';
+  const extension = uriParameters.get('enable-tidb-extension') || 'false';
   return parseGoBool(extension) === null
     ? `enable-tidb-extension: expected true or false, got ${JSON.stringify(extension)}`
     : null;
@@ -61,9 +61,9 @@ export function withSinkParameter(uri: string, name: string, value: string): Res
   const pairs = query.split('&').filter(Boolean);
   const index = pairs.findLastIndex((pair) => pair.toLowerCase().startsWith(`${name}=`));
   pairs[index < 0 ? pairs.length : index] = `${name}=${value}`;
-  const changed = `${address}?${pairs.join('&')}`;
-  const refusal = whySinkUriRefused(changed);
-  return refusal === null ? ok(changed) : fail(refusal);
+  const changedUri = `${address}?${pairs.join('&')}`;
+  const refusal = whySinkUriRefused(changedUri);
+  return refusal === null ? ok(changedUri) : fail(refusal);
 }
 
 /** Names the parameters of a sink URI that have no effect in Raftide, whether real or misspelt; null if there are none. */
@@ -73,21 +73,21 @@ export function ignoredParameters(uri: string): string | null {
   const target = spec.value;
   const read = READ[target.kind].split(' ');
   const idle = idleParameter(target);
-  const given = [...parametersOf(uri).keys()];
-  const ignored = given.filter((name) => !read.includes(name));
+  const parameterNames = [...parametersOf(uri).keys()];
+  const ignored = parameterNames.filter((name) => !read.includes(name));
   if (target.kind === 'kafka' && /^[^/]*\/\/[^/]*,/.test(uri)) ignored.push('every broker but the first');
   const remarks = [
     ...(ignored.length === 0 ? [] : [`not modelled, and so ignored: ${ignored.join(', ')}`]),
-    ...(given.includes(idle) ? [`${idle} has no effect with this format`] : []),
-    ...(target.kind === 'tikv' && given.includes('concurrency') ? [CONCURRENCY_HINT] : []),
+    ...(parameterNames.includes(idle) ? [`${idle} has no effect with this format`] : []),
+    ...(target.kind === 'tikv' && parameterNames.includes('concurrency') ? [CONCURRENCY_HINT] : []),
   ];
   return remarks.length === 0 ? null : remarks.join('; ');
 }
 
 /** Returns the parameters in which these URIs differ, but that have no effect on any of their sinks. */
 export function ineffectiveParamChanges(uris: readonly string[]): string[] {
-  const given = uris.map(parametersOf);
-  const acting = new Set(
+  const parametersPerUri = uris.map(parametersOf);
+  const effectiveParameters = new Set(
     uris.flatMap((uri) => {
       const spec = parseSinkUri(uri);
       return spec.ok
@@ -95,8 +95,9 @@ export function ineffectiveParamChanges(uris: readonly string[]): string[] {
         : [];
     }),
   );
-  return [...new Set(given.flatMap((each) => [...each.keys()]))].filter(
-    (name) => !acting.has(name) && new Set(given.map((each) => each.get(name))).size > 1,
+  return [...new Set(parametersPerUri.flatMap((each) => [...each.keys()]))].filter(
+    (name) =>
+      !effectiveParameters.has(name) && new Set(parametersPerUri.map((each) => each.get(name))).size > 1,
   );
 }
 

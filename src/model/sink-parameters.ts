@@ -13,15 +13,15 @@ export function parseGoBool(text: string): boolean | null {
 }
 
 export function readParameters(query: string): UriParameters {
-  const all = new Map<string, string>();
+  const parameters = new Map<string, string>();
   for (const pair of query.split('&')) {
     const [name = '', value = ''] = pair.split('=');
     const decoded = value.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) =>
       String.fromCharCode(Number.parseInt(hex, 16)),
     );
-    if (name !== '') all.set(name.toLowerCase(), decoded);
+    if (name !== '') parameters.set(name.toLowerCase(), decoded);
   }
-  return all;
+  return parameters;
 }
 
 export function readIntegerParameter(

@@ -78,7 +78,7 @@ interface SinkTraits {
   readonly wholeTables: boolean;
 }
 
-const SINKS = {
+const SINK_TRAITS = {
   tikv: {
     schemes: ['tikv'],
     parse: () => ok({ kind: 'tikv' }),
@@ -112,14 +112,14 @@ const SINKS = {
 } as const satisfies Record<SinkKind, SinkTraits>;
 
 export function sinkTraits({ kind }: SinkSpec): SinkTraits {
-  return SINKS[kind];
+  return SINK_TRAITS[kind];
 }
 
 /** The kinds of servers that sinks write to. */
-export type TargetKind = NonNullable<(typeof SINKS)[SinkKind]['server']>;
+export type TargetKind = NonNullable<(typeof SINK_TRAITS)[SinkKind]['server']>;
 
-const URI = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(?:\?([^#]*))?$/i;
-const TOPIC = /^[A-Za-z0-9._-]{1,249}$/;
+const URI_PATTERN = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(?:\?([^#]*))?$/i;
+const TOPIC_PATTERN = /^[A-Za-z0-9._-]{1,249}$/;
 
 /** Sink schemes that TiCDC has and Raftide does not model. TiCDC's error codes would be wrong for them. */
 const OTHER_SCHEMES = /^(?:file|gcs|gs|azblob|azure|noop|pulsar(?:\+(?:ssl|https?))?)$/;
@@ -128,23 +128,25 @@ const OTHER_PROTOCOLS = /^(?:canal|maxwell|avro|flat-avro|craft|debezium|simple)
 const MIB = 1_048_576;
 
 /** Matches the names of Raftide's own servers, which a sink URI cannot use as its host. */
-const TAKEN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)-|^s3$/;
+const RESERVED_HOST_PATTERN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)-|^s3$/;
 
 /** Parses a sink URI. An error begins with the real product's error code, if it has one. */
 export function parseSinkUri(uri: string): Result<SinkSpec> {
   if (withoutSecrets(uri) !== uri) return fail(SECRET_IN_URI_ERROR);
-  const parts = URI.exec(uri);
+  const parts = URI_PATTERN.exec(uri);
   if (parts === null) return fail('CDC:ErrSinkURIInvalid: expected scheme://host/path?parameters');
   const [, given = '', authority = '', path = '', query = ''] = parts;
   const scheme = given.toLowerCase();
-  const all: readonly SinkTraits[] = Object.values(SINKS);
-  const sink = all.find(({ schemes }) => schemes.includes(scheme));
+  const allSinkTraits: readonly SinkTraits[] = Object.values(SINK_TRAITS);
+  const sink = allSinkTraits.find(({ schemes }) => schemes.includes(scheme));
   if (sink === undefined) {
-    const known = all.flatMap(({ schemes }) => schemes).filter((each) => !each.endsWith('+ssl'));
+    const knownSchemes = allSinkTraits
+      .flatMap(({ schemes }) => schemes)
+      .filter((each) => !each.endsWith('+ssl'));
     if (OTHER_SCHEMES.test(scheme))
-      return fail(`Raftide does not model ${scheme}:// sinks; there are ${known.join(', ')}`);
+      return fail(`Raftide does not model ${scheme}:// sinks; there are ${knownSchemes.join(', ')}`);
     return fail(
-      `CDC:ErrSinkURIInvalid: can't create sink with unsupported scheme: ${given}; there are ${known.join(', ')}`,
+      `CDC:ErrSinkURIInvalid: can't create sink with unsupported scheme: ${given}; there are ${knownSchemes.join(', ')}`,
     );
   }
   const host = authority.replace(/^[^@]*@/, '');
@@ -152,20 +154,20 @@ export function parseSinkUri(uri: string): Result<SinkSpec> {
 }
 
 function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
-  if (scheme === 'mysql') return parseSqlTarget('mysql', host, parameters, TAKEN);
+  if (scheme === 'mysql') return parseSqlTarget('mysql', host, parameters, RESERVED_HOST_PATTERN);
   // `tidb://` without a host means the run's downstream cluster, to which `tikv://` also writes transactions.
-  return host === '' ? ok({ kind: 'tikv' }) : parseSqlTarget('tidb', host, parameters, TAKEN);
+  return host === '' ? ok({ kind: 'tikv' }) : parseSqlTarget('tidb', host, parameters, RESERVED_HOST_PATTERN);
 }
 
 function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> {
   const topic = path.replaceAll(/^\/+|\/+$/g, '');
   const server = HOST_PATTERN.exec(host.split(',')[0] ?? '')?.[1];
-  if (server !== undefined && TAKEN.test(server))
+  if (server !== undefined && RESERVED_HOST_PATTERN.test(server))
     return fail(`expected a broker such as kafka-1:9092; ${server} is a name of Raftide's own servers`);
   if (server === undefined)
     return fail(`expected a broker such as kafka-1:9092, got ${JSON.stringify(host)}`);
   if (topic === '') return fail('CDC:ErrKafkaInvalidConfig: no topic is specified in sink-uri');
-  if (!TOPIC.test(topic))
+  if (!TOPIC_PATTERN.test(topic))
     return fail(`expected a topic of letters, digits, ".", "_" and "-", got ${JSON.stringify(topic)}`);
   const protocol = queueProtocolOf(given);
   if (!protocol.ok) return protocol;
@@ -251,7 +253,7 @@ export function sameDownstream(a: string, b: string): boolean {
 
 /** The process that a sink writes to, if it has one of its own. */
 export function sinkServerOf(target: SinkSpec): { readonly id: ProcessId; readonly kind: TargetKind } | null {
-  return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
+  return 'server' in target ? { id: target.server, kind: SINK_TRAITS[target.kind].server } : null;
 }
 
 /** True if the sink can carry raw keys to a target. The other sinks carry only table rows, or discard everything (`blackhole`). */

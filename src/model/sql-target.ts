@@ -39,12 +39,12 @@ export function parseSqlTarget(
   given: UriParameters,
   taken: RegExp,
 ): Result<SqlTarget> {
-  const named = HOST_PATTERN.exec(host)?.[1];
-  if (named !== undefined && taken.test(named))
+  const hostName = HOST_PATTERN.exec(host)?.[1];
+  if (hostName !== undefined && taken.test(hostName))
     return fail(
-      `expected a database server such as ${scheme}-1; ${named} is a name of Raftide's own servers`,
+      `expected a database server such as ${scheme}-1; ${hostName} is a name of Raftide's own servers`,
     );
-  if (named === undefined)
+  if (hostName === undefined)
     return fail(
       `expected a database server such as ${scheme}-1:${scheme === 'tidb' ? 4000 : 3306}, got ${JSON.stringify(host)}`,
     );
@@ -72,7 +72,7 @@ export function parseSqlTarget(
   if (!writeTimeoutUs.ok) return writeTimeoutUs;
   return ok({
     kind: 'mysql',
-    server: /^[a-z]/i.test(named) ? named : `${scheme}-${named}`,
+    server: /^[a-z]/i.test(hostName) ? hostName : `${scheme}-${hostName}`,
     tidb: isTidb(scheme, host),
     workers: workers.value,
     txnRowsMax: txnRowsMax.value,
@@ -108,24 +108,24 @@ function countOf(
     return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected a whole number, got ${JSON.stringify(text)}`);
   const value = Number(text);
   if (value >= min) return ok(Math.min(value, max));
-  const bound = min === 0 ? 'greater than or equal to 0' : 'greater than 0';
-  return fail(`CDC:ErrMySQLInvalidConfig: invalid ${name} ${value}, which must be ${bound}`);
+  const boundText = min === 0 ? 'greater than or equal to 0' : 'greater than 0';
+  return fail(`CDC:ErrMySQLInvalidConfig: invalid ${name} ${value}, which must be ${boundText}`);
 }
 
 function flagOf(given: UriParameters, name: string, standard: boolean): Result<boolean> {
   const text = given.get(name);
   if (text === undefined) return ok(standard);
-  const flag = parseGoBool(text);
-  if (flag !== null) return ok(flag);
+  const parsedBool = parseGoBool(text);
+  if (parsedBool !== null) return ok(parsedBool);
   return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected true or false, got ${JSON.stringify(text)}`);
 }
 
 function durationOf(given: UriParameters, name: string, standard: string): Result<number> {
   const text = given.get(name) ?? standard;
-  const us = parseGoDurationUs(text);
-  if (us === null)
+  const durationUs = parseGoDurationUs(text);
+  if (durationUs === null)
     return fail(
       `CDC:ErrMySQLInvalidConfig: ${name}: expected a duration such as 30s, got ${JSON.stringify(text)}`,
     );
-  return ok(Math.min(Math.max(us, 0), TIMEOUT_MAX_US));
+  return ok(Math.min(Math.max(durationUs, 0), TIMEOUT_MAX_US));
 }

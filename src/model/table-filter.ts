@@ -15,8 +15,8 @@ interface Rule {
   readonly table: readonly Piece[];
 }
 
-const QUOTED = /^(?:"(?:""|[^"])+"|`(?:``|[^`])+`)/;
-const WILDCARD = /^(?:[\w$*?\u0080-\uffff]|\\[^\da-z]|\[(?:\\[^\da-z]|[^\\\]])+\])/;
+const QUOTED_NAME_PATTERN = /^(?:"(?:""|[^"])+"|`(?:``|[^`])+`)/;
+const WILDCARD_TOKEN_PATTERN = /^(?:[\w$*?\u0080-\uffff]|\\[^\da-z]|\[(?:\\[^\da-z]|[^\\\]])+\])/;
 
 /** Splits filter rules as an action takes them: `bank.*,!bank.audit`. */
 export function splitRules(text: string): readonly string[] {
@@ -30,16 +30,16 @@ export function filterRuleError(text: string): string | null {
 }
 
 /** Caches each filter's result by table name, because checks ask for every row. */
-const answers = new WeakMap<readonly string[], Map<string, boolean>>();
+const matchCache = new WeakMap<readonly string[], Map<string, boolean>>();
 
 /** True if the filter selects a table, named like `bank.journal`. The last matching rule decides, and a table that matches none is excluded. */
 export function filterAccepts(filter: TableFilter, name: string): boolean {
   if (filter === undefined || filter.length === 0) return true;
-  const known = answers.get(filter) ?? new Map<string, boolean>();
-  answers.set(filter, known);
-  const answer = known.get(name) ?? decide(filter, name);
-  known.set(name, answer);
-  return answer;
+  const cachedMatches = matchCache.get(filter) ?? new Map<string, boolean>();
+  matchCache.set(filter, cachedMatches);
+  const isAccepted = cachedMatches.get(name) ?? decide(filter, name);
+  cachedMatches.set(name, isAccepted);
+  return isAccepted;
 }
 
 export function tablesPassingFilter(filter: TableFilter, tables: readonly Table[]): readonly Table[] {
@@ -61,26 +61,28 @@ function decide(filter: readonly string[], name: string): boolean {
 
 /** Matches a name against a pattern without backtracking: a rule can come from a link, and must not be able to hang the page. */
 function fits(pieces: readonly Piece[], name: string): boolean {
-  let reached = Array.from({ length: name.length + 1 }, (_, length) => length === 0);
+  let matchedPrefixes = Array.from({ length: name.length + 1 }, (_, length) => length === 0);
   for (const piece of pieces) {
-    const before = reached;
-    const first = before.indexOf(true);
+    const previousPrefixes = matchedPrefixes;
+    const first = previousPrefixes.indexOf(true);
     if (first < 0) return false;
-    reached = before.map((_, length) =>
-      piece === '*' ? length >= first : before[length - 1] === true && piece(name.charAt(length - 1)),
+    matchedPrefixes = previousPrefixes.map((_, length) =>
+      piece === '*'
+        ? length >= first
+        : previousPrefixes[length - 1] === true && piece(name.charAt(length - 1)),
     );
   }
-  return reached[name.length] === true;
+  return matchedPrefixes[name.length] === true;
 }
 
 /** Parses a filter rule. Names are case-insensitive, as in TiCDC by default. */
 function parseRule(text: string): Result<Rule> {
   const line = text.trim().toLowerCase();
-  const accepts = !line.startsWith('!');
-  const database = parsePattern(accepts ? line : line.slice(1));
-  const table = database.rest.startsWith('.') ? parsePattern(database.rest.slice(1)) : null;
-  if (table !== null && table.rest === '' && database.pieces.length > 0 && table.pieces.length > 0)
-    return ok({ accepts, database: database.pieces, table: table.pieces });
+  const isAcceptRule = !line.startsWith('!');
+  const databasePattern = parsePattern(isAcceptRule ? line : line.slice(1));
+  const table = databasePattern.rest.startsWith('.') ? parsePattern(databasePattern.rest.slice(1)) : null;
+  if (table !== null && table.rest === '' && databasePattern.pieces.length > 0 && table.pieces.length > 0)
+    return ok({ accepts: isAcceptRule, database: databasePattern.pieces, table: table.pieces });
   return fail(
     /^@|^!?\/|\.\//.test(line)
       ? 'wildcards such as bank.log_*, since Raftide models neither /regular expressions/ nor @files'
@@ -90,7 +92,7 @@ function parseRule(text: string): Result<Rule> {
 
 /** Parses the longest prefix of `text` that is a name pattern, and returns the rest too. */
 function parsePattern(text: string): { readonly pieces: readonly Piece[]; readonly rest: string } {
-  const quoted = QUOTED.exec(text)?.[0];
+  const quoted = QUOTED_NAME_PATTERN.exec(text)?.[0];
   if (quoted !== undefined) {
     const quote = text.charAt(0);
     const name = quoted.slice(1, -1).replaceAll(quote + quote, quote);
@@ -98,7 +100,11 @@ function parsePattern(text: string): { readonly pieces: readonly Piece[]; readon
   }
   const pieces: Piece[] = [];
   let rest = text;
-  for (let token = WILDCARD.exec(rest)?.[0]; token !== undefined; token = WILDCARD.exec(rest)?.[0]) {
+  for (
+    let token = WILDCARD_TOKEN_PATTERN.exec(rest)?.[0];
+    token !== undefined;
+    token = WILDCARD_TOKEN_PATTERN.exec(rest)?.[0]
+  ) {
     pieces.push(pieceOf(token));
     rest = rest.slice(token.length);
   }
@@ -109,9 +115,9 @@ function pieceOf(token: string): Piece {
   if (token === '*') return token;
   if (token === '?') return () => true;
   if (!token.startsWith('[')) return exactly(token.slice(-1));
-  const negated = token.startsWith('[!');
-  const ranges = [...token.slice(negated ? 2 : 1, -1).matchAll(/\\?(.)(?:-\\?(.))?/g)];
-  return (char) => ranges.some(([, from = '', to = from]) => from <= char && char <= to) !== negated;
+  const isNegated = token.startsWith('[!');
+  const ranges = [...token.slice(isNegated ? 2 : 1, -1).matchAll(/\\?(.)(?:-\\?(.))?/g)];
+  return (char) => ranges.some(([, from = '', to = from]) => from <= char && char <= to) !== isNegated;
 }
 
 function exactly(wanted: string): Piece {

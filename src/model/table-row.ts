@@ -8,7 +8,7 @@ import type { Ts } from './ts.ts';
  * each value (two bytes), the values.
  */
 
-const VERSION = 128;
+const ROW_FORMAT_VERSION = 128;
 
 export interface Column {
   readonly id: number;
@@ -56,7 +56,7 @@ export function encodeRow(table: Table, cells: readonly Cell[]): string {
   assert(cells.length === table.columns.length, `${table.name} has ${table.columns.length} columns`);
   let ids = '';
   let nullIds = '';
-  let ends = '';
+  let encodedEndOffsets = '';
   let values = '';
   table.columns.forEach((column, i) => {
     const cell = cells[i] ?? null;
@@ -66,22 +66,28 @@ export function encodeRow(table: Table, cells: readonly Cell[]): string {
     }
     values += typeof cell === 'number' ? encodeNumber(cell) : cell;
     ids += String.fromCharCode(column.id);
-    ends += u16(values.length);
+    encodedEndOffsets += u16(values.length);
   });
   return (
-    String.fromCharCode(VERSION, 0) + u16(ids.length) + u16(nullIds.length) + ids + nullIds + ends + values
+    String.fromCharCode(ROW_FORMAT_VERSION, 0) +
+    u16(ids.length) +
+    u16(nullIds.length) +
+    ids +
+    nullIds +
+    encodedEndOffsets +
+    values
   );
 }
 
 export function isEncodedRow(value: string): boolean {
-  return value.charCodeAt(0) === VERSION;
+  return value.charCodeAt(0) === ROW_FORMAT_VERSION;
 }
 
 /** Decodes a row into one cell for each column of the table. A column added after the row was written gets its default. */
 export function decodeRow(table: Table, value: string): readonly Cell[] {
-  const stored = storedColumns(value);
+  const valuesByColumnId = storedColumns(value);
   return table.columns.map((column) => {
-    const bytes = stored.get(column.id);
+    const bytes = valuesByColumnId.get(column.id);
     return bytes === undefined ? (column.default ?? null) : cellOf(column.type, bytes);
   });
 }
@@ -89,17 +95,17 @@ export function decodeRow(table: Table, value: string): readonly Cell[] {
 /** The bytes of each column that a row has, by id; null for NULL. */
 export function storedColumns(value: string): ReadonlyMap<number, string | null> {
   const count = readU16(value, 2);
-  const nulls = readU16(value, 4);
-  const endsAt = 6 + count + nulls;
+  const nullCount = readU16(value, 4);
+  const endsAt = 6 + count + nullCount;
   const start = endsAt + 2 * count;
-  const stored = new Map<number, string | null>();
+  const valuesByColumnId = new Map<number, string | null>();
   for (let i = 0, from = 0; i < count; i++) {
     const to = readU16(value, endsAt + 2 * i);
-    stored.set(value.charCodeAt(6 + i), value.slice(start + from, start + to));
+    valuesByColumnId.set(value.charCodeAt(6 + i), value.slice(start + from, start + to));
     from = to;
   }
-  for (let i = 0; i < nulls; i++) stored.set(value.charCodeAt(6 + count + i), null);
-  return stored;
+  for (let i = 0; i < nullCount; i++) valuesByColumnId.set(value.charCodeAt(6 + count + i), null);
+  return valuesByColumnId;
 }
 
 /**

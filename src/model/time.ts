@@ -4,7 +4,7 @@ export type SimTime = number;
 export const US_PER_MS = 1_000;
 export const US_PER_S = 1_000_000;
 
-const UNITS: readonly (readonly [RegExp, number])[] = [
+const DURATION_UNITS: readonly (readonly [RegExp, number])[] = [
   // Accepts both the micro sign and the Greek letter mu, which look alike.
   [/^[u\u00b5\u03bc]s$/, 1],
   [/^ms$/, US_PER_MS],
@@ -13,20 +13,20 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(h|hours?)$/, 3_600 * US_PER_S],
 ];
 /** Matches one number and unit of a duration. A comma before three digits could be a thousands separator, so it is not accepted. */
-const PART = /^(\d+(?:\.\d+|,\d\d?)?|\.\d+)\s*(\p{L}*)\s*/u;
+const DURATION_PART_PATTERN = /^(\d+(?:\.\d+|,\d\d?)?|\.\d+)\s*(\p{L}*)\s*/u;
 
 /** Parses `12.5s`, `12,5s`, `300ms`, `1m30s`, `3 min 20 s` or a bare number of seconds; null when it is none of them. */
 export function parseDuration(text: string): SimTime | null {
   let rest = text.trim();
   let total = 0;
-  let larger = Infinity;
+  let previousUnitUs = Infinity;
   do {
-    const [part = '', number = '', unit = ''] = PART.exec(rest) ?? [];
-    const isBare = unit === '' && part !== '' && part === text.trim();
-    const scale = isBare ? US_PER_S : UNITS.find(([names]) => names.test(unit))?.[1];
-    if (scale === undefined || scale >= larger) return null;
-    total += Math.round(Number(number.replace(',', '.')) * scale);
-    larger = scale;
+    const [part = '', number = '', unit = ''] = DURATION_PART_PATTERN.exec(rest) ?? [];
+    const isUnitless = unit === '' && part !== '' && part === text.trim();
+    const usPerUnit = isUnitless ? US_PER_S : DURATION_UNITS.find(([names]) => names.test(unit))?.[1];
+    if (usPerUnit === undefined || usPerUnit >= previousUnitUs) return null;
+    total += Math.round(Number(number.replace(',', '.')) * usPerUnit);
+    previousUnitUs = usPerUnit;
     rest = rest.slice(part.length);
   } while (rest !== '');
   return Number.isSafeInteger(total) ? total : null;

@@ -120,20 +120,27 @@ export function flatCurveReasonOf(
     const values = line.flatMap(({ figures }) => figures[id] ?? []);
     return values.length === 0 ? [] : { id, least: Math.min(...values), most: Math.max(...values) };
   });
-  const moves = ({ id, least, most }: FigureRange) => isSignificantDifference(id, least, most);
+  const variesSignificantly = ({ id, least, most }: FigureRange) => isSignificantDifference(id, least, most);
   const hasGap = ({ id }: FigureRange) => line.some(({ figures }) => figures[id] === null);
-  const changeOf = ({ least, most }: FigureRange) => (most === least ? 0 : (most - least) / most);
-  ranges.sort((a, b) => changeOf(b) - changeOf(a));
-  const plotted = ranges.filter(({ id }) => shown.includes(id));
-  if (line.some(({ status }) => status !== 'ok') || plotted.some(moves) || plotted.some(hasGap)) return null;
-  const [widest] = plotted;
+  const relativeSpreadOf = ({ least, most }: FigureRange) => (most === least ? 0 : (most - least) / most);
+  ranges.sort((a, b) => relativeSpreadOf(b) - relativeSpreadOf(a));
+  const plottedRanges = ranges.filter(({ id }) => shown.includes(id));
+  if (
+    line.some(({ status }) => status !== 'ok') ||
+    plottedRanges.some(variesSignificantly) ||
+    plottedRanges.some(hasGap)
+  )
+    return null;
+  const [widest] = plottedRanges;
   if (widest === undefined) return { is: 'unmeasured' };
   // Compare the metrics too: the trace does not record every byte, so runs with equal fingerprints can still differ in them.
   if (
     new Set(line.map(({ fingerprint }) => fingerprint)).size === 1 &&
-    ranges.every((each) => changeOf(each) === 0)
+    ranges.every((each) => relativeSpreadOf(each) === 0)
   )
     return { is: 'identical' };
-  const other = ranges.find(moves);
-  return other === undefined ? { ...widest, is: 'undecided' } : { ...other, is: 'otherFigure' };
+  const otherVaryingRange = ranges.find(variesSignificantly);
+  return otherVaryingRange === undefined
+    ? { ...widest, is: 'undecided' }
+    : { ...otherVaryingRange, is: 'otherFigure' };
 }

@@ -46,8 +46,8 @@ export function isTtlExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
 export function formatTs(ts: Ts): string {
   if (ts === TS_ZERO) return '—';
   if (ts === TS_MAX) return '∞';
-  const ms = String(physicalMs(ts)).replace(/\B(?=(\d{3})+$)/g, ' ');
-  return `${ms} ms · ${logicalOf(ts)}`;
+  const physicalMsText = String(physicalMs(ts)).replace(/\B(?=(\d{3})+$)/g, ' ');
+  return `${physicalMsText} ms · ${logicalOf(ts)}`;
 }
 
 /** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the cluster drawing has no room for the unit. */

@@ -66,9 +66,9 @@ export class TxnTimelineReader {
    * back for long, and of the one whose id is `followed`. `records` must be the result of `TXN_TIMELINE_FILTER` up to `now`.
    */
   upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnTimeline[] {
-    const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
-    if (read < 0) this.reader = new Reader();
-    for (const { at, event } of records.slice(read + 1)) this.reader.read(at, event);
+    const lastReadIndex = this.last === undefined ? -1 : records.lastIndexOf(this.last);
+    if (lastReadIndex < 0) this.reader = new Reader();
+    for (const { at, event } of records.slice(lastReadIndex + 1)) this.reader.read(at, event);
     this.last = records.at(-1);
     const { drafts } = this.reader;
     const holdsLong = ({ timeline: { hold } }: Draft) =>
@@ -155,11 +155,11 @@ class Reader {
       ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
       ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
     };
-    const sets = { keys: new Set<string>(), prewritten: new Set<string>(), locked: new Set<string>() };
+    const keySets = { keys: new Set<string>(), prewritten: new Set<string>(), locked: new Set<string>() };
     const draft: Draft = {
       timeline,
       client,
-      ...sets,
+      ...keySets,
       inMemory: new Map(),
       hasSentPrewrites: false,
       diedAt: null,
@@ -185,11 +185,13 @@ class Reader {
     const { client, request, startTs, says, mode = 'optimistic' } = event;
     // Skips the transactions of captures and of `reads` workloads.
     if (!client.startsWith('client-')) return;
-    const before = this.byRequest.get(request);
-    const draft = before?.timeline.startTs === TS_ZERO ? before : this.add(at, client, request, null);
+    const existingDraft = this.byRequest.get(request);
+    const draft =
+      existingDraft?.timeline.startTs === TS_ZERO ? existingDraft : this.add(at, client, request, null);
     Object.assign(draft.timeline, { startTs, says, mode });
-    if (before !== undefined && before !== draft) draft.timeline.from = before.timeline.from;
-    endStep(draft, at, before === draft ? 'start-ts' : 'earlier');
+    if (existingDraft !== undefined && existingDraft !== draft)
+      draft.timeline.from = existingDraft.timeline.from;
+    endStep(draft, at, existingDraft === draft ? 'start-ts' : 'earlier');
     this.byStartTs.set(startTs, draft);
   }
 
@@ -221,12 +223,12 @@ function atClient(draft: Draft, at: SimTime, event: TraceEvent): void {
     case 'txn.read-for-update': {
       const [key = ''] = event.keys;
       for (const each of event.keys) keys.add(each);
-      const locked = {
+      const lockSummary = {
         key,
         count: event.keys.length,
         kept: draft.inMemory.has(key) ? 'memory' : 'log',
       } as const;
-      endStep(draft, at, isWaiting ? 'wait' : 'lock', locked);
+      endStep(draft, at, isWaiting ? 'wait' : 'lock', lockSummary);
       return changeWait(draft, { to: at });
     }
     case 'txn.prewriting':
@@ -320,11 +322,11 @@ function resolve(draft: Draft, key: string, end: TxnEnd): void {
 function abandon(draft: Draft, at: SimTime): void {
   const { timeline, hasSentPrewrites } = draft;
   if (timeline.end !== null) return;
-  const isOpen = timeline.mode === 'pessimistic' && !hasSentPrewrites;
-  endStep(draft, at, isOpen ? 'idle' : 'prewrite');
+  const isBeforePrewrite = timeline.mode === 'pessimistic' && !hasSentPrewrites;
+  endStep(draft, at, isBeforePrewrite ? 'idle' : 'prewrite');
   changeWait(draft, { to: at });
-  timeline.end = { is: isOpen ? 'abandoned' : 'unknown', at };
-  if (isOpen) draft.diedAt = at;
+  timeline.end = { is: isBeforePrewrite ? 'abandoned' : 'unknown', at };
+  if (isBeforePrewrite) draft.diedAt = at;
   followLocksOfDead(draft, at);
 }
 
@@ -358,14 +360,14 @@ function deliveryOf(
 ): Pick<TxnTimeline, 'passedAt' | 'copies'> {
   if (commitTs === null || end?.is !== 'committed') return { passedAt: null, copies: [] };
   const spans = new Map<string, SimTime | null>();
-  const copies = new Map<ChangefeedId, TxnReplication & { readonly written: Set<string> }>();
+  const replicationByChangefeed = new Map<ChangefeedId, TxnReplication & { readonly written: Set<string> }>();
   const copy = (
     changefeed: ChangefeedId,
     at: SimTime,
     rows: readonly string[],
     database: ProcessId | null,
   ) => {
-    const replication = copies.get(changefeed) ?? {
+    const replication = replicationByChangefeed.get(changefeed) ?? {
       changefeed,
       database,
       pieces: [],
@@ -376,36 +378,37 @@ function deliveryOf(
     for (const key of rows) replication.written.add(key);
     const pieces =
       database === null ? replication.pieces : [...replication.pieces, { at, rows: rows.length }];
-    copies.set(changefeed, {
+    replicationByChangefeed.set(changefeed, {
       ...replication,
       pieces,
       doneAt: replication.written.size === keys.size ? at : null,
     });
   };
-  const isOwn = (key: string, ts: Ts | undefined) => ts === commitTs && keys.has(key);
+  const belongsToTxn = (key: string, ts: Ts | undefined) => ts === commitTs && keys.has(key);
   for (const { at, event } of records) {
     if (at < end.at) continue;
-    if (event.kind === 'puller.resolved' && copies.size === 0) {
+    if (event.kind === 'puller.resolved' && replicationByChangefeed.size === 0) {
       const span = `${event.changefeed} ${event.span}`;
       spans.set(span, spans.get(span) ?? (event.ts >= commitTs ? at : null));
     }
-    if (event.kind === 'sink.wrote' && isOwn(event.key, event.ts))
+    if (event.kind === 'sink.wrote' && belongsToTxn(event.key, event.ts))
       copy(event.changefeed, at, [event.key], null);
     if (event.kind === 'sql.committed')
       copy(
         event.changefeed,
         at,
-        event.keys.filter((key, i) => isOwn(key, event.tss[i])),
+        event.keys.filter((key, i) => belongsToTxn(key, event.tss[i])),
         event.process,
       );
   }
-  const passed = [...spans.values()].filter((at) => at !== null);
+  const spanPassTimes = [...spans.values()].filter((at) => at !== null);
   // The resolved ts has passed the commit if every span says so, or if a row has reached the sink. The second test is needed because a span
   // that has been split reports no more.
-  const hasPassed = passed.length > 0 && (passed.length === spans.size || copies.size > 0);
+  const hasPassed =
+    spanPassTimes.length > 0 && (spanPassTimes.length === spans.size || replicationByChangefeed.size > 0);
   return {
-    passedAt: hasPassed ? Math.max(...passed) : null,
-    copies: [...copies.values()].map(({ changefeed, database, pieces, doneAt }) => ({
+    passedAt: hasPassed ? Math.max(...spanPassTimes) : null,
+    copies: [...replicationByChangefeed.values()].map(({ changefeed, database, pieces, doneAt }) => ({
       changefeed,
       database,
       pieces,
@@ -419,10 +422,10 @@ function changesOf(
   records: readonly TraceRecord[],
 ): TxnChange[] {
   if (keys.size > CHANGES_MAX) return [];
-  const reached = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
+  const stageByKey = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
   const reach = (key: string, isOwn: boolean, place: TxnChange['reached']) => {
     // Keep a row marked as having reached the target, even if a new subscription sends it again.
-    if (isOwn && reached.has(key) && reached.get(key) !== 'target') reached.set(key, place);
+    if (isOwn && stageByKey.has(key) && stageByKey.get(key) !== 'target') stageByKey.set(key, place);
   };
   for (const { at, event } of records) {
     if (at < from) continue;
@@ -433,5 +436,5 @@ function changesOf(
     if (event.kind === 'sql.committed')
       for (const [i, key] of event.keys.entries()) reach(key, event.tss[i] === commitTs, 'target');
   }
-  return [...reached].map(([key, place]) => ({ key, reached: place }));
+  return [...stageByKey].map(([key, place]) => ({ key, reached: place }));
 }

@@ -5,21 +5,22 @@
 
 const WHOLE_MAX = 16_384;
 /** How many leading characters an abbreviated value keeps: more than the page ever shows, and more than TiKV stores within a lock. */
-const HEAD = 256;
-const MARK = '⋯';
+const KEPT_PREFIX_CHARS = 256;
+const OMISSION_MARK = '⋯';
 const LEFT_OUT = /⋯(\d{5,8})⋯/;
 
 export function paddedValue(text: string, bytes: number): string {
   if (bytes <= WHOLE_MAX) return text.padEnd(bytes, '.');
-  const head = text.padEnd(HEAD, '.');
-  return `${head}${MARK}${bytes - head.length}${MARK}`;
+  const head = text.padEnd(KEPT_PREFIX_CHARS, '.');
+  return `${head}${OMISSION_MARK}${bytes - head.length}${OMISSION_MARK}`;
 }
 
 /** Returns the simulated size of a value, or of a record that holds one, including abbreviated padding. */
 export function simulatedSizeOf(value: string | null | undefined): number {
   if (value === null || value === undefined) return 0;
-  const found = value.length > HEAD && value.includes(MARK) ? LEFT_OUT.exec(value) : null;
-  return found === null ? value.length : value.length - found[0].length + Number(found[1]);
+  const match =
+    value.length > KEPT_PREFIX_CHARS && value.includes(OMISSION_MARK) ? LEFT_OUT.exec(value) : null;
+  return match === null ? value.length : value.length - match[0].length + Number(match[1]);
 }
 
 /** Abbreviates the padding of a long value: the inverse of {@link expandPadding}. */
@@ -32,5 +33,7 @@ export function abbreviatePadding(value: string): string {
 
 /** Expands an abbreviated value with all its padding dots, for messages and files. */
 export function expandPadding(value: string): string {
-  return value.length > HEAD ? value.replace(LEFT_OUT, (_, dots) => '.'.repeat(Number(dots))) : value;
+  return value.length > KEPT_PREFIX_CHARS
+    ? value.replace(LEFT_OUT, (_, dots) => '.'.repeat(Number(dots)))
+    : value;
 }

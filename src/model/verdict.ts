@@ -71,8 +71,8 @@ export function firstKeysSorted(keys: Iterable<string>): readonly string[] {
 
 /** Formats the first few of `count` keys for a sentence. */
 export function formatFirstKeys(named: readonly string[], count: number): string {
-  const shown = named.slice(0, 5);
-  return (count > shown.length ? [...shown, '…'] : shown).join(', ');
+  const shownNames = named.slice(0, 5);
+  return (count > shownNames.length ? [...shownNames, '…'] : shownNames).join(', ');
 }
 
 /** True if this damage is the data loss of a disaster. */

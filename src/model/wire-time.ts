@@ -37,11 +37,11 @@ export function parseRealTso(digits: string): Ts | null {
 /** Returns the calendar day of a simulated clock's time, such as `2026-01-01`. */
 export function formatCalendarDay(ms: number): string {
   let year = 2026;
-  let left = Math.floor(ms / DAY_MS);
-  while (left >= daysOf(year)) left -= daysOf(year++);
+  let daysLeft = Math.floor(ms / DAY_MS);
+  while (daysLeft >= daysOf(year)) daysLeft -= daysOf(year++);
   let month = 0;
-  while (left >= monthDays(year, month)) left -= monthDays(year, month++);
-  return `${year}-${String(month + 1).padStart(2, '0')}-${String(left + 1).padStart(2, '0')}`;
+  while (daysLeft >= monthDays(year, month)) daysLeft -= monthDays(year, month++);
+  return `${year}-${String(month + 1).padStart(2, '0')}-${String(daysLeft + 1).padStart(2, '0')}`;
 }
 
 function isLeap(year: number): boolean {

@@ -119,19 +119,19 @@ export interface InspectOptions {
 
 /** Runs two variants of a scenario with the same seed, says what differs beyond chance, and puts every figure of their reports side by side. */
 export function compare(scenario: Scenario, options: CompareOptions): Result<CompareReport> {
-  const given = readArgument('options', shape.compareOptionsSchema, withoutUndefined(options));
-  if (!given.ok) return given;
-  const found = find(scenario);
-  if (!found.ok) return found;
-  const start = { ...found.value, seed: given.value.seed ?? found.value.seed };
-  const ofA = variantOf(start, given.value, given.value.a);
+  const parsedOptions = readArgument('options', shape.compareOptionsSchema, withoutUndefined(options));
+  if (!parsedOptions.ok) return parsedOptions;
+  const foundScenario = find(scenario);
+  if (!foundScenario.ok) return foundScenario;
+  const start = { ...foundScenario.value, seed: parsedOptions.value.seed ?? foundScenario.value.seed };
+  const ofA = variantOf(start, parsedOptions.value, parsedOptions.value.a);
   if (!ofA.ok) return fail(`a: ${ofA.error}`);
-  const ofB = variantOf(start, given.value, given.value.b);
+  const ofB = variantOf(start, parsedOptions.value, parsedOptions.value.b);
   if (!ofB.ok) return fail(`b: ${ofB.error}`);
   const [first, second] = withRoomForEachOther(ofA.value, ofB.value);
-  const a = runVariant(first, given.value.a);
+  const a = runVariant(first, parsedOptions.value.a);
   if (!a.ok) return fail(`a: ${a.error}`);
-  const b = runVariant(second, given.value.b);
+  const b = runVariant(second, parsedOptions.value.b);
   if (!b.ok) return fail(`b: ${b.error}`);
   const effects = differencesBetweenRuns(a.value.run, b.value.run);
   return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
@@ -139,15 +139,21 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
 
 /** Runs a scenario once for each value of a setting, and likewise the alternative configuration that it is compared with, if any. */
 export async function vary(scenario: Scenario, options: VaryOptions = {}): Promise<Result<VaryReport>> {
-  const given = readArgument('options', shape.varyOptionsSchema, withoutUndefined(options));
-  if (!given.ok) return given;
-  const { over, against, until, seed, timers, base = null } = given.value;
-  const found = timers === undefined ? find(scenario) : withTimers(scenario, timers);
-  if (!found.ok) return found;
-  const changed = overridden({ ...found.value, seed: seed ?? found.value.seed }, given.value);
-  if (!changed.ok) return changed;
-  const clicks = addedCommandIndexes(changed.value.commands, originalScenarioOf(found.value));
-  const plan = checkedVaryPlan(changed.value, clicks, {
+  const parsedOptions = readArgument('options', shape.varyOptionsSchema, withoutUndefined(options));
+  if (!parsedOptions.ok) return parsedOptions;
+  const { over, against, until, seed, timers, base = null } = parsedOptions.value;
+  const foundScenario = timers === undefined ? find(scenario) : withTimers(scenario, timers);
+  if (!foundScenario.ok) return foundScenario;
+  const overriddenScenario = overridden(
+    { ...foundScenario.value, seed: seed ?? foundScenario.value.seed },
+    parsedOptions.value,
+  );
+  if (!overriddenScenario.ok) return overriddenScenario;
+  const userCommandIndexes = addedCommandIndexes(
+    overriddenScenario.value.commands,
+    originalScenarioOf(foundScenario.value),
+  );
+  const plan = checkedVaryPlan(overriddenScenario.value, userCommandIndexes, {
     over,
     until,
     against: typeof against === 'object' ? formatChanges(against) : against,
@@ -159,17 +165,19 @@ export async function vary(scenario: Scenario, options: VaryOptions = {}): Promi
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */
 export async function sweep(scenario: Scenario, options: SweepOptions): Promise<Result<SweepReport>> {
-  const given = readArgument('options', shape.sweepOptionsSchema, withoutUndefined(options));
-  if (!given.ok) return given;
-  const { seeds, shard, nemesis, mix, shrink, checks } = given.value;
+  const parsedOptions = readArgument('options', shape.sweepOptionsSchema, withoutUndefined(options));
+  if (!parsedOptions.ok) return parsedOptions;
+  const { seeds, shard, nemesis, mix, shrink, checks } = parsedOptions.value;
   if (nemesis && mix) return fail('options: expected mix or nemesis, not both');
-  const found = find(scenario);
-  const changed = found.ok ? overridden(found.value, given.value) : found;
-  if (!changed.ok) return changed;
-  const base = linkBaseUrl(given.value.base ?? null);
+  const foundScenario = find(scenario);
+  const overriddenScenario = foundScenario.ok
+    ? overridden(foundScenario.value, parsedOptions.value)
+    : foundScenario;
+  if (!overriddenScenario.ok) return overriddenScenario;
+  const base = linkBaseUrl(parsedOptions.value.base ?? null);
   const plan = {
     ...seeds,
-    scenario: changed.value,
+    scenario: overriddenScenario.value,
     shard,
     nemesis,
     mix,
@@ -194,22 +202,22 @@ export async function layouts(
 ): Promise<Result<LayoutsReport>> {
   if (!Array.isArray(given) || given.length === 0 || given.length > LAYOUTS_MAX)
     return fail(`layouts: expected a list of 1 to ${LAYOUTS_MAX}`);
-  const checked = readArgument('options', shape.layoutsOptionsSchema, withoutUndefined(options));
-  if (!checked.ok) return checked;
-  const { load, seeds, only = null, base = null } = checked.value;
-  const found: ScenarioDoc[] = [];
-  const dropped: string[][] = [];
+  const parsedOptions = readArgument('options', shape.layoutsOptionsSchema, withoutUndefined(options));
+  if (!parsedOptions.ok) return parsedOptions;
+  const { load, seeds, only = null, base = null } = parsedOptions.value;
+  const layoutScenarios: ScenarioDoc[] = [];
+  const droppedSettings: string[][] = [];
   for (const [i, each] of (given as readonly Scenario[]).entries()) {
     const scenario = typeof each === 'string' && isPreset(each) ? ok(presetLayout(each)) : find(each);
     if (!scenario.ok) return fail(`layouts[${i}]: ${scenario.error}`);
     const layout = reduceToLayout(scenario.value);
     if (!layout.ok) return fail(`layouts[${i}]: ${layout.error}`);
-    found.push(layout.value);
-    dropped.push(settingsIgnoredByLayout(scenario.value, layout.value));
+    layoutScenarios.push(layout.value);
+    droppedSettings.push(settingsIgnoredByLayout(scenario.value, layout.value));
   }
   const plan = {
-    layouts: found,
-    dropped,
+    layouts: layoutScenarios,
+    dropped: droppedSettings,
     load,
     only,
     seeds: Array.from({ length: seeds.to - seeds.from + 1 }, (_, i) => seeds.from + i),
@@ -218,8 +226,8 @@ export async function layouts(
   if (problem !== null) return fail(`options.only: ${problem}`);
   const results = new LayoutResults(plan);
   for (const job of layoutJobsOfPlan(plan)) {
-    const added = results.add(job, simulateLayoutJob(job));
-    if (!added.ok) return added;
+    const addResult = results.add(job, simulateLayoutJob(job));
+    if (!addResult.ok) return addResult;
   }
   return ok(await results.report(linkBaseUrl(base)));
 }
@@ -231,8 +239,8 @@ export async function layouts(
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
   const name = readArgument('timers', shape.timersNameSchema, timers);
   if (!name.ok) return name;
-  const found = find(scenario);
-  return found.ok ? ok(onTimers(found.value, TIMERS_BY_NAME[name.value])) : found;
+  const foundScenario = find(scenario);
+  return foundScenario.ok ? ok(onTimers(foundScenario.value, TIMERS_BY_NAME[name.value])) : foundScenario;
 }
 
 /** Reports facts about a real cluster from the output of its tools. Takes one text, or several with names under which problems are reported. */
@@ -247,14 +255,22 @@ export function inspect(
   );
   if (!files.ok) return files;
   if (files.value.length === 0) return fail('texts: expected at least one');
-  const given = readArgument('options', shape.inspectOptionsSchema, options);
-  if (!given.ok) return given;
-  const readings = files.value.map(({ name, text }) => parsePastedText(name, text));
-  const imported = importByZoneLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
-  if (!imported.ok) return imported;
+  const parsedOptions = readArgument('options', shape.inspectOptionsSchema, options);
+  if (!parsedOptions.ok) return parsedOptions;
+  const parsedFiles = files.value.map(({ name, text }) => parsePastedText(name, text));
+  const importedCluster = importByZoneLabel(
+    parsedFiles,
+    parsedOptions.value.zoneLabel ?? null,
+    'options.zoneLabel',
+  );
+  if (!importedCluster.ok) return importedCluster;
   const plan =
-    given.value.plan === undefined ? null : parsePlanOption(imported.value, given.value.plan, 'options.plan');
-  return plan?.ok === false ? plan : inspectReport(imported.value, given.value.price, plan?.value);
+    parsedOptions.value.plan === undefined
+      ? null
+      : parsePlanOption(importedCluster.value, parsedOptions.value.plan, 'options.plan');
+  return plan?.ok === false
+    ? plan
+    : inspectReport(importedCluster.value, parsedOptions.value.price, plan?.value);
 }
 
 type ReadOverrides = VariantChanges & {
@@ -272,11 +288,13 @@ function find(scenario: Scenario): Result<ScenarioDoc> {
 
 function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {
   const { timers } = overrides;
-  const timed = timers === undefined ? start : onTimers(start, TIMERS_BY_NAME[timers]);
-  const scenario = applyVariantChanges(timed, overrides);
+  const scenarioWithTimers = timers === undefined ? start : onTimers(start, TIMERS_BY_NAME[timers]);
+  const scenario = applyVariantChanges(scenarioWithTimers, overrides);
   if (!scenario.ok) return scenario;
-  const faulty = invalidFaultError(scenario.value);
-  return faulty === null ? withRoomForCommands(timed, scenario.value, overrides.until ?? null) : fail(faulty);
+  const faultError = invalidFaultError(scenario.value);
+  return faultError === null
+    ? withRoomForCommands(scenarioWithTimers, scenario.value, overrides.until ?? null)
+    : fail(faultError);
 }
 
 function variantOf(
@@ -284,15 +302,15 @@ function variantOf(
   common: ReadOverrides,
   variant: VariantChanges | string,
 ): Result<ScenarioDoc> {
-  const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
-  if (!own.ok) return own;
-  const both = (kind: keyof VariantChanges) => [...common[kind], ...own.value[kind]];
+  const variantChanges = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
+  if (!variantChanges.ok) return variantChanges;
+  const mergedChanges = (kind: keyof VariantChanges) => [...common[kind], ...variantChanges.value[kind]];
   return overridden(start, {
     ...common,
-    set: both('set'),
-    on: both('on'),
-    off: both('off'),
-    do: both('do'),
+    set: mergedChanges('set'),
+    on: mergedChanges('on'),
+    off: mergedChanges('off'),
+    do: mergedChanges('do'),
   });
 }
 
@@ -300,12 +318,12 @@ function runVariant(
   scenario: ScenarioDoc,
   variant: VariantChanges | string,
 ): Result<ComparedVariant & { readonly run: ComparedRun }> {
-  const built = createEngine(scenario, { history: false });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(scenario, { history: false });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   engine.advance(scenario.untilUs);
-  const asked = userCommandTexts(scenario);
-  const refused = engine.refusals.find((refusal) => asked.has(formatTimedCommand(refusal)));
+  const userCommands = userCommandTexts(scenario);
+  const refused = engine.refusals.find((refusal) => userCommands.has(formatTimedCommand(refusal)));
   if (refused !== undefined) return fail(refusedCommandText(refused));
   const report = engine.report();
   return ok({

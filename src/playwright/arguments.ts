@@ -21,51 +21,51 @@ type Check = Validator<unknown>;
 /** For an argument that the step, or the page, parses itself. */
 const parsedLater: Check = (_, input) => ok(input);
 
-const accepting = (expected: string, isGood: (input: unknown) => boolean): Check =>
+const checkFromPredicate = (expected: string, isGood: (input: unknown) => boolean): Check =>
   makeValidator(expected, (input) => (isGood(input) ? true : undefined));
 const optional =
   (check: Check): Check =>
   (name, input) =>
     input === undefined ? ok(input) : check(name, input);
-const text = (expected: string) => accepting(expected, (input) => typeof input === 'string');
+const text = (expected: string) => checkFromPredicate(expected, (input) => typeof input === 'string');
 const isObject = (input: unknown): input is object => objectValidator('', input).ok;
 
 /** An optional object with only these fields, each of them optional. */
 function fields(checks: Readonly<Record<string, Check>>): Check {
-  const known = Object.keys(checks);
+  const knownFields = Object.keys(checks);
   return optional((name, input) => {
-    const expected = `${name}: expected { ${known.join(', ')} }, got`;
-    if (!isObject(input) || input instanceof RegExp) return fail(`${expected} ${formatArgument(input)}`);
+    const errorPrefix = `${name}: expected { ${knownFields.join(', ')} }, got`;
+    if (!isObject(input) || input instanceof RegExp) return fail(`${errorPrefix} ${formatArgument(input)}`);
     for (const [field, value] of Object.entries(input)) {
       const check = Object.hasOwn(checks, field) ? checks[field] : undefined;
       if (check === undefined)
-        return fail(`${expected} the field ${formatArgument(field)}${didYouMean(field, known)}`);
-      const checked = optional(check)(`${name}: ${field}`, value);
-      if (!checked.ok) return checked;
+        return fail(`${errorPrefix} the field ${formatArgument(field)}${didYouMean(field, knownFields)}`);
+      const checkResult = optional(check)(`${name}: ${field}`, value);
+      if (!checkResult.ok) return checkResult;
     }
     return ok(input);
   });
 }
 
-const flag = accepting('true or false', (input) => typeof input === 'boolean');
+const checkBoolean = checkFromPredicate('true or false', (input) => typeof input === 'boolean');
 const id = wholeNumberValidator(1, 1_000_000_000);
 const ref = text('a reference such as "region:3"');
 const file = text('the name of a file');
-const words = accepting(
+const checkTextPattern = checkFromPredicate(
   'words such as "Kill store 1"',
   (input) => input instanceof RegExp || (typeof input === 'string' && input !== ''),
 );
-const run = accepting(
+const checkRun = checkFromPredicate(
   'the id of a story, a link or a document',
   (input) => typeof input === 'string' || isObject(input),
 );
-const capture = accepting(
+const capture = checkFromPredicate(
   'a name such as "capture-a"',
   (input) => typeof input === 'string' && input.startsWith('capture-'),
 );
 
 /** The page parses a condition, but drops the fields that its kind does not have. */
-const condition: Check = (name, input) => {
+const checkCondition: Check = (name, input) => {
   if (typeof input === 'string') return ok(input);
   const parsed = runConditionValidator(name, input);
   if (!parsed.ok) return parsed;
@@ -75,67 +75,70 @@ const condition: Check = (name, input) => {
   );
 };
 
-const ACTION = { wait: flag, keepScript: flag };
-const APPEARANCE = {
+const ACTION_OPTION_CHECKS = { wait: checkBoolean, keepScript: checkBoolean };
+const APPEARANCE_CHECKS = {
   look: parsedLater,
   theme: parsedLater,
   size: fields({ width: parsedLater, height: parsedLater }),
   view: parsedLater,
   rate: parsedLater,
 };
-const actionOptions = fields(ACTION);
+const actionOptions = fields(ACTION_OPTION_CHECKS);
 const demoOptions = fields({
   at: parsedLater,
-  ...APPEARANCE,
+  ...APPEARANCE_CHECKS,
   pace: parsedLater,
   timeout: parsedLater,
-  wait: flag,
+  wait: checkBoolean,
   url: text('an address'),
-  page: accepting('a page of Playwright', (input) => isObject(input) && 'goto' in input),
-  headed: flag,
+  page: checkFromPredicate('a page of Playwright', (input) => isObject(input) && 'goto' in input),
+  headed: checkBoolean,
 });
 
 export const STEP_ARGUMENTS = {
-  open: [run],
-  show: [fields(APPEARANCE)],
-  caption: [accepting('a text, or null', (input) => typeof input === 'string' || input === null)],
+  open: [checkRun],
+  show: [fields(APPEARANCE_CHECKS)],
+  caption: [checkFromPredicate('a text, or null', (input) => typeof input === 'string' || input === null)],
   sentence: [],
-  split: [fields({ region: id, ...ACTION })],
-  merge: [fields({ region: id, target: id, ...ACTION })],
-  moveLeader: [fields({ region: id, store: id, ...ACTION })],
-  killCapture: [fields({ capture, ...ACTION })],
+  split: [fields({ region: id, ...ACTION_OPTION_CHECKS })],
+  merge: [fields({ region: id, target: id, ...ACTION_OPTION_CHECKS })],
+  moveLeader: [fields({ region: id, store: id, ...ACTION_OPTION_CHECKS })],
+  killCapture: [fields({ capture, ...ACTION_OPTION_CHECKS })],
   verb: [
     text('an id such as "split"'),
     (name, input) => (isObject(input) ? actionOptions : optional(ref))(name, input),
     actionOptions,
   ],
   messages: [],
-  choose: [ref, words, actionOptions],
+  choose: [ref, checkTextPattern, actionOptions],
   do: [
-    accepting(
+    checkFromPredicate(
       'an action such as "kill process=store-1"',
       (input) => typeof input === 'string' || isObject(input),
     ),
     actionOptions,
   ],
   select: [ref],
-  selectRange: [parsedLater, parsedLater, fields({ zoom: flag })],
+  selectRange: [parsedLater, parsedLater, fields({ zoom: checkBoolean })],
   flow: [],
   next: [],
   why: [],
-  press: [words],
+  press: [checkTextPattern],
   isAtLastStop: [],
   back: [],
   vary: [optional(text('flags such as "--over workload.threads=1,2,4"'))],
   point: [
-    accepting('a value such as "5ms"', (input) => typeof input === 'string' || typeof input === 'number'),
+    checkFromPredicate(
+      'a value such as "5ms"',
+      (input) => typeof input === 'string' || typeof input === 'number',
+    ),
     optional(choiceValidator(['own', 'baseline', 'hlc'])),
   ],
   seek: [parsedLater],
   play: [parsedLater],
   playTo: [parsedLater],
-  waitFor: [condition],
-  waitForSentence: [words],
+  waitFor: [checkCondition],
+  waitForSentence: [checkTextPattern],
   hold: [parsedLater],
   picture: [file],
   record: [file, fields({ width: parsedLater, fps: parsedLater, length: parsedLater })],
@@ -145,8 +148,12 @@ export const STEP_ARGUMENTS = {
 
 const CALL_ARGUMENTS = {
   ...STEP_ARGUMENTS,
-  openDemo: [run, demoOptions],
-  runDemo: [run, demoOptions, accepting('a function with the steps', (input) => typeof input === 'function')],
+  openDemo: [checkRun, demoOptions],
+  runDemo: [
+    checkRun,
+    demoOptions,
+    checkFromPredicate('a function with the steps', (input) => typeof input === 'function'),
+  ],
 } as const;
 
 export type StepName = keyof typeof STEP_ARGUMENTS;
@@ -155,13 +162,13 @@ export type StepName = keyof typeof STEP_ARGUMENTS;
 export function checkArguments(call: keyof typeof CALL_ARGUMENTS, given: readonly unknown[]): void {
   const checks: readonly Check[] = CALL_ARGUMENTS[call];
   for (const [i, check] of checks.entries()) {
-    const checked = check(call, given[i]);
-    if (!checked.ok) throw new DemoError(checked.error);
+    const checkResult = check(call, given[i]);
+    if (!checkResult.ok) throw new DemoError(checkResult.error);
   }
-  const extra = given.slice(checks.length).find((each) => each !== undefined);
-  if (extra === undefined) return;
+  const extraArgument = given.slice(checks.length).find((each) => each !== undefined);
+  if (extraArgument === undefined) return;
   const expected = ['no argument', 'one argument'][checks.length] ?? `at most ${checks.length} arguments`;
   throw new DemoError(
-    `${call}: expected ${expected}, got ${checks.length > 0 ? 'also ' : ''}${formatArgument(extra)}`,
+    `${call}: expected ${expected}, got ${checks.length > 0 ? 'also ' : ''}${formatArgument(extraArgument)}`,
   );
 }

@@ -3,7 +3,7 @@ import type { Clock } from './clock.ts';
 import type { RemoteApi } from './remote.ts';
 
 /** How often the video recorder polls whether a paused run has begun to play, in real time. */
-const LOOK_MS = 10;
+const POLL_INTERVAL_MS = 10;
 /** After this many identical frames of a paused run, the last frame is repeated instead of taking new screenshots. */
 const STILL_FRAMES = 2;
 
@@ -86,7 +86,7 @@ export class FrameByFrameRecorder implements Clock {
       const moment = this.isStandingBy ? null : await this.raftide.moment().catch(() => null);
       const isPlaying = moment?.playing === true;
       if (isPlaying || this.waits.length > 0) await this.takeFrame(isPlaying);
-      else await sleep(LOOK_MS);
+      else await sleep(POLL_INTERVAL_MS);
     }
   }
 
@@ -98,8 +98,8 @@ export class FrameByFrameRecorder implements Clock {
       this.film.repeat();
     }
     this.frames++;
-    const due = this.waits.filter(({ frame }) => frame <= this.frames);
-    this.waits = this.waits.filter((each) => !due.includes(each));
-    for (const { resolve } of due) resolve();
+    const dueWaits = this.waits.filter(({ frame }) => frame <= this.frames);
+    this.waits = this.waits.filter((each) => !dueWaits.includes(each));
+    for (const { resolve } of dueWaits) resolve();
   }
 }

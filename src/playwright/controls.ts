@@ -120,8 +120,8 @@ export class Controls {
   }
 
   private async waitUntilIdle(): Promise<void> {
-    const unfinished = this.page.locator('[data-lesson]:not([data-stop]), [data-lesson] progress');
-    await unfinished.first().waitFor({ state: 'detached', timeout: this.timeoutMs });
+    const unfinishedStep = this.page.locator('[data-lesson]:not([data-stop]), [data-lesson] progress');
+    await unfinishedStep.first().waitFor({ state: 'detached', timeout: this.timeoutMs });
   }
 
   async click(step: string, target: Locator, button: 'left' | 'right' = 'left'): Promise<void> {
@@ -222,14 +222,14 @@ export class Controls {
       .locator('[role=menuitem][aria-busy=true]')
       .first()
       .waitFor({ state: 'detached', timeout: this.timeoutMs });
-    const read = await items.evaluateAll((all: HTMLElement[]) =>
+    const itemDetails = await items.evaluateAll((all: HTMLElement[]) =>
       all.map((item) => ({
         words: item.firstChild?.textContent ?? '',
         action: item.dataset['action'] ?? 'null',
         disabledReason: item.querySelector('span')?.textContent ?? '',
       })),
     );
-    return read.map((item, i) => ({
+    return itemDetails.map((item, i) => ({
       ...item,
       element: items.nth(i),
       action: JSON.parse(item.action) as Action | null,
@@ -256,12 +256,12 @@ export class Controls {
    * or does not answer in time.
    */
   async command(step: string, gesture: () => Promise<void>): Promise<number> {
-    const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
+    const commandsBefore = (await this.raftide.commands()).map((command) => JSON.stringify(command));
     const oldToasts = await this.page
       .locator('[data-toast]')
       .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['toast']));
     await gesture();
-    const answer = await this.page.evaluate(
+    const clickOutcome = await this.page.evaluate(
       async ({ known, toasts, timeoutMs }) => {
         for (const end = performance.now() + timeoutMs; performance.now() < end;) {
           // Read the toast before the run's commands: an accepted click may show a toast too, and finding its command afterwards shows that
@@ -280,10 +280,10 @@ export class Controls {
         }
         return `the page did not answer within ${timeoutMs / 1_000} s`;
       },
-      { known: before, toasts: oldToasts, timeoutMs: this.timeoutMs },
+      { known: commandsBefore, toasts: oldToasts, timeoutMs: this.timeoutMs },
     );
-    if (typeof answer === 'string') throw new DemoError(`${step}: ${answer}`);
-    return answer;
+    if (typeof clickOutcome === 'string') throw new DemoError(`${step}: ${clickOutcome}`);
+    return clickOutcome;
   }
 
   private drawnRefs(): Promise<string[]> {

@@ -48,10 +48,10 @@ export class Demo {
     this.raftide = this.presenter.raftide;
     this.controls = this.presenter.controls;
     for (const name of Object.keys(STEP_ARGUMENTS) as StepName[]) {
-      const step = Reflect.get(this, name) as (...args: unknown[]) => Promise<unknown>;
+      const stepMethod = Reflect.get(this, name) as (...args: unknown[]) => Promise<unknown>;
       Reflect.set(this, name, async (...given: unknown[]) => {
         checkArguments(name, given);
-        return step.apply(this, given);
+        return stepMethod.apply(this, given);
       });
     }
   }
@@ -60,14 +60,14 @@ export class Demo {
 
   /** Opens a story by its id, a link or a document, at the story's own speed. */
   async open(run: string | object): Promise<void> {
-    const loaded = await this.raftide.load(run);
-    if (!loaded.ok && typeof run === 'string' && /^[\w -]*$/.test(run)) {
+    const loadResult = await this.raftide.load(run);
+    if (!loadResult.ok && typeof run === 'string' && /^[\w -]*$/.test(run)) {
       const ids = libraryList().map(({ id }) => id);
       throw new DemoError(
         `open: there is no story "${run}"${didYouMean(run, ids) || ' (raftide list has all)'}`,
       );
     }
-    unwrapOrThrow('open', loaded);
+    unwrapOrThrow('open', loadResult);
     const route = typeof run === 'string' ? routeOf(run) : null;
     if (
       route?.kind === 'design' &&
@@ -166,9 +166,9 @@ export class Demo {
     second: EntityRef | ActionOptions = {},
     options: ActionOptions = {},
   ): Promise<string> {
-    const step = `verb ${id}`;
-    if (typeof second === 'string') return this.presenter.clickVerb(step, id, [second], null, options);
-    return this.presenter.clickVerb(step, id, [], null, { ...second, ...options });
+    const stepLabel = `verb ${id}`;
+    if (typeof second === 'string') return this.presenter.clickVerb(stepLabel, id, [second], null, options);
+    return this.presenter.clickVerb(stepLabel, id, [], null, { ...second, ...options });
   }
 
   /** Pauses the run, and returns the Raft messages that the page draws. Each `ref` can be given to `select` and `choose`. */
@@ -182,12 +182,12 @@ export class Demo {
   /** Opens an entity's context menu, and clicks the first action whose label matches `words`. */
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
     await this.presenter.prepare(options);
-    const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
-    const offer = offers.find((each) => contains(each.words, words));
+    const offeredActions = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
+    const offer = offeredActions.find((each) => contains(each.words, words));
     if (offer !== undefined) return this.presenter.take('choose', offer, options);
     await this.controls.closeMenu();
-    const all = offers.map((each) => each.words).join('; ') || 'no action';
-    throw new DemoError(`choose: ${ref} does not offer ${quoted(words)}; it offers: ${all}`);
+    const offeredLabels = offeredActions.map((each) => each.words).join('; ') || 'no action';
+    throw new DemoError(`choose: ${ref} does not offer ${quoted(words)}; it offers: ${offeredLabels}`);
   }
 
   /** Types any action into the palette: `'kill process=store-1'`, or the same as an object. */
@@ -267,19 +267,21 @@ export class Demo {
    * `play` and `waitFor` then stay in the lesson.
    */
   async press(words: string | RegExp): Promise<string> {
-    const step = `press ${quoted(words)}`;
+    const stepLabel = `press ${quoted(words)}`;
     await this.raftide.pause();
     await this.caption(null);
-    const switches = await this.controls.exerciseButtons(step);
-    const found = switches.find((each) => contains(each.words, words));
-    if (found === undefined)
-      throw new DemoError(`${step}: the switches are: ${switches.map((each) => each.words).join('; ')}`);
-    if (await found.element.isDisabled()) throw new DemoError(`${step}: it cannot act now`);
+    const exerciseButtons = await this.controls.exerciseButtons(stepLabel);
+    const matchingButton = exerciseButtons.find((each) => contains(each.words, words));
+    if (matchingButton === undefined)
+      throw new DemoError(
+        `${stepLabel}: the switches are: ${exerciseButtons.map((each) => each.words).join('; ')}`,
+      );
+    if (await matchingButton.element.isDisabled()) throw new DemoError(`${stepLabel}: it cannot act now`);
     await this.presenter.offCamera(async () => {
       try {
         // Pressing the button starts playback, so freeze the page's clock to keep the run from advancing.
         await this.raftide.stepClock(0);
-        await this.controls.pressSwitch(step, found.element);
+        await this.controls.pressSwitch(stepLabel, matchingButton.element);
       } finally {
         if (this.presenter.recording === null) await this.raftide.stepClock(null);
       }
@@ -327,17 +329,17 @@ export class Demo {
 
   /** Jumps to a moment of the run, such as `'12.5s'`. */
   async seek(at: string): Promise<void> {
-    const us = parseMicroseconds('seek', at);
-    const reachedMoment = unwrapOrThrow('seek', await this.raftide.seek(us / 1e6));
-    if (reachedMoment.at < us)
+    const targetUs = parseMicroseconds('seek', at);
+    const reachedMoment = unwrapOrThrow('seek', await this.raftide.seek(targetUs / 1e6));
+    if (reachedMoment.at < targetUs)
       throw new DemoError(`seek: the run ends at ${formatTimeToMs(reachedMoment.at)}, before ${at}`);
     await this.controls.settle();
   }
 
   /** Plays for a span of simulated time. */
   async play(span: string): Promise<void> {
-    const us = parseMicroseconds('play', span);
-    await this.presenter.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
+    const durationUs = parseMicroseconds('play', span);
+    await this.presenter.playUntil('play', ((await this.raftide.moment()).at + durationUs) / 1e6);
   }
 
   /**
@@ -345,12 +347,13 @@ export class Demo {
    * timeout.
    */
   async playTo(at: string): Promise<void> {
-    const us = parseMicroseconds('playTo', at);
+    const targetUs = parseMicroseconds('playTo', at);
     const now = (await this.raftide.moment()).at;
-    if (us < now)
+    if (targetUs < now)
       throw new DemoError(`playTo: the run is at ${formatTimeToMs(now)}, after ${at}; seek goes back`);
-    const played = await this.raftide.playUntil(us / 1e6);
-    if (!played.ok && (await this.raftide.frame())?.run === 'running') unwrapOrThrow('playTo', played);
+    const playResult = await this.raftide.playUntil(targetUs / 1e6);
+    if (!playResult.ok && (await this.raftide.frame())?.run === 'running')
+      unwrapOrThrow('playTo', playResult);
   }
 
   /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and returns the event's description. */
@@ -361,21 +364,21 @@ export class Demo {
   /** Plays until the page's narration matches `words`, and returns the whole sentence. The run stops shortly after the match. */
   async waitForSentence(words: string | RegExp): Promise<string> {
     await this.caption(null);
-    const isThere = (text: string) =>
+    const matchesText = (text: string) =>
       typeof words === 'string' ? text.includes(words) : text.search(words) >= 0;
     const { clock } = this.presenter;
-    const endMs = clock.now() + this.manner.timeoutMs;
+    const deadlineMs = clock.now() + this.manner.timeoutMs;
     let sentence = await this.raftide.sentence();
-    if (isThere(sentence)) return sentence;
+    if (matchesText(sentence)) return sentence;
     await this.raftide.play();
     let isPlaying = true;
-    while (isPlaying && !isThere(sentence) && clock.now() < endMs) {
+    while (isPlaying && !matchesText(sentence) && clock.now() < deadlineMs) {
       isPlaying = (await this.raftide.moment()).playing;
       sentence = await this.raftide.sentence();
     }
     await this.raftide.pause();
-    if (!isThere(sentence)) sentence = await this.sentence();
-    if (isThere(sentence)) return sentence;
+    if (!matchesText(sentence)) sentence = await this.sentence();
+    if (matchesText(sentence)) return sentence;
     const reason = isPlaying ? `not within ${this.manner.timeoutMs / 1_000} s` : 'the run has stopped';
     throw new DemoError(`waitForSentence ${quoted(words)}: ${reason}; the page says "${sentence}"`);
   }

@@ -21,10 +21,10 @@ export function firstLineOfError(error: unknown): string {
  * Playwright as milliseconds.
  */
 export function parseMicroseconds(step: string, time: unknown): number {
-  const us = typeof time === 'string' && /[^\d\s.,]/.test(time) ? parseDuration(time) : null;
-  if (us === null)
+  const durationUs = typeof time === 'string' && /[^\d\s.,]/.test(time) ? parseDuration(time) : null;
+  if (durationUs === null)
     throw new DemoError(`${step}: expected a time with a unit, such as "1.5s", got ${JSON.stringify(time)}`);
-  return us;
+  return durationUs;
 }
 
 export function requirePositive(name: string, value: number): number {

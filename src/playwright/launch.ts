@@ -47,22 +47,22 @@ export async function launchPage(
   options: LaunchOptions,
   size: Playwright.ViewportSize,
 ): Promise<LaunchedPage> {
-  const started: { close(): void | Promise<void> }[] = [];
+  const openResources: { close(): void | Promise<void> }[] = [];
   const close = async () => {
-    for (const each of started.splice(0)) await each.close();
+    for (const each of openResources.splice(0)) await each.close();
   };
   try {
     let { page, url } = options;
     if (page === undefined) {
       const browser = await launchChromium(options.headed ?? false);
-      started.push(browser);
+      openResources.push(browser);
       // Block the service worker, which would fetch every file of the page during the demo.
       page = await browser.newPage({ viewport: size, locale: 'en-US', serviceWorkers: 'block' });
     }
     if (url === undefined && !(await hasRaftide(page))) {
-      const served = await serveOwnPage();
-      started.push(served);
-      url = `http://127.0.0.1:${served.port}/`;
+      const pageServer = await serveOwnPage();
+      openResources.push(pageServer);
+      url = `http://127.0.0.1:${pageServer.port}/`;
     }
     if (url !== undefined) await visit(page, url);
     return { page, close };
@@ -91,9 +91,10 @@ async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
 async function serveOwnPage(): Promise<{ readonly port: number; close(): void }> {
   const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
   if (!existsSync(folder)) throw new DemoError('url: required, since only an installed package has the page');
-  const served = await startPageServer(folder, 0);
-  if ('problem' in served) throw new DemoError(`the page cannot be served: its port ${served.problem}`);
-  return served;
+  const pageServer = await startPageServer(folder, 0);
+  if ('problem' in pageServer)
+    throw new DemoError(`the page cannot be served: its port ${pageServer.problem}`);
+  return pageServer;
 }
 
 const hasRaftide = (page: Playwright.Page) => page.evaluate(() => typeof window.raftide?.load === 'function');

@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 const GLIDE_MS = 550;
 /** How long the pointer hovers before a click: long enough to see the page's preview. */
 const HOVER_MS = 250;
-const KEY_MS = 35;
+const KEYSTROKE_MS = 35;
 
 /** A mouse and a keyboard that an audience can follow. Pictures and videos do not show the real pointer, so the page draws one. */
 export class Pointer {
@@ -33,8 +33,8 @@ export class Pointer {
       await this.page.keyboard.type(letter);
       // Schedule each keystroke from the start of typing, not from the previous one, since a video frame may last longer than the time
       // between two keystrokes.
-      const leftMs = start + (i + 1) * KEY_MS * this.pace - this.clock().now();
-      if (leftMs > 0) await this.clock().wait(leftMs);
+      const msUntilNextKey = start + (i + 1) * KEYSTROKE_MS * this.pace - this.clock().now();
+      if (msUntilNextKey > 0) await this.clock().wait(msUntilNextKey);
     }
     await this.clock().wait(HOVER_MS * this.pace);
     await this.page.keyboard.press('Enter');
@@ -47,8 +47,11 @@ export class Pointer {
     // Move by elapsed time and not by a fixed number of steps, so that a slow machine only makes fewer steps.
     for (let part = 0; part < 1;) {
       part = this.pace === 0 ? 1 : Math.min(1, (this.clock().now() - start) / (GLIDE_MS * this.pace));
-      const eased = part * part * (3 - 2 * part);
-      await this.page.mouse.move(from.x + (x - from.x) * eased, from.y + (y - from.y) * eased);
+      const easedProgress = part * part * (3 - 2 * part);
+      await this.page.mouse.move(
+        from.x + (x - from.x) * easedProgress,
+        from.y + (y - from.y) * easedProgress,
+      );
       if (part < 1) await this.clock().nextFrame();
     }
     this.point = { x, y };
@@ -67,12 +70,16 @@ function drawPointer(): void {
     <circle r="24" fill="#f5a623" opacity="0"/>
     <path d="M0 0v25l6-5.5 4.5 10 4.5-2-4.5-9.5h8z" fill="#111" stroke="#fff" stroke-width="2" stroke-linejoin="round"/></svg>`;
   document.body.append(pointer);
-  const follow = ({ clientX, clientY }: PointerEvent) =>
+  const followPointer = ({ clientX, clientY }: PointerEvent) =>
     Object.assign(pointer.style, { left: `${clientX}px`, top: `${clientY}px` });
-  const ripple = [
+  const rippleKeyframes = [
     { opacity: 0.9, scale: 0.4 },
     { opacity: 0, scale: 1.3 },
   ];
-  window.addEventListener('pointermove', follow, true);
-  window.addEventListener('pointerdown', () => pointer.querySelector('circle')?.animate(ripple, 600), true);
+  window.addEventListener('pointermove', followPointer, true);
+  window.addEventListener(
+    'pointerdown',
+    () => pointer.querySelector('circle')?.animate(rippleKeyframes, 600),
+    true,
+  );
 }

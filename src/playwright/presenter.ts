@@ -12,7 +12,7 @@ import { remoteApi } from './remote.ts';
 import type { RemoteApi } from './remote.ts';
 
 /** How long the audience gets to read a sentence: a base time, plus a time per character. */
-const READING_MS = { first: 800, perLetter: 35 };
+const READING_TIME_MS = { first: 800, perLetter: 35 };
 const TIMEOUT_LOOK_MS = 100;
 
 export interface ActionOptions {
@@ -101,8 +101,8 @@ export class Presenter {
     const [ref] = things;
     if (ref === undefined)
       throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);
-    const offers = (await this.controls.menu(step, ref)).filter(isWanted);
-    const offer = offers.find(({ disabledReason }) => disabledReason === '') ?? offers[0];
+    const offeredActions = (await this.controls.menu(step, ref)).filter(isWanted);
+    const offer = offeredActions.find(({ disabledReason }) => disabledReason === '') ?? offeredActions[0];
     if (offer !== undefined) return this.take(step, offer, options);
     await this.controls.closeMenu();
     throw new DemoError(`${step}: ${ref} does not offer it now`);
@@ -153,19 +153,19 @@ export class Presenter {
   async playUntil(step: string, goal: Condition | number): Promise<string> {
     const { clock } = this;
     const { timeoutMs } = this.manner;
-    const endMs = clock.now() + timeoutMs;
-    let isLate = false;
+    const deadlineMs = clock.now() + timeoutMs;
+    let hasTimedOut = false;
     // After the timeout, keep calling `pause`, because it has no effect until the run has begun to play.
     const timer = setInterval(() => {
-      isLate = clock.now() >= endMs;
-      if (isLate) this.raftide.pause().catch(() => undefined);
+      hasTimedOut = clock.now() >= deadlineMs;
+      if (hasTimedOut) this.raftide.pause().catch(() => undefined);
     }, TIMEOUT_LOOK_MS);
-    const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
-    if (isLate && !done.ok) {
+    const playResult = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
+    if (hasTimedOut && !playResult.ok) {
       const at = formatTimeToMs((await this.raftide.moment()).at);
       throw new DemoError(`${step}: not within the timeout of ${timeoutMs / 1_000} s; the run is at ${at}`);
     }
-    return unwrapOrThrow(step, done).met;
+    return unwrapOrThrow(step, playResult).met;
   }
 
   async sentence(): Promise<string> {
@@ -182,7 +182,9 @@ export class Presenter {
   /** Leaves the audience time to read `words`. */
   async read(words: string): Promise<void> {
     await this.controls.settle();
-    await this.clock.wait((READING_MS.first + READING_MS.perLetter * words.length) * this.manner.pace);
+    await this.clock.wait(
+      (READING_TIME_MS.first + READING_TIME_MS.perLetter * words.length) * this.manner.pace,
+    );
   }
 
   private async dropCommandsAfter(step: string, seconds: number): Promise<void> {

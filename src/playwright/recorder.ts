@@ -32,10 +32,10 @@ interface Format {
   readonly args: string;
 }
 
-const VIDEO = { frames: 'jpeg', fps: 30, filter: 'format=yuv420p' } as const;
+const VIDEO_FORMAT = { frames: 'jpeg', fps: 30, filter: 'format=yuv420p' } as const;
 const FORMATS: Readonly<Record<string, Format>> = {
-  '.mp4': { ...VIDEO, args: '-c:v libx264 -preset veryfast -crf 20 -movflags +faststart' },
-  '.webm': { ...VIDEO, args: '-c:v libvpx-vp9 -deadline realtime -cpu-used 8 -crf 28 -b:v 0' },
+  '.mp4': { ...VIDEO_FORMAT, args: '-c:v libx264 -preset veryfast -crf 20 -movflags +faststart' },
+  '.webm': { ...VIDEO_FORMAT, args: '-c:v libvpx-vp9 -deadline realtime -cpu-used 8 -crf 28 -b:v 0' },
   '.gif': {
     frames: 'png',
     fps: 10,
@@ -70,44 +70,62 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
     .catch(() => Promise.reject(new DemoError('record: only Chromium can be recorded')));
 
   const folder = mkdtempSync(path.join(tmpdir(), 'raftide-frames-'));
-  const remove = () => rmSync(folder, { recursive: true, force: true });
-  process.once('exit', remove);
-  const nameOf = (frame: number | '%d') => path.join(folder, `${frame}.${format.frames}`);
+  const removeFolder = () => rmSync(folder, { recursive: true, force: true });
+  process.once('exit', removeFolder);
+  const framePathOf = (frame: number | '%d') => path.join(folder, `${frame}.${format.frames}`);
   let [count, last] = [0, ''];
-  const shoot = async () => {
-    const wanted = { format: format.frames, quality: 92, optimizeForSpeed: true };
-    const { data } = await session.send('Page.captureScreenshot', wanted);
-    writeFileSync(nameOf(count++), data, 'base64');
-    const isNew = data !== last;
+  const captureFrame = async () => {
+    const screenshotOptions = { format: format.frames, quality: 92, optimizeForSpeed: true };
+    const { data } = await session.send('Page.captureScreenshot', screenshotOptions);
+    writeFileSync(framePathOf(count++), data, 'base64');
+    const isNewFrame = data !== last;
     last = data;
-    return isNew;
+    return isNewFrame;
   };
-  const repeat = () => linkSync(nameOf(count - 1), nameOf(count++));
+  const repeatLastFrame = () => linkSync(framePathOf(count - 1), framePathOf(count++));
   const raftide = remoteApi(page);
   await raftide.stepClock(0);
-  const camera = new FrameByFrameRecorder(raftide, { shoot, repeat }, 1_000 / fps);
+  const recorder = new FrameByFrameRecorder(
+    raftide,
+    { shoot: captureFrame, repeat: repeatLastFrame },
+    1_000 / fps,
+  );
 
   return {
-    camera,
+    camera: recorder,
     async stop() {
       try {
-        const failure = await camera.stop();
+        const failure = await recorder.stop();
         // The video is written even if the page has already been closed.
         if (!page.isClosed()) {
           if (failure !== undefined)
             throw new DemoError(`record: a frame could not be taken (${firstLineOfError(failure)})`);
-          if (count === 0) await shoot();
+          if (count === 0) await captureFrame();
           await session.detach();
         }
         const takenFps = lengthMs === null ? fps : (1_000 * count) / lengthMs;
         const filter = `fps=${fps},scale=trunc(${width}/2)*2:-2:flags=lanczos,${format.filter}`;
-        const input = ['-y', '-v', 'error', '-framerate', String(takenFps), '-i', nameOf('%d')];
-        await ffmpeg([...input, '-filter_complex', filter, ...format.args.split(' '), path.resolve(file)]);
+        const ffmpegInputArgs = [
+          '-y',
+          '-v',
+          'error',
+          '-framerate',
+          String(takenFps),
+          '-i',
+          framePathOf('%d'),
+        ];
+        await ffmpeg([
+          ...ffmpegInputArgs,
+          '-filter_complex',
+          filter,
+          ...format.args.split(' '),
+          path.resolve(file),
+        ]);
         // Standard output is left to the script.
         process.stderr.write(`Wrote ${path.resolve(file)}\n`);
       } finally {
-        process.off('exit', remove);
-        remove();
+        process.off('exit', removeFolder);
+        removeFolder();
       }
     },
   };

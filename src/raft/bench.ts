@@ -31,7 +31,7 @@ export interface MultiGroupResult extends GroupResult {
 }
 
 /** Proposals outstanding in `pipe`, entries per proposal in `batch`. */
-const WINDOW = 64;
+const PROPOSAL_WINDOW = 64;
 /** The log length above which a peer compacts its log. */
 const LOG_MAX = 4096;
 const LOG_KEEP = 256;
@@ -93,7 +93,7 @@ class Group {
           rng: rng.fork(`peer ${id}`),
           storage,
           applied: 1,
-          maxInflightMsgs: WINDOW,
+          maxInflightMsgs: PROPOSAL_WINDOW,
         }),
       );
       this.applied.push(1);
@@ -173,41 +173,41 @@ export function benchGroup(peers: number, load: GroupLoad, entries: number, now:
       group.drain();
     }
   } else if (load === 'batch') {
-    const batch = Array.from({ length: WINDOW }, () => PAYLOAD);
-    for (let i = 0; i < entries; i += WINDOW) {
+    const batch = Array.from({ length: PROPOSAL_WINDOW }, () => PAYLOAD);
+    for (let i = 0; i < entries; i += PROPOSAL_WINDOW) {
       leader.proposeBatch(batch);
       group.handle(leader);
       group.drain();
     }
   } else {
-    let proposed = 0;
+    let proposedCount = 0;
     while (leader.applied - from < entries) {
-      while (proposed < entries && proposed - (leader.applied - from) < WINDOW) {
+      while (proposedCount < entries && proposedCount - (leader.applied - from) < PROPOSAL_WINDOW) {
         leader.propose(PAYLOAD);
         group.handle(leader);
-        proposed++;
+        proposedCount++;
       }
-      if (!group.deliver()) assert(proposed >= entries, 'the pipe ran dry');
+      if (!group.deliver()) assert(proposedCount >= entries, 'the pipe ran dry');
     }
     group.drain();
   }
-  const ms = now() - start;
-  const committed = leader.committed - from;
-  assert(committed >= entries, `only ${committed} of ${entries} entries are committed`);
+  const elapsedMs = now() - start;
+  const committedCount = leader.committed - from;
+  assert(committedCount >= entries, `only ${committedCount} of ${entries} entries are committed`);
   for (const applied of group.applied)
     assert(applied === leader.committed, 'the peers applied different logs');
-  return resultOf(committed, group.messages - messages, ms);
+  return resultOf(committedCount, group.messages - messages, elapsedMs);
 }
 
 /** Benchmarks `groups` groups of 3 peers. Each round ticks every peer and proposes one entry in each of `active` groups. */
 export function benchMulti(groups: number, active: number, rounds: number, now: Now): MultiGroupResult {
-  const all = manyGroups(groups);
-  const leaders = all.map((group, i) => group.elect((i % 3) + 1));
-  const before = all.reduce((sum, group) => sum + group.messages, 0);
+  const allGroups = manyGroups(groups);
+  const leaders = allGroups.map((group, i) => group.elect((i % 3) + 1));
+  const messagesBefore = allGroups.reduce((sum, group) => sum + group.messages, 0);
   const start = now();
   for (let round = 0; round < rounds; round++) {
-    for (let g = 0; g < all.length; g++) {
-      const group = all[g] as Group;
+    for (let g = 0; g < allGroups.length; g++) {
+      const group = allGroups[g] as Group;
       for (const node of group.nodes) {
         node.tick();
         group.handle(node);
@@ -220,16 +220,16 @@ export function benchMulti(groups: number, active: number, rounds: number, now: 
       group.drain();
     }
   }
-  const ms = now() - start;
-  const messages = all.reduce((sum, group) => sum + group.messages, 0) - before;
-  return { ...resultOf(active * rounds, messages, ms), groups, active, rounds };
+  const elapsedMs = now() - start;
+  const messages = allGroups.reduce((sum, group) => sum + group.messages, 0) - messagesBefore;
+  return { ...resultOf(active * rounds, messages, elapsedMs), groups, active, rounds };
 }
 
 /** Builds `groups` groups of 3 peers with elected leaders, and returns all peers. Used to measure the memory per peer. */
 export function idleGroups(groups: number): readonly RawNode[] {
-  const all = manyGroups(groups);
-  all.forEach((group, i) => group.elect((i % 3) + 1));
-  return all.flatMap((group) => group.nodes);
+  const allGroups = manyGroups(groups);
+  allGroups.forEach((group, i) => group.elect((i % 3) + 1));
+  return allGroups.flatMap((group) => group.nodes);
 }
 
 function manyGroups(groups: number): readonly Group[] {

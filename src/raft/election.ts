@@ -43,8 +43,9 @@ export function hup(r: Raft, kind: CampaignKind): void {
 export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   const { log } = r;
   if (applied >= log.committed) return false;
-  const low = Math.max(applied + 1, log.firstIndex);
-  for (const entry of log.slice(low, log.committed + 1, Infinity)) if (entry.type !== 'normal') return true;
+  const firstUnappliedIndex = Math.max(applied + 1, log.firstIndex);
+  for (const entry of log.slice(firstUnappliedIndex, log.committed + 1, Infinity))
+    if (entry.type !== 'normal') return true;
   return false;
 }
 
@@ -100,8 +101,8 @@ export function becomeLeader(r: Raft): void {
   }
   // The log may hold an unapplied membership change, so allow a new change only after the whole current log is applied.
   r.pendingConfIndex = r.log.lastIndex;
-  const accepted = appendProposals(r, [makeEntry(0, 0, 'normal', null, null)]);
-  assert(accepted, 'the empty entry of a new leader was refused');
+  const isAccepted = appendProposals(r, [makeEntry(0, 0, 'normal', null, null)]);
+  assert(isAccepted, 'the empty entry of a new leader was refused');
   r.sink?.('info', `${hex(r.id)} became leader at term ${r.term}`);
 }
 
@@ -109,16 +110,16 @@ export function becomeLeader(r: Raft): void {
 export function onVoteRequest(r: Raft, m: Message): void {
   const preVote = m.type === 'MsgPreVote';
   const log = r.log;
-  const free = r.vote === m.from || (r.vote === NONE && r.lead === NONE) || (preVote && m.term > r.term);
+  const canVote = r.vote === m.from || (r.vote === NONE && r.lead === NONE) || (preVote && m.term > r.term);
   const response = r.draft(preVote ? 'MsgPreVoteResp' : 'MsgVoteResp', m.from);
-  const granted = free && acceptsLog(r, m);
+  const isGranted = canVote && acceptsLog(r, m);
   r.sink?.(
     'info',
     `${hex(r.id)} [logterm: ${log.lastTerm()}, index: ${log.lastIndex}, vote: ${hex(r.vote)}] ` +
-      `${granted ? 'cast' : 'rejected'} ${m.type} ${granted ? 'for' : 'from'} ${hex(m.from)} ` +
+      `${isGranted ? 'cast' : 'rejected'} ${m.type} ${isGranted ? 'for' : 'from'} ${hex(m.from)} ` +
       `[logterm: ${m.logTerm}, index: ${m.index}] at term ${r.term}`,
   );
-  if (granted) {
+  if (isGranted) {
     // A granted pre-vote carries the requested term, which this peer has not entered.
     response.term = m.term;
     r.post(response);
@@ -140,8 +141,8 @@ export function onVoteRequest(r: Raft, m: Message): void {
 
 /** True if this peer ignores a candidate of a later term because its leader's lease is valid. A leader transfer overrides the lease. */
 export function ignoresCandidate(r: Raft, m: Message): boolean {
-  const leased = r.settings.checkQuorum && r.lead !== NONE && r.electionElapsed < r.settings.electionTick;
-  return leased && m.context !== CAMPAIGN_TRANSFER;
+  const inLease = r.settings.checkQuorum && r.lead !== NONE && r.electionElapsed < r.settings.electionTick;
+  return inLease && m.context !== CAMPAIGN_TRANSFER;
 }
 
 /** The reason that a vote is refused: a stale term, or the voter has a live leader, voted for another peer, or has a newer log. */
@@ -204,8 +205,8 @@ function recordVote(r: Raft, id: PeerId, m: Message, granted: boolean): void {
  */
 function learnCommit(r: Raft, m: Message): void {
   if (!r.settings.voteCarriesCommit || m.commit === 0 || r.role === 'leader') return;
-  const before = r.log.committed;
-  if (m.commit <= before || m.commitTerm === 0 || !r.log.matchTerm(m.commit, m.commitTerm)) return;
+  const committedBefore = r.log.committed;
+  if (m.commit <= committedBefore || m.commitTerm === 0 || !r.log.matchTerm(m.commit, m.commitTerm)) return;
   r.log.commitTo(m.commit);
-  if (r.role !== 'follower' && hasUnappliedConfChange(r, before)) r.becomeFollower(r.term, NONE);
+  if (r.role !== 'follower' && hasUnappliedConfChange(r, committedBefore)) r.becomeFollower(r.term, NONE);
 }

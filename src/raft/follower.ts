@@ -113,18 +113,18 @@ export function onAppend(r: Raft, m: Message): boolean {
       `[logterm: ${m.logTerm}, index: ${m.index}] from ${hex(m.from)}`,
   );
   // Entries with a term above `m.logTerm` cannot match the leader's log, so the hint skips all of them.
-  let hint = Math.min(m.index, log.lastIndex);
+  let hintIndex = Math.min(m.index, log.lastIndex);
   let hintTerm: number;
   if (r.settings.rules.followerBacktracking) {
-    const conflict = log.findConflictByTerm(hint, m.logTerm);
-    hint = conflict.index;
+    const conflict = log.findConflictByTerm(hintIndex, m.logTerm);
+    hintIndex = conflict.index;
     hintTerm = conflict.term;
   } else {
-    hintTerm = log.termOrZero(hint);
+    hintTerm = log.termOrZero(hintIndex);
   }
   response.index = m.index;
   response.reject = true;
-  response.rejectHint = hint;
+  response.rejectHint = hintIndex;
   response.logTerm = hintTerm;
   answerAppend(r, response);
   return false;
@@ -161,13 +161,13 @@ export function onHeartbeat(r: Raft, m: Message): void {
 /** Handles a snapshot, which the leader sends when it has compacted the entries that this follower needs (paper §7). */
 export function onSnapshot(r: Raft, m: Message): void {
   const snapshot = m.snapshot as Snapshot;
-  const restored = restoreSnapshot(r, snapshot);
+  const isRestored = restoreSnapshot(r, snapshot);
   r.sink?.(
     'info',
-    `${hex(r.id)} [commit: ${r.log.committed}] ${restored ? 'restored' : 'ignored'} snapshot ` +
+    `${hex(r.id)} [commit: ${r.log.committed}] ${isRestored ? 'restored' : 'ignored'} snapshot ` +
       `[index: ${snapshot.index}, term: ${snapshot.term}]`,
   );
   const response = r.draft('MsgAppResp', m.from);
-  response.index = restored ? r.log.lastIndex : r.log.committed;
+  response.index = isRestored ? r.log.lastIndex : r.log.committed;
   r.send(response);
 }

@@ -36,7 +36,7 @@ export interface FuzzReport {
 export function fuzz(options: FuzzOptions): FuzzReport {
   const { from, to, stopAtFirst = false, onHistory, ...rest } = options;
   const history: HistoryOptions = { ...DEFAULT_HISTORY, ...rest };
-  const broken: HistoryReport[] = [];
+  const failedHistories: HistoryReport[] = [];
   const sums = { histories: 0, committed: 0, terms: 0, confChanges: 0, snapshots: 0, reads: 0, relayed: 0 };
   for (let seed = from; seed < to; seed++) {
     const report = runHistory(seed, history);
@@ -49,8 +49,8 @@ export function fuzz(options: FuzzOptions): FuzzReport {
     sums.relayed += report.relayed;
     onHistory?.(report);
     if (report.broken === null) continue;
-    broken.push(report);
+    failedHistories.push(report);
     if (stopAtFirst) break;
   }
-  return { ...sums, broken };
+  return { ...sums, broken: failedHistories };
 }

@@ -60,8 +60,8 @@ export function stepLeader(r: Raft, m: Message): StepResult {
       leaderTransfer(r, m, pr);
       return 'ok';
     case 'MsgBroadcastResp': {
-      const target = onSnapshotRefused(r, m);
-      if (target !== NONE) sendAppend(r, target);
+      const snapshotTarget = onSnapshotRefused(r, m);
+      if (snapshotTarget !== NONE) sendAppend(r, snapshotTarget);
       return 'ok';
     }
     default:
@@ -131,9 +131,9 @@ function onRejectedAppend(r: Raft, m: Message, pr: Progress): void {
  * send the append instead.
  */
 function catchUp(r: Raft, id: PeerId): void {
-  const queued = r.msgs === null ? 0 : r.msgs.length;
+  const queuedCount = r.msgs === null ? 0 : r.msgs.length;
   sendAppend(r, id);
-  if (r.settings.relay?.mode === 'forward') shareCatchUp(r, queued, id);
+  if (r.settings.relay?.mode === 'forward') shareCatchUp(r, queuedCount, id);
 }
 
 /**
@@ -143,8 +143,9 @@ function catchUp(r: Raft, id: PeerId): void {
 function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
   // An acknowledgement that does not raise `match` is normally a duplicate. It still counts if it answers a probe, or a snapshot
   // that an up-to-date follower requested. Otherwise that follower would never return to the replicate state.
-  const confirms = pr.state === 'snapshot' && m.index >= pr.pendingSnapshot;
-  if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && (pr.state === 'probe' || confirms))) return;
+  const confirmsSnapshot = pr.state === 'snapshot' && m.index >= pr.pendingSnapshot;
+  if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && (pr.state === 'probe' || confirmsSnapshot)))
+    return;
   if (pr.state === 'replicate') {
     pr.inflights.freeLE(m.index);
   } else if (pr.state === 'probe') {
@@ -159,21 +160,21 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
     pr.becomeProbe();
     pr.becomeReplicate();
   }
-  const other = m.from !== r.id;
+  const isFromOtherPeer = m.from !== r.id;
   if (maybeCommit(r)) {
     releasePendingReads(r);
     broadcastCommit(r);
-  } else if (other && !r.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
+  } else if (isFromOtherPeer && !r.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
     // This follower may have been paused when the commit index last moved. Send it the commit index now, not with the next heartbeat.
     sendAppend(r, m.from);
   }
-  if (!other) return;
+  if (!isFromOtherPeer) return;
   const relays = r.settings.relay?.mode === 'forward';
-  const queued = relays && r.msgs !== null ? r.msgs.length : 0;
+  const queuedCount = relays && r.msgs !== null ? r.msgs.length : 0;
   while (maybeSendAppend(r, m.from, false)) {
     // One acknowledgement can cover many appends, so keep sending until the inflight window is full or the follower has everything.
   }
-  if (relays) shareCatchUp(r, queued, m.from);
+  if (relays) shareCatchUp(r, queuedCount, m.from);
   maybeFinishTransfer(r, m.from, pr);
 }
 

@@ -35,10 +35,10 @@ export class RaftLog {
     this.storage = storage;
     this.maxUnpersisted = maxUnpersisted;
     this.maxApplyingSize = maxApplyingSize;
-    const compacted = storage.firstIndex() - 1;
-    this.committed = compacted;
-    this.applying = compacted;
-    this.applied = compacted;
+    const compactedIndex = storage.firstIndex() - 1;
+    this.committed = compactedIndex;
+    this.applying = compactedIndex;
+    this.applied = compactedIndex;
   }
 
   /** Index of the last entry. */
@@ -94,12 +94,12 @@ export class RaftLog {
   findConflict(entries: readonly Entry[]): number {
     for (let i = 0; i < entries.length; i++) {
       const { index, term } = entries[i] as Entry;
-      const ours = this.termAt(index);
-      if (ours === term) continue;
-      if (ours >= 0) {
+      const localTerm = this.termAt(index);
+      if (localTerm === term) continue;
+      if (localTerm >= 0) {
         this.sink?.(
           'info',
-          `found conflict at index ${index} [existing term: ${ours}, conflicting term: ${term}]`,
+          `found conflict at index ${index} [existing term: ${localTerm}, conflicting term: ${term}]`,
         );
       }
       return index;
@@ -113,9 +113,9 @@ export class RaftLog {
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let position = index; position > 0; position--) {
-      const ours = this.termAt(position);
-      if (ours < 0) return { index: position, term: 0 };
-      if (ours <= term) return { index: position, term: ours };
+      const localTerm = this.termAt(position);
+      if (localTerm < 0) return { index: position, term: 0 };
+      if (localTerm <= term) return { index: position, term: localTerm };
     }
     return { index: 0, term: 0 };
   }
@@ -123,9 +123,9 @@ export class RaftLog {
   /** Appends entries, and panics if they would overwrite a committed entry. */
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    const after = (entries[0] as Entry).index - 1;
-    if (after < this.committed)
-      failInvariant(`append after ${after} would overwrite committed entries up to ${this.committed}`);
+    const prevIndex = (entries[0] as Entry).index - 1;
+    if (prevIndex < this.committed)
+      failInvariant(`append after ${prevIndex} would overwrite committed entries up to ${this.committed}`);
     this.unstable.truncateAndAppend(entries);
   }
 
@@ -141,8 +141,8 @@ export class RaftLog {
       if (conflict > 0) {
         if (conflict <= this.committed)
           failInvariant(`entry ${conflict} conflicts with committed ${this.committed}`);
-        const skip = conflict - prevIndex - 1;
-        this.append(skip === 0 ? entries : entries.slice(skip));
+        const skipCount = conflict - prevIndex - 1;
+        this.append(skipCount === 0 ? entries : entries.slice(skipCount));
       }
     }
     this.commitTo(Math.min(leaderCommit, lastNew));
@@ -173,12 +173,12 @@ export class RaftLog {
     if (high > this.lastIndex + 1) failInvariant(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
     if (low >= offset) return limitSize(sliceOrSharedEmpty(entries, low - offset, high - offset), maxSize);
-    const cut = Math.min(high, offset);
-    const stable = this.storage.slice(low, cut, maxSize);
-    if (high <= offset || stable.length < cut - low) return stable;
-    const bytesLeft = maxSize === Infinity ? Infinity : maxSize - entriesSize(stable);
-    if (bytesLeft <= 0) return stable;
-    return limitSize(stable.concat(entries.slice(0, high - offset)), maxSize);
+    const stableEnd = Math.min(high, offset);
+    const stableEntries = this.storage.slice(low, stableEnd, maxSize);
+    if (high <= offset || stableEntries.length < stableEnd - low) return stableEntries;
+    const bytesLeft = maxSize === Infinity ? Infinity : maxSize - entriesSize(stableEntries);
+    if (bytesLeft <= 0) return stableEntries;
+    return limitSize(stableEntries.concat(entries.slice(0, high - offset)), maxSize);
   }
 
   /** True if a snapshot waits to be written or is being written. */
@@ -203,9 +203,9 @@ export class RaftLog {
    */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return SHARED_EMPTY_LIST;
-    const budget = this.maxApplyingSize - this.applyingSize;
-    if (budget <= 0) failInvariant('applying is not paused although the budget is used up');
-    return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, budget);
+    const remainingApplySize = this.maxApplyingSize - this.applyingSize;
+    if (remainingApplySize <= 0) failInvariant('applying is not paused although the budget is used up');
+    return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, remainingApplySize);
   }
 
   /** Records that the entries up to `index`, of `size` encoded bytes, were passed to the application. */

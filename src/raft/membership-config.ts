@@ -18,14 +18,14 @@ export interface MemberConfig {
   readonly autoLeave: boolean;
 }
 
-const NOBODY: readonly PeerId[] = Object.freeze([]);
+const NO_PEERS: readonly PeerId[] = Object.freeze([]);
 
 /** A group without members. */
 export const EMPTY_CONFIG: MemberConfig = Object.freeze({
-  incoming: NOBODY,
-  outgoing: NOBODY,
-  learners: NOBODY,
-  learnersNext: NOBODY,
+  incoming: NO_PEERS,
+  outgoing: NO_PEERS,
+  learners: NO_PEERS,
+  learnersNext: NO_PEERS,
   autoLeave: false,
 });
 
@@ -47,8 +47,8 @@ export function votersOf(config: MemberConfig): readonly PeerId[] {
 
 /** Returns `ids` in ascending order, without duplicates. The caller must not mutate the result. */
 export function sortedIds(ids: Iterable<PeerId>): readonly PeerId[] {
-  const list = [...new Set(ids)].sort((a, b) => a - b);
-  return list.length === 0 ? NOBODY : list;
+  const sortedUniqueIds = [...new Set(ids)].sort((a, b) => a - b);
+  return sortedUniqueIds.length === 0 ? NO_PEERS : sortedUniqueIds;
 }
 
 /** Returns the list with `id` added. */

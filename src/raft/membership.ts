@@ -14,9 +14,9 @@ import { NONE, type AnyConfChange, type ConfState, type PeerId, type Snapshot } 
  * when it was proposed, so it fails an assertion here.
  */
 export function applyConfChange(r: Raft, change: AnyConfChange): ConfState {
-  const changed = changeConfig(r.trk.config, change);
-  if (!changed.ok) assert(false, changed.error);
-  return switchTo(r, changed.value);
+  const changedConfig = changeConfig(r.trk.config, change);
+  if (!changedConfig.ok) assert(false, changedConfig.error);
+  return switchTo(r, changedConfig.value);
 }
 
 /** Installs the membership from a snapshot or at startup, and resets every member's progress. */
@@ -56,17 +56,17 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
  * as the change that entered it is applied.
  */
 export function appliedTo(r: Raft, index: number, size: number): void {
-  const applied = Math.max(index, r.log.applied);
-  r.log.appliedTo(applied, size);
-  if (r.role !== 'leader' || !r.trk.config.autoLeave || applied < r.pendingConfIndex) return;
+  const appliedIndex = Math.max(index, r.log.applied);
+  r.log.appliedTo(appliedIndex, size);
+  if (r.role !== 'leader' || !r.trk.config.autoLeave || appliedIndex < r.pendingConfIndex) return;
   const result = leaderPropose(r, proposal(r.id, [confChangeEntry(confChangeV2([]))]));
-  const joint = r.sink === null ? '' : describeConfig(r.trk.config);
+  const jointConfigText = r.sink === null ? '' : describeConfig(r.trk.config);
   if (result === 'ok') {
-    r.sink?.('info', `initiating automatic transition out of joint configuration ${joint}`);
+    r.sink?.('info', `initiating automatic transition out of joint configuration ${jointConfigText}`);
   } else {
     r.sink?.(
       'debug',
-      `not initiating automatic transition out of joint configuration ${joint}: raft proposal dropped`,
+      `not initiating automatic transition out of joint configuration ${jointConfigText}: raft proposal dropped`,
     );
   }
 }
@@ -83,8 +83,9 @@ export function appliedSnapshot(r: Raft, snapshot: Snapshot): void {
  */
 export function restoreSnapshot(r: Raft, snapshot: Snapshot): boolean {
   const { log } = r;
-  const requested = r.requestedSnapshot !== 0;
-  if (snapshot.index < log.committed || (snapshot.index === log.committed && !requested)) return false;
+  const hasRequestedSnapshot = r.requestedSnapshot !== 0;
+  if (snapshot.index < log.committed || (snapshot.index === log.committed && !hasRequestedSnapshot))
+    return false;
   if (r.role !== 'follower') {
     r.sink?.('warn', `${hex(r.id)} attempted to restore snapshot as leader; should never happen`);
     r.becomeFollower(r.term + 1, NONE);
@@ -97,7 +98,7 @@ export function restoreSnapshot(r: Raft, snapshot: Snapshot): boolean {
     );
     return false;
   }
-  if (!requested && log.matchTerm(snapshot.index, snapshot.term)) {
+  if (!hasRequestedSnapshot && log.matchTerm(snapshot.index, snapshot.term)) {
     r.sink?.('info', `${position(r)} fast-forwarded commit to snapshot ${name(snapshot)}`);
     log.commitTo(snapshot.index);
     return false;
@@ -124,9 +125,9 @@ function name(snapshot: Snapshot): string {
 
 /** Formats a `ConfState` as etcd-io/raft prints it. */
 export function describeConfState(state: ConfState): string {
-  const list = (ids: readonly PeerId[]): string => `[${ids.join(' ')}]`;
+  const formatIds = (ids: readonly PeerId[]): string => `[${ids.join(' ')}]`;
   return (
-    `Voters:${list(state.voters)} VotersOutgoing:${list(state.votersOutgoing)} Learners:${list(state.learners)} ` +
-    `LearnersNext:${list(state.learnersNext)} AutoLeave:${state.autoLeave}`
+    `Voters:${formatIds(state.voters)} VotersOutgoing:${formatIds(state.votersOutgoing)} Learners:${formatIds(state.learners)} ` +
+    `LearnersNext:${formatIds(state.learnersNext)} AutoLeave:${state.autoLeave}`
   );
 }

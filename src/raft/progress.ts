@@ -117,9 +117,9 @@ export class Progress {
   /** Enters the probe state, starting at `match + 1` or after the snapshot that was sent. */
   becomeProbe(): void {
     if (this.state === 'snapshot') {
-      const pending = this.pendingSnapshot;
+      const pendingSnapshotIndex = this.pendingSnapshot;
       this.resetState('probe');
-      this.next = Math.max(this.match + 1, pending + 1);
+      this.next = Math.max(this.match + 1, pendingSnapshotIndex + 1);
     } else {
       this.resetState('probe');
       this.next = this.match + 1;

@@ -28,7 +28,7 @@ export function leaderPropose(r: Raft, m: Message): ProposeResult {
  * one is not yet applied. In a joint configuration only leaving it is valid, and outside one leaving is invalid.
  */
 function checkConfChanges(r: Raft, entries: readonly Entry[]): readonly Entry[] {
-  let checked: Entry[] | null = null;
+  let checkedEntries: Entry[] | null = null;
   for (let i = 0; i < entries.length; i++) {
     const conf = (entries[i] as Entry).conf;
     if (conf === null) continue;
@@ -38,13 +38,13 @@ function checkConfChanges(r: Raft, entries: readonly Entry[]): readonly Entry[] 
         'info',
         `${hex(r.id)} ignoring conf change ${describeConfChange(conf)} at config ${describeConfig(r.trk.config)}: ${problem}`,
       );
-      checked ??= entries.slice();
-      checked[i] = makeEntry(0, 0, 'normal', null, null);
+      checkedEntries ??= entries.slice();
+      checkedEntries[i] = makeEntry(0, 0, 'normal', null, null);
     } else {
       r.pendingConfIndex = r.log.lastIndex + i + 1;
     }
   }
-  return checked ?? entries;
+  return checkedEntries ?? entries;
 }
 
 function confChangeProblem(r: Raft, change: AnyConfChange): string | null {

@@ -15,7 +15,7 @@ type Acks = Pick<ReadonlyMap<PeerId, Acked>, 'get'>;
 type Votes = Pick<ReadonlyMap<PeerId, boolean>, 'get'>;
 
 /** A reusable array for sorting acknowledged indexes. It holds no state between calls. */
-const scratch: number[] = [];
+const matchIndexBuffer: number[] = [];
 
 /** Returns the size of a majority of `n` voters. */
 export function majoritySize(n: number): number {
@@ -34,13 +34,13 @@ export function majorityCommitted(voters: readonly PeerId[], acks: Acks): number
     const ack = acks.get(voters[i] as PeerId);
     const match = ack === undefined ? 0 : ack.match;
     let index = i;
-    while (index > 0 && (scratch[index - 1] as number) > match) {
-      scratch[index] = scratch[index - 1] as number;
+    while (index > 0 && (matchIndexBuffer[index - 1] as number) > match) {
+      matchIndexBuffer[index] = matchIndexBuffer[index - 1] as number;
       index--;
     }
-    scratch[index] = match;
+    matchIndexBuffer[index] = match;
   }
-  return scratch[n - majoritySize(n)] as number;
+  return matchIndexBuffer[n - majoritySize(n)] as number;
 }
 
 /** Returns the highest index that a majority of each half has acknowledged (paper §6). An empty `outgoing` is ignored. */
@@ -58,29 +58,29 @@ export function groupMajorityCommitted(voters: readonly PeerId[], acks: Acks): n
   const majority = majorityCommitted(voters, acks);
   if (voters.length === 0) return majority;
   // The highest acknowledged index of each group. The second highest of these is the highest index that two groups have.
-  const best = new Map<number, number>();
-  let slowest = Infinity;
-  let ungrouped = false;
+  const maxMatchByGroup = new Map<number, number>();
+  let minMatchIndex = Infinity;
+  let hasUngroupedVoter = false;
   for (const id of voters) {
     const ack = acks.get(id);
     const match = ack === undefined ? 0 : ack.match;
     const group = ack === undefined ? 0 : ack.zone;
-    slowest = Math.min(slowest, match);
-    if (group === 0) ungrouped = true;
-    else best.set(group, Math.max(best.get(group) ?? 0, match));
+    minMatchIndex = Math.min(minMatchIndex, match);
+    if (group === 0) hasUngroupedVoter = true;
+    else maxMatchByGroup.set(group, Math.max(maxMatchByGroup.get(group) ?? 0, match));
   }
-  if (best.size < 2) return ungrouped ? slowest : majority;
+  if (maxMatchByGroup.size < 2) return hasUngroupedVoter ? minMatchIndex : majority;
   let first = 0;
-  let second = 0;
-  for (const match of best.values()) {
+  let secondHighestMatch = 0;
+  for (const match of maxMatchByGroup.values()) {
     if (match > first) {
-      second = first;
+      secondHighestMatch = first;
       first = match;
-    } else if (match > second) {
-      second = match;
+    } else if (match > secondHighestMatch) {
+      secondHighestMatch = match;
     }
   }
-  return Math.min(majority, second);
+  return Math.min(majority, secondHighestMatch);
 }
 
 /** Returns the lower {@link groupMajorityCommitted} of the two halves. */
@@ -96,15 +96,15 @@ export function groupJointCommitted(
 export function majorityVote(voters: readonly PeerId[], votes: Votes): VoteResult {
   if (voters.length === 0) return 'won';
   let yesCount = 0;
-  let missing = 0;
+  let missingVotes = 0;
   for (const id of voters) {
     const vote = votes.get(id);
-    if (vote === undefined) missing++;
+    if (vote === undefined) missingVotes++;
     else if (vote) yesCount++;
   }
   const votesNeeded = majoritySize(voters.length);
   if (yesCount >= votesNeeded) return 'won';
-  return yesCount + missing >= votesNeeded ? 'pending' : 'lost';
+  return yesCount + missingVotes >= votesNeeded ? 'pending' : 'lost';
 }
 
 /** Returns the state of a joint election: won if both halves are won, and lost as soon as either is lost. */
@@ -113,8 +113,8 @@ export function jointVote(
   outgoing: readonly PeerId[],
   votes: Votes,
 ): VoteResult {
-  const one = majorityVote(incoming, votes);
-  const other = majorityVote(outgoing, votes);
-  if (one === other) return one;
-  return one === 'lost' || other === 'lost' ? 'lost' : 'pending';
+  const incomingResult = majorityVote(incoming, votes);
+  const outgoingResult = majorityVote(outgoing, votes);
+  if (incomingResult === outgoingResult) return incomingResult;
+  return incomingResult === 'lost' || outgoingResult === 'lost' ? 'lost' : 'pending';
 }

@@ -52,8 +52,9 @@ export class ReadOnly {
 
   /** Records that `from` has confirmed all reads up to number `position`. */
   ack(from: PeerId, position: number): void {
-    const before = this.acks.get(from);
-    if (before === undefined || before.match < position) this.acks.set(from, { match: position, zone: 0 });
+    const previousAck = this.acks.get(from);
+    if (previousAck === undefined || previousAck.match < position)
+      this.acks.set(from, { match: position, zone: 0 });
   }
 
   /** True if a read waits, and `id` has confirmed the oldest. */
@@ -63,12 +64,12 @@ export class ReadOnly {
 
   /** Removes and returns the reads that a quorum of `config` has confirmed, oldest first. */
   advance(config: MemberConfig): readonly PendingRead[] {
-    const confirmed =
+    const confirmedPosition =
       config.outgoing.length === 0
         ? majorityCommitted(config.incoming, this.acks)
         : jointCommitted(config.incoming, config.outgoing, this.acks);
-    const oldest = this.newest - this.pending.length + 1;
-    const count = Math.min(this.pending.length, confirmed - oldest + 1);
+    const oldestPosition = this.newest - this.pending.length + 1;
+    const count = Math.min(this.pending.length, confirmedPosition - oldestPosition + 1);
     if (count <= 0) return SHARED_EMPTY_LIST;
     const { pending } = this;
     this.pending = sliceOrSharedEmpty(pending, count);

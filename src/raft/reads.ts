@@ -38,9 +38,9 @@ function confirm(r: Raft, m: Message): void {
 /** Restarts the reads that waited for the term's first commit, once that has happened. */
 export function releasePendingReads(r: Raft): void {
   if (r.pendingReads.length === 0 || !r.committedInTerm()) return;
-  const waiting = r.pendingReads;
+  const pendingReads = r.pendingReads;
   r.pendingReads = SHARED_EMPTY_LIST;
-  for (const m of waiting) leaderReadIndex(r, m);
+  for (const m of pendingReads) leaderReadIndex(r, m);
 }
 
 /** Handles a heartbeat response whose context is the number of a read. The sender thereby confirms that read and all earlier ones. */

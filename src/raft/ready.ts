@@ -142,7 +142,7 @@ export function takeReady(r: Raft, pendingAdvance: PendingAdvance): Ready {
   const entries = log.unstable.nextEntries();
   const committedEntries = log.nextCommitted(!asyncStorageWrites);
   const snapshot = log.unstable.nextSnapshot();
-  const sync = entries.length > 0 || termOrVoteChanged(r);
+  const mustSync = entries.length > 0 || termOrVoteChanged(r);
   const softState = softStateChanged(r) ? acceptSoftState(r) : null;
   const hardState = hardStateChanged(r) ? acceptHardState(r) : null;
   const { readStates, msgs } = r;
@@ -150,7 +150,7 @@ export function takeReady(r: Raft, pendingAdvance: PendingAdvance): Ready {
   if (readStates !== null) r.readStates = null;
   if (msgs !== null) r.msgs = null;
   if (responses !== SHARED_EMPTY_LIST) r.msgsAfterAppend = null;
-  const out: Ready = {
+  const ready: Ready = {
     softState,
     hardState,
     readStates: readStates ?? SHARED_EMPTY_LIST,
@@ -160,14 +160,14 @@ export function takeReady(r: Raft, pendingAdvance: PendingAdvance): Ready {
     messages: asyncStorageWrites
       ? withApplyWork(r, withAppendWork(r, msgs, responses, entries, hardState, snapshot), committedEntries)
       : withResponses(r, msgs, responses, snapshot, committedEntries, pendingAdvance),
-    mustSync: sync,
+    mustSync,
   };
   log.unstable.acceptInProgress();
   const lastCommitted = committedEntries.at(-1);
   if (lastCommitted !== undefined) {
     log.acceptApplying(lastCommitted.index, appliedSize(r, committedEntries), !asyncStorageWrites);
   }
-  return out;
+  return ready;
 }
 
 /** Returns the messages of a synchronous Ready, with append and vote responses last. Responses to the peer itself wait for `advance()`. */
@@ -204,8 +204,9 @@ function withAppendWork(
   hardState: HardState | null,
   snapshot: Snapshot | null,
 ): readonly Message[] {
-  const write = entries.length > 0 || hardState !== null || snapshot !== null || responses.length > 0;
-  if (!write) return msgs ?? SHARED_EMPTY_LIST;
+  const needsStorageWrite =
+    entries.length > 0 || hardState !== null || snapshot !== null || responses.length > 0;
+  if (!needsStorageWrite) return msgs ?? SHARED_EMPTY_LIST;
   const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
   m.entries = entries;
   if (hardState !== null) {

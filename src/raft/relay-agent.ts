@@ -26,34 +26,34 @@ export function relay(r: Raft, m: Message, isAppended: boolean): void {
   if (!isAppended && settings.relay?.onReject === 'abort') return;
   // Forward only up to the end of `m`. Beyond that, this log may still have entries of a deposed leader.
   const end = endOf(m);
-  for (const head of m.responses) {
+  for (const appendHeader of m.responses) {
     // In `ranges` mode the leader omits the previous entry's term. This follower's log supplies it, if that log matches the leader's.
-    const isRange = head.logTerm === 0 && head.index > 0;
-    const logTerm = isRange && isAppended ? log.termOrZero(head.index) : head.logTerm;
+    const isRange = appendHeader.logTerm === 0 && appendHeader.index > 0;
+    const logTerm = isRange && isAppended ? log.termOrZero(appendHeader.index) : appendHeader.logTerm;
     if (isRange && logTerm === 0) continue;
-    const out = r.draft('MsgApp', head.to);
-    out.from = m.from;
-    out.term = m.term;
-    out.index = head.index;
-    out.logTerm = logTerm;
-    out.commit = m.commit;
-    if (isAppended && log.matchTerm(head.index, logTerm)) {
-      const low = head.index + 1;
-      if (settings.asyncLogFetch && low < log.unstable.offset && log.storage.isCold(low)) {
+    const appendMessage = r.draft('MsgApp', appendHeader.to);
+    appendMessage.from = m.from;
+    appendMessage.term = m.term;
+    appendMessage.index = appendHeader.index;
+    appendMessage.logTerm = logTerm;
+    appendMessage.commit = m.commit;
+    if (isAppended && log.matchTerm(appendHeader.index, logTerm)) {
+      const firstIndex = appendHeader.index + 1;
+      if (settings.asyncLogFetch && firstIndex < log.unstable.offset && log.storage.isCold(firstIndex)) {
         r.fetches = appendedTo(r.fetches, {
-          to: head.to,
-          low,
+          to: appendHeader.to,
+          low: firstIndex,
           high: end + 1,
           maxBytes: settings.maxSizePerMsg,
-          relay: out,
+          relay: appendMessage,
         });
         continue;
       }
-      out.entries = log.slice(low, end + 1, settings.maxSizePerMsg);
+      appendMessage.entries = log.slice(firstIndex, end + 1, settings.maxSizePerMsg);
     }
-    if (settings.relay?.after === 'fsync') r.sendAfterPersist(out);
-    else r.sendNow(out);
-    if (!settings.rules.relayOwnAck) ackForTarget(r, head.to, m, end);
+    if (settings.relay?.after === 'fsync') r.sendAfterPersist(appendMessage);
+    else r.sendNow(appendMessage);
+    if (!settings.rules.relayOwnAck) ackForTarget(r, appendHeader.to, m, end);
   }
 }
 

@@ -67,11 +67,11 @@ export function sendRequestedSnapshots(r: Raft): void {
     if (snapshot === null && !r.log.hasPendingSnapshot()) {
       r.snapshotRequests = [...r.snapshotRequests, request];
     } else if (snapshot === null || !isUsableSnapshot(snapshot, request.index, head.to)) {
-      const answer = r.draft('MsgBroadcastResp', request.from);
-      answer.term = r.term;
-      answer.reject = true;
-      answer.responses = request.responses;
-      r.sendNow(answer);
+      const response = r.draft('MsgBroadcastResp', request.from);
+      response.term = r.term;
+      response.reject = true;
+      response.responses = request.responses;
+      r.sendNow(response);
     } else {
       r.sendNow({ ...head, snapshot });
     }

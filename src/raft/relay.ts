@@ -72,15 +72,15 @@ export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
   const pr = r.trk.get(id);
   const reason = whyNotShared(r, pr);
   if (reason !== null || pr === undefined) return reason;
-  let others = 0;
-  let agents = mayRelay(pr) ? 1 : 0;
+  let otherPeerCount = 0;
+  let agentCount = mayRelay(pr) ? 1 : 0;
   for (const other of r.trk.progress) {
     if (other === pr || other.zone !== pr.zone || whyNotShared(r, other) !== null) continue;
-    others++;
-    if (mayRelay(other)) agents++;
+    otherPeerCount++;
+    if (mayRelay(other)) agentCount++;
   }
-  if (others === 0) return 'alone';
-  return agents === 0 ? 'no-agent' : null;
+  if (otherPeerCount === 0) return 'alone';
+  return agentCount === 0 ? 'no-agent' : null;
 }
 
 /** Returns why a peer's entries cannot travel in the one `MsgBroadcast` that the leader sends to its zone, or null if they can. */
@@ -141,9 +141,9 @@ export function onHeartbeatSent(pr: Progress): void {
 export function tickTargets(r: Raft, settings: RelaySettings): void {
   for (const pr of r.trk.progress) {
     if (pr.relay === null) continue;
-    const overdue = pr.relay.sentAtTick;
-    updateRelay(pr, { overdue, sentAtTick: pr.next - 1 });
-    if (settings.after === 'fsync') checkTarget(r, pr, overdue);
+    const overdueIndex = pr.relay.sentAtTick;
+    updateRelay(pr, { overdue: overdueIndex, sentAtTick: pr.next - 1 });
+    if (settings.after === 'fsync') checkTarget(r, pr, overdueIndex);
   }
 }
 
@@ -173,11 +173,11 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
       for (const m of targets) msgs[msgs.indexOf(m, from)] = requestOf(r, m, m.to, agentAppend.to);
       continue;
     }
-    const merged = broadcastOf(r, agentAppend, targets, settings.mode);
+    const broadcast = broadcastOf(r, agentAppend, targets, settings.mode);
     let writeIndex = from;
     for (let i = from; i < msgs.length; i++) {
       const m = msgs[i] as Message;
-      if (!targets.includes(m)) msgs[writeIndex++] = m === agentAppend ? merged : m;
+      if (!targets.includes(m)) msgs[writeIndex++] = m === agentAppend ? broadcast : m;
     }
     msgs.length = writeIndex;
   }
@@ -197,9 +197,9 @@ function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: num
     if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
     if (pr.relay?.missed === true) continue;
     if (pr.zone === 0 || pr.zone === own) continue;
-    const group = zones.get(pr.zone);
-    if (group === undefined) zones.set(pr.zone, [m]);
-    else group.push(m);
+    const zoneMessages = zones.get(pr.zone);
+    if (zoneMessages === undefined) zones.set(pr.zone, [m]);
+    else zoneMessages.push(m);
   }
   return zones;
 }
@@ -263,12 +263,12 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
   if (policy === 'first') return first;
   if (policy === 'random') {
     // Hash the state instead of drawing from the peer's random stream, so that election timeouts are not affected.
-    const mixed = Math.imul(r.log.lastIndex ^ (zone << 16), 0x9e3779b1) ^ r.term;
-    return candidates[((mixed ^ (mixed >>> 15)) >>> 0) % candidates.length] as PeerId;
+    const hash = Math.imul(r.log.lastIndex ^ (zone << 16), 0x9e3779b1) ^ r.term;
+    return candidates[((hash ^ (hash >>> 15)) >>> 0) % candidates.length] as PeerId;
   }
   if (policy === 'sticky') {
-    const before = candidates.find((id) => progressOf(id).relay?.isLastAgent === true);
-    if (before !== undefined) return before;
+    const previousAgent = candidates.find((id) => progressOf(id).relay?.isLastAgent === true);
+    if (previousAgent !== undefined) return previousAgent;
   }
   const sign = policy === 'min-match' ? -1 : 1;
   return candidates.reduce((best, id) =>
@@ -279,9 +279,9 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
 /** Marks `agent` as the only current agent of its zone. */
 function keepAgent(r: Raft, zone: number, agent: PeerId): void {
   for (const pr of r.trk.progress) {
-    const serves = pr.id === agent;
-    if (pr.zone === zone && (pr.relay?.isLastAgent ?? false) !== serves)
-      updateRelay(pr, { isLastAgent: serves });
+    const isAgent = pr.id === agent;
+    if (pr.zone === zone && (pr.relay?.isLastAgent ?? false) !== isAgent)
+      updateRelay(pr, { isLastAgent: isAgent });
   }
 }
 
@@ -343,11 +343,12 @@ export function noticeMiss(r: Raft, pr: Progress, index: number): void {
 
 /** Returns the targets of an unreachable agent that have unacknowledged entries or a snapshot, which may have been lost with the agent. */
 export function affectedTargetsOf(r: Raft, agent: PeerId): PeerId[] {
-  const orphans: PeerId[] = [];
+  const orphanedPeers: PeerId[] = [];
   for (const pr of r.trk.progress) {
     const { id } = pr;
     if (pr.relay?.agent !== agent) continue;
-    if (pr.state === 'snapshot' || (pr.state === 'replicate' && pr.match + 1 < pr.next)) orphans.push(id);
+    if (pr.state === 'snapshot' || (pr.state === 'replicate' && pr.match + 1 < pr.next))
+      orphanedPeers.push(id);
   }
-  return orphans;
+  return orphanedPeers;
 }

@@ -31,9 +31,9 @@ export function maybeSendAppend(r: Raft, to: PeerId, sendIfEmpty: boolean): bool
   let entries: readonly Entry[] = SHARED_EMPTY_LIST;
   if (pr.state !== 'replicate' || !pr.inflights.full()) {
     if (r.settings.asyncLogFetch && wantsFetch(r, to, pr)) return false;
-    const found = log.entriesFrom(pr.next, r.settings.maxSizePerMsg);
-    if (found === null) return maybeSendSnapshot(r, to, pr);
-    entries = found;
+    const entriesToSend = log.entriesFrom(pr.next, r.settings.maxSizePerMsg);
+    if (entriesToSend === null) return maybeSendSnapshot(r, to, pr);
+    entries = entriesToSend;
   }
   if (entries.length === 0 && !sendIfEmpty) return false;
   sendEntries(r, to, pr, prevTerm, entries);
@@ -56,14 +56,14 @@ function joinQueued(r: Raft, to: PeerId, next: number, entries: readonly Entry[]
   const { msgs } = r;
   if (msgs === null) return false;
   for (let i = msgs.length - 1; i >= 0; i--) {
-    const queued = msgs[i] as Message;
-    if (queued.type !== 'MsgApp' || queued.to !== to) continue;
-    if (entries.length > 0 && queued.index + queued.entries.length + 1 !== next) return false;
+    const queuedMessage = msgs[i] as Message;
+    if (queuedMessage.type !== 'MsgApp' || queuedMessage.to !== to) continue;
+    if (entries.length > 0 && queuedMessage.index + queuedMessage.entries.length + 1 !== next) return false;
     const m = r.draft('MsgApp', to);
-    m.term = queued.term;
-    m.index = queued.index;
-    m.logTerm = queued.logTerm;
-    m.entries = entries.length === 0 ? queued.entries : queued.entries.concat(entries);
+    m.term = queuedMessage.term;
+    m.index = queuedMessage.index;
+    m.logTerm = queuedMessage.logTerm;
+    m.entries = entries.length === 0 ? queuedMessage.entries : queuedMessage.entries.concat(entries);
     m.commit = r.log.committed;
     msgs[i] = m;
     return true;
@@ -103,8 +103,8 @@ export function onEntriesFetched(r: Raft, to: PeerId, entries: readonly Entry[] 
   const first = entries[0];
   const prevTerm = r.log.termAt(pr.next - 1);
   const last = entries.at(-1);
-  const current = first !== undefined && first.index === pr.next && prevTerm >= 0 && !pr.isPaused();
-  if (current && last !== undefined && r.log.termAt(last.index) === last.term)
+  const isNextToSend = first !== undefined && first.index === pr.next && prevTerm >= 0 && !pr.isPaused();
+  if (isNextToSend && last !== undefined && r.log.termAt(last.index) === last.term)
     sendEntries(r, to, pr, prevTerm, entries);
   else sendAppend(r, to);
 }
@@ -142,10 +142,10 @@ function maybeSendSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
 
 /** Sends an append to every other member, in order of id. */
 export function broadcastAppend(r: Raft): void {
-  const queued = r.msgs === null ? 0 : r.msgs.length;
+  const queuedCount = r.msgs === null ? 0 : r.msgs.length;
   for (const { id } of r.trk.progress) if (id !== r.id) maybeSendAppend(r, id, true);
   const { relay } = r.settings;
-  if (relay !== null) mergeByZone(r, queued, relay);
+  if (relay !== null) mergeByZone(r, queuedCount, relay);
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Role } from './types.ts';
 
-const NAMES: Readonly<Record<Role, string>> = {
+const ROLE_NAMES: Readonly<Record<Role, string>> = {
   follower: 'StateFollower',
   'pre-candidate': 'StatePreCandidate',
   candidate: 'StateCandidate',
@@ -9,5 +9,5 @@ const NAMES: Readonly<Record<Role, string>> = {
 
 /** Returns a role's name in the log lines and scripts of etcd-io/raft, such as `StateFollower`. */
 export function roleName(role: Role): string {
-  return NAMES[role];
+  return ROLE_NAMES[role];
 }

@@ -146,13 +146,13 @@ export class MemoryStorage {
     if (first.index > this.lastIndex() + 1) {
       failInvariant(`append at ${first.index} leaves a gap after ${this.lastIndex()}`);
     }
-    let skip = 0;
+    let skipCount = 0;
     if (first.index <= this.compactedIndex) {
-      skip = this.compactedIndex + 1 - first.index;
-      if (skip >= entries.length) return;
+      skipCount = this.compactedIndex + 1 - first.index;
+      if (skipCount >= entries.length) return;
     }
-    this.entries.cut(first.index + skip - this.compactedIndex - 1);
-    for (let i = skip; i < entries.length; i++) this.entries.push(entries[i] as Entry);
+    this.entries.cut(first.index + skipCount - this.compactedIndex - 1);
+    for (let i = skipCount; i < entries.length; i++) this.entries.push(entries[i] as Entry);
     this.last = this.compactedIndex + this.entries.length;
     this.lastTerm = (entries.at(-1) as Entry).term;
   }

@@ -90,18 +90,26 @@ export class Tracker {
   /** Counts the voters' votes, and returns the election's result so far. */
   tally(): Tally {
     const votes = this.votes ?? new Map<PeerId, boolean>();
-    let granted = 0;
-    let rejected = 0;
+    let grantedCount = 0;
+    let rejectedCount = 0;
     const { survivors } = this;
     for (const id of survivors ?? votersOf(this.config)) {
       const vote = votes.get(id);
-      if (vote === true) granted++;
-      else if (vote === false) rejected++;
+      if (vote === true) grantedCount++;
+      else if (vote === false) rejectedCount++;
     }
     if (survivors === null)
-      return { granted, rejected, result: jointVote(this.config.incoming, this.config.outgoing, votes) };
-    if (rejected > 0) return { granted, rejected, result: 'lost' };
-    return { granted, rejected, result: granted === survivors.length ? 'won' : 'pending' };
+      return {
+        granted: grantedCount,
+        rejected: rejectedCount,
+        result: jointVote(this.config.incoming, this.config.outgoing, votes),
+      };
+    if (rejectedCount > 0) return { granted: grantedCount, rejected: rejectedCount, result: 'lost' };
+    return {
+      granted: grantedCount,
+      rejected: rejectedCount,
+      result: grantedCount === survivors.length ? 'won' : 'pending',
+    };
   }
 
   /** Returns an independent copy. */

@@ -9,16 +9,16 @@ import { NONE, type Message, type PeerId } from './types.ts';
  */
 export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
   const id = hex(r.id);
-  const target = m.from;
+  const transferee = m.from;
   if (pr.isLearner) {
     r.sink?.('debug', `${id} is learner. Ignored transferring leadership`);
     return;
   }
   if (r.leadTransferee !== NONE) {
-    if (r.leadTransferee === target) {
+    if (r.leadTransferee === transferee) {
       r.sink?.(
         'info',
-        `${id} [term ${r.term}] transfer leadership to ${hex(target)} is in progress, ignores request to same node ${hex(target)}`,
+        `${id} [term ${r.term}] transfer leadership to ${hex(transferee)} is in progress, ignores request to same node ${hex(transferee)}`,
       );
       return;
     }
@@ -26,21 +26,21 @@ export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
     r.leadTransferee = NONE;
     r.sink?.('info', `${id} [term ${r.term}] abort previous transferring leadership to ${hex(previous)}`);
   }
-  if (target === r.id) {
+  if (transferee === r.id) {
     r.sink?.('debug', `${id} is already leader. Ignored transferring leadership to self`);
     return;
   }
-  r.sink?.('info', `${id} [term ${r.term}] starts to transfer leadership to ${hex(target)}`);
+  r.sink?.('info', `${id} [term ${r.term}] starts to transfer leadership to ${hex(transferee)}`);
   r.electionElapsed = 0;
-  r.leadTransferee = target;
+  r.leadTransferee = transferee;
   if (pr.match === r.log.lastIndex) {
-    sendTimeoutNow(r, target);
+    sendTimeoutNow(r, transferee);
     r.sink?.(
       'info',
-      `${id} sends MsgTimeoutNow to ${hex(target)} immediately as ${hex(target)} already has up-to-date log`,
+      `${id} sends MsgTimeoutNow to ${hex(transferee)} immediately as ${hex(transferee)} already has up-to-date log`,
     );
   } else {
-    sendAppend(r, target);
+    sendAppend(r, transferee);
   }
 }
 

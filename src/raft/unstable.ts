@@ -67,8 +67,8 @@ export class Unstable {
 
   /** Drops the entries up to (`index`, `term`), which storage has persisted. A stale confirmation of overwritten entries is ignored. */
   stableTo(index: number, term: number): void {
-    const ours = this.maybeTerm(index);
-    if (ours < 0) {
+    const localTerm = this.maybeTerm(index);
+    if (localTerm < 0) {
       this.sink?.('info', `entry at index ${index} missing from unstable log; ignoring`);
       return;
     }
@@ -76,10 +76,10 @@ export class Unstable {
       this.sink?.('info', `entry at index ${index} matched unstable snapshot; ignoring`);
       return;
     }
-    if (ours !== term) {
+    if (localTerm !== term) {
       this.sink?.(
         'info',
-        `entry at (index,term)=(${index},${term}) mismatched with entry at (${index},${ours}) in unstable log; ignoring`,
+        `entry at (index,term)=(${index},${term}) mismatched with entry at (${index},${localTerm}) in unstable log; ignoring`,
       );
       return;
     }

@@ -2,20 +2,20 @@ import { distance as editDistance } from 'fastest-levenshtein';
 
 /** Up to `limit` of `candidates` that a person who typed `word` may have meant, best first. */
 export function nearestSpellings(word: string, candidates: readonly string[], limit = 3): string[] {
-  const wanted = word.toLowerCase();
-  const scored: { candidate: string; distance: number }[] = [];
+  const lowerCaseWord = word.toLowerCase();
+  const scoredCandidates: { candidate: string; distance: number }[] = [];
   for (const candidate of candidates) {
     const name = candidate.toLowerCase();
-    const shorter = Math.min(name.length, wanted.length);
-    const contained = shorter >= 3 && (name.includes(wanted) || wanted.includes(name));
-    const edits = sameLetters(wanted, name) ? 1 : editDistance(wanted, name);
-    const distance = contained ? Math.min(edits, 2) : edits;
-    if (!contained && distance > Math.max(1, Math.floor(name.length / 3))) continue;
-    const rest = Math.abs(name.length - wanted.length);
-    scored.push({ candidate, distance: distance * 100 + rest });
+    const shorterLength = Math.min(name.length, lowerCaseWord.length);
+    const isSubstring = shorterLength >= 3 && (name.includes(lowerCaseWord) || lowerCaseWord.includes(name));
+    const edits = sameLetters(lowerCaseWord, name) ? 1 : editDistance(lowerCaseWord, name);
+    const distance = isSubstring ? Math.min(edits, 2) : edits;
+    if (!isSubstring && distance > Math.max(1, Math.floor(name.length / 3))) continue;
+    const lengthDifference = Math.abs(name.length - lowerCaseWord.length);
+    scoredCandidates.push({ candidate, distance: distance * 100 + lengthDifference });
   }
-  scored.sort((a, b) => a.distance - b.distance || (a.candidate < b.candidate ? -1 : 1));
-  return scored.slice(0, limit).map((entry) => entry.candidate);
+  scoredCandidates.sort((a, b) => a.distance - b.distance || (a.candidate < b.candidate ? -1 : 1));
+  return scoredCandidates.slice(0, limit).map((entry) => entry.candidate);
 }
 
 /** `(did you mean a, b?)` with a leading space, or the empty string when nothing is near. */

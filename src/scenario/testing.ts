@@ -17,8 +17,8 @@ export interface BadLink {
   readonly link: string;
 }
 
-const RUN = `#/run/v${DOCUMENT_VERSION}.`;
-const STRANGE = [
+const RUN_LINK_PREFIX = `#/run/v${DOCUMENT_VERSION}.`;
+const UNUSUAL_STRINGS = [
   '=',
   '+',
   '/',
@@ -45,12 +45,12 @@ export async function linkWithPayload(json: string): Promise<string> {
 /** Returns valid links of very different runs: a built-in scenario, one with added commands, and a custom document. */
 export async function validLinks(): Promise<readonly string[]> {
   const scenario = must(libraryDoc('first-light'), 'first-light');
-  const clicked: ScenarioDoc = {
+  const withUserCommand: ScenarioDoc = {
     ...scenario,
     commands: [...scenario.commands, { at: 70_000_000, do: 'kill', process: 'store-1' }],
   };
   const customScenario: ScenarioDoc = {
-    ...clicked,
+    ...withUserCommand,
     id: 'mine',
     title: 'Mine',
     beats: scenario.beats.slice(0, 3),
@@ -58,7 +58,7 @@ export async function validLinks(): Promise<readonly string[]> {
   const viewpoint = { at: 12_500_000, selection: 'region:3' };
   const links = [
     await encodeLink(scenario, viewpoint),
-    await encodeLink(clicked, viewpoint),
+    await encodeLink(withUserCommand, viewpoint),
     await encodeLink(customScenario),
     await encodeLink({ ...scenario, seed: 99 }),
     await encodeLink(scenario, viewpoint, { steps: 5, digits: [1, 2, 3, 63, 0] }),
@@ -71,7 +71,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
   const intactLinks = await validLinks();
   const bombs = await bombLinks();
   const json = JSON.stringify(omitDefaults(must(libraryDoc('owner-switch'), 'owner-switch')));
-  const kinds: readonly (readonly [string, (link: string) => string | Promise<string>])[] = [
+  const corruptions: readonly (readonly [string, (link: string) => string | Promise<string>])[] = [
     ['characters changed', (link) => changed(rng, link)],
     ['cut short', (link) => link.slice(0, rng.below(link.length))],
     ['begun late', (link) => link.slice(rng.below(link.length))],
@@ -80,16 +80,16 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['a piece twice', (link) => twice(rng, link)],
     ['two links in one', (link) => link.slice(0, rng.below(link.length)) + pick(rng, intactLinks)],
     ['bits of the payload flipped', (link) => flipped(rng, link)],
-    ['noise as payload', () => RUN + noise(rng, 1 + rng.below(2_000))],
+    ['noise as payload', () => RUN_LINK_PREFIX + noise(rng, 1 + rng.below(2_000))],
     ['parameters', (link) => `${link}${pick(rng, ['?', '&'])}${parameters(rng)}`],
-    ['another version', (link) => link.replace(RUN, `#/run/v${rng.next()}.`)],
+    ['another version', (link) => link.replace(RUN_LINK_PREFIX, `#/run/v${rng.next()}.`)],
     ['a signed document of nonsense', () => linkWithPayload(JSON.stringify({ doc: nonsense(rng, json) }))],
     ['longer than links are read', (link) => link + noise(rng, LIMITS.linkChars)],
   ];
   // A few decompression bombs are enough, since each costs as much as a hundred other links.
   const made: BadLink[] = bombs.map((link) => ({ kind: 'a bomb', link }));
   for (let i = made.length; i < count; i++) {
-    const [kind, damage] = must(kinds[i % kinds.length], 'a kind of damage');
+    const [kind, damage] = must(corruptions[i % corruptions.length], 'a kind of damage');
     made.push({ kind, link: await damage(pick(rng, intactLinks)) });
   }
   return made;
@@ -97,14 +97,15 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
 
 /** Returns short links that expand hugely: megabytes of one letter, very long lists, and very deep nesting. */
 async function bombLinks(): Promise<readonly string[]> {
-  const list = (length: number, one: string) => `[${Array.from({ length }, () => one).join(',')}]`;
+  const repeatedJsonArray = (length: number, one: string) =>
+    `[${Array.from({ length }, () => one).join(',')}]`;
   return Promise.all(
     [
       `{"doc":"${'a'.repeat(20_000_000)}"}`,
       `{"doc":${'['.repeat(400_000)}${']'.repeat(400_000)}}`,
       `{"doc":${'{"v":'.repeat(150_000)}1${'}'.repeat(150_000)}}`,
-      `{"doc":{"v":1,"id":"x","commands":${list(30_000, '{"at":1,"do":"resignOwner"}')}}}`,
-      `{"doc":{"v":1,"id":"x","cluster":{"splitKeys":${list(200_000, '"k"')}}}}`,
+      `{"doc":{"v":1,"id":"x","commands":${repeatedJsonArray(30_000, '{"at":1,"do":"resignOwner"}')}}}`,
+      `{"doc":{"v":1,"id":"x","cluster":{"splitKeys":${repeatedJsonArray(200_000, '"k"')}}}}`,
       `{"doc":{"v":1,"id":"x","title":"${'\\u0000'.repeat(150_000)}"}}`,
     ].map(linkWithPayload),
   );
@@ -121,7 +122,7 @@ function changed(rng: Rng, link: string): string {
 
 function added(rng: Rng, link: string): string {
   const offset = rng.below(link.length + 1);
-  return link.slice(0, offset) + pick(rng, STRANGE).repeat(1 + rng.below(3)) + link.slice(offset);
+  return link.slice(0, offset) + pick(rng, UNUSUAL_STRINGS).repeat(1 + rng.below(3)) + link.slice(offset);
 }
 
 function without(rng: Rng, link: string): string {
@@ -137,13 +138,13 @@ function twice(rng: Rng, link: string): string {
 
 function flipped(rng: Rng, link: string): string {
   const query = link.indexOf('?');
-  if (!link.startsWith(RUN)) return changed(rng, link);
-  const bytes = fromBase64url(link.slice(RUN.length, query < 0 ? undefined : query));
+  if (!link.startsWith(RUN_LINK_PREFIX)) return changed(rng, link);
+  const bytes = fromBase64url(link.slice(RUN_LINK_PREFIX.length, query < 0 ? undefined : query));
   for (let n = 1 + rng.below(3); n > 0; n--) {
     const offset = rng.below(bytes.length);
     bytes[offset] = (bytes[offset] ?? 0) ^ (1 << rng.below(8));
   }
-  return RUN + toBase64url(bytes);
+  return RUN_LINK_PREFIX + toBase64url(bytes);
 }
 
 function noise(rng: Rng, length: number): string {
@@ -171,9 +172,10 @@ function spoil(rng: Rng, value: unknown): void {
   const names = Object.keys(value);
   if (names.length === 0) return;
   const name = pick(rng, names);
-  const inner: unknown = Reflect.get(value, name);
-  if (typeof inner === 'object' && inner !== null && rng.chance(3, 4)) return spoil(rng, inner);
-  const wrong = [
+  const childValue: unknown = Reflect.get(value, name);
+  if (typeof childValue === 'object' && childValue !== null && rng.chance(3, 4))
+    return spoil(rng, childValue);
+  const wrongValues = [
     null,
     -1,
     1e308,
@@ -188,9 +190,9 @@ function spoil(rng: Rng, value: unknown): void {
     [[[]]],
   ];
   const mutationKind = rng.below(8);
-  if (mutationKind === 0) Reflect.set(value, 'constructor', inner);
+  if (mutationKind === 0) Reflect.set(value, 'constructor', childValue);
   else if (mutationKind === 1) Reflect.deleteProperty(value, name);
-  else Reflect.set(value, name, pick(rng, wrong));
+  else Reflect.set(value, name, pick(rng, wrongValues));
 }
 
 function pick<T>(rng: Rng, from: readonly T[]): T {

@@ -16,7 +16,7 @@ export interface LinkCondition {
   readonly lossPpm: number;
 }
 
-const HEALTHY: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
+const HEALTHY_LINK: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
 
 /**
  * The set of active faults, from which the condition of each link, disk, lane and clock is computed. Healing removes one fault; the effects
@@ -34,16 +34,16 @@ export class FaultConditions {
   }
 
   heal(id: string): boolean {
-    const rest = this.faults.filter((fault) => fault.id !== id);
-    const found = rest.length !== this.faults.length;
-    this.faults = rest;
-    return found;
+    const remainingFaults = this.faults.filter((fault) => fault.id !== id);
+    const wasRemoved = remainingFaults.length !== this.faults.length;
+    this.faults = remainingFaults;
+    return wasRemoved;
   }
 
   link(from: ProcessId, fromZone: ZoneId, to: ProcessId, toZone: ZoneId): LinkCondition {
-    if (this.faults.length === 0) return HEALTHY;
-    let cut = false;
-    let addUs = 0;
+    if (this.faults.length === 0) return HEALTHY_LINK;
+    let isCut = false;
+    let addedDelayUs = 0;
     let lossPpm = 0;
     for (const fault of this.faults) {
       for (const effect of fault.effects) {
@@ -51,24 +51,24 @@ export class FaultConditions {
           continue;
         if (!matchesEndpoint(effect.from, from, fromZone) || !matchesEndpoint(effect.to, to, toZone))
           continue;
-        if (effect.type === 'link-cut') cut = true;
-        else if (effect.type === 'link-slow') addUs += effect.addUs;
+        if (effect.type === 'link-cut') isCut = true;
+        else if (effect.type === 'link-slow') addedDelayUs += effect.addUs;
         else lossPpm += effect.lossPpm;
       }
     }
-    return { cut, addUs, lossPpm };
+    return { cut: isCut, addUs: addedDelayUs, lossPpm };
   }
 
   /** Returns the extra time of a process's fsync in µs, or null while its disk is stalled. */
   disk(process: ProcessId): number | null {
-    let addUs = 0;
+    let addedDelayUs = 0;
     for (const fault of this.faults) {
       for (const effect of fault.effects) {
         if (effect.type === 'disk-stalled' && effect.process === process) return null;
-        if (effect.type === 'disk-slow' && effect.process === process) addUs += effect.addUs;
+        if (effect.type === 'disk-slow' && effect.process === process) addedDelayUs += effect.addUs;
       }
     }
-    return addUs;
+    return addedDelayUs;
   }
 
   refusals(process: ProcessId): readonly WriteRefusal[] {
@@ -102,12 +102,12 @@ export class FaultConditions {
 
   /** Returns the extra time that faults add to each batch of work in a process's work queue (lane). */
   laneDelayUs(process: ProcessId, lane: string): number {
-    let addUs = 0;
+    let addedDelayUs = 0;
     for (const fault of this.faults)
       for (const effect of fault.effects)
         if (effect.type === 'lane-slow' && effect.process === process && effect.lane === lane)
-          addUs += effect.addUs;
-    return addUs;
+          addedDelayUs += effect.addUs;
+    return addedDelayUs;
   }
 
   /** Wall clock minus true time, µs, from the active clock faults. */

@@ -17,12 +17,12 @@ export function hashTraceRecord(
   by: ProcessId,
   event: TraceEvent,
 ): void {
-  const unhashed = UNHASHED.get(event.kind);
-  if (unhashed === 'record') return;
+  const unhashedFields = UNHASHED.get(event.kind);
+  if (unhashedFields === 'record') return;
   fingerprint.number(at);
   fingerprint.string(by);
   const fields: Readonly<Record<string, unknown>> = event;
-  for (const name in fields) if (unhashed?.includes(name) !== true) mixValue(fingerprint, fields[name]);
+  for (const name in fields) if (unhashedFields?.includes(name) !== true) mixValue(fingerprint, fields[name]);
 }
 
 function mixValue(fingerprint: Fingerprint, value: unknown): void {

@@ -21,18 +21,18 @@ export function serveNextMailboxEntry(world: World, process: Process, lane: stri
   let cost = first.cost;
   if (lane === null) {
     const { fsyncUs, fsyncJitterUs, bytesPerS } = world.config.disk;
-    const extra = world.conditions.disk(process.id) ?? 0;
-    const tail = exponential(world.stream(process, 'kernel/disk'), fsyncJitterUs);
+    const extraDelayUs = world.conditions.disk(process.id) ?? 0;
+    const jitterUs = exponential(world.stream(process, 'kernel/disk'), fsyncJitterUs);
     if (process.actor.groupCommit) mailbox.batched = mailbox.depth - 1;
     const bytes = mailbox.batched > 0 ? mailbox.totalCost : first.cost;
-    cost = fsyncUs + tail + Math.ceil((bytes * 1_000_000) / bytesPerS) + extra;
+    cost = fsyncUs + jitterUs + Math.ceil((bytes * 1_000_000) / bytesPerS) + extraDelayUs;
     process.fsyncUs = cost;
   } else if (mailbox.batched > 0) {
     mailbox.batched--;
   } else {
-    const extra = world.conditions.laneDelayUs(process.id, lane);
-    if (extra > 0) mailbox.batched = mailbox.depth - mailbox.asideDepth - 1;
-    cost += extra;
+    const extraDelayUs = world.conditions.laneDelayUs(process.id, lane);
+    if (extraDelayUs > 0) mailbox.batched = mailbox.depth - mailbox.asideDepth - 1;
+    cost += extraDelayUs;
   }
   world.pushLocal(lane === null ? 'disk' : 'lane', process, world.now + cost, lane ?? '', null);
 }

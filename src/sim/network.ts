@@ -74,11 +74,12 @@ export function baseLatencyUs(
   from: Process,
   to: Process,
 ): number {
-  const own = zoneLatencies?.get(from.zone)?.get(to.zone);
+  const zoneLatencyUs = zoneLatencies?.get(from.zone)?.get(to.zone);
   // Between clusters the latency is at least `crossClusterUs`, however near their zones are, unless the sender is a client. A message
   // broker or SQL database counts as outside the cluster, although it is listed in a zone.
-  if (from.cluster !== to.cluster && from.kind !== 'client') return Math.max(net.crossClusterUs, own ?? 0);
-  return from.zone === to.zone ? net.intraAzUs : (own ?? net.crossAzUs);
+  if (from.cluster !== to.cluster && from.kind !== 'client')
+    return Math.max(net.crossClusterUs, zoneLatencyUs ?? 0);
+  return from.zone === to.zone ? net.intraAzUs : (zoneLatencyUs ?? net.crossAzUs);
 }
 
 /**
@@ -93,11 +94,11 @@ export function scheduleArrivalTime(
   bytes: number,
   now: SimTime,
 ): SimTime {
-  const tail = exponential(direction.rng, net.jitterUs);
+  const jitterUs = exponential(direction.rng, net.jitterUs);
   const start = direction.freeAt > now ? direction.freeAt : now;
-  const sent = start + Math.ceil((bytes * 1_000_000) / net.bandwidthBytesPerS);
-  direction.freeAt = sent;
-  const due = sent + latencyUs + tail + condition.addUs;
-  direction.lastDueAt = due > direction.lastDueAt ? due : direction.lastDueAt;
+  const sentAt = start + Math.ceil((bytes * 1_000_000) / net.bandwidthBytesPerS);
+  direction.freeAt = sentAt;
+  const arrivesAt = sentAt + latencyUs + jitterUs + condition.addUs;
+  direction.lastDueAt = arrivesAt > direction.lastDueAt ? arrivesAt : direction.lastDueAt;
   return direction.lastDueAt;
 }

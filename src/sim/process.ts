@@ -67,12 +67,16 @@ export class Mailbox {
   /** Moves the set-aside entries whose tag is no longer stalled to the front of the queue, behind the entry in service. */
   recall(stalled: (tag: string) => boolean): void {
     if (this.aside.length === 0) return;
-    const back = this.aside.filter((entry) => !stalled(entry.tag));
-    if (back.length === 0) return;
+    const resumedEntries = this.aside.filter((entry) => !stalled(entry.tag));
+    if (resumedEntries.length === 0) return;
     this.aside = this.aside.filter((entry) => stalled(entry.tag));
-    const served = this.busy ? 1 : 0;
-    const rest = this.queue.slice(this.head);
-    this.queue = [...rest.slice(0, served), ...back, ...rest.slice(served)];
+    const inServiceCount = this.busy ? 1 : 0;
+    const queuedEntries = this.queue.slice(this.head);
+    this.queue = [
+      ...queuedEntries.slice(0, inServiceCount),
+      ...resumedEntries,
+      ...queuedEntries.slice(inServiceCount),
+    ];
     this.head = 0;
   }
 

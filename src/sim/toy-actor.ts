@@ -97,7 +97,7 @@ export class ToyActor implements Actor {
   }
 }
 
-const NET: NetConfig = {
+const NET_CONFIG: NetConfig = {
   intraAzUs: 100,
   crossAzUs: 1_000,
   jitterUs: 200,
@@ -114,7 +114,7 @@ const NET: NetConfig = {
 export function toyWorld(count: number, seed = 1, net: Partial<NetConfig> = {}): World {
   const config: WorldConfig = {
     seed,
-    net: { ...NET, ...net },
+    net: { ...NET_CONFIG, ...net },
     disk: { fsyncUs: 300, fsyncJitterUs: 100, bytesPerS: 100_000_000 },
   };
   const world = new World(config);

@@ -30,9 +30,9 @@ export class Traffic {
 
   /** Returns the totals for each pair of zones, grouped by the sending zone. Groups and their pairs are in order of first use. */
   byLink(): LinkTotals[] {
-    const all: LinkTotals[] = [];
-    for (const row of this.links.values()) for (const link of row.values()) all.push(link);
-    return all;
+    const allTotals: LinkTotals[] = [];
+    for (const row of this.links.values()) for (const link of row.values()) allTotals.push(link);
+    return allTotals;
   }
 
   byKind(): ReadonlyMap<string, number> {
@@ -42,9 +42,9 @@ export class Traffic {
   clone(): Traffic {
     const copy = new Traffic();
     for (const [from, row] of this.links) {
-      const copied = new Map<ZoneId, LinkTotals>();
-      for (const [to, link] of row) copied.set(to, { ...link });
-      copy.links.set(from, copied);
+      const copiedTotals = new Map<ZoneId, LinkTotals>();
+      for (const [to, link] of row) copiedTotals.set(to, { ...link });
+      copy.links.set(from, copiedTotals);
     }
     for (const [kind, bytes] of this.kinds) copy.kinds.set(kind, bytes);
     return copy;

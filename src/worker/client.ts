@@ -80,11 +80,11 @@ class Client implements EngineClient {
     wantedAt = 0,
   ): Promise<Result<LoadReply>> {
     return this.asResult(async () => {
-      const loaded = await this.call(async (): Promise<Result<LoadReply<FramePacket>>> =>
+      const loadResult = await this.call(async (): Promise<Result<LoadReply<FramePacket>>> =>
         this.remote.load(scenario, fingerprint, keptKinds, wantedAt),
       );
-      if (!loaded.ok) return loaded;
-      return ok({ ...loaded.value, frame: this.frames.frame(loaded.value.frame) });
+      if (!loadResult.ok) return loadResult;
+      return ok({ ...loadResult.value, frame: this.frames.frame(loadResult.value.frame) });
     });
   }
 
@@ -172,9 +172,9 @@ class Client implements EngineClient {
     run: () => Promise<Result<EditReply<FramePacket, PackedTimelineMarks>, RefusalReason>>,
   ): Promise<Result<EditReply, RefusalReason>> {
     return this.asResult(async () => {
-      const done = await this.call(run);
-      if (!done.ok) return done;
-      return ok(this.whole(done.value));
+      const editResult = await this.call(run);
+      if (!editResult.ok) return editResult;
+      return ok(this.whole(editResult.value));
     });
   }
 

@@ -17,11 +17,11 @@ export class FramePacker {
   /** Encodes the next frame as a packet. Packets must be unpacked in the same order. */
   frame(frame: Frame): FramePacket {
     const { before } = this;
-    const base = this.id++;
+    const baseFrameId = this.id++;
     this.before = frame;
     return {
       id: this.id,
-      base,
+      base: baseFrameId,
       head: headOf(frame),
       tables: TABLE_NAMES.map((name) => {
         const rows: readonly unknown[] = frame[name];
@@ -62,11 +62,11 @@ function rowsPacket<R>(
 function peersPacket(before: readonly PeerRow[] | undefined, rows: readonly PeerRow[]): PeersPacket | null {
   const from = placesOf(before ?? [], rows, peerKey, samePeer);
   if (from === null && before !== undefined) return null;
-  const changed = freshOf(from, rows);
-  const fresh = new Float64Array(changed.length * PEER_COLUMNS);
+  const changedRows = freshOf(from, rows);
+  const packedRows = new Float64Array(changedRows.length * PEER_COLUMNS);
   const extras = new Map<number, Partial<PeerRow>>();
-  changed.forEach((row, index) => {
-    writePeer(row, fresh, index * PEER_COLUMNS);
+  changedRows.forEach((row, index) => {
+    writePeer(row, packedRows, index * PEER_COLUMNS);
     const { own, isApplyLate, maxTs, maxTsFrom = 'log' } = row;
     if ((own ?? isApplyLate ?? maxTs) !== undefined)
       extras.set(index, {
@@ -75,7 +75,7 @@ function peersPacket(before: readonly PeerRow[] | undefined, rows: readonly Peer
         ...(maxTs !== undefined && { maxTs, maxTsFrom }),
       });
   });
-  return { from: from ?? new Int32Array(0), fresh, extras };
+  return { from: from ?? new Int32Array(0), fresh: packedRows, extras };
 }
 
 function peerKey({ store, region }: PeerRow): Key {
@@ -94,20 +94,20 @@ function placesOf<R>(
   same: (a: R, b: R) => boolean,
 ): Int32Array | null {
   const from = new Int32Array(rows.length);
-  let unchanged = before.length === rows.length;
-  let places: ReadonlyMap<Key, number> | null = null;
+  let isUnchanged = before.length === rows.length;
+  let indexByKey: ReadonlyMap<Key, number> | null = null;
   rows.forEach((row, index) => {
     const key = keyOf(row);
-    let place = index;
-    const former = before[index];
-    if (former === undefined || keyOf(former) !== key) {
+    let previousIndex = index;
+    const rowAtSameIndex = before[index];
+    if (rowAtSameIndex === undefined || keyOf(rowAtSameIndex) !== key) {
       // The row has moved or is new, so look up its index in the previous frame by key.
-      places ??= new Map(before.map((other, at) => [keyOf(other), at]));
-      place = places.get(key) ?? -1;
+      indexByKey ??= new Map(before.map((other, at) => [keyOf(other), at]));
+      previousIndex = indexByKey.get(key) ?? -1;
     }
-    const known = before[place];
-    from[index] = known !== undefined && same(known, row) ? place : -1;
-    if (from[index] !== index) unchanged = false;
+    const previousRow = before[previousIndex];
+    from[index] = previousRow !== undefined && same(previousRow, row) ? previousIndex : -1;
+    if (from[index] !== index) isUnchanged = false;
   });
-  return unchanged ? null : from;
+  return isUnchanged ? null : from;
 }

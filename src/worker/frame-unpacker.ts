@@ -20,7 +20,7 @@ export class FrameUnpacker {
       const rows: readonly unknown[] | undefined = previousFrame?.[name];
       return [name, rowsOf(rows, packet.tables[at] ?? null)] as const;
     });
-    const singles = FIELDS_SENT_WHOLE.map((name, at) => {
+    const wholeFields = FIELDS_SENT_WHOLE.map((name, at) => {
       const single = packet.singles[at];
       return [name, single === 'same' ? (previousFrame?.[name] ?? null) : single] as const;
     });
@@ -28,7 +28,7 @@ export class FrameUnpacker {
     this.previousFrame = {
       ...packet.head,
       peers: peersOf(previousFrame?.peers, packet.peers),
-      ...Object.fromEntries([...tables, ...singles]),
+      ...Object.fromEntries([...tables, ...wholeFields]),
     } as Frame;
     return this.previousFrame;
   }

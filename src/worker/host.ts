@@ -55,7 +55,7 @@ const SLICE_ITEMS = 64;
  * While a seek is further than this from its target time, it saves fewer keyframes, because users mostly look around the time that they
  * seek to.
  */
-const NEAR_US = 5_000_000;
+const NEAR_SEEK_TARGET_US = 5_000_000;
 
 /** Loads `engine/readings.ts` on first use, since a story plays without inspections, reports or English text. */
 const readings = () => import('../engine/readings.ts');
@@ -156,7 +156,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   async runUntil(condition: RunCondition, budgetMs: number, until = Infinity): Promise<RunUntilReply<F, M>> {
     const { describe } = await readings();
     const { engine } = this;
-    const endMs = performance.now() + budgetMs;
+    const deadlineMs = performance.now() + budgetMs;
     let metCondition: string | null = null;
     while (metCondition === null && !engine.ended) {
       ({ met: metCondition } = engine.advanceUntil(
@@ -165,7 +165,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
         Math.min(until, engine.doc.untilUs),
         SLICE_ITEMS,
       ));
-      if (engine.at >= until || performance.now() >= endMs) break;
+      if (engine.at >= until || performance.now() >= deadlineMs) break;
     }
     return { ...this.moved(), met: metCondition };
   }
@@ -176,14 +176,14 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async act(action: Action, mode?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>> {
-    const done =
+    const editResult =
       mode === undefined ? this.engine.act(action) : performClickedAction(this.engine, action, mode);
-    return done.ok ? ok(this.changed()) : done;
+    return editResult.ok ? ok(this.changed()) : editResult;
   }
 
   async rewrite(commands: readonly ScenarioCommand[]): Promise<Result<EditReply<F, M>, RefusalReason>> {
-    const done = this.engine.rewrite(commands);
-    return done.ok ? ok(this.changed()) : done;
+    const rewriteResult = this.engine.rewrite(commands);
+    return rewriteResult.ok ? ok(this.changed()) : rewriteResult;
   }
 
   async retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
@@ -238,11 +238,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     budgetMs: number,
   ): Promise<PreventingRuleResult | number> {
     const { findRuleBehindViolation, rerunWithRuleOn } = await import('../engine/fork/index.ts');
-    const begin = () => ({
+    const startRuleSearch = () => ({
       work: given === null ? findRuleBehindViolation(scenario) : rerunWithRuleOn(scenario, given),
       state: 0,
     });
-    return goOn(this.work.ruleSearches.get(null, [scenario, given], begin), budgetMs);
+    return goOn(this.work.ruleSearches.get(null, [scenario, given], startRuleSearch), budgetMs);
   }
 
   async followWrite(
@@ -279,8 +279,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   async flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'> {
     const { buildMessageFlow, messageRecordingEndTime, MessageFlowRecorder } = await flows();
     const { engine } = this;
-    const begin = () => new MessageFlowRecorder(engine.copyAt(spec.from - 1));
-    const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], begin);
+    const createRecorder = () => new MessageFlowRecorder(engine.copyAt(spec.from - 1));
+    const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], createRecorder);
     if (!within(budgetMs, () => recorder.advance(messageRecordingEndTime(spec), SLICE_ITEMS)))
       return 'pending';
     return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
@@ -302,8 +302,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       await import('../engine/export/index.ts');
     const recording = recordForExport({ ...scenario, untilUs: Math.max(1, until) });
     if (!recording.ok) return recording;
-    const write = { perfetto: formatPerfettoTrace, shiviz: formatShivizLog, jsonl: formatTraceJsonl }[format];
-    return ok(`${write(recording.value, null).join('\n')}\n`);
+    const formatTrace = { perfetto: formatPerfettoTrace, shiviz: formatShivizLog, jsonl: formatTraceJsonl }[
+      format
+    ];
+    return ok(`${formatTrace(recording.value, null).join('\n')}\n`);
   }
 
   inspect: EngineCalls['inspect'] = async (ref) => (await readings()).inspectEntity(this.engine, ref);
@@ -437,10 +439,10 @@ function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
 }
 
 function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): void {
-  const endMs = performance.now() + budgetMs;
+  const deadlineMs = performance.now() + budgetMs;
   while (engine.at < until && !engine.ended) {
-    engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_US);
-    if (performance.now() >= endMs) break;
+    engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_SEEK_TARGET_US);
+    if (performance.now() >= deadlineMs) break;
   }
   // Also handle the items that are due at exactly `until`, since they belong to this frame.
   if (engine.at === until) engine.advance(until);
@@ -457,7 +459,7 @@ function goOn<T>(search: Search<T>, budgetMs: number): T | number {
 
 /** Repeats `step` until it returns true, or the time budget is spent. Returns false in the latter case. */
 function within(budgetMs: number, step: () => boolean): boolean {
-  const endMs = performance.now() + budgetMs;
-  while (!step()) if (performance.now() >= endMs) return false;
+  const deadlineMs = performance.now() + budgetMs;
+  while (!step()) if (performance.now() >= deadlineMs) return false;
   return true;
 }

@@ -10,9 +10,9 @@ export class LastComputationCache<T> {
   } | null = null;
 
   get(subject: object | null, asked: object, begin: () => T): T {
-    const question = JSON.stringify(asked);
-    if (this.kept?.subject !== subject || this.kept.question !== question)
-      this.kept = { subject, question, work: begin() };
+    const cacheKey = JSON.stringify(asked);
+    if (this.kept?.subject !== subject || this.kept.question !== cacheKey)
+      this.kept = { subject, question: cacheKey, work: begin() };
     return this.kept.work;
   }
 }

@@ -6,8 +6,10 @@
 /** Called in the worker: takes a lock for the worker's lifetime, and sends the lock's name to the page. */
 export function holdLivenessLock(tell: (message: object) => void): void {
   if (!('locks' in navigator)) return;
-  const lifeline = `raftide-${crypto.randomUUID()}`;
-  navigator.locks.request(lifeline, () => new Promise(() => tell({ lifeline }))).catch(() => undefined);
+  const lockName = `raftide-${crypto.randomUUID()}`;
+  navigator.locks
+    .request(lockName, () => new Promise(() => tell({ lifeline: lockName })))
+    .catch(() => undefined);
 }
 
 /** Called on the page with each message from the worker. If the message names the worker's lock, calls `onEnded` once that lock is released. */

@@ -3,7 +3,7 @@ import { isDeepEqual } from '../base/deep-equal.ts';
 import type { PeerRow } from '../model/frame.ts';
 
 /** The numeric fields of a peer row, in column order. */
-const NUMBERS = [
+const NUMERIC_FIELDS = [
   'region',
   'store',
   'peer',
@@ -32,23 +32,23 @@ const NOTES: readonly PeerRow['note'][] = [
   'relaying',
 ];
 
-const ROLE = NUMBERS.length;
-const MEMBER = ROLE + 1;
-const NOTE = ROLE + 2;
-const LEARNER = ROLE + 3;
+const ROLE_COLUMN = NUMERIC_FIELDS.length;
+const MEMBER_COLUMN = ROLE_COLUMN + 1;
+const NOTE_COLUMN = ROLE_COLUMN + 2;
+const LEARNER_COLUMN = ROLE_COLUMN + 3;
 
 /** How many numbers encode one peer row. */
-export const PEER_COLUMNS = ROLE + 4;
+export const PEER_COLUMNS = ROLE_COLUMN + 4;
 
 /** Encodes a peer row into `columns`, starting at index `at`. */
 export function writePeer(row: PeerRow, columns: Float64Array, offset: number): void {
-  NUMBERS.forEach((name, index) => {
+  NUMERIC_FIELDS.forEach((name, index) => {
     columns[offset + index] = row[name];
   });
-  columns[offset + ROLE] = placeOf(row.role, ROLES);
-  columns[offset + MEMBER] = placeOf(row.member, MEMBERS);
-  columns[offset + NOTE] = placeOf(row.note, NOTES);
-  columns[offset + LEARNER] = row.learner ? 1 : 0;
+  columns[offset + ROLE_COLUMN] = placeOf(row.role, ROLES);
+  columns[offset + MEMBER_COLUMN] = placeOf(row.member, MEMBERS);
+  columns[offset + NOTE_COLUMN] = placeOf(row.note, NOTES);
+  columns[offset + LEARNER_COLUMN] = row.learner ? 1 : 0;
 }
 
 export function readPeer(columns: Float64Array, offset: number): PeerRow {
@@ -57,9 +57,9 @@ export function readPeer(columns: Float64Array, offset: number): PeerRow {
     region: number(0),
     store: number(1),
     peer: number(2),
-    role: must(ROLES[number(ROLE)], 'role of a replica'),
-    learner: number(LEARNER) === 1,
-    member: must(MEMBERS[number(MEMBER)], 'membership of a replica'),
+    role: must(ROLES[number(ROLE_COLUMN)], 'role of a replica'),
+    learner: number(LEARNER_COLUMN) === 1,
+    member: must(MEMBERS[number(MEMBER_COLUMN)], 'membership of a replica'),
     term: number(3),
     lead: number(4),
     commit: number(5),
@@ -71,7 +71,7 @@ export function readPeer(columns: Float64Array, offset: number): PeerRow {
     votesRejected: number(11),
     votesNeeded: number(12),
     leaseUntil: number(13),
-    note: must(NOTES[number(NOTE)], 'note of a replica'),
+    note: must(NOTES[number(NOTE_COLUMN)], 'note of a replica'),
   };
 }
 
@@ -85,12 +85,12 @@ export function samePeer(a: PeerRow, b: PeerRow): boolean {
     a.isApplyLate === b.isApplyLate &&
     a.learner === b.learner &&
     isDeepEqual(a.own, b.own) &&
-    NUMBERS.every((name) => a[name] === b[name])
+    NUMERIC_FIELDS.every((name) => a[name] === b[name])
   );
 }
 
 function placeOf<W extends string>(word: W, words: readonly W[]): number {
-  const place = words.indexOf(word);
-  assert(place >= 0, `a replica's word without a number: ${word}`);
-  return place;
+  const wordIndex = words.indexOf(word);
+  assert(wordIndex >= 0, `a replica's word without a number: ${word}`);
+  return wordIndex;
 }

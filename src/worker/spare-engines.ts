@@ -18,7 +18,7 @@ export class SpareEnginePool {
       if (engine !== null) this.takeBack(engine);
       engine = null;
     };
-    const lent = () => {
+    const requireEngine = () => {
       if (engine === null) throw new EngineCrash(ENGINE_CLOSED_ERROR);
       return engine;
     };
@@ -27,17 +27,17 @@ export class SpareEnginePool {
       close,
       load: async (...args) => engine?.load(...args) ?? fail(ENGINE_CLOSED_ERROR),
       rewrite: async (...args) => engine?.rewrite(...args) ?? fail(ENGINE_CLOSED_ERROR),
-      prepare: async (...args) => lent().prepare(...args),
-      advance: async (...args) => lent().advance(...args),
-      seek: async (...args) => lent().seek(...args),
-      series: async (...args) => lent().series(...args),
-      summary: async (...args) => lent().summary(...args),
-      measureRange: async (range) => lent().measureRange(range),
-      report: async () => lent().report(),
-      trace: async (...args) => lent().trace(...args),
-      findFork: async (...args) => lent().findFork(...args),
-      findRule: async (...args) => lent().findRule(...args),
-      compare: async (...args) => lent().compare(...args),
+      prepare: async (...args) => requireEngine().prepare(...args),
+      advance: async (...args) => requireEngine().advance(...args),
+      seek: async (...args) => requireEngine().seek(...args),
+      series: async (...args) => requireEngine().series(...args),
+      summary: async (...args) => requireEngine().summary(...args),
+      measureRange: async (range) => requireEngine().measureRange(range),
+      report: async () => requireEngine().report(),
+      trace: async (...args) => requireEngine().trace(...args),
+      findFork: async (...args) => requireEngine().findFork(...args),
+      findRule: async (...args) => requireEngine().findRule(...args),
+      compare: async (...args) => requireEngine().compare(...args),
     };
   };
 

@@ -5,12 +5,12 @@ import { EngineHost } from './host.ts';
 import { holdLivenessLock } from './liveness-lock.ts';
 
 // The page shows only an error's message. Its stack is logged here, because a browser applies a worker's source maps only to what that worker logs.
-const thrown = must(transferHandlers.get('throw'), "Comlink's handler of errors");
+const throwHandler = must(transferHandlers.get('throw'), "Comlink's handler of errors");
 transferHandlers.set('throw', {
-  ...thrown,
+  ...throwHandler,
   serialize(failure) {
     console.error((failure as { value: unknown }).value);
-    return thrown.serialize(failure);
+    return throwHandler.serialize(failure);
   },
 });
 

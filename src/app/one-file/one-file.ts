@@ -2,7 +2,7 @@ import { toBase64 } from '@exodus/bytes/base64.js';
 import loader from './loader.js?raw';
 
 /** The list of the build's files, written by `scripts/offline.mjs`. */
-const LIST = 'files.json';
+const FILE_LIST_NAME = 'files.json';
 
 /** The parts of a saved page that are the same for every run, by the id of their element. */
 type Build = Readonly<Record<'theme' | 'styles' | 'files', string>>;
@@ -33,7 +33,7 @@ function ownBuild(): Build | null {
 
 /** Fetches and packs the built files. SQLite is left out, because it is as large as all the rest. */
 async function fetchBuild(folder: string): Promise<Build> {
-  const names = (await (await get(folder + LIST)).json()) as readonly string[];
+  const names = (await (await get(folder + FILE_LIST_NAME)).json()) as readonly string[];
   const texts = new Map(
     await Promise.all(
       names
@@ -48,9 +48,10 @@ async function fetchBuild(folder: string): Promise<Build> {
   const classic = `classic-${worker}`;
   const engine = modulesOf(worker, texts);
   // The bundler's helpers are in a module that both the page and the worker import.
-  const isShared = (name: string) => texts.get(entry)?.includes(`./${name}`) === true;
+  const isImportedByEntry = (name: string) => texts.get(entry)?.includes(`./${name}`) === true;
   const page = [...texts].filter(
-    ([name]) => name.endsWith('.js') && name !== classic && (engine[name] === undefined || isShared(name)),
+    ([name]) =>
+      name.endsWith('.js') && name !== classic && (engine[name] === undefined || isImportedByEntry(name)),
   );
   const files = {
     entry,
@@ -58,8 +59,12 @@ async function fetchBuild(folder: string): Promise<Build> {
     page: Object.fromEntries(page.map(([name, code]) => [name, standalone(code, worker)])),
   };
   const styles = [...texts].flatMap(([name, text]) => (name.endsWith('.css') ? [text] : [])).join('\n');
-  const theme = /<script>([\s\S]*?)<\/script>/.exec(html)?.[1] ?? '';
-  return { theme, styles: await withFonts(styles, folder), files: await packed(JSON.stringify(files)) };
+  const themeScript = /<script>([\s\S]*?)<\/script>/.exec(html)?.[1] ?? '';
+  return {
+    theme: themeScript,
+    styles: await withFonts(styles, folder),
+    files: await packed(JSON.stringify(files)),
+  };
 }
 
 async function get(path: string): Promise<Response> {

@@ -33,8 +33,8 @@ export class CheckLeaderDelays {
 
   onAnswer({ what, region, asker, store, reason }: EventOf<'quorum.answered'>): void {
     if (what !== 'check-leader') return;
-    const others = this.refusers.get(region, asker)?.filter((each) => each !== store) ?? [];
-    this.refusers.set(region, asker, reason === null ? others : [...others, store]);
+    const otherRefusers = this.refusers.get(region, asker)?.filter((each) => each !== store) ?? [];
+    this.refusers.set(region, asker, reason === null ? otherRefusers : [...otherRefusers, store]);
   }
 
   onUndelivered({ message, ...ends }: EventOf<'net.waiting' | 'net.dropped'>, at: SimTime): void {
@@ -60,9 +60,9 @@ export class CheckLeaderDelays {
       const voters = this.voters.get(region, asker);
       if (voters === undefined) continue;
       const refusers = this.refusers.get(region, asker) ?? [];
-      const agreeing = voters.filter((store) => !isSilent(store) && !refusers.includes(store));
+      const agreeingVoters = voters.filter((store) => !isSilent(store) && !refusers.includes(store));
       isWaiting ||= voters.some(isSilent);
-      lacksMajority ||= 2 * agreeing.length <= voters.length;
+      lacksMajority ||= 2 * agreeingVoters.length <= voters.length;
     }
     return isWaiting && lacksMajority;
   }

@@ -114,8 +114,9 @@ class CheckpointSoundness extends CheckBase {
       // Rows of one sink batch share a downstream timestamp; the last row of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
-        const before = this.carried.get(key);
-        if (write.sourceTs < before && before > this.overwritten.get(key)) this.overwritten.set(key, before);
+        const previousSourceTs = this.carried.get(key);
+        if (write.sourceTs < previousSourceTs && previousSourceTs > this.overwritten.get(key))
+          this.overwritten.set(key, previousSourceTs);
         // In BDR mode, a reader that commits a sink's lock on its behalf does not know which upstream version the row copies, so assume the
         // newest.
         this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
@@ -123,7 +124,7 @@ class CheckpointSoundness extends CheckBase {
       return;
     }
     if (write.ts > this.upstream.get(key)) this.upstream.set(key, write.ts);
-    for (const due of this.dueWritesByFeed.values()) add(due, write.ts, key);
+    for (const dueWrites of this.dueWritesByFeed.values()) add(dueWrites, write.ts, key);
   }
 
   private onScanned(event: EventOf<'cdc.sent'>): void {
@@ -196,8 +197,8 @@ class CheckpointSoundness extends CheckBase {
   /** Describes what the downstream cluster holds for the key in place of the missing change. */
   private insteadOf(key: number): DownstreamFinding {
     if (this.downstream.get(key) === 0) return ['instead.nothing'];
-    const source = this.carried.get(key);
-    return source === 0 ? ['instead.unknown-value'] : ['instead.version', source as Ts];
+    const carriedSourceTs = this.carried.get(key);
+    return carriedSourceTs === 0 ? ['instead.unknown-value'] : ['instead.version', carriedSourceTs as Ts];
   }
 }
 
@@ -229,8 +230,8 @@ class BothDirections extends CheckBase {
 }
 
 function add(due: Due, ts: number, key: number): void {
-  const others = due.get(ts);
-  due.set(ts, others === undefined ? [key] : [...others, key]);
+  const otherDueKeys = due.get(ts);
+  due.set(ts, otherDueKeys === undefined ? [key] : [...otherDueKeys, key]);
 }
 
 export const checkpointSoundnessCheck: CheckSpec = {

@@ -280,7 +280,7 @@ export class DownstreamEquality extends CheckBase {
 
   private onEffective(write: WriteProposal, at: number): void {
     const key = this.keys.idOf(write.key);
-    const before = this.status(key);
+    const previousStatus = this.status(key);
     const expireS = write.kind === 'raw.proposed' ? write.expireS : undefined;
     if (expireS !== undefined) this.hasExpiries = true;
     if (write.cluster === this.scopes.source) {
@@ -292,14 +292,14 @@ export class DownstreamEquality extends CheckBase {
     } else {
       this.recoveryWritten = true;
       // The sink writes a delete for a value that has already expired. That delete counts as a copy of the value.
-      const expiring = write.value === null ? this.ttlVersions.find(write.key, write.sourceTs) : null;
-      const isExpired = expiring !== null && isOver(expiring, at);
+      const ttlVersion = write.value === null ? this.ttlVersions.find(write.key, write.sourceTs) : null;
+      const isExpired = ttlVersion !== null && isOver(ttlVersion, at);
       if (
         this.downstream.write(
           key,
           write.ts,
-          isExpired ? expiring.value : write.value,
-          isExpired ? expiring.expireS : expireS,
+          isExpired ? ttlVersion.value : write.value,
+          isExpired ? ttlVersion.expireS : expireS,
         )
       ) {
         const replaced = this.carried.get(key);
@@ -307,11 +307,11 @@ export class DownstreamEquality extends CheckBase {
           this.overwritten.set(key, replaced);
         this.carried.set(key, write.sourceTs);
         this.missedTs.set(key, this.upstream.ts.get(key));
-        if (expiring === null || isExpired) this.earlyDeletes.delete(key);
-        else this.earlyDeletes.set(key, { ts: write.ts, ...expiring });
+        if (ttlVersion === null || isExpired) this.earlyDeletes.delete(key);
+        else this.earlyDeletes.set(key, { ts: write.ts, ...ttlVersion });
       }
     }
-    this.recount(key, before);
+    this.recount(key, previousStatus);
   }
 
   private recount(key: number, before: Status): void {
@@ -381,9 +381,9 @@ export class DownstreamEquality extends CheckBase {
     for (const [key, deleted] of this.earlyDeletes) {
       if (!isOver(deleted, at)) continue;
       this.earlyDeletes.delete(key);
-      const before = this.status(key);
+      const previousStatus = this.status(key);
       this.downstream.write(key, deleted.ts, deleted.value, deleted.expireS);
-      this.recount(key, before);
+      this.recount(key, previousStatus);
     }
   }
 
@@ -426,21 +426,21 @@ export class DownstreamEquality extends CheckBase {
     this.forgive(record.at);
     if (!this.hasSomethingToCompare() || this.comparedAt === this.changes) return;
     this.comparedAt = this.changes;
-    const compared = Array.from({ length: this.keys.size }, (_, id) => id).filter(
+    const comparedKeyIds = Array.from({ length: this.keys.size }, (_, id) => id).filter(
       (id) => this.status(id) !== 'none' && this.inScope(id),
     );
-    this.evaluations += compared.length;
-    const differing = compared
+    this.evaluations += comparedKeyIds.length;
+    const differingKeys = comparedKeyIds
       .filter((id) => this.differs(id))
       .map((id) => ({ id, key: this.keys.keyOf(id) }))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
-    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, differing, ({ id }) =>
+    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, differingKeys, ({ id }) =>
       this.causeOf(id),
     )) {
       const count = (status: Status) => wrong.filter(({ id }) => this.status(id) === status).length;
       const counts = [
         wrong.length,
-        compared.length,
+        comparedKeyIds.length,
         count('missing'),
         count('stale'),
         count('extra'),
@@ -461,14 +461,14 @@ export class DownstreamEquality extends CheckBase {
 
   private differenceOf(found: number): KeyDifference {
     const name = this.keys.keyOf(found);
-    const written = this.upstream.ts.get(found) as Ts;
+    const writtenTs = this.upstream.ts.get(found) as Ts;
     switch (this.status(found)) {
       case 'missing':
-        return ['difference.missing', name, written];
+        return ['difference.missing', name, writtenTs];
       case 'extra':
         return ['difference.extra', name];
       default:
-        return ['difference.stale', name, written, this.carried.get(found) as Ts];
+        return ['difference.stale', name, writtenTs, this.carried.get(found) as Ts];
     }
   }
 
@@ -515,8 +515,8 @@ export class DownstreamEquality extends CheckBase {
     const name = this.keys.keyOf(key);
     const ts = this.upstream.ts.get(key);
     if (this.writes.isLate(name, Infinity)) return false;
-    const copied = !this.scopes.leftovers && this.downstream.ts.get(key) > 0;
-    return scopes.some((scope) => (ts > scope.startTs || copied) && this.holds(scope, key));
+    const isCopied = !this.scopes.leftovers && this.downstream.ts.get(key) > 0;
+    return scopes.some((scope) => (ts > scope.startTs || isCopied) && this.holds(scope, key));
   }
 
   private holds(scope: ChangefeedScope, key: number): boolean {

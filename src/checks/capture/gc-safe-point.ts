@@ -130,8 +130,8 @@ class GcSafePoint extends CheckBase {
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;
     if (maxTs(checkpointTs, this.delivered.get(changefeed) ?? TS_ZERO) >= safePoint) return;
-    const tss = [checkpointTs, safePoint] as const;
-    const says = ['gc-safe-point.collected', region, changefeed, store, ...tss] as const;
+    const timestamps = [checkpointTs, safePoint] as const;
+    const says = ['gc-safe-point.collected', region, changefeed, store, ...timestamps] as const;
     report(this.violation(record, region, store, says));
   }
 }

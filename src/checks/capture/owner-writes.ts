@@ -22,13 +22,13 @@ interface OwnerTerm {
   readonly process: ProcessId;
 }
 
-const NOBODY: OwnerTerm = { revision: -1, process: '' };
+const NO_OWNER: OwnerTerm = { revision: -1, process: '' };
 
 class OwnerWrites extends CheckBase {
   /** For each capture process: the etcd revision at which it was last elected owner. */
   private elected = new Map<ProcessId, number>();
   /** The newest owner that has written a status, by cluster. Each cluster has an etcd of its own, with its own revisions. */
-  private newest = { upstream: NOBODY, recovery: NOBODY };
+  private newest = { upstream: NO_OWNER, recovery: NO_OWNER };
   private checkpoints = new Map<ChangefeedId, Ts>();
   private revision = { upstream: 0, recovery: 0 };
 
@@ -72,10 +72,10 @@ class OwnerWrites extends CheckBase {
     } else {
       this.newest[cluster] = { revision, process };
     }
-    const before = this.checkpoints.get(changefeed);
+    const previousCheckpoint = this.checkpoints.get(changefeed);
     this.checkpoints.set(changefeed, checkpoint);
-    if (fresh || before === undefined || checkpoint >= before) return;
-    const says = ['owner-writes.went-back', changefeed, before, checkpoint, process] as const;
+    if (fresh || previousCheckpoint === undefined || checkpoint >= previousCheckpoint) return;
+    const says = ['owner-writes.went-back', changefeed, previousCheckpoint, checkpoint, process] as const;
     report(this.violation(record, 0, 0, says));
   }
 }

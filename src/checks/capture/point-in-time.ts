@@ -48,11 +48,14 @@ class Past {
 
   /** Adds a version of the key, and drops the versions that no read at or after `horizon` can see. */
   write(key: number, { ts, value }: WriteProposal, horizon: Ts): void {
-    const before = this.versions.get(key) ?? [];
-    const index = before.findLastIndex((each) => each.ts <= ts) + 1;
-    const all = before.toSpliced(index, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
-    const old = all.findLastIndex((each) => each.ts <= horizon);
-    this.versions.set(key, old > 0 ? all.slice(old) : all);
+    const previousVersions = this.versions.get(key) ?? [];
+    const index = previousVersions.findLastIndex((each) => each.ts <= ts) + 1;
+    const allVersions = previousVersions.toSpliced(index, 0, {
+      ts,
+      code: value === null ? 0 : hash32(value) + 1,
+    });
+    const horizonIndex = allVersions.findLastIndex((each) => each.ts <= horizon);
+    this.versions.set(key, horizonIndex > 0 ? allVersions.slice(horizonIndex) : allVersions);
   }
 
   replace(key: number, code: number): void {
@@ -171,20 +174,20 @@ class PointInTime extends CheckBase {
   /** Records a write, and re-checks each syncpoint or recovery whose snapshot it changes by being at or below that snapshot's timestamp. */
   private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (!isRecordKey(write.key)) return;
-    const side = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
+    const tsField = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
     (write.cluster === 'upstream' ? this.upstream : this.downstream).write(
       this.keys.idOf(write.key),
       write,
-      this.horizon(side),
+      this.horizon(tsField),
     );
     for (const claim of [...this.points.values(), this.recovered ?? []].flat())
-      if (write.ts <= claim[side]) this.compare(claim, [write.key], applied, report);
+      if (write.ts <= claim[tsField]) this.compare(claim, [write.key], applied, report);
   }
 
   private onRedo({ changefeed, claimedTs: before }: EventOf<'recovery.began'>): void {
-    const after = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
+    const lastPrimaryTs = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
     const cause = this.forfeited.command('recover');
-    if (cause !== null) this.overtaken = [...this.overtaken, { after, before, cause }];
+    if (cause !== null) this.overtaken = [...this.overtaken, { after: lastPrimaryTs, before, cause }];
   }
 
   /**
@@ -231,14 +234,14 @@ class PointInTime extends CheckBase {
 
   /** Returns the earliest timestamp that a syncpoint or a recovery can still refer to, on the upstream or the downstream side. */
   private horizon(side: keyof SyncpointPair): Ts {
-    let horizon = TS_MAX;
+    let horizonTs = TS_MAX;
     for (const { id, syncpointIntervalUs, redo } of this.changefeeds) {
       if (syncpointIntervalUs !== undefined)
-        horizon = minTs(horizon, this.points.get(id)?.[0]?.[side] ?? TS_ZERO);
+        horizonTs = minTs(horizonTs, this.points.get(id)?.[0]?.[side] ?? TS_ZERO);
       if (redo !== undefined && side === 'primaryTs')
-        horizon = minTs(horizon, this.logged.get(id) ?? TS_ZERO);
+        horizonTs = minTs(horizonTs, this.logged.get(id) ?? TS_ZERO);
     }
-    return horizon;
+    return horizonTs;
   }
 
   private records(): readonly string[] {
@@ -253,13 +256,13 @@ class PointInTime extends CheckBase {
   ): void {
     const plannedFeed = this.changefeeds.find(({ id }) => id === changefeed);
     // Compare only the keys that the changefeed replicates, and leave out tables that were dropped or truncated before `primaryTs`.
-    const expected = keys.filter(
+    const expectedKeys = keys.filter(
       (key) =>
         (plannedFeed === undefined || changefeedCoversChange(plannedFeed, key, primaryTs, this.replicated)) &&
         !this.writes.isLate(key, primaryTs),
     );
-    this.evaluations += expected.length;
-    const differing = expected
+    this.evaluations += expectedKeys.length;
+    const differingKeys = expectedKeys
       .filter(
         (key) =>
           this.upstream.codeAt(this.keys.idOf(key), primaryTs) !==
@@ -267,11 +270,13 @@ class PointInTime extends CheckBase {
       )
       .toSorted()
       .map((key) => ({ key }));
-    const redo = this.overtaken.find(({ after, before }) => after < primaryTs && primaryTs < before)?.cause;
+    const overtakingCause = this.overtaken.find(
+      ({ after, before }) => after < primaryTs && primaryTs < before,
+    )?.cause;
     const groups = this.forfeited.splitByCause(
       this.id,
-      differing,
-      ({ key }) => redo ?? this.forfeited.secondWriterOf(key),
+      differingKeys,
+      ({ key }) => overtakingCause ?? this.forfeited.secondWriterOf(key),
     );
     for (const { cause, wrong } of groups) {
       const says = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;

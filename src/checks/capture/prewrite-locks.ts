@@ -33,8 +33,8 @@ export class PrewriteLocks {
         if (this.locks.get(key)?.startTs === startTs) this.locks.delete(key);
       } else if (this.locks.get(key)?.startTs !== startTs) {
         const { ttlMs, primary } = step;
-        const until = applied.at + ttlMs * US_PER_MS;
-        this.locks.set(key, { key, primary, startTs, since: applied.at, until, ttlMs });
+        const expiresAt = applied.at + ttlMs * US_PER_MS;
+        this.locks.set(key, { key, primary, startTs, since: applied.at, until: expiresAt, ttlMs });
       }
     });
   }

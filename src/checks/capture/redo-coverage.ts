@@ -153,8 +153,8 @@ class RedoCoverage extends CheckBase {
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: ReportViolation): void {
     log.resolved = maxTs(log.resolved, resolved);
     this.evaluations++;
-    const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
-    for (const [name] of passed) log.unlogged.delete(name);
+    const overdueWrites = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
+    for (const [name] of overdueWrites) log.unlogged.delete(name);
     const jobs = this.writes.catalogue.jobs
       .filter(
         (job) => job.ts > log.jobsTs && job.ts <= resolved && this.replicated.job(log.changefeed.id, job),
@@ -162,7 +162,7 @@ class RedoCoverage extends CheckBase {
       .map(({ version, ts }) => ({ key: ddlJobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
-    const missingChange = [...passed.map(([, row]) => row), ...jobs].find(
+    const missingChange = [...overdueWrites.map(([, row]) => row), ...jobs].find(
       ({ key, ts }) =>
         ts > log.checkpoint &&
         !this.writes.isLate(key, ts) &&
@@ -186,12 +186,12 @@ class RedoCoverage extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    const newest = files.get(path);
-    if (newest === undefined) return;
+    const newestTs = files.get(path);
+    if (newestTs === undefined) return;
     files.delete(path);
     this.evaluations++;
-    if (newest > checkpoint)
-      report(this.violation(record, 0, 0, ['redo-coverage.deleted', path, newest, checkpoint]));
+    if (newestTs > checkpoint)
+      report(this.violation(record, 0, 0, ['redo-coverage.deleted', path, newestTs, checkpoint]));
   }
 }
 

@@ -54,12 +54,12 @@ const INFO = {
  * The longest that the resolved ts of a healthy Region may stall: timestamps are cached 3 s ahead, rounds run every second, and messages
  * take time.
  */
-const BOUND_US = 4_500_000;
+const STALL_LIMIT_US = 4_500_000;
 /**
  * A pending write on a store, a lock in a Region, or silence from PD counts as the cause of a stalled resolved ts once it has lasted longer
  * than this. How long such a lock lasts is checked separately.
  */
-const RECENT_US = US_PER_S;
+const BLOCKER_AGE_MIN_US = US_PER_S;
 
 interface Subscription {
   readonly store: StoreId;
@@ -171,9 +171,10 @@ class ResolvedTsProgress extends CheckBase {
         return;
       case 'raw.proposed':
         if (event.cluster === 'upstream') {
-          let list = this.inFlight.get(event.store);
-          if (list === undefined) this.inFlight.set(event.store, (list = new InFlightMap<number, SimTime>()));
-          list.set(entryOf(event.region, event.index), at);
+          let inFlightWrites = this.inFlight.get(event.store);
+          if (inFlightWrites === undefined)
+            this.inFlight.set(event.store, (inFlightWrites = new InFlightMap<number, SimTime>()));
+          inFlightWrites.set(entryOf(event.region, event.index), at);
         }
         return;
       case 'raw.refused':
@@ -235,7 +236,7 @@ class ResolvedTsProgress extends CheckBase {
 
   private onGranted({ to, cluster }: EventOf<'tso.granted'>, at: SimTime): void {
     if (cluster === 'upstream') {
-      if (at - this.anyGrantedAt > RECENT_US) this.pdBackAt = at;
+      if (at - this.anyGrantedAt > BLOCKER_AGE_MIN_US) this.pdBackAt = at;
       this.anyGrantedAt = at;
       if (to.startsWith('client-')) this.clientGrantedAt = at;
     }
@@ -253,15 +254,15 @@ class ResolvedTsProgress extends CheckBase {
   }
 
   private onApplied(event: EventOf<'raft.applied'>, at: SimTime): void {
-    const list = this.inFlight.get(event.store);
-    if (list === undefined || list.size === 0) return;
-    this.noticeSlowWrites(event.store, list, at);
-    for (let i = 0; i < event.terms.length; i++) list.delete(entryOf(event.region, event.from + i));
+    const inFlightWrites = this.inFlight.get(event.store);
+    if (inFlightWrites === undefined || inFlightWrites.size === 0) return;
+    this.noticeSlowWrites(event.store, inFlightWrites, at);
+    for (let i = 0; i < event.terms.length; i++) inFlightWrites.delete(entryOf(event.region, event.from + i));
   }
 
   private noticeSlowWrites(store: StoreId, list: InFlightMap<number, SimTime>, at: SimTime): void {
     for (const oldest of list.values()) {
-      if (at - oldest > RECENT_US) this.storeCalmSince.set(store, at);
+      if (at - oldest > BLOCKER_AGE_MIN_US) this.storeCalmSince.set(store, at);
       return;
     }
   }
@@ -296,27 +297,27 @@ class ResolvedTsProgress extends CheckBase {
     report: ReportViolation,
   ): void {
     const { at } = record;
-    this.noticeSlowWrites(store, this.inFlight.get(store) ?? NONE, at);
+    this.noticeSlowWrites(store, this.inFlight.get(store) ?? NO_WRITES, at);
     const grantedAt = Math.max(this.grantedAt.get(store) ?? -Infinity, this.clientGrantedAt);
-    if (at - grantedAt > RECENT_US || this.seeksPd(store)) this.storeCalmSince.set(store, at);
+    if (at - grantedAt > BLOCKER_AGE_MIN_US || this.seeksPd(store)) this.storeCalmSince.set(store, at);
     const leader = this.leaders.get(region);
     if (this.subscriptions.size === 0 || leader === undefined || !this.isCalm(store, leader.since, at))
       return;
     const isUpstream = !this.downstreamStores.includes(store);
     const lock = this.oldestLockOf(region, isUpstream);
-    const locked = lock !== null && at - lock.since > RECENT_US;
+    const hasOldLock = lock !== null && at - lock.since > BLOCKER_AGE_MIN_US;
     for (const [name, each] of this.subscriptions) {
       if (each.store !== store || each.region !== region || each.since === null) continue;
       this.evaluations++;
-      if (!locked && !this.isCalm(store, each.since, at)) continue;
+      if (!hasOldLock && !this.isCalm(store, each.since, at)) continue;
       this.subscriptions.set(name, { ...each, since: at });
-      if (locked) {
+      if (hasOldLock) {
         if (isUpstream) this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
         continue;
       }
       // Excuse the stall if a CheckLeader round may be waiting for its timeout. Such a round may have begun just before the last resolved
       // ts was published.
-      if (this.silent.delayRoundOf(store, each.since - RECENT_US, this.newestRegion)) continue;
+      if (this.silent.delayRoundOf(store, each.since - BLOCKER_AGE_MIN_US, this.newestRegion)) continue;
       const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, says));
     }
@@ -356,8 +357,9 @@ class ResolvedTsProgress extends CheckBase {
     this.calmSince = at;
     this.silent.onProcess(storeName(process), kind === 'process.paused');
     const store = storeOf(process);
-    const others = this.down.filter((each) => each !== store);
-    this.down = kind === 'process.crashed' || kind === 'process.paused' ? [...others, store] : others;
+    const otherDownStores = this.down.filter((each) => each !== store);
+    this.down =
+      kind === 'process.crashed' || kind === 'process.paused' ? [...otherDownStores, store] : otherDownStores;
     if (kind !== 'process.crashed') return;
     // A crashed store's connections break, which notifies every subscriber. The store may come back without a single peer.
     for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
@@ -372,11 +374,11 @@ class ResolvedTsProgress extends CheckBase {
    * leader's store is down or paused.
    */
   private ledSince(key: string): SimTime {
-    const encoded = encodeRawKey(key);
+    const encodedKey = encodeRawKey(key);
     let [holder, version] = [0, -1];
     for (let region = 1; region <= this.newestRegion; region++) {
       const range = this.ranges.get(region);
-      if (range !== undefined && range.version > version && rangeContains(range, encoded))
+      if (range !== undefined && range.version > version && rangeContains(range, encodedKey))
         [holder, version] = [region, range.version];
     }
     const leader = this.leaders.get(holder);
@@ -384,11 +386,11 @@ class ResolvedTsProgress extends CheckBase {
   }
 
   /** True if nothing has disturbed the store for longer than `boundUs`, counted from `since` at the earliest. */
-  private isCalm(store: StoreId, since: SimTime, at: SimTime, boundUs = BOUND_US): boolean {
+  private isCalm(store: StoreId, since: SimTime, at: SimTime, boundUs = STALL_LIMIT_US): boolean {
     if (this.faults > 0) return false;
     const storeCalm = this.storeCalmSince.get(store) ?? 0;
-    const begin = Math.max(since, this.calmSince, storeCalm);
-    return at - begin > boundUs;
+    const countedSince = Math.max(since, this.calmSince, storeCalm);
+    return at - countedSince > boundUs;
   }
 
   private end(name: string): void {
@@ -397,7 +399,7 @@ class ResolvedTsProgress extends CheckBase {
   }
 }
 
-const NONE = new InFlightMap<number, SimTime>();
+const NO_WRITES = new InFlightMap<number, SimTime>();
 
 function nameOf(event: {
   readonly store: StoreId;

@@ -33,7 +33,15 @@ interface RegionView {
   readonly stores: readonly StoreId[];
 }
 
-const UNKNOWN: RegionView = { peer: 0, leader: false, term: 0, lead: 0, confVer: 0, version: 0, stores: [] };
+const UNKNOWN_REGION_VIEW: RegionView = {
+  peer: 0,
+  leader: false,
+  term: 0,
+  lead: 0,
+  confVer: 0,
+  version: 0,
+  stores: [],
+};
 
 interface Grant {
   readonly last: Ts;
@@ -72,7 +80,7 @@ class ResolvedTsQuorum extends CheckBase {
         return;
       }
       case 'region.destroyed':
-        this.change(event, UNKNOWN, record.at);
+        this.change(event, UNKNOWN_REGION_VIEW, record.at);
         return;
       case 'cdc.resolved':
         this.onResolved(event, record, report);
@@ -90,8 +98,8 @@ class ResolvedTsQuorum extends CheckBase {
   }
 
   private onGranted(grant: Grant): void {
-    const newest = this.grants.at(-1);
-    if (newest === undefined || grant.last > newest.last) this.grants = append(this.grants, grant);
+    const newestGrant = this.grants.at(-1);
+    if (newestGrant === undefined || grant.last > newestGrant.last) this.grants = append(this.grants, grant);
   }
 
   private change(
@@ -99,13 +107,16 @@ class ResolvedTsQuorum extends CheckBase {
     changes: Partial<RegionView>,
     at: SimTime,
   ): void {
-    const before = this.views.get(region) ?? new Map<StoreId, RegionView>();
+    const previousViews = this.views.get(region) ?? new Map<StoreId, RegionView>();
     // Before recording the change, note the time for each leader that a majority still followed until now.
-    for (const [candidate, view] of before) {
-      if (!view.leader || !hasMajority(before, candidate)) continue;
+    for (const [candidate, view] of previousViews) {
+      if (!view.leader || !hasMajority(previousViews, candidate)) continue;
       this.lastQuorumAt.set(region, new Map([...(this.lastQuorumAt.get(region) ?? [])]).set(candidate, at));
     }
-    this.views.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...changes }));
+    this.views.set(
+      region,
+      new Map(previousViews).set(store, { ...(previousViews.get(store) ?? UNKNOWN_REGION_VIEW), ...changes }),
+    );
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
@@ -120,8 +131,8 @@ class ResolvedTsQuorum extends CheckBase {
       if (hasMajority(views, store)) continue;
       const agreedAt = this.lastQuorumAt.get(region)?.get(store) ?? -1;
       if (agreedAt >= grantedAt) continue;
-      const moments = [grantedAt, agreedAt] as const;
-      const says = ['resolved-ts-quorum.no-majority', region, store, ts, ...moments] as const;
+      const grantAndAgreeTimes = [grantedAt, agreedAt] as const;
+      const says = ['resolved-ts-quorum.no-majority', region, store, ts, ...grantAndAgreeTimes] as const;
       report(this.violation(record, region, store, says));
     }
   }
@@ -146,13 +157,13 @@ class ResolvedTsQuorum extends CheckBase {
 function hasMajority(views: ReadonlyMap<StoreId, RegionView>, store: StoreId): boolean {
   const storeView = views.get(store);
   if (storeView === undefined || !storeView.leader) return false;
-  let agreeing = 0;
+  let agreeingCount = 0;
   for (const member of storeView.stores) {
     const view = views.get(member);
     if (view === undefined || view.term !== storeView.term || view.lead !== storeView.peer) continue;
-    if (view.confVer === storeView.confVer && view.version === storeView.version) agreeing++;
+    if (view.confVer === storeView.confVer && view.version === storeView.version) agreeingCount++;
   }
-  return agreeing * 2 >= storeView.stores.length && agreeing > 0;
+  return agreeingCount * 2 >= storeView.stores.length && agreeingCount > 0;
 }
 
 /** Appends a grant without mutating the list, which clones of the check share. Drops the older half once the list has 4,096 grants. */

@@ -143,8 +143,8 @@ class ResolvedTsSafety extends CheckBase {
   private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     if (applied.store !== write.store) {
-      const list = nested(this.unappliedWrites, write.region);
-      list.set(write.index, [...(list.get(write.index) ?? []), write]);
+      const regionProposals = nested(this.unappliedWrites, write.region);
+      regionProposals.set(write.index, [...(regionProposals.get(write.index) ?? []), write]);
     }
     this.judge(this.claims, write, applied, applied.store, report);
   }
@@ -154,10 +154,10 @@ class ResolvedTsSafety extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    const list = this.unappliedWrites.get(event.region);
-    if (list === undefined || list.size === 0) return;
+    const regionProposals = this.unappliedWrites.get(event.region);
+    if (regionProposals === undefined || regionProposals.size === 0) return;
     const end = event.from + event.terms.length - 1;
-    for (const [index, writes] of [...list]) {
+    for (const [index, writes] of [...regionProposals]) {
       if (index < event.from || index > end) continue;
       const remainingWrites: WriteProposal[] = [];
       for (const write of writes) {
@@ -165,8 +165,8 @@ class ResolvedTsSafety extends CheckBase {
         if (write.store !== event.store) remainingWrites.push(write);
         else if (claims !== undefined) this.judge(claims, write, record, event.store, report);
       }
-      if (remainingWrites.length === 0) list.delete(index);
-      else list.set(index, remainingWrites);
+      if (remainingWrites.length === 0) regionProposals.delete(index);
+      else regionProposals.set(index, remainingWrites);
     }
   }
 
@@ -182,20 +182,20 @@ class ResolvedTsSafety extends CheckBase {
     this.evaluations++;
     if (write.ts > claim.ts) return;
     const lateWriteDetails = [write.region, write.key, write.ts, store] as const;
-    const promise = [claim.store, claim.ts, claim.region, claim.at] as const;
-    const says = ['resolved-ts-safety.late-write', ...lateWriteDetails, ...promise] as const;
+    const claimDetails = [claim.store, claim.ts, claim.region, claim.at] as const;
+    const says = ['resolved-ts-safety.late-write', ...lateWriteDetails, ...claimDetails] as const;
     report(this.violation(where, write.region, claim.store, says));
   }
 
   /** Stops waiting for a store to apply its own proposals up to index `upTo`, after a snapshot, a restart or the peer's removal. */
   private dropBehind(region: RegionId, store: StoreId, upTo: number): void {
-    const list = this.unappliedWrites.get(region);
-    if (list === undefined) return;
-    for (const [index, writes] of [...list]) {
+    const regionProposals = this.unappliedWrites.get(region);
+    if (regionProposals === undefined) return;
+    for (const [index, writes] of [...regionProposals]) {
       if (index > upTo) continue;
       const remainingWrites = writes.filter((write) => write.store !== store);
-      if (remainingWrites.length === 0) list.delete(index);
-      else list.set(index, remainingWrites);
+      if (remainingWrites.length === 0) regionProposals.delete(index);
+      else regionProposals.set(index, remainingWrites);
     }
   }
 
@@ -224,8 +224,8 @@ class ResolvedTsSafety extends CheckBase {
       return;
     }
     const { region, store, requestId } = event;
-    const past = subscription?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
-    const state: SubscriptionState = [subscription === undefined ? 'subscription.unknown' : past];
+    const pastEventKind = subscription?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
+    const state: SubscriptionState = [subscription === undefined ? 'subscription.unknown' : pastEventKind];
     const says = ['resolved-ts-safety.initialized', region, store, requestId, state] as const;
     report(this.violation(record, region, store, says));
   }
@@ -288,12 +288,12 @@ function nameOf(region: RegionId, requestId: number): string {
 }
 
 function nested<K, L, V>(map: Map<K, Map<L, V>>, key: K): Map<L, V> {
-  let inner = map.get(key);
-  if (inner === undefined) {
-    inner = new Map();
-    map.set(key, inner);
+  let innerMap = map.get(key);
+  if (innerMap === undefined) {
+    innerMap = new Map();
+    map.set(key, innerMap);
   }
-  return inner;
+  return innerMap;
 }
 
 export const resolvedTsSafetyCheck: CheckSpec = { ...INFO, create: (shared) => new ResolvedTsSafety(shared) };

@@ -66,7 +66,7 @@ interface Recent {
   forgotten: number;
 }
 
-const NOTHING: Recent = { writes: [], forgotten: 0 };
+const NO_RECENT_WRITES: Recent = { writes: [], forgotten: 0 };
 
 class SnapshotCut extends CheckBase {
   private readonly writes: AppliedWriteTracker;
@@ -159,11 +159,16 @@ class SnapshotCut extends CheckBase {
     const name = nameOf(event);
     const subscription = this.subscriptions.get(name);
     if (subscription === undefined) return;
-    const { writes, forgotten } = this.recent.get(event.region) ?? NOTHING;
+    const { writes, forgotten } = this.recent.get(event.region) ?? NO_RECENT_WRITES;
     // Another store may already have applied entries beyond this store's snapshot.
-    const expected = writes.filter((write) => write.index > event.index && wants(subscription, write));
-    const partial = event.index < forgotten;
-    this.subscriptions.set(name, { ...subscription, cut: event.index, partial, expected });
+    const expectedWrites = writes.filter((write) => write.index > event.index && wants(subscription, write));
+    const isPartial = event.index < forgotten;
+    this.subscriptions.set(name, {
+      ...subscription,
+      cut: event.index,
+      partial: isPartial,
+      expected: expectedWrites,
+    });
   }
 
   private onDelta(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
@@ -175,14 +180,14 @@ class SnapshotCut extends CheckBase {
       (write) => write.ts === event.ts && write.key === event.key,
     );
     if (index !== 0) {
-      const skipped = subscription.expected[0];
+      const skippedWrite = subscription.expected[0];
       const { region, requestId, store, key, ts } = event;
-      const sent = [region, requestId, store, key, ts] as const;
-      const unexpected = subscription.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
+      const sentDetails = [region, requestId, store, key, ts] as const;
+      const violationId = subscription.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
       const says: ViolationStatement =
-        index > 0 && skipped !== undefined
-          ? ['snapshot-cut.out-of-order', ...sent, skipped.key, skipped.ts]
-          : [unexpected, ...sent];
+        index > 0 && skippedWrite !== undefined
+          ? ['snapshot-cut.out-of-order', ...sentDetails, skippedWrite.key, skippedWrite.ts]
+          : [violationId, ...sentDetails];
       if (index > 0 || !subscription.partial) report(this.violation(record, region, store, says));
     }
     subscription.expected.splice(0, index + 1);
@@ -193,15 +198,26 @@ class SnapshotCut extends CheckBase {
     for (let i = 0; i < regions.length; i++) {
       const subscription = { store, region: regions[i] as RegionId, requestId: requestIds[i] as number };
       const name = nameOf(subscription);
-      const known = this.subscriptions.get(name);
-      if (known === undefined) continue;
+      const knownSubscription = this.subscriptions.get(name);
+      if (knownSubscription === undefined) continue;
       this.evaluations++;
-      const late = known.expected.find((write) => write.ts <= ts);
-      if (late === undefined) continue;
+      const lateWrite = knownSubscription.expected.find((write) => write.ts <= ts);
+      if (lateWrite === undefined) continue;
       const { region, requestId } = subscription;
-      const says = ['snapshot-cut.not-sent', region, requestId, store, ts, late.key, late.ts] as const;
+      const says = [
+        'snapshot-cut.not-sent',
+        region,
+        requestId,
+        store,
+        ts,
+        lateWrite.key,
+        lateWrite.ts,
+      ] as const;
       report(this.violation(record, region, store, says));
-      this.subscriptions.set(name, { ...known, expected: known.expected.filter((write) => write.ts > ts) });
+      this.subscriptions.set(name, {
+        ...knownSubscription,
+        expected: knownSubscription.expected.filter((write) => write.ts > ts),
+      });
     }
   }
 

@@ -58,9 +58,9 @@ class SingleWriter extends CheckBase {
       if (this.sent.size > KEPT_MAX) this.forgetOldest();
     } else if (event.kind === 'span.table-state' && event.state === 'Replicating') {
       const span = `${event.changefeed} ${event.span}`;
-      const turn = (this.holders.get(span) ?? 0) + 1;
-      this.holders.set(span, turn);
-      this.turns.set(`${span} ${event.capture}`, turn);
+      const holderGeneration = (this.holders.get(span) ?? 0) + 1;
+      this.holders.set(span, holderGeneration);
+      this.turns.set(`${span} ${event.capture}`, holderGeneration);
     }
   }
 

@@ -58,9 +58,9 @@ class SinkOrder extends CheckBase {
   }
 
   private begin(name: string): Pipeline {
-    const fresh: Pipeline = { resolved: 0 as Ts, written: new Map() };
-    this.pipelines.set(name, fresh);
-    return fresh;
+    const newPipeline: Pipeline = { resolved: 0 as Ts, written: new Map() };
+    this.pipelines.set(name, newPipeline);
+    return newPipeline;
   }
 
   private onWrote(
@@ -72,12 +72,14 @@ class SinkOrder extends CheckBase {
     const pipeline = this.pipelines.get(nameOf(event));
     if (pipeline === undefined) return;
     this.evaluations++;
-    const what = [capture, key, ts, span] as const;
+    const writeDetails = [capture, key, ts, span] as const;
     if (ts > pipeline.resolved)
-      report(this.violation(record, 0, 0, ['sink-order.beyond-resolved', ...what, pipeline.resolved]));
-    const newest = pipeline.written.get(key);
-    if (newest !== undefined && ts < newest)
-      report(this.violation(record, 0, 0, ['sink-order.older', ...what, newest]));
+      report(
+        this.violation(record, 0, 0, ['sink-order.beyond-resolved', ...writeDetails, pipeline.resolved]),
+      );
+    const newestWrittenTs = pipeline.written.get(key);
+    if (newestWrittenTs !== undefined && ts < newestWrittenTs)
+      report(this.violation(record, 0, 0, ['sink-order.older', ...writeDetails, newestWrittenTs]));
     else pipeline.written.set(key, ts);
   }
 }

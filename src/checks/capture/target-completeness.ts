@@ -147,12 +147,12 @@ class TargetCompleteness extends CheckBase {
     return this.targets()
       .filter(({ changefeed }) => this.expectedChanges.get(changefeed)?.range !== null)
       .map(({ changefeed, missing, stale, extra }) => {
-        const overtaken = [...(this.expectedChanges.get(changefeed)?.overtaken.values() ?? [])];
+        const overtakenTimestamps = [...(this.expectedChanges.get(changefeed)?.overtaken.values() ?? [])];
         return {
           changefeed,
           lacking: missing + stale + extra,
-          ...(overtaken.length > 0 && {
-            overtaken: { keys: overtaken.length, oldestTs: overtaken.reduce(minTs) },
+          ...(overtakenTimestamps.length > 0 && {
+            overtaken: { keys: overtakenTimestamps.length, oldestTs: overtakenTimestamps.reduce(minTs) },
           }),
         };
       });
@@ -273,16 +273,16 @@ class TargetCompleteness extends CheckBase {
       this.keys,
     );
     this.expectedChanges.set(changefeed, expected);
-    const before = this.undeliveredByTarget.get(sinkTargetOf(sink));
-    if (before === undefined || before.range === null) return;
-    const { range } = before;
+    const undeliveredChanges = this.undeliveredByTarget.get(sinkTargetOf(sink));
+    if (undeliveredChanges === undefined || undeliveredChanges.range === null) return;
+    const { range } = undeliveredChanges;
     this.undeliveredByTarget.delete(sinkTargetOf(sink));
-    expected.expected = before.expected.filter(
+    expected.expected = undeliveredChanges.expected.filter(
       ({ key }) => rangeContains(range, encodeRawKey(key)) && (!expected.tablesOnly || isRowKey(key)),
     );
-    expected.there = before.there;
-    expected.shown = before.shown;
-    expected.firstStartTs = before.firstStartTs ?? before.startTs;
+    expected.there = undeliveredChanges.there;
+    expected.shown = undeliveredChanges.shown;
+    expected.firstStartTs = undeliveredChanges.firstStartTs ?? undeliveredChanges.startTs;
   }
 
   private end(changefeed: ChangefeedId): void {

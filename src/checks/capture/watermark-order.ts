@@ -42,23 +42,23 @@ class WatermarkOrder extends CheckBase {
     }
     const { changefeed } = event;
     if (!this.changefeeds.includes(changefeed)) return;
-    const below = (checkpoint: Ts, resolved: Ts): void => {
+    const checkNotAbove = (checkpoint: Ts, resolved: Ts): void => {
       this.evaluations++;
       if (checkpoint > resolved)
         report(this.violation(record, 0, 0, ['watermark-order.ahead', changefeed, checkpoint, resolved]));
     };
-    const rises = (watermark: string, ts: Ts): void => {
-      const before = this.marks.get(`${changefeed} ${watermark}`) ?? TS_ZERO;
+    const checkMonotonic = (watermark: string, ts: Ts): void => {
+      const previousTs = this.marks.get(`${changefeed} ${watermark}`) ?? TS_ZERO;
       this.marks.set(`${changefeed} ${watermark}`, ts);
       this.evaluations++;
-      if (ts < before)
+      if (ts < previousTs)
         report(
-          this.violation(record, 0, 0, ['watermark-order.went-back', changefeed, watermark, before, ts]),
+          this.violation(record, 0, 0, ['watermark-order.went-back', changefeed, watermark, previousTs, ts]),
         );
     };
     // A deposed TiCDC owner may learn late that its last write succeeded, and so trace an old watermark. That is harmless, because readers
     // take the largest value.
-    const deposed = this.owner.revision > 0 && record.by !== this.owner.process;
+    const isFormerOwner = this.owner.revision > 0 && record.by !== this.owner.process;
     switch (event.kind) {
       case 'changefeed.state-changed':
         // Stop checking a removed changefeed: a later one of the same name has neither syncpoints nor a redo log.
@@ -68,24 +68,24 @@ class WatermarkOrder extends CheckBase {
         this.marks.set(`${changefeed} ${event.capture} ${event.span}`, event.ts);
         return;
       case 'sink.flushed':
-        below(event.ts, this.marks.get(`${changefeed} ${event.capture} ${event.span}`) ?? TS_ZERO);
+        checkNotAbove(event.ts, this.marks.get(`${changefeed} ${event.capture} ${event.span}`) ?? TS_ZERO);
         return;
       case 'changefeed.persisted':
         // A new etcd leader traces the last writes again. Skip those repeats.
         if (event.revision <= this.revision) return;
         this.revision = event.revision;
         if (event.fresh) this.marks.delete(`${changefeed} resolved ts`);
-        below(event.checkpoint, event.resolved);
-        rises('resolved ts', event.resolved);
+        checkNotAbove(event.checkpoint, event.resolved);
+        checkMonotonic('resolved ts', event.resolved);
         return;
       case 'redo.durable':
-        below(event.checkpoint, event.resolved);
-        if (deposed) return;
-        rises('redo checkpoint', event.checkpoint);
-        rises('redo resolved ts', event.resolved);
+        checkNotAbove(event.checkpoint, event.resolved);
+        if (isFormerOwner) return;
+        checkMonotonic('redo checkpoint', event.checkpoint);
+        checkMonotonic('redo resolved ts', event.resolved);
         return;
       case 'syncpoint.written':
-        if (!deposed) rises('syncpoint', event.primaryTs);
+        if (!isFormerOwner) checkMonotonic('syncpoint', event.primaryTs);
     }
   }
 

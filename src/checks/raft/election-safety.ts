@@ -42,18 +42,18 @@ class ElectionSafety extends CheckBase {
   }
 
   private onLeader(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: ReportViolation): void {
-    let terms = this.leaders.get(event.region);
-    if (terms === undefined) {
-      terms = new Map();
-      this.leaders.set(event.region, terms);
+    let leadersByTerm = this.leaders.get(event.region);
+    if (leadersByTerm === undefined) {
+      leadersByTerm = new Map();
+      this.leaders.set(event.region, leadersByTerm);
     }
     this.evaluations++;
-    const other = terms.get(event.term);
-    if (other === undefined) {
-      terms.set(event.term, { store: event.store, peer: event.peer });
-    } else if (other.peer !== event.peer || other.store !== event.store) {
+    const otherLeader = leadersByTerm.get(event.term);
+    if (otherLeader === undefined) {
+      leadersByTerm.set(event.term, { store: event.store, peer: event.peer });
+    } else if (otherLeader.peer !== event.peer || otherLeader.store !== event.store) {
       const { region, store, term } = event;
-      const stores = [Math.min(other.store, store), Math.max(other.store, store)] as const;
+      const stores = [Math.min(otherLeader.store, store), Math.max(otherLeader.store, store)] as const;
       const says = ['election-safety.two-leaders', region, ...stores, term] as const;
       report(this.violation(record, region, store, says));
     }
@@ -69,8 +69,8 @@ class ElectionSafety extends CheckBase {
     this.evaluations++;
     if (leader.peer === event.lead) return;
     const { region, store, lead, term } = event;
-    const elected = [leader.peer, leader.store] as const;
-    const says = ['election-safety.other-leader', region, store, lead, term, ...elected] as const;
+    const leaderDetails = [leader.peer, leader.store] as const;
+    const says = ['election-safety.other-leader', region, store, lead, term, ...leaderDetails] as const;
     report(this.violation(record, region, store, says));
   }
 }

@@ -115,28 +115,28 @@ class LeaderCompleteness extends CheckBase {
       region.leader = { store: event.store, term: event.term };
     }
     const log = this.logs.of(event.region, event.store);
-    let compared = false;
+    let hasCompared = false;
     for (const run of ascending(region.committed)) {
       if (run.committedIn >= event.term) continue;
-      compared = true;
-      const missing = firstMissing(log, run);
-      if (missing === 0) continue;
+      hasCompared = true;
+      const missingIndex = firstMissing(log, run);
+      if (missingIndex === 0) continue;
       this.evaluations++;
-      const entry = [missing, run.term, run.committedIn] as const;
+      const entry = [missingIndex, run.term, run.committedIn] as const;
       const leader = [event.region, event.store, event.term] as const;
       const says = ['leader-completeness.leader-lacks', ...leader, ...entry] as const;
       report(this.violation(record, event.region, event.store, says));
       return;
     }
-    if (compared) this.evaluations++;
+    if (hasCompared) this.evaluations++;
   }
 
   private onCommitted(event: EventOf<'raft.committed'>, record: TraceRecord, report: ReportViolation): void {
     const region = this.regionOf(event.region);
     const { store, index } = event;
     const log = this.logs.of(event.region, store);
-    const before = this.commitOf.get(event.region, store) ?? 0;
-    this.commitOf.set(event.region, store, Math.max(before, index));
+    const previousCommit = this.commitOf.get(event.region, store) ?? 0;
+    this.commitOf.set(event.region, store, Math.max(previousCommit, index));
     // A bootstrapped or freshly split Region begins with a committed prefix that nobody appended.
     if (log.last === 0) return;
 
@@ -146,7 +146,7 @@ class LeaderCompleteness extends CheckBase {
       report(this.violation(record, event.region, store, says));
       return;
     }
-    const differs = this.firstDifference(region, log, before + 1, Math.min(index, region.last));
+    const differs = this.firstDifference(region, log, previousCommit + 1, Math.min(index, region.last));
     if (differs !== null) {
       const entry = [differs.index, log.termAt(differs.index), differs.term] as const;
       const says = ['leader-completeness.other-entry', event.region, store, ...entry] as const;
@@ -156,16 +156,16 @@ class LeaderCompleteness extends CheckBase {
     if (index <= region.last) return;
 
     const committedIn = Math.max(event.term, this.termOf.get(event.region, store) ?? 0);
-    const added = log.between(region.last + 1, index);
+    const addedRanges = log.between(region.last + 1, index);
     region.last = index;
     const leader = region.leader;
-    for (const run of added) {
+    for (const run of addedRanges) {
       extend(region, run, committedIn);
       if (leader === null || leader.store === store || leader.term < committedIn) continue;
       this.evaluations++;
-      const missing = firstMissing(this.logs.of(event.region, leader.store), run);
-      if (missing === 0) continue;
-      const entry = [missing, run.term, committedIn] as const;
+      const missingIndex = firstMissing(this.logs.of(event.region, leader.store), run);
+      if (missingIndex === 0) continue;
+      const entry = [missingIndex, run.term, committedIn] as const;
       const leaderAndTerm = [leader.store, leader.term] as const;
       const says = [
         'leader-completeness.leader-misses',

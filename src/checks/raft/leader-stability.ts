@@ -128,15 +128,19 @@ class LeaderCalm extends CheckBase {
   private onRole(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: ReportViolation): void {
     const { region, store, role, term } = event;
     if (role === 'candidate') this.onCandidate(event, record, report);
-    const old = this.leaders.get(region);
+    const oldLeader = this.leaders.get(region);
     if (role === 'leader') {
       this.lonely.delete(region);
-      if (old !== undefined && old.store !== store && !this.stopped.has(`store-${old.store}`)) {
+      if (
+        oldLeader !== undefined &&
+        oldLeader.store !== store &&
+        !this.stopped.has(`store-${oldLeader.store}`)
+      ) {
         // Give the old leader at least an election timeout to step down. A leader transfer is instant, but an old leader that does not hear
         // of it needs that long.
-        const tookUs = Math.max(this.electionUs, record.at - old.heardAt);
+        const tookUs = Math.max(this.electionUs, record.at - oldLeader.heardAt);
         const deadline = record.at + OVERLAP_FACTOR * tookUs;
-        this.replaced.set(region, { region, store: old.store, by: store, deadline });
+        this.replaced.set(region, { region, store: oldLeader.store, by: store, deadline });
       }
       this.leaders.set(region, { store, term, heardAt: record.at });
       return;
@@ -145,7 +149,7 @@ class LeaderCalm extends CheckBase {
       this.evaluations++;
       this.replaced.delete(region);
     }
-    if (old?.store === store) this.leaders.delete(region);
+    if (oldLeader?.store === store) this.leaders.delete(region);
   }
 
   private onCandidate(
@@ -155,10 +159,10 @@ class LeaderCalm extends CheckBase {
   ): void {
     const { region, store, term } = event;
     this.evaluations++;
-    const before = this.lonely.get(region);
+    const previousCandidacy = this.lonely.get(region);
     // A crash before the term is on disk undoes the candidacy, so the same term comes again.
-    if (before?.store === store && term <= before.newest) return;
-    const terms = before?.store === store ? before.terms + 1 : 1;
+    if (previousCandidacy?.store === store && term <= previousCandidacy.newest) return;
+    const terms = previousCandidacy?.store === store ? previousCandidacy.terms + 1 : 1;
     this.lonely.set(region, { store, terms, newest: term });
     if (terms !== LONELY_MAX + 1) return;
     report(this.violation(record, region, store, ['leader-calm.lonely', region, store, term, LONELY_MAX]));

@@ -81,9 +81,9 @@ class LeaseDisjoint extends CheckBase {
   private onRead(event: EventOf<'raft.lease-read'>, record: TraceRecord, report: ReportViolation): void {
     this.evaluations++;
     const { region, store, term } = event;
-    const merged = this.merged.get(region);
-    if (merged !== undefined) {
-      const says = ['lease-disjoint.merged', region, store, merged.store, merged.into] as const;
+    const mergeRecord = this.merged.get(region);
+    if (mergeRecord !== undefined) {
+      const says = ['lease-disjoint.merged', region, store, mergeRecord.store, mergeRecord.into] as const;
       report(this.violation(record, region, store, says));
       return;
     }

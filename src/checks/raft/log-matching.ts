@@ -107,20 +107,20 @@ class LogMatching extends CheckBase {
     }
     if (from <= first) this.first.set(event.region, from);
 
-    let before = log.termAt(from - 1);
+    let previousTerm = log.termAt(from - 1);
     for (let i = 0; i < terms.length; i++) {
       const term = terms[i] as number;
-      const entry: Entry = { term, digest: (digests[i] as number) | 0, before };
+      const entry: Entry = { term, digest: (digests[i] as number) | 0, before: previousTerm };
       const knownEntry = this.compare(event.region, from + i, entry);
       if (knownEntry !== null) {
-        const where = [event.region, store, from + i, term] as const;
+        const entryDetails = [event.region, store, from + i, term] as const;
         const says: ViolationStatement =
           knownEntry.digest === entry.digest
-            ? ['log-matching.other-past', ...where, before, knownEntry.before]
-            : ['log-matching.other-command', ...where];
+            ? ['log-matching.other-past', ...entryDetails, previousTerm, knownEntry.before]
+            : ['log-matching.other-command', ...entryDetails];
         report(this.violation(record, event.region, store, says));
       }
-      before = term;
+      previousTerm = term;
     }
   }
 
@@ -139,13 +139,16 @@ class LogMatching extends CheckBase {
         newest.set(index, term, knownEntry.digest, entry.before);
     } else {
       const others = this.others.get(region) ?? this.others.set(region, new Map());
-      const list = others.get(index) ?? [];
-      knownEntry = list.find((other) => other.term === entry.term);
+      const entriesAtIndex = others.get(index) ?? [];
+      knownEntry = entriesAtIndex.find((other) => other.term === entry.term);
       if (knownEntry === undefined && entry.term > term) {
-        others.set(index, [...list, { term, digest: newest.get(index, 1), before: newest.get(index, 2) }]);
+        others.set(index, [
+          ...entriesAtIndex,
+          { term, digest: newest.get(index, 1), before: newest.get(index, 2) },
+        ]);
         newest.set(index, entry.term, entry.digest, entry.before);
       } else if (knownEntry === undefined) {
-        others.set(index, [...list, entry]);
+        others.set(index, [...entriesAtIndex, entry]);
       }
     }
     if (knownEntry === undefined) return null;

@@ -42,14 +42,18 @@ class StateMachineSafety extends CheckBase {
         this.onSnapshot(event, record, report);
         return;
       case 'raft.recovered': {
-        const before = this.applied.get(event.region, event.store);
-        if (before !== undefined) {
+        const previousApplied = this.applied.get(event.region, event.store);
+        if (previousApplied !== undefined) {
           this.evaluations++;
-          if (event.applied > before) {
-            const applied = [event.applied, before] as const;
-            const where = [event.region, event.store] as const;
-            const says = ['state-machine-safety.restarted-ahead', ...where, ...applied] as const;
-            report(this.violation(record, ...where, says));
+          if (event.applied > previousApplied) {
+            const appliedIndexes = [event.applied, previousApplied] as const;
+            const regionAndStore = [event.region, event.store] as const;
+            const says = [
+              'state-machine-safety.restarted-ahead',
+              ...regionAndStore,
+              ...appliedIndexes,
+            ] as const;
+            report(this.violation(record, ...regionAndStore, says));
           }
           this.applied.set(event.region, event.store, event.applied);
         }
@@ -75,15 +79,15 @@ class StateMachineSafety extends CheckBase {
     if (terms.length === 0) return;
     const entries = this.entriesOf(event.region);
     const first = this.first.get(event.region) ?? this.first.set(event.region, from);
-    const before = this.applied.get(event.region, store);
+    const previousApplied = this.applied.get(event.region, store);
     // The first index that a peer applies must be the first that any peer of the Region applied, unless the peer began with a snapshot.
-    const expected = before === undefined ? first : before + 1;
+    const expectedIndex = previousApplied === undefined ? first : previousApplied + 1;
     this.evaluations++;
-    if (from !== expected) {
+    if (from !== expectedIndex) {
       const says: ViolationStatement =
-        from > expected
-          ? ['state-machine-safety.skipped', event.region, store, expected, from - 1, from]
-          : ['state-machine-safety.out-of-order', event.region, store, from, expected];
+        from > expectedIndex
+          ? ['state-machine-safety.skipped', event.region, store, expectedIndex, from - 1, from]
+          : ['state-machine-safety.out-of-order', event.region, store, from, expectedIndex];
       report(this.violation(record, event.region, store, says));
     }
     for (let i = 0; i < terms.length; i++) {
@@ -115,12 +119,18 @@ class StateMachineSafety extends CheckBase {
   ): void {
     const entries = this.entriesOf(event.region);
     const { store, index, term } = event;
-    const before = this.applied.get(event.region, store);
+    const previousApplied = this.applied.get(event.region, store);
     this.applied.set(event.region, store, index);
-    if (before !== undefined) {
+    if (previousApplied !== undefined) {
       this.evaluations++;
-      if (index < before) {
-        const says = ['state-machine-safety.snapshot-goes-back', event.region, store, before, index] as const;
+      if (index < previousApplied) {
+        const says = [
+          'state-machine-safety.snapshot-goes-back',
+          event.region,
+          store,
+          previousApplied,
+          index,
+        ] as const;
         report(this.violation(record, event.region, store, says));
       }
     }

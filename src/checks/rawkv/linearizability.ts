@@ -138,8 +138,13 @@ class Linearizability extends CheckBase {
       value: numberOf(event.value),
       expected: numberOf(event.expected ?? null),
     };
-    const carrier = event.batch ?? event.request;
-    this.operationsInFlight.set(event.request, { key, operation, shown: event.value, carrier });
+    const carrierRequestId = event.batch ?? event.request;
+    this.operationsInFlight.set(event.request, {
+      key,
+      operation,
+      shown: event.value,
+      carrier: carrierRequestId,
+    });
     this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, operation));
   }
 
@@ -169,16 +174,16 @@ class Linearizability extends CheckBase {
    */
   private onExpired(event: EventOf<'raw.expired'>): void {
     if (event.cluster !== 'upstream') return;
-    const expiry = this.ttlVersions.judge(event);
-    if (expiry === null) return;
+    const ttlVersion = this.ttlVersions.judge(event);
+    if (ttlVersion === null) return;
     const key = this.keys.idOf(event.key);
-    const ghost: RegisterOperation = {
+    const syntheticCas: RegisterOperation = {
       id: -++this.ghosts,
       op: 'cas',
       value: ABSENT_VALUE,
-      expected: numberOf(expiry.value),
+      expected: numberOf(ttlVersion.value),
     };
-    this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, ghost));
+    this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, syntheticCas));
   }
 
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {

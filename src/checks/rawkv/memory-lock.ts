@@ -121,8 +121,8 @@ class KeyGuard extends CheckBase {
     stamped.set(ts, { region, request, index: 0, item: lockFree ? record.item : null });
     this.evaluations++;
     if (lockFree || (lockTs > 0 && lockTs < ts)) return;
-    const what = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
-    report(this.violation(record, region, store, [what, region, request, store, ts]));
+    const violationId = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
+    report(this.violation(record, region, store, [violationId, region, request, store, ts]));
   }
 
   private onProposed(

@@ -67,15 +67,15 @@ const GIVEN_UP: RegisterState = { open: [], states: [], givenUp: true };
 export function beginOperation(register: RegisterState, operation: RegisterOperation): RegisterState {
   if (register.givenUp) return register;
   if (register.open.length >= OPEN_MAX) return GIVEN_UP;
-  const open = register.open.length === 0 ? [operation] : [...register.open, operation];
+  const openOperations = register.open.length === 0 ? [operation] : [...register.open, operation];
   const reads = operation.op === 'get' || operation.op === 'cas';
-  if (!reads) return { open, states: register.states, givenUp: false };
+  if (!reads) return { open: openOperations, states: register.states, givenUp: false };
   const states = register.states.map((state) => ({
     value: state.value,
     done: state.done,
     readings: [...state.readings, { id: operation.id, values: [state.value] }],
   }));
-  return { open, states, givenUp: false };
+  return { open: openOperations, states, givenUp: false };
 }
 
 /**
@@ -111,20 +111,20 @@ export function completeOperation(
   const writers = others.filter((other) => other.op !== 'get');
   const explainedStates = new Map<string, Possible>();
   const visitedStates = new Set<string>();
-  const waiting: Possible[] = [...register.states];
-  for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
-    const explained = explain(state);
-    if (explained !== null) explainedStates.set(nameOf(explained), explained);
+  const statesToVisit: Possible[] = [...register.states];
+  for (let state = statesToVisit.pop(); state !== undefined; state = statesToVisit.pop()) {
+    const explainedState = explain(state);
+    if (explainedState !== null) explainedStates.set(nameOf(explainedState), explainedState);
     // If this state explains the answer, do not try further pending writes, unless the answered operation is a write that they could still
     // be ordered just before.
-    if (explained !== null && (!writes || state.done.includes(operation.id))) continue;
+    if (explainedState !== null && (!writes || state.done.includes(operation.id))) continue;
     for (const other of writers) {
       const next = takeEffect(state, other);
       if (next === null) continue;
       const name = nameOf(next);
       if (visitedStates.has(name)) continue;
       visitedStates.add(name);
-      waiting.push(next);
+      statesToVisit.push(next);
     }
     if (visitedStates.size > STATES_MAX || explainedStates.size > STATES_MAX) return GIVEN_UP;
   }
@@ -165,8 +165,8 @@ export function resetRegisterAfterViolation(
 ): RegisterState {
   const wrote = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
   const value = wrote ? operation.value : outcome.seen;
-  const open = register.open.filter((other) => other.id !== operation.id && other.op === 'put');
-  return { open, states: [{ value, done: [], readings: [] }], givenUp: false };
+  const otherOpenPuts = register.open.filter((other) => other.id !== operation.id && other.op === 'put');
+  return { open: otherOpenPuts, states: [{ value, done: [], readings: [] }], givenUp: false };
 }
 
 /** Returns the register's state with this write taken effect; null if the write cannot have taken effect in `state`. */

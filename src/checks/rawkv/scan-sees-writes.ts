@@ -56,8 +56,8 @@ class ScanSeesWrites extends CheckBase {
       case 'client.scan-began': {
         const to = event.to === '' ? RAW_KEYS_END : encodeRawKey(event.to);
         const range = { startKey: encodeRawKey(event.from), endKey: to };
-        const before = this.shared.acked.clone();
-        this.scans.set(event.request, { asked: event, range, before, since: new Map() });
+        const ackedBeforeScan = this.shared.acked.clone();
+        this.scans.set(event.request, { asked: event, range, before: ackedBeforeScan, since: new Map() });
         return;
       }
       case 'client.scan-failed':
@@ -94,12 +94,12 @@ class ScanSeesWrites extends CheckBase {
     report: ReportViolation,
   ): void {
     this.evaluations++;
-    const wrong = event.keys.find((key, i) => this.neverHeld(scan, key, event.values[i]));
+    const wrongKey = event.keys.find((key, i) => this.neverHeld(scan, key, event.values[i]));
     const says =
       this.disorder(scan, event) ??
-      (wrong === undefined
+      (wrongKey === undefined
         ? this.leftOut(scan, event)
-        : (['scan-sees-writes.never-held', event.client, wrong] as const));
+        : (['scan-sees-writes.never-held', event.client, wrongKey] as const));
     if (says !== null) report(this.violation(record, 0, 0, says));
   }
 
@@ -108,13 +108,14 @@ class ScanSeesWrites extends CheckBase {
     { client, keys }: EventOf<'client.scanned'>,
   ): ViolationStatement | null {
     if (keys.length > asked.limit) return ['scan-sees-writes.too-many', client, keys.length, asked.limit];
-    let before: string | null = null;
+    let previousKey: string | null = null;
     for (const key of keys) {
-      const encoded = encodeRawKey(key);
-      if (!rangeContains(range, encoded)) return ['scan-sees-writes.outside', client, key];
-      const isNext = before === null || (asked.reverse ? encoded < before : encoded > before);
-      if (!isNext) return ['scan-sees-writes.out-of-order', client, key];
-      before = encoded;
+      const encodedKey = encodeRawKey(key);
+      if (!rangeContains(range, encodedKey)) return ['scan-sees-writes.outside', client, key];
+      const isInOrder =
+        previousKey === null || (asked.reverse ? encodedKey < previousKey : encodedKey > previousKey);
+      if (!isInOrder) return ['scan-sees-writes.out-of-order', client, key];
+      previousKey = encodedKey;
     }
     return null;
   }
@@ -132,24 +133,24 @@ class ScanSeesWrites extends CheckBase {
 
   private leftOut(scan: Scan, { client, keys: found }: EventOf<'client.scanned'>): ViolationStatement | null {
     const { asked, range } = scan;
-    const returned = new Set(found);
+    const returnedKeys = new Set(found);
     // A scan that reached its limit need not return keys beyond its last one.
     const last = found.length < asked.limit ? undefined : found.at(-1);
     const end = last === undefined ? null : encodeRawKey(last);
-    let missing: string | null = null;
+    let missingKey: string | null = null;
     for (let id = 0; id < this.shared.keys.size; id++) {
       const key = this.shared.keys.keyOf(id);
-      if (returned.has(key)) continue;
-      const encoded = encodeRawKey(key);
-      if (!rangeContains(range, encoded)) continue;
-      if (end !== null && (asked.reverse ? encoded < end : encoded > end)) continue;
+      if (returnedKeys.has(key)) continue;
+      const encodedKey = encodeRawKey(key);
+      if (!rangeContains(range, encodedKey)) continue;
+      if (end !== null && (asked.reverse ? encodedKey < end : encodedKey > end)) continue;
       const possibleVersions = this.heldBy(scan, id);
       // A key that may have expired, or was absent at some moment of the scan, may be left out.
       if (possibleVersions.some(({ ts, value }) => value === null || this.ttlVersions.find(key, ts) !== null))
         continue;
-      if (missing === null || key < missing) missing = key;
+      if (missingKey === null || key < missingKey) missingKey = key;
     }
-    return missing === null ? null : ['scan-sees-writes.left-out', client, missing];
+    return missingKey === null ? null : ['scan-sees-writes.left-out', client, missingKey];
   }
 
   private heldBy({ before, since }: Scan, key: number): readonly AckedVersion[] {

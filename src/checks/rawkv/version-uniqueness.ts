@@ -24,7 +24,7 @@ const VERSIONS_KEPT = 8;
  * one flat list because every clone of the checks has its own list for each key.
  */
 type Versions = readonly number[];
-const FIELDS = 5;
+const FIELD_COUNT = 5;
 
 class VersionUniqueness extends CheckBase {
   private readonly keys: KeyIdTable;
@@ -61,7 +61,7 @@ class VersionUniqueness extends CheckBase {
     if (duplicateIndex >= 0) {
       const [, otherRegion = 0, otherIndex = 0, otherTerm, otherValue] = keyVersions.slice(
         duplicateIndex,
-        duplicateIndex + FIELDS,
+        duplicateIndex + FIELD_COUNT,
       );
       // A batch may write a key twice: that makes one version, with the later value (docs/protocols/raw-writes.md#one-timestamp-per-batch).
       const oneBatch = otherRegion === region && otherIndex === index && otherTerm === term;
@@ -72,14 +72,15 @@ class VersionUniqueness extends CheckBase {
         report(this.violation(applied, region, applied.store, says));
       }
     }
-    const kept = keyVersions.length < VERSIONS_KEPT * FIELDS ? keyVersions : keyVersions.slice(FIELDS);
+    const kept =
+      keyVersions.length < VERSIONS_KEPT * FIELD_COUNT ? keyVersions : keyVersions.slice(FIELD_COUNT);
     this.versions.set(key, kept.toSpliced(kept.length, 0, ts, region, index, term, value));
   }
 }
 
 /** Returns the offset in `versions` of the version at `ts`, or −1 if there is none. */
 function placeOf(versions: Versions, ts: number): number {
-  for (let place = 0; place < versions.length; place += FIELDS) if (versions[place] === ts) return place;
+  for (let place = 0; place < versions.length; place += FIELD_COUNT) if (versions[place] === ts) return place;
   return -1;
 }
 

@@ -56,17 +56,18 @@ class EpochArithmetic extends CheckBase {
 
   private onUpdated(event: Updated, record: TraceRecord, report: ReportViolation): void {
     const key = `${event.store}/${event.region}`;
-    const before = this.epochs.get(key) ?? null;
+    const previousEpoch = this.epochs.get(key) ?? null;
     this.epochs.set(key, { version: event.version, confVer: event.confVer, stores: event.stores });
     this.evaluations++;
-    const rule = (before === null ? null : this.brokenStep(before, event)) ?? this.brokenEntry(event);
+    const rule =
+      (previousEpoch === null ? null : this.brokenStep(previousEpoch, event)) ?? this.brokenEntry(event);
     if (rule === null) return;
     const { region, store, reason, index } = event;
-    const where = [region, store, reason, index] as const;
+    const changeDetails = [region, store, reason, index] as const;
     const says: ViolationStatement =
-      before === null
-        ? ['epoch-arithmetic.first', ...where, shown(event), rule]
-        : ['epoch-arithmetic.step', ...where, shown(before), shown(event), rule];
+      previousEpoch === null
+        ? ['epoch-arithmetic.first', ...changeDetails, shown(event), rule]
+        : ['epoch-arithmetic.step', ...changeDetails, shown(previousEpoch), shown(event), rule];
     report(this.violation(record, region, store, says));
   }
 
@@ -77,18 +78,22 @@ class EpochArithmetic extends CheckBase {
       case 'split':
         return version >= 1 && confVer === 0 ? null : ['epoch.split'];
       case 'conf-change': {
-        const came = event.stores.filter((store) => !before.stores.includes(store)).length;
-        const left = before.stores.filter((store) => !event.stores.includes(store)).length;
-        return version === 0 && confVer >= Math.max(1, came + left) ? null : ['epoch.change-of-peers'];
+        const addedStoreCount = event.stores.filter((store) => !before.stores.includes(store)).length;
+        const removedStoreCount = before.stores.filter((store) => !event.stores.includes(store)).length;
+        return version === 0 && confVer >= Math.max(1, addedStoreCount + removedStoreCount)
+          ? null
+          : ['epoch.change-of-peers'];
       }
       case 'prepare-merge':
         return version === 1 && confVer === 1 ? null : ['epoch.prepare-merge'];
       case 'rollback-merge':
         return version === 1 && confVer === 0 ? null : ['epoch.rollback'];
       case 'commit-merge': {
-        const source = this.epochs.get(`${event.store}/${this.absorbing.get(event.store) ?? 0}`);
-        const expected = Math.max(before.version, source?.version ?? 0) + 1;
-        return event.version === expected && confVer === 0 ? null : ['epoch.commit-merge', expected];
+        const sourceEpoch = this.epochs.get(`${event.store}/${this.absorbing.get(event.store) ?? 0}`);
+        const expectedVersion = Math.max(before.version, sourceEpoch?.version ?? 0) + 1;
+        return event.version === expectedVersion && confVer === 0
+          ? null
+          : ['epoch.commit-merge', expectedVersion];
       }
       case 'recovered':
         return version === 0 && confVer === 0 ? null : ['epoch.restart'];

@@ -116,8 +116,13 @@ class MergeCompleteness extends CheckBase {
   }
 
   private onProposed(event: EventOf<'raw.proposed'>): void {
-    const prepared = this.prepared.get(event.region);
-    if (prepared === undefined || event.version !== prepared.version || event.index <= prepared.index) return;
+    const preparedMerge = this.prepared.get(event.region);
+    if (
+      preparedMerge === undefined ||
+      event.version !== preparedMerge.version ||
+      event.index <= preparedMerge.index
+    )
+      return;
     const lateWrites = this.lateWritesByRegion.get(event.region) ?? [];
     const write: Late = { term: event.term, key: event.key, store: event.store };
     this.lateWritesByRegion.set(event.region, new Map([...lateWrites, [event.index, write]]));
@@ -129,13 +134,13 @@ class MergeCompleteness extends CheckBase {
     report: ReportViolation,
   ): void {
     this.evaluations++;
-    const applied = this.applied.get(event.source, event.store);
-    if (applied !== undefined && applied >= event.sourceIndex) return;
-    const merge = [event.store, event.region, event.source, event.sourceIndex] as const;
+    const sourceAppliedIndex = this.applied.get(event.source, event.store);
+    if (sourceAppliedIndex !== undefined && sourceAppliedIndex >= event.sourceIndex) return;
+    const mergeDetails = [event.store, event.region, event.source, event.sourceIndex] as const;
     const says: ViolationStatement =
-      applied === undefined
-        ? ['merge-completeness.source-gone', ...merge]
-        : ['merge-completeness.source-behind', ...merge, applied];
+      sourceAppliedIndex === undefined
+        ? ['merge-completeness.source-gone', ...mergeDetails]
+        : ['merge-completeness.source-behind', ...mergeDetails, sourceAppliedIndex];
     report(this.violation(record, event.region, event.store, says));
   }
 }

@@ -67,14 +67,14 @@ class MergeRollback extends CheckBase {
     report: ReportViolation,
   ): void {
     this.evaluations++;
-    const merge = `${source}/${index}`;
-    const known = this.ends.get(merge);
-    if (known === undefined) {
-      this.ends.set(merge, end);
+    const mergeKey = `${source}/${index}`;
+    const knownOutcome = this.ends.get(mergeKey);
+    if (knownOutcome === undefined) {
+      this.ends.set(mergeKey, end);
       return;
     }
-    if (known.how === end.how) return;
-    const [committed, rolledBack] = end.how === 'committed' ? [end, known] : [known, end];
+    if (knownOutcome.how === end.how) return;
+    const [committed, rolledBack] = end.how === 'committed' ? [end, knownOutcome] : [knownOutcome, end];
     const says = ['merge-rollback.both', source, index, committed.store, rolledBack.store] as const;
     report(this.violation(record, source, end.store, says));
   }

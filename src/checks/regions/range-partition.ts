@@ -28,7 +28,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** Up to this many changed Regions are each compared with all others on their store. With more, one pass in key order is tried first. */
-const FEW = 8;
+const PAIRWISE_REGIONS_MAX = 8;
 
 /** A Region's range at its newest epoch that any store has applied. */
 interface Authority extends KeyRange {
@@ -141,24 +141,34 @@ class RangePartition extends CheckBase {
       locals = new Map();
       this.local.set(event.store, locals);
     }
-    const before = locals.get(event.region);
-    const merging =
-      event.reason === 'prepare-merge' || (event.reason === 'conf-change' && before?.merging === true);
+    const previousRegion = locals.get(event.region);
+    const isMerging =
+      event.reason === 'prepare-merge' ||
+      (event.reason === 'conf-change' && previousRegion?.merging === true);
     const { region: id, cluster, startKey, endKey, version, confVer } = event;
-    const authority = { id, cluster, startKey, endKey, version, confVer, store: event.store, merged: false };
-    locals.set(id, { startKey, endKey, merging, authority });
+    const newestRange = {
+      id,
+      cluster,
+      startKey,
+      endKey,
+      version,
+      confVer,
+      store: event.store,
+      merged: false,
+    };
+    locals.set(id, { startKey, endKey, merging: isMerging, authority: newestRange });
     if (
-      before === undefined ||
-      before.startKey !== event.startKey ||
-      before.endKey !== event.endKey ||
-      before.merging !== merging
+      previousRegion === undefined ||
+      previousRegion.startKey !== event.startKey ||
+      previousRegion.endKey !== event.endKey ||
+      previousRegion.merging !== isMerging
     )
       this.touched.push({ store: event.store, region: event.region });
 
     const knownRegion = this.regions.get(event.region);
-    const order = knownRegion === undefined ? 1 : compareEpochs(event, knownRegion);
-    if (order > 0) {
-      this.regions.set(event.region, authority);
+    const epochOrder = knownRegion === undefined ? 1 : compareEpochs(event, knownRegion);
+    if (epochOrder > 0) {
+      this.regions.set(event.region, newestRange);
       if (
         knownRegion?.startKey !== event.startKey ||
         knownRegion.endKey !== event.endKey ||
@@ -166,7 +176,7 @@ class RangePartition extends CheckBase {
       ) {
         this.changed[event.cluster] = true;
       }
-    } else if (order === 0 && knownRegion !== undefined) {
+    } else if (epochOrder === 0 && knownRegion !== undefined) {
       this.evaluations++;
       if (knownRegion.startKey !== event.startKey || knownRegion.endKey !== event.endKey) {
         const { region, store } = event;
@@ -199,9 +209,9 @@ class RangePartition extends CheckBase {
     const keptRegions: Authority[] = [];
     for (const region of survivors) {
       if (this.regions.has(region.id)) continue;
-      const merged = keptRegions.some((newer) => rangesOverlap(newer, region));
-      this.regions.set(region.id, { ...region, merged });
-      if (!merged) keptRegions.push(region);
+      const isMerged = keptRegions.some((newer) => rangesOverlap(newer, region));
+      this.regions.set(region.id, { ...region, merged: isMerged });
+      if (!isMerged) keptRegions.push(region);
     }
     this.changed.upstream = true;
     this.pending = record;
@@ -230,10 +240,10 @@ class RangePartition extends CheckBase {
       this.changed[cluster] = false;
       this.judgeCluster(cluster, record, report);
     }
-    const touched = this.touched;
+    const touchedRegions = this.touched;
     this.touched = [];
-    if (touched.length > FEW && this.areApart(touched)) return;
-    for (const { store, region } of touched) this.judgeStore(store, region, record, report);
+    if (touchedRegions.length > PAIRWISE_REGIONS_MAX && this.areApart(touchedRegions)) return;
+    for (const { store, region } of touchedRegions) this.judgeStore(store, region, record, report);
   }
 
   /**
@@ -264,13 +274,13 @@ class RangePartition extends CheckBase {
     if (regions.length === 0) return;
     regions.sort((a, b) => compareStrings(a.startKey, b.startKey) || a.id - b.id);
     this.evaluations++;
-    const open = new Set<string>();
+    const openViolations = new Set<string>();
     for (const { says, region, store } of gapsAndOverlaps(cluster, regions)) {
       const name = says.join(' ');
-      open.add(name);
+      openViolations.add(name);
       if (!this.open[cluster].has(name)) report(this.violation(record, region, store, says));
     }
-    this.open[cluster] = open;
+    this.open[cluster] = openViolations;
   }
 
   private judgeStore(store: StoreId, id: RegionId, record: TraceRecord, report: ReportViolation): void {
@@ -298,22 +308,31 @@ interface Flaw {
 function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): readonly Flaw[] {
   const flaws: Flaw[] = [];
   /** The Region with the largest end key so far. */
-  let reach: Authority | null = null;
+  let furthestRegion: Authority | null = null;
   for (const region of regions) {
-    if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {
-      flaws.push(gapAt(region, cluster, { startKey: reach?.endKey ?? '', endKey: region.startKey }));
-    } else if (reach !== null && rangesOverlap(reach, region)) {
-      const overlapDetails = [reach.id, formatKeyRange(reach), region.id, formatKeyRange(region)] as const;
+    if (
+      furthestRegion === null
+        ? region.startKey !== ''
+        : furthestRegion.endKey !== '' && furthestRegion.endKey < region.startKey
+    ) {
+      flaws.push(gapAt(region, cluster, { startKey: furthestRegion?.endKey ?? '', endKey: region.startKey }));
+    } else if (furthestRegion !== null && rangesOverlap(furthestRegion, region)) {
+      const overlapDetails = [
+        furthestRegion.id,
+        formatKeyRange(furthestRegion),
+        region.id,
+        formatKeyRange(region),
+      ] as const;
       flaws.push({
         says: ['range-partition.overlap', cluster, ...overlapDetails],
         region: region.id,
         store: region.store,
       });
     }
-    if (reach === null || endsBefore(reach, region)) reach = region;
+    if (furthestRegion === null || endsBefore(furthestRegion, region)) furthestRegion = region;
   }
-  if (reach !== null && reach.endKey !== '')
-    flaws.push(gapAt(reach, cluster, { startKey: reach.endKey, endKey: '' }));
+  if (furthestRegion !== null && furthestRegion.endKey !== '')
+    flaws.push(gapAt(furthestRegion, cluster, { startKey: furthestRegion.endKey, endKey: '' }));
   return flaws;
 }
 

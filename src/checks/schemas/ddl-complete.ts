@@ -61,7 +61,7 @@ class DdlComplete extends SchemaCheck {
   }
 
   caveats(): readonly Caveat[] {
-    const building = [...this.changefeeds.values()].flatMap(({ id, marks }) =>
+    const buildingJobCaveats = [...this.changefeeds.values()].flatMap(({ id, marks }) =>
       this.catalogue.jobs
         .filter(({ version }) => marks.has(`building ${version}`) && !marks.has(`judged ${version}`))
         .map((job): Caveat => ({
@@ -74,7 +74,7 @@ class DdlComplete extends SchemaCheck {
           },
         })),
     );
-    return [...this.missed.caveats(this.id), ...building];
+    return [...this.missed.caveats(this.id), ...buildingJobCaveats];
   }
 
   clone(shared: SharedCheckState): DdlComplete {

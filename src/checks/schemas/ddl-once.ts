@@ -36,11 +36,19 @@ class DdlOnce extends SchemaCheck {
       raiseHighWaterMark(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
     // ADD INDEX may be queued twice: it is sent again after a change of owner or a broken connection, and nothing can prevent that.
     if (event.kind === 'ddl.queued' && this.jobOf(event.version)?.op !== 'addIndex') {
-      const copies = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
-      raiseHighWaterMark(changefeed, `queued ${event.version}`, copies);
+      const queuedCount = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
+      raiseHighWaterMark(changefeed, `queued ${event.version}`, queuedCount);
       this.evaluations++;
-      if (copies > 1)
-        say(['ddl-once.piled-up', changefeed.id, event.verb, event.table, event.ts, event.process, copies]);
+      if (queuedCount > 1)
+        say([
+          'ddl-once.piled-up',
+          changefeed.id,
+          event.verb,
+          event.table,
+          event.ts,
+          event.process,
+          queuedCount,
+        ]);
     }
     if (event.kind !== 'ddl.applied') return;
     const job = this.jobOf(event.version);
@@ -48,11 +56,11 @@ class DdlOnce extends SchemaCheck {
     const isRepeat = changefeed.marks.has(`job ${job.version}`);
     raiseHighWaterMark(changefeed, `job ${job.version}`, 1);
     this.evaluations++;
-    const newest = Math.max(
+    const newestTs = Math.max(
       ...tableIdsOfJob(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
     ) as Ts;
-    if (isRepeat && event.error === null && newest > job.ts)
-      say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newest]);
+    if (isRepeat && event.error === null && newestTs > job.ts)
+      say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newestTs]);
   }
 
   clone(shared: SharedCheckState): DdlOnce {

@@ -48,10 +48,10 @@ class DdlOrder extends SchemaCheck {
       )
         continue;
       this.evaluations++;
-      const arrived = changefeed.marks.has(`job ${job.version}`);
-      if (arrived === ts > job.ts) continue;
+      const hasJobArrived = changefeed.marks.has(`job ${job.version}`);
+      if (hasJobArrived === ts > job.ts) continue;
       say([
-        arrived ? 'ddl-order.row-late' : 'ddl-order.row-early',
+        hasJobArrived ? 'ddl-order.row-late' : 'ddl-order.row-early',
         changefeed.id,
         key,
         ts,

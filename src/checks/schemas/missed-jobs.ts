@@ -61,16 +61,16 @@ export class MissedDdlJobs {
       this.writers = new Map([...this.writers].filter(([each]) => each !== id));
     else if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished') this.onGot(writer, event.version);
     else if (event.kind === 'changefeed.overwritten' || event.kind === 'changefeed.persisted') {
-      const begins = event.kind === 'changefeed.overwritten' || writer.fromTs === null;
-      if (begins) this.writers = new Map(this.writers).set(id, { ...writer, fromTs: event.checkpoint });
+      const isFreshStart = event.kind === 'changefeed.overwritten' || writer.fromTs === null;
+      if (isFreshStart) this.writers = new Map(this.writers).set(id, { ...writer, fromTs: event.checkpoint });
       if (writer.target !== 'blackhole') this.onCheckpoint(id, writer.target, event.checkpoint);
     }
   }
 
   caveats(check: string): Caveat[] {
     return [...this.targets].flatMap(([name, { missed }]): Caveat[] => {
-      const newest = [...missed.values()].at(-1);
-      if (newest === undefined) return [];
+      const newestMissedJob = [...missed.values()].at(-1);
+      if (newestMissedJob === undefined) return [];
       const jobs = this.catalogue.jobs.filter(({ version }) => missed.has(version));
       const jobListText = formatFirstKeys(
         jobs.map((job) => ddlVerbAndTable(job).join(' ')),
@@ -78,9 +78,9 @@ export class MissedDdlJobs {
       );
       return [
         {
-          ...{ id: `${check}/missed/${name}`, kind: 'damage', check, cause: newest.cause },
+          ...{ id: `${check}/missed/${name}`, kind: 'damage', check, cause: newestMissedJob.cause },
           ...{ size: jobs.length, unit: 'changes', keys: [] },
-          says: ['damage.ddl-skipped', newest.changefeed, jobs.length, jobListText],
+          says: ['damage.ddl-skipped', newestMissedJob.changefeed, jobs.length, jobListText],
         },
       ];
     });
@@ -106,11 +106,11 @@ export class MissedDdlJobs {
   private onGot({ target: name }: Writer, version: number): void {
     const target = this.targets.get(name);
     if (target === undefined) return;
-    const missed = new Map([...target.missed].filter(([each]) => each !== version));
+    const missedJobs = new Map([...target.missed].filter(([each]) => each !== version));
     this.targets = new Map(this.targets).set(name, {
       ...target,
       got: new Set(target.got).add(version),
-      missed,
+      missed: missedJobs,
     });
   }
 
@@ -121,7 +121,7 @@ export class MissedDdlJobs {
       got: new Set(),
       missed: new Map(),
     };
-    const passed = this.catalogue.jobs.filter(
+    const passedJobs = this.catalogue.jobs.filter(
       (job) =>
         job.ts > target.baseTs &&
         job.ts < checkpoint &&
@@ -130,16 +130,16 @@ export class MissedDdlJobs {
         this.isNeeded(id, job, target) &&
         !this.isOnItsWay(name, job),
     );
-    if (passed.length === 0 && this.targets.has(name)) return;
+    if (passedJobs.length === 0 && this.targets.has(name)) return;
     const cause =
       forfeited.newest('skip', id)?.cause ??
       forfeited.command('updateChangefeed', id) ??
       forfeited.command('createChangefeed', id);
-    const missed = new Map([
+    const missedJobs = new Map([
       ...target.missed,
-      ...passed.map(({ version }) => [version, { changefeed: id, cause }] as const),
+      ...passedJobs.map(({ version }) => [version, { changefeed: id, cause }] as const),
     ]);
-    this.targets = new Map(this.targets).set(name, { ...target, missed });
+    this.targets = new Map(this.targets).set(name, { ...target, missed: missedJobs });
   }
 
   /**
@@ -173,11 +173,11 @@ export class MissedDdlJobs {
 function wrongTables(catalogue: Catalogue, { baseTs, missed }: Target): string[] {
   const laterJobs = catalogue.jobs.filter(({ ts }) => ts > baseTs);
   const base: Tables = new Map(tablesAt(catalogue, baseTs).map((table) => [table.name, partsOf(table)]));
-  const upstream = laterJobs.reduce(execute, base);
+  const upstreamTables = laterJobs.reduce(execute, base);
   const downstreamTables = laterJobs.filter(({ version }) => !missed.has(version)).reduce(execute, base);
-  const names = new Set([...upstream.keys(), ...downstreamTables.keys()]);
+  const names = new Set([...upstreamTables.keys(), ...downstreamTables.keys()]);
   return [...names]
-    .filter((name) => String(upstream.get(name)) !== String(downstreamTables.get(name)))
+    .filter((name) => String(upstreamTables.get(name)) !== String(downstreamTables.get(name)))
     .sort();
 }
 
@@ -198,10 +198,10 @@ function execute(tables: Tables, { before, after }: CommittedDdlJob): Tables {
   if (before !== null) next.delete(before.name);
   if (after === null) return next;
   const [was, partsAfter] = [before === null ? [] : partsOf(before), partsOf(after)];
-  const added = partsAfter.filter((part) => !was.includes(part));
+  const addedParts = partsAfter.filter((part) => !was.includes(part));
   const isReplaced = (part: string) => part.startsWith('id ') && before?.id !== after.id;
-  const kept = currentParts.filter(
+  const keptParts = currentParts.filter(
     (part) => !isReplaced(part) && (partsAfter.includes(part) || !was.includes(part)),
   );
-  return next.set(after.name, [...new Set([...kept, ...added])].sort());
+  return next.set(after.name, [...new Set([...keptParts, ...addedParts])].sort());
 }

@@ -68,12 +68,12 @@ export function nameConflictCaveats(
   const renames = shared.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
   return renames.flatMap((job, i): Caveat[] => {
     const name = job.after?.name ?? '';
-    const isTaken =
+    const isNameTaken =
       marks.has(`ignored ${job.version}`) &&
       renames
         .slice(0, i)
         .some((earlier) => earlier.after?.name === name && loses(changefeed, earlier, shared));
-    if (!isTaken) return [];
+    if (!isNameTaken) return [];
     return [
       {
         ...{ id: `${check}/${id}/${job.version}/taken`, kind: 'damage', check, cause: null },
@@ -107,8 +107,8 @@ export function tableAddedLateCaveats(
     const ts = Math.abs(newest.get(keyId));
     if (ts <= startTs || ts > replicated.takenInAt(id, key) || writes.isLate(key, Infinity)) return null;
     // A delete does not matter to a target that never had the row.
-    const matters = newest.get(keyId) > 0 || replicated.row(id, key, startTs + 1) === true;
-    return matters && replicated.row(id, key, ts) === false && replicated.row(id, key, Infinity) === true
+    const targetHadRow = newest.get(keyId) > 0 || replicated.row(id, key, startTs + 1) === true;
+    return targetHadRow && replicated.row(id, key, ts) === false && replicated.row(id, key, Infinity) === true
       ? true
       : null;
   });

@@ -134,8 +134,8 @@ class TablesCovered extends SchemaCheck {
       const { op, before, after, ts } = job;
       if (after !== null && op !== 'renameTable' && !createsTableId(job)) continue;
       const index = tenures.findLastIndex(({ table }) => table.id === before?.id);
-      const ended = tenures[index];
-      if (ended !== undefined) tenures[index] = { ...ended, untilTs: ts };
+      const endedTenure = tenures[index];
+      if (endedTenure !== undefined) tenures[index] = { ...endedTenure, untilTs: ts };
       if (after !== null) tenures.push({ table: after, fromTs: ts, untilTs: Infinity });
     }
     return tenures;

@@ -51,7 +51,7 @@ interface Effective<P> {
 }
 
 /** The kinds of event that decide whether a proposal takes effect. */
-const FATES = [
+const DECIDING_EVENT_KINDS = [
   'raft.applied',
   'region.updated',
   'run.drained',
@@ -137,9 +137,13 @@ export abstract class AppliedProposalTracker<P extends Entry> {
       }
       case 'region.updated': {
         const region = this.regionOf(event.region);
-        const before = region.step;
-        if (before === null || event.version > before.version)
-          region.step = { index: before === null ? 0 : event.index, version: event.version, before };
+        const previousStep = region.step;
+        if (previousStep === null || event.version > previousStep.version)
+          region.step = {
+            index: previousStep === null ? 0 : event.index,
+            version: event.version,
+            before: previousStep,
+          };
         return effectiveWrites;
       }
       case 'raft.forced': {
@@ -177,10 +181,10 @@ export abstract class AppliedProposalTracker<P extends Entry> {
     for (const { record, event } of heldBatches) {
       const region = this.regionOf(event.region);
       const end = event.from + event.terms.length - 1;
-      let decided = 0;
+      let decidedCount = 0;
       for (const write of region.pending) {
         if (write.index > end) break;
-        decided++;
+        decidedCount++;
         if (
           write.term === event.terms[write.index - event.from] &&
           epochHolds(region.step, write) &&
@@ -191,7 +195,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
             applied: { at: record.at, n: record.n, store: event.store },
           });
       }
-      region.pending = sliceOrSharedEmpty(region.pending, decided);
+      region.pending = sliceOrSharedEmpty(region.pending, decidedCount);
       if (end > region.applied) region.applied = end;
     }
     return effectiveWrites;
@@ -216,7 +220,7 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
 
 /** Determines which proposed writes took effect. */
 export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
-  static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
+  static readonly kinds = [...DECIDING_EVENT_KINDS, 'raw.proposed', 'txn.commit-proposed'] as const;
 
   constructor(
     rows: RegionStateTable,

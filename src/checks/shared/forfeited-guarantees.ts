@@ -56,7 +56,7 @@ export interface Writer {
   readonly startTs: Ts;
 }
 
-const DOWNSTREAM = sinkTargetOf(DEFAULT_SINK);
+const DEFAULT_SINK_TARGET = sinkTargetOf(DEFAULT_SINK);
 
 /** Tracks the operator actions of a run that forfeit a guarantee. Its lists and maps are replaced, never mutated, so that clones share them. */
 export class ForfeitedGuarantees {
@@ -133,7 +133,7 @@ export class ForfeitedGuarantees {
    * destination is the downstream cluster.
    */
   newest(kind: ForfeitedGuarantee['kind'], changefeed?: ChangefeedId): ForfeitedGuarantee | null {
-    const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
+    const target = changefeed === undefined ? DEFAULT_SINK_TARGET : this.writerOf(changefeed).target;
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
 
@@ -184,9 +184,9 @@ export class ForfeitedGuarantees {
     const target = sinkTargetOf(sink);
     const knownWriter = this.writers.get(changefeed);
     const parsed = parseSinkUri(sink);
-    const suits = parsed.ok && canFeedMaterializedViews(parsed.value);
+    const canFeedViews = parsed.ok && canFeedMaterializedViews(parsed.value);
     if (knownWriter?.target === target) {
-      if (knownWriter.suitsViews === true && !suits)
+      if (knownWriter.suitsViews === true && !canFeedViews)
         this.add('other-format', knownWriter, this.command('updateChangefeed', changefeed));
       return;
     }
@@ -198,7 +198,7 @@ export class ForfeitedGuarantees {
     this.set({
       changefeed,
       target,
-      suitsViews: suits,
+      suitsViews: canFeedViews,
       cause,
       range: null,
       checkpoint: TS_ZERO,
@@ -213,48 +213,51 @@ export class ForfeitedGuarantees {
     replicated: ReplicatedTables,
   ): void {
     // Ignore a subscription that was in flight when its changefeed ended.
-    const ended = this.formerWriters.findLast((each) => each.changefeed === changefeed);
+    const formerWriter = this.formerWriters.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
-    if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
+    if (!this.writers.has(changefeed) && formerWriter !== undefined && !isNewer(writer, formerWriter)) return;
     const range =
       writer.range === null ? { startKey, endKey } : coveringRange(writer.range, { startKey, endKey });
     // A table filter leaves holes in a changefeed's key range, and a new filter may fill them.
-    const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
-    if (isKnown && !replicated.hasFilter(changefeed)) return;
+    const isSameRange = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
+    if (isSameRange && !replicated.hasFilter(changefeed)) return;
     this.set({ ...writer, range, startTs: writer.range === null ? checkpointTs : writer.startTs });
     const isTable = isRecordKey(decodeRawKey(startKey));
-    const shares = (other: Writer) =>
+    const sharesTarget = (other: Writer) =>
       other.target === writer.target &&
       other.range !== null &&
       rangesOverlap(other.range, range) &&
       (!isTable || !replicated.areApart(changefeed, other.changefeed));
     for (const other of this.writers.values()) {
-      if (other.changefeed !== changefeed && shares(other))
+      if (other.changefeed !== changefeed && sharesTarget(other))
         this.onSecondWriter({ ...writer, range }, other, replicated);
     }
-    const predecessor = this.formerWriters.findLast(shares);
-    if (!isKnown && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
+    const predecessor = this.formerWriters.findLast(sharesTarget);
+    if (!isSameRange && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
       this.add('skip', writer, writer.cause);
   }
 
   private onSecondWriter(writer: Writer, other: Writer, replicated: ReplicatedTables): void {
     const { changefeed, range, target } = writer;
-    const second = isNewer(other, writer) ? other : writer;
+    const newerWriter = isNewer(other, writer) ? other : writer;
     const cause =
-      second.cause ??
+      newerWriter.cause ??
       (replicated.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
-    this.add('second-writer', second, cause);
+    this.add('second-writer', newerWriter, cause);
     const overlap = range && other.range && intersectKeyRanges(other.range, range);
-    if (cause === null || overlap === null || target !== DOWNSTREAM) return;
-    const pair = [cause.command, ...[changefeed, other.changefeed].sort()].join();
-    this.shared = [...this.shared.filter((each) => each.pair !== pair), { pair, range: overlap, cause }];
+    if (cause === null || overlap === null || target !== DEFAULT_SINK_TARGET) return;
+    const pairKey = [cause.command, ...[changefeed, other.changefeed].sort()].join();
+    this.shared = [
+      ...this.shared.filter((each) => each.pair !== pairKey),
+      { pair: pairKey, range: overlap, cause },
+    ];
   }
 
   /** Returns the changefeed with its target. A changefeed that has named no sink writes to the downstream cluster. */
   writerOf(changefeed: ChangefeedId): Writer {
     return (
       this.writers.get(changefeed) ?? {
-        ...{ changefeed, target: DOWNSTREAM, range: null, checkpoint: TS_ZERO, startTs: TS_ZERO },
+        ...{ changefeed, target: DEFAULT_SINK_TARGET, range: null, checkpoint: TS_ZERO, startTs: TS_ZERO },
         cause: this.command('createChangefeed', changefeed),
       }
     );

@@ -64,13 +64,13 @@ export class KeyStatusTally<Status> {
   }
 
   private set(key: number, status: Status | null): void {
-    const before = this.statuses.get(key) ?? null;
-    if (status === before) return;
+    const previousStatus = this.statuses.get(key) ?? null;
+    if (status === previousStatus) return;
     this.statuses.set(key, status);
-    if (before !== null) {
-      const keys = this.changing(before);
+    if (previousStatus !== null) {
+      const keys = this.changing(previousStatus);
       keys.delete(key);
-      if (keys.size === 0) this.groups.delete(before);
+      if (keys.size === 0) this.groups.delete(previousStatus);
     }
     if (status !== null) this.changing(status).add(key);
   }

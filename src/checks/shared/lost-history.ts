@@ -154,11 +154,11 @@ export class LostHistory {
   causeOf(subject: FindingSubject): CausingCommand | null {
     const { check, names } = subject;
     // These two checks also judge other servers, and name the one that they mean.
-    const isAbout = (process: ProcessId) =>
+    const isAboutProcess = (process: ProcessId) =>
       check === 'log-kept'
         ? !isStore(String(names[1]))
         : check !== 'target-contents' || names.includes(process);
-    const server = this.servers.find(({ checks, process }) => checks.test(check) && isAbout(process));
+    const server = this.servers.find(({ checks, process }) => checks.test(check) && isAboutProcess(process));
     if (server !== undefined && check.startsWith('tso-')) this.reusedTimestamps ??= server.cause;
     return (
       (server ?? this.regions.find((loss) => this.canCause(loss, subject)))?.cause ??
@@ -176,16 +176,16 @@ export class LostHistory {
     if (OF_OTHER_SERVERS.test(check)) return false;
     if (loss.kind === 'given-up' && (OF_REGIONS.test(check) || OF_LIVE_SERVERS.test(check))) return false;
     if (check === 'log-kept' && loss.process !== undefined && names.includes(loss.process)) return true;
-    const isOwn = loss.process !== undefined && storeName(loss.process) === `store-${store}`;
-    if (loss.isRepaired === true && !isOwn && !OF_STUCK_REPLICA.test(check)) return false;
+    const isSameStore = loss.process !== undefined && storeName(loss.process) === `store-${store}`;
+    if (loss.isRepaired === true && !isSameStore && !OF_STUCK_REPLICA.test(check)) return false;
     return this.isWithin(loss, subject);
   }
 
   /** True if a finding is about keys of the Region that lost history, or names neither a key nor a Region. */
   private isWithin(loss: RegionLoss, { check, region, key }: FindingSubject): boolean {
     // A transaction that loses its primary key changes the rows of other Regions too.
-    const spreads = !OF_REGIONS.test(check) && rangesOverlap(loss.range, TABLE_KEYS);
-    const range = spreads ? coveringRange(loss.range, TABLE_KEYS) : loss.range;
+    const affectsAllTables = !OF_REGIONS.test(check) && rangesOverlap(loss.range, TABLE_KEYS);
+    const range = affectsAllTables ? coveringRange(loss.range, TABLE_KEYS) : loss.range;
     const regionKeys = this.keys.get(region);
     const readsCluster = loss.cluster === (regionKeys?.cluster ?? 'upstream') || OF_DOWNSTREAM.test(check);
     if (!readsCluster) return false;
@@ -209,9 +209,9 @@ export class LostHistory {
   }
 
   private add(loss: RegionLoss): void {
-    const isKnown = ({ kind, cause, region }: RegionLoss) =>
+    const isSameLoss = ({ kind, cause, region }: RegionLoss) =>
       kind === loss.kind && cause === loss.cause && region === loss.region;
-    if (!this.regions.some(isKnown)) this.regions = [...this.regions, loss];
+    if (!this.regions.some(isSameLoss)) this.regions = [...this.regions, loss];
   }
 
   private whileLying(by: ProcessId, event: TraceEvent, at: number): void {
@@ -237,12 +237,12 @@ export class LostHistory {
         return;
       default:
     }
-    const checks = READERS_OF_WRITE[event.kind];
-    if (checks === undefined) return;
+    const checkIdPattern = READERS_OF_WRITE[event.kind];
+    if (checkIdPattern === undefined) return;
     this.disks = this.disks.map((disk) =>
       // The streaming database keeps a commit on several of its servers.
-      (disk.process === by || event.kind === 'stream.committed') && !disk.readers.includes(checks)
-        ? { ...disk, readers: [...disk.readers, checks] }
+      (disk.process === by || event.kind === 'stream.committed') && !disk.readers.includes(checkIdPattern)
+        ? { ...disk, readers: [...disk.readers, checkIdPattern] }
         : disk,
     );
   }
@@ -271,8 +271,8 @@ export class LostHistory {
     // PD and etcd leave no record of most of their writes.
     const savesDecisions = /(^|-)(pd|etcd)(-|$)/.test(process) && at > since;
     if (!isStore(process))
-      for (const checks of savesDecisions ? [OF_SAVED_DECISIONS] : readers)
-        this.servers = [...this.servers, { cause, process, checks }];
+      for (const checkIdPattern of savesDecisions ? [OF_SAVED_DECISIONS] : readers)
+        this.servers = [...this.servers, { cause, process, checks: checkIdPattern }];
   }
 
   private followRepairs(event: TraceEvent): void {
@@ -298,8 +298,9 @@ function afterStep(loss: RegionLoss, event: EventOf<'raft.applied' | 'raft.commi
   if (event.kind === 'raft.committed') {
     // The leader may count an acknowledgement only after the store that gave it has crashed.
     const { index, term } = event;
-    const isLate = index <= lastIndex && index > (commit?.index ?? 0) && term === (commit?.term ?? term);
-    return isLate ? { ...loss, atRisk: { lastIndex, commit: { index, term } } } : loss;
+    const commitsAtRiskEntry =
+      index <= lastIndex && index > (commit?.index ?? 0) && term === (commit?.term ?? term);
+    return commitsAtRiskEntry ? { ...loss, atRisk: { lastIndex, commit: { index, term } } } : loss;
   }
   const { from, terms } = event;
   if (commit !== undefined && (terms[commit.index - from] ?? commit.term) !== commit.term)

@@ -19,7 +19,7 @@ interface Position {
 }
 
 /** Identifies a write by its key's number and its timestamp, which in a transaction is the start ts. */
-const nameOf = (key: number, ts: number) => `${key} ${ts}`;
+const writeIdOf = (key: number, ts: number) => `${key} ${ts}`;
 
 /** Finds the acknowledged writes that unsafe recoveries lost: those that are in no surviving log. */
 export class LostWrites {
@@ -87,12 +87,17 @@ export class LostWrites {
     const lostWrites = [...this.lostWrites.values()];
     return [...new Set(lostWrites.map(({ cause }) => cause))].map((cause) => {
       const writes = lostWrites.filter((write) => write.cause === cause);
-      const all = new Set(writes.map(({ key }) => key));
-      const keys = firstKeysSorted(all);
+      const writtenKeys = new Set(writes.map(({ key }) => key));
+      const keys = firstKeysSorted(writtenKeys);
       return {
         ...{ id: `lost-writes/${cause.command}`, kind: 'damage', check: null, cause },
         ...{ size: writes.length, unit: 'writes', keys },
-        says: ['damage.writes-lost', writes.length, all.size, formatFirstKeys(keys, all.size)],
+        says: [
+          'damage.writes-lost',
+          writes.length,
+          writtenKeys.size,
+          formatFirstKeys(keys, writtenKeys.size),
+        ],
       };
     });
   }
@@ -116,7 +121,7 @@ export class LostWrites {
       this.keep(write, write.ts);
       return;
     }
-    const name = this.lostWrites.size === 0 ? '' : nameOf(this.shared.keys.idOf(write.key), write.startTs);
+    const name = this.lostWrites.size === 0 ? '' : writeIdOf(this.shared.keys.idOf(write.key), write.startTs);
     // A write that was counted as lost is not lost after all if its lock survived and a reader has committed it again.
     if (this.lostWrites.has(name))
       this.lostWrites = new Map([...this.lostWrites].filter(([each]) => each !== name));
@@ -173,12 +178,12 @@ export class LostWrites {
         index: entries.get(index, 2),
         term: this.terms.get(index),
       };
-      if (isLost(shared.keys.keyOf(key), entry)) lostVersionNames.add(nameOf(key, this.stamps.get(index)));
+      if (isLost(shared.keys.keyOf(key), entry)) lostVersionNames.add(writeIdOf(key, this.stamps.get(index)));
     }
     const lostWrites = new Map(this.lostWrites);
     for (let index = 0; index < this.ackedCount; index++) {
       const key = this.ackedKeys.get(index);
-      const name = nameOf(key, this.ackedStamps.get(index));
+      const name = writeIdOf(key, this.ackedStamps.get(index));
       if (lostVersionNames.has(name) && !lostWrites.has(name))
         lostWrites.set(name, { key: shared.keys.keyOf(key), cause });
     }

@@ -43,10 +43,10 @@ export class PeerLog extends SameTermRanges {
    */
   snapshotApplied(index: number, term: number): void {
     const { replaced } = this;
-    const writing = this.between(Math.max(index, this.saved) + 1, this.last);
+    const unsavedRanges = this.between(Math.max(index, this.saved) + 1, this.last);
     this.reset(index, term);
     this.saved = index;
-    for (const run of writing)
+    for (const run of unsavedRanges)
       for (let position = run.start; position <= run.end; position++) this.appended(position, [run.term]);
     replaced?.log.snapshotApplied(index, term);
     this.replaced = replaced ?? this.replaced;
@@ -75,8 +75,8 @@ export class PeerLog extends SameTermRanges {
    * log if none does.
    */
   private oldestReaching(index: number): PeerLog {
-    const older = this.replaced?.log.oldestReaching(index);
-    return older !== undefined && older.last >= index ? older : this;
+    const olderLog = this.replaced?.log.oldestReaching(index);
+    return olderLog !== undefined && olderLog.last >= index ? olderLog : this;
   }
 }
 

@@ -17,13 +17,13 @@ export class RangeMap<T> {
    */
   raise(startKey: string, endKey: string, claim: T, stronger: (claim: T, held: T) => boolean): void {
     if (endKey !== '' && endKey <= startKey) return;
-    const begin = this.cut(startKey);
+    const startIndex = this.cut(startKey);
     const end = endKey === '' ? this.startKeys.length : this.cut(endKey);
-    for (let i = begin; i < end; i++) {
+    for (let i = startIndex; i < end; i++) {
       const currentClaim = this.claims[i] ?? null;
       if (currentClaim === null || stronger(claim, currentClaim)) this.claims[i] = claim;
     }
-    this.join(begin, end);
+    this.join(startIndex, end);
   }
 
   clone(): RangeMap<T> {

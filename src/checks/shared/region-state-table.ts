@@ -26,12 +26,12 @@ export class RegionStateTable {
 
   byRegion<V>(name: string, copyOf = identity<V>): RegionColumn<V> {
     this.ofRegion = this.including(this.ofRegion, { name, copyOf });
-    return new RegionColumn(this, placeOf(this.ofRegion, name));
+    return new RegionColumn(this, columnIndexOf(this.ofRegion, name));
   }
 
   byPeer<V>(name: string, copyOf = identity<V>): PeerColumn<V> {
     this.ofPeer = this.including(this.ofPeer, { name, copyOf });
-    return new PeerColumn(this, placeOf(this.ofPeer, name));
+    return new PeerColumn(this, columnIndexOf(this.ofPeer, name));
   }
 
   rowOf(region: RegionId): Row {
@@ -42,7 +42,7 @@ export class RegionStateTable {
   peerIn(row: Row, store: StoreId): number {
     let index = this.ofRegion.length;
     while (index < row.length && row[index] !== store) index += this.ofPeer.length;
-    if (index === row.length) row.push(store, ...blank(this.ofPeer.length - 1));
+    if (index === row.length) row.push(store, ...blankCells(this.ofPeer.length - 1));
     return index;
   }
 
@@ -59,13 +59,13 @@ export class RegionStateTable {
 
   private addRow(region: RegionId): Row {
     this.isEmpty = false;
-    const row = blank(this.ofRegion.length);
+    const row = blankCells(this.ofRegion.length);
     this.rows.set(region, row);
     return row;
   }
 
   private including(headings: readonly Heading[], heading: Heading): readonly Heading[] {
-    if (placeOf(headings, heading.name) >= 0) return headings;
+    if (columnIndexOf(headings, heading.name) >= 0) return headings;
     assert(this.isEmpty, `column ${heading.name} comes after the first row`);
     return [...headings, heading];
   }
@@ -114,6 +114,6 @@ export class PeerColumn<V> {
 }
 
 const identity = <V>(value: V): V => value;
-const blank = (length: number): undefined[] => new Array<undefined>(length).fill(undefined);
-const placeOf = (headings: readonly Heading[], name: string): number =>
+const blankCells = (length: number): undefined[] => new Array<undefined>(length).fill(undefined);
+const columnIndexOf = (headings: readonly Heading[], name: string): number =>
   headings.findIndex((heading) => heading.name === name);

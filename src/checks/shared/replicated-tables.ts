@@ -87,8 +87,8 @@ export class ReplicatedTables {
     const scope = this.scopes.get(changefeed);
     const id = scope === undefined ? 0 : tableOfKey(key);
     if (scope === undefined || id === 0) return null;
-    const encoded = encodeRawKey(key);
-    if (encoded < scope.startKey || (scope.endKey !== '' && encoded >= scope.endKey)) return false;
+    const encodedKey = encodeRawKey(key);
+    if (encodedKey < scope.startKey || (scope.endKey !== '' && encodedKey >= scope.endKey)) return false;
     const filter = filterAt(scope, ts);
     return filter === undefined || filterAccepts(filter, this.nameAt(id, ts));
   }
@@ -154,8 +154,11 @@ export class ReplicatedTables {
 
   /** True if no changefeed has to replicate this change of a row. Always false in a document without tables. */
   nobodyOwes(key: string, ts: number): boolean {
-    const all = [...this.scopes];
-    return all.length > 0 && all.every(([id, { exists }]) => !exists || this.row(id, key, ts) === false);
+    const allScopes = [...this.scopes];
+    return (
+      allScopes.length > 0 &&
+      allScopes.every(([id, { exists }]) => !exists || this.row(id, key, ts) === false)
+    );
   }
 
   hasFilter(changefeed: ChangefeedId): boolean {
@@ -204,11 +207,11 @@ export class ReplicatedTables {
   private onCheckpoint(event: EventOf<'changefeed.persisted' | 'changefeed.overwritten'>): void {
     const { kind, changefeed, checkpoint } = event;
     const scope = this.scopes.get(changefeed);
-    const newest = scope?.periods.at(-1);
-    if (scope === undefined || newest === undefined || newest.fromTs <= checkpoint) return;
-    if (kind === 'changefeed.persisted' && newest.fromTs !== Infinity) return;
-    const earlier = scope.periods.filter(({ fromTs }) => fromTs < checkpoint);
-    this.set(changefeed, { ...scope, periods: [...earlier, { ...newest, fromTs: checkpoint }] });
+    const newestPeriod = scope?.periods.at(-1);
+    if (scope === undefined || newestPeriod === undefined || newestPeriod.fromTs <= checkpoint) return;
+    if (kind === 'changefeed.persisted' && newestPeriod.fromTs !== Infinity) return;
+    const earlierPeriods = scope.periods.filter(({ fromTs }) => fromTs < checkpoint);
+    this.set(changefeed, { ...scope, periods: [...earlierPeriods, { ...newestPeriod, fromTs: checkpoint }] });
   }
 
   private set(changefeed: ChangefeedId, scope: Scope): void {

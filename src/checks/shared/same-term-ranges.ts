@@ -87,10 +87,10 @@ export class SameTermRanges {
   }
 
   protected become(runs: readonly SameTermRange[]): void {
-    const newest = runs.at(-1);
-    this.start = newest?.start ?? 0;
-    this.last = newest?.end ?? 0;
-    this.term = newest?.term ?? 0;
+    const newestRange = runs.at(-1);
+    this.start = newestRange?.start ?? 0;
+    this.last = newestRange?.end ?? 0;
+    this.term = newestRange?.term ?? 0;
     this.older = runs.length > 1 ? runs.slice(0, -1) : SHARED_EMPTY_LIST;
   }
 }

@@ -138,17 +138,17 @@ export class SharedCheckState {
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS_SETTINGS[name].watchable,
     );
-    const shared = new SharedCheckState(
+    const sharedState = new SharedCheckState(
       watchdogUs,
       hasPoints,
       changefeeds,
       raft.electionTicks * raft.tickUs,
       catalogue,
     );
-    shared.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
-    shared.stalenessUs = stalenessUs;
-    shared.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
-    return shared;
+    sharedState.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
+    sharedState.stalenessUs = stalenessUs;
+    sharedState.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
+    return sharedState;
   }
 
   /** True if changefeeds replicate in both directions. */

@@ -40,7 +40,7 @@ export class ViewCatalogue {
     if (!('stream' in event && 'view' in event)) return;
     const { stream, view: name } = event;
     const key = viewKeyOf(stream, name);
-    const known = this.views.get(key);
+    const knownView = this.views.get(key);
     if (event.kind === 'stream.defined') {
       const { sql, process, creating, snapshots } = event;
       const select = parseSelect(sql, databaseOfView(name));
@@ -57,11 +57,11 @@ export class ViewCatalogue {
         committed: 0,
       });
     }
-    if (known === undefined) return;
+    if (knownView === undefined) return;
     if (event.kind === 'stream.dropped') this.views.delete(key);
-    if (event.kind === 'stream.moved') this.views.set(key, { ...known, process: event.to });
-    if (event.kind === 'stream.created') this.views.set(key, { ...known, creating: false });
-    if (event.kind === 'stream.committed') this.views.set(key, { ...known, committed: event.epoch });
+    if (event.kind === 'stream.moved') this.views.set(key, { ...knownView, process: event.to });
+    if (event.kind === 'stream.created') this.views.set(key, { ...knownView, creating: false });
+    if (event.kind === 'stream.committed') this.views.set(key, { ...knownView, committed: event.epoch });
   }
 
   get(stream: string, view: ViewName): TracedView | undefined {
@@ -78,10 +78,10 @@ export class ViewCatalogue {
    */
   upstreams({ stream, name, inputs, snapshots }: TracedView): (TracedView & { readonly snapshot: Epoch })[] {
     return inputs.flatMap((input, i) => {
-      const found = this.get(stream, input.name);
-      return found === undefined || databaseOfView(input.name) !== databaseOfView(name)
+      const inputView = this.get(stream, input.name);
+      return inputView === undefined || databaseOfView(input.name) !== databaseOfView(name)
         ? []
-        : [{ ...found, snapshot: snapshots[i] ?? 0 }];
+        : [{ ...inputView, snapshot: snapshots[i] ?? 0 }];
     });
   }
 }

@@ -3,14 +3,14 @@ import { viewKeyOf } from './catalogue.ts';
 import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
-const KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.committed'] as const;
+const EVENT_KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.committed'] as const;
 
 class EpochOrder {
   private readonly committed = new Map<string, Epoch>();
   /** For each view: the checkpoint epochs injected since it was opened that it has not committed yet. */
   private readonly injected = new Map<string, Epoch[]>();
 
-  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof EVENT_KINDS>, assertHolds: CheckAssertion): void {
     if (event.kind === 'stream.injected') {
       if (event.checkpoint && event.epoch > 0)
         for (const view of event.views) this.injected.get(viewKeyOf(event.stream, view))?.push(event.epoch);
@@ -35,7 +35,7 @@ class EpochOrder {
   }
 }
 
-export const streamEpochOrderCheck = defineStreamCheck(KINDS, EpochOrder, {
+export const streamEpochOrderCheck = defineStreamCheck(EVENT_KINDS, EpochOrder, {
   id: 'stream-epoch-order',
   title: 'Epochs commit in order',
   words:

@@ -22,7 +22,7 @@ const OF_CLUSTER = [
  * The trace events that this check reads. It uses the message queue's watermarks as its clock, because they keep arriving even if the meta
  * node is stuck.
  */
-const KINDS = [
+const EVENT_KINDS = [
   ...OF_CLUSTER,
   'process.crashed',
   'process.paused',
@@ -75,13 +75,13 @@ class Cluster {
     if (other === undefined || !isolation || this.committing || this.merging.size > 0) return;
     for (const [view, { uncollected, uncommitted, idleSince }] of this.tables) {
       const since = uncommitted[0] ?? (uncollected.length === 0 ? idleSince : at);
-      const us = at - Math.max(since, this.ableSince);
-      assertHolds(us <= TIMEOUT_INTERVALS * intervalUs, [
+      const stalledUs = at - Math.max(since, this.ableSince);
+      assertHolds(stalledUs <= TIMEOUT_INTERVALS * intervalUs, [
         'stream-isolation.stalled',
         stream,
         view,
         other,
-        us,
+        stalledUs,
       ]);
     }
   }
@@ -123,14 +123,17 @@ class Cluster {
   ): void {
     if (cause === 'commit') this.committing = false;
     if (!this.params.isolation || this.params.scope === 'global' || culprit === metaProcessOf(stream)) return;
-    const all = this.views.all(stream);
+    const allViews = this.views.all(stream);
     // Iterating a set also visits the elements added meanwhile, so this loop finds the transitive closure.
-    const reached = new Set(all.filter(({ name, process }) => name === culprit || process === culprit));
-    for (const view of reached)
-      for (const other of all) if (this.drags(view, other) || this.drags(other, view)) reached.add(other);
+    const affectedViews = new Set(
+      allViews.filter(({ name, process }) => name === culprit || process === culprit),
+    );
+    for (const view of affectedViews)
+      for (const other of allViews)
+        if (this.drags(view, other) || this.drags(other, view)) affectedViews.add(other);
     for (const view of views)
       assertHolds(
-        [...reached].some(({ name }) => name === view),
+        [...affectedViews].some(({ name }) => name === view),
         ['stream-isolation.restarted', stream, view, culprit],
       );
   }
@@ -146,7 +149,7 @@ class Isolation {
   /** The streaming clusters, by the process id of their meta node. */
   private readonly clusters = new Map<string, Cluster>();
 
-  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion, at: number): void {
+  observe(event: EventOfKinds<typeof EVENT_KINDS>, assertHolds: CheckAssertion, at: number): void {
     if ('stream' in event) {
       const meta = metaProcessOf(event.stream);
       if (event.kind === 'stream.configured' && !this.clusters.has(meta))
@@ -161,7 +164,7 @@ class Isolation {
   }
 }
 
-export const failureIsolationCheck = defineStreamCheck(KINDS, Isolation, {
+export const failureIsolationCheck = defineStreamCheck(EVENT_KINDS, Isolation, {
   id: 'stream-isolation',
   title: 'A failure stays in its scope',
   words:

@@ -3,29 +3,29 @@ import { viewKeyOf } from './catalogue.ts';
 import { CHECKPOINT_DESIGN_CITATION, defineStreamCheck } from './stream-check.ts';
 import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
-const KINDS = ['stream.opening', 'stream.opened'] as const;
+const EVENT_KINDS = ['stream.opening', 'stream.opened'] as const;
 
 class OneEpoch {
   private readonly openings = new Map<string, EventOf<'stream.opening'>>();
 
-  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof EVENT_KINDS>, assertHolds: CheckAssertion): void {
     const { stream, view } = event;
-    const opening = this.openings.get(viewKeyOf(stream, view));
+    const openingEvent = this.openings.get(viewKeyOf(stream, view));
     if (event.kind === 'stream.opening') this.openings.set(viewKeyOf(stream, view), event);
-    else if (opening?.actor === event.actor)
+    else if (openingEvent?.actor === event.actor)
       for (const [i, actualEpoch] of event.epochs.entries())
-        assertHolds(actualEpoch === opening.epoch, [
+        assertHolds(actualEpoch === openingEvent.epoch, [
           'stream-one-epoch.differs',
           stream,
           view,
-          opening.epoch,
+          openingEvent.epoch,
           event.tables[i] ?? '',
           actualEpoch,
         ]);
   }
 }
 
-export const restoreFromOneEpochCheck = defineStreamCheck(KINDS, OneEpoch, {
+export const restoreFromOneEpochCheck = defineStreamCheck(EVENT_KINDS, OneEpoch, {
   id: 'stream-one-epoch',
   title: 'A view restores all its state from one epoch',
   words:

@@ -29,21 +29,21 @@ export class UpstreamRowHistory {
 
   /** Records an upstream commit. Locks ensure that the commits of a key arrive in timestamp order. */
   write({ kind, cluster, key, value, ts }: WriteProposal): void {
-    const before = this.newest.get(key);
-    if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (before?.ts ?? 0)) return;
-    this.newest.set(key, { ts, value, before });
+    const previousVersion = this.newest.get(key);
+    if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (previousVersion?.ts ?? 0)) return;
+    this.newest.set(key, { ts, value, before: previousVersion });
   }
 
   /** Returns the rows that a view must hold at a position in the changefeed. */
   viewAt({ select, inputs }: ViewTree, position: FeedPosition[number] | undefined): SqlRelation {
-    const read = typeof position === 'object' && position !== null ? position : [];
+    const feedPosition = typeof position === 'object' && position !== null ? position : [];
     if (inputs.length === 0)
-      return this.tableAt(upstreamTableNamed(select.from[0]?.view ?? '') ?? '', Number(read[0] ?? 0));
+      return this.tableAt(upstreamTableNamed(select.from[0]?.view ?? '') ?? '', Number(feedPosition[0] ?? 0));
     const result = evaluateQuery(
       select,
-      inputs.map((input, i) => this.viewAt(input, read[i])),
+      inputs.map((input, i) => this.viewAt(input, feedPosition[i])),
     );
-    return read.length === 0 ? { ...result, rows: [] } : result;
+    return feedPosition.length === 0 ? { ...result, rows: [] } : result;
   }
 
   /**
@@ -65,8 +65,8 @@ export class UpstreamRowHistory {
     }
     const rows = [...newestVersions].flatMap(([handle, { value, table }]): Row[] => {
       if (value === null) return [];
-      const number = cellOf(table, amount, value);
-      return [[handle, number === null ? null : Number(number), cellOf(table, 'note', value)]];
+      const amountText = cellOf(table, amount, value);
+      return [[handle, amountText === null ? null : Number(amountText), cellOf(table, 'note', value)]];
     });
     return { columns: ['id', amount, 'note'], rows };
   }
@@ -81,7 +81,7 @@ function cellOf({ columns }: Table, name: string, value: string): string | null 
   return pair?.slice(label.length + 1) ?? column.default?.toString() ?? null;
 }
 
-const TESTS: Readonly<Record<Comparison, (a: number | string, b: number | string) => boolean>> = {
+const COMPARATORS: Readonly<Record<Comparison, (a: number | string, b: number | string) => boolean>> = {
   '=': (a, b) => a === b,
   '<>': (a, b) => a !== b,
   '!=': (a, b) => a !== b,
@@ -100,54 +100,59 @@ export function evaluateQuery(
   inputs: readonly SqlRelation[],
 ): SqlRelation {
   /** Finds a column by name: returns which input has it, and a function that reads it from a row. */
-  const find = (name: string) => {
-    const places = inputs.map(({ columns }, i) =>
+  const findColumn = (name: string) => {
+    const columnIndexes = inputs.map(({ columns }, i) =>
       columns.findIndex((column) => name === column || name === `${from[i]?.alias}.${column}`),
     );
-    const side = places.findIndex((place) => place >= 0);
-    return { side, cell: (row: Row | undefined): Cell => row?.[places[side] ?? -1] ?? null };
+    const inputIndex = columnIndexes.findIndex((place) => place >= 0);
+    return {
+      side: inputIndex,
+      cell: (row: Row | undefined): Cell => row?.[columnIndexes[inputIndex] ?? -1] ?? null,
+    };
   };
   /** Groups the rows of one input that pass its filters by their join key, and then by their part of the group key. */
   const partition = (side: number): Map<Cell, Map<string, Row[]>> => {
-    const tests = where
-      .map((test) => ({ ...test, ...find(test.column) }))
+    const filters = where
+      .map((test) => ({ ...test, ...findColumn(test.column) }))
       .filter((test) => test.side === side);
-    const joinColumn = on.map(find).find((column) => column.side === side);
-    const groupColumns = groupBy.map(find).filter((column) => column.side === side);
-    const parts = new Map<Cell, Map<string, Row[]>>();
+    const joinColumn = on.map(findColumn).find((column) => column.side === side);
+    const groupColumns = groupBy.map(findColumn).filter((column) => column.side === side);
+    const partitions = new Map<Cell, Map<string, Row[]>>();
     for (const row of inputs[side]?.rows ?? [[]]) {
       const key = joinColumn === undefined ? '' : joinColumn.cell(row);
-      if (key === null || !tests.every(({ cell, op, value }) => holds(cell(row), op, value))) continue;
-      const part = parts.get(key) ?? new Map<string, Row[]>();
-      parts.set(key, part);
+      if (key === null || !filters.every(({ cell, op, value }) => holds(cell(row), op, value))) continue;
+      const part = partitions.get(key) ?? new Map<string, Row[]>();
+      partitions.set(key, part);
       append(part, JSON.stringify(groupColumns.map(({ cell }) => cell(row))), row);
     }
-    return parts;
+    return partitions;
   };
-  const isTotal = groupBy.length === 0 && items.some(({ fn }) => fn !== 'value');
-  const groups = new Map<string, Product[]>(isTotal ? [['[][]', []]] : []);
-  const rights = partition(1);
+  const isGlobalAggregate = groupBy.length === 0 && items.some(({ fn }) => fn !== 'value');
+  const groups = new Map<string, Product[]>(isGlobalAggregate ? [['[][]', []]] : []);
+  const rightPartitions = partition(1);
   for (const [key, lefts] of partition(0))
     for (const [leftKey, left] of lefts)
-      for (const [rightKey, right] of rights.get(key) ?? [])
+      for (const [rightKey, right] of rightPartitions.get(key) ?? [])
         append(groups, leftKey + rightKey, [left, right]);
   const results =
-    isTotal || groupBy.length > 0 ? [...groups.values()] : [...groups.values()].flat().flatMap(pairsOf);
+    isGlobalAggregate || groupBy.length > 0
+      ? [...groups.values()]
+      : [...groups.values()].flat().flatMap(pairsOf);
   if (items.length === 0) {
     const rows = results.map(([first]) => first?.flatMap(([row = []]) => row) ?? []);
     return { columns: inputs.flatMap(({ columns }) => columns), rows };
   }
   const cells = items.map(({ fn, column }) => {
-    const { side, cell } = find(column);
+    const { side, cell } = findColumn(column);
     return (group: readonly Product[]): Cell => {
       if (fn === 'value') return cell(group[0]?.[side]?.[0]);
       if (fn === 'count')
         return group.reduce((count, [left, right]) => count + left.length * right.length, 0);
       let sum: number | null = null;
       for (const product of group) {
-        const partners = product[1 - side]?.length ?? 0;
+        const joinMatchCount = product[1 - side]?.length ?? 0;
         for (const value of product[side]?.map(cell) ?? [])
-          if (value !== null) sum = (sum ?? 0) + Number(value) * partners;
+          if (value !== null) sum = (sum ?? 0) + Number(value) * joinMatchCount;
       }
       return sum;
     };
@@ -164,7 +169,7 @@ function pairsOf([left, right]: Product): Product[][] {
 }
 
 function holds(cell: Cell, op: Comparison, value: number | string): boolean {
-  return cell !== null && TESTS[op](cell, value);
+  return cell !== null && COMPARATORS[op](cell, value);
 }
 
 function append<T>(lists: Map<string, T[]>, key: string, item: T): void {

@@ -44,20 +44,26 @@ class Answers {
     assertHolds: CheckAssertion,
   ): void {
     const [first = 0, second = first] = epochs;
-    const before = this.newestReadEpochs.get(frontendProcessOf(stream)) ?? 0;
-    this.newestReadEpochs.set(frontendProcessOf(stream), Math.max(before, ...epochs));
+    const previousReadEpoch = this.newestReadEpochs.get(frontendProcessOf(stream)) ?? 0;
+    this.newestReadEpochs.set(frontendProcessOf(stream), Math.max(previousReadEpoch, ...epochs));
     if (policy !== 'latest' && epochs.length > 1)
       assertHolds(first === second, ['stream-answer.two-epochs', stream, text, first, second]);
     if (policy === 'monotone')
-      assertHolds(first >= before, ['stream-answer.went-back', stream, text, first, before]);
+      assertHolds(first >= previousReadEpoch, [
+        'stream-answer.went-back',
+        stream,
+        text,
+        first,
+        previousReadEpoch,
+      ]);
     const inputs = views.flatMap((view, i) => {
       const commit = this.commitAt(viewKeyOf(stream, view), version, epochs[i] ?? 0);
       return commit === undefined ? [] : [this.upstream.viewAt(commit.view, commit.position)];
     });
     const select = parseSelect(text, DEFAULT_DATABASE);
-    const right =
+    const expectedRows =
       select.ok && inputs.length === views.length ? evaluateQuery(select.value, inputs).rows : null;
-    assertHolds(right?.length === rows && digestOfRows(right) === digest, [
+    assertHolds(expectedRows?.length === rows && digestOfRows(expectedRows) === digest, [
       'stream-answer.differs',
       stream,
       text,

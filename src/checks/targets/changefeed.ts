@@ -65,7 +65,7 @@ export function changefeedTargetCaveats(
   check: string,
   forfeited: ForfeitedGuarantees,
 ): readonly Caveat[] {
-  const all: Caveat[] = [];
+  const allCaveats: Caveat[] = [];
   const { id, ahead, dropped, neverCopied } = changefeed;
   const { size } = neverCopied;
   changefeed.neverCopiedNamed ??= firstKeysSorted(neverCopied);
@@ -73,23 +73,23 @@ export function changefeedTargetCaveats(
   const cause = forfeited.command('updateChangefeed', id) ?? forfeited.command('createChangefeed', id);
   const damage = { kind: 'damage', check, cause } as const;
   if (size > 0)
-    all.push({
+    allCaveats.push({
       ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
       cause: forfeited.newest('skip', id)?.cause ?? cause,
       says: ['damage.never-copied', id, size, formatFirstKeys(keys, size)],
     });
   if (dropped > 0)
-    all.push({
+    allCaveats.push({
       ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
       cause: cause ?? newestRawWrite(forfeited),
       says: ['damage.not-carried', id, dropped],
     });
   if (ahead > 0)
-    all.push({
+    allCaveats.push({
       ...{ id: `${check}/unfinished/${id}`, kind: 'not-judged', check, cause: null, unfinishedBy: id },
       ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
     });
-  return all;
+  return allCaveats;
 }
 
 function newestRawWrite(forfeited: ForfeitedGuarantees): CausingCommand | null {

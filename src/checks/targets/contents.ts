@@ -87,7 +87,7 @@ class TargetContents extends CheckBase {
         if (mustReplicate(changefeed, write.key, write.ts, this.shared.replicated)) changefeed.ahead++;
     });
     const { event } = record;
-    const say: Say = (says, cause = null) => report(this.violation(record, 0, 0, says, cause));
+    const reportViolation: Say = (says, cause = null) => report(this.violation(record, 0, 0, says, cause));
     const changefeed = 'changefeed' in event ? this.changefeeds.get(event.changefeed) : undefined;
     switch (event.kind) {
       case 'changefeed.writes-to':
@@ -103,21 +103,21 @@ class TargetContents extends CheckBase {
       case 'changefeed.checkpoint':
         if (changefeed === undefined) return;
         changefeed.checkpoint = event.checkpoint;
-        this.judge(changefeed, false, say);
+        this.judge(changefeed, false, reportViolation);
         return;
       case 'changefeed.state-changed':
         if (changefeed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
-        if (event.state === 'finished') this.judge(changefeed, true, say);
+        if (event.state === 'finished') this.judge(changefeed, true, reportViolation);
         this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
         this.drained = true;
-        for (const each of this.changefeeds.values()) this.judge(each, false, say);
+        for (const each of this.changefeeds.values()) this.judge(each, false, reportViolation);
         return;
       case 'queue.appended':
       case 'storage.put':
       case 'sql.committed':
-        this.onWritten(event, record, say);
+        this.onWritten(event, record, reportViolation);
         return;
       case 'ddl.applied':
         if (changefeed?.isDatabase === true && event.error === null) this.onDdl(event, changefeed);
@@ -170,11 +170,18 @@ class TargetContents extends CheckBase {
     if (!spec.ok || !('server' in spec.value)) return;
     const target = spec.value;
     const { server } = target;
-    const place = `${server} ${topicOrRoot(target)}`;
-    const planned = this.shared.changefeeds.find((each) => each.id === id && each.sink === sink);
+    const targetKey = `${server} ${topicOrRoot(target)}`;
+    const plannedChangefeed = this.shared.changefeeds.find((each) => each.id === id && each.sink === sink);
     this.changefeeds.set(id, {
-      planned,
-      ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
+      planned: plannedChangefeed,
+      ...{
+        id,
+        sink,
+        server,
+        place: targetKey,
+        isDatabase: target.kind === 'mysql',
+        tablesOnly: !takesRawKeys(target),
+      },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
       ...{ due: new Set(), holders: new Map(), wrong: new Set(), isComplete: false },
       ...{ neverCopied: new Set(), neverCopiedNamed: null },
@@ -188,7 +195,7 @@ class TargetContents extends CheckBase {
   ): void {
     const { changefeed, process } = event;
     const tableLookup = tableLookupFor(this.shared.writes.catalogue, event);
-    const readable = <T>(read: () => readonly T[]): readonly T[] => {
+    const readOrEmpty = <T>(read: () => readonly T[]): readonly T[] => {
       try {
         return read();
       } catch {
@@ -197,7 +204,7 @@ class TargetContents extends CheckBase {
       }
     };
     const versionsOf = (holdings: TargetState, read: () => readonly DecodedChange[]) =>
-      readable(read).map((change) =>
+      readOrEmpty(read).map((change) =>
         this.take(change, this.changefeeds.get(changefeed), holdings, (mistake) =>
           say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
         ),
@@ -207,32 +214,32 @@ class TargetContents extends CheckBase {
       for (const [i, value] of event.messageValues.entries())
         versionsOf(holdings, () => decodeQueueMessage(event.messageKeys[i] ?? '', value, tableLookup));
     } else if (event.kind === 'sql.committed') {
-      const place = `${process} `;
-      const { rows } = this.holdingsAt(place);
+      const targetKey = `${process} `;
+      const { rows } = this.holdingsAt(targetKey);
       const holders = this.changefeeds.get(changefeed)?.holders;
       const isFormerWriter = holders !== undefined && ![...holders.values()].includes(event.from);
       const culprit: WrongKeyCause = isFormerWriter
         ? ['culprit.former-writer', event.from, at]
         : ['culprit.none'];
-      for (const { key, value, ifPresent } of readable(() =>
+      for (const { key, value, ifPresent } of readOrEmpty(() =>
         event.texts.flatMap((text) => parseSqlRowWrites(text, tableLookup)),
       )) {
         const id = this.shared.keys.idOf(key);
         if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
         rows.set(id, { value, changefeed, culprit });
-        this.judgeAgain(place, this.history.newest(id));
+        this.judgeAgain(targetKey, this.history.newest(id));
       }
     } else {
       const { path, body, from = '' } = event;
       const root = DATA_FILE.exec(path)?.[1];
       if (body === undefined || root === undefined) return;
-      const place = `${process} ${root}`;
-      const holdings = this.holdingsAt(place);
+      const targetKey = `${process} ${root}`;
+      const holdings = this.holdingsAt(targetKey);
       const culprit: WrongKeyCause = ['culprit.overwritten', from, path, at];
       for (const version of holdings.files.get(path) ?? []) {
         holdings.copies.set(version, holdings.copies.get(version) - 1);
         holdings.overwritten.set(version, { changefeed, culprit });
-        this.judgeAgain(place, version);
+        this.judgeAgain(targetKey, version);
       }
       holdings.files.set(
         path,
@@ -458,20 +465,20 @@ class TargetContents extends CheckBase {
       for (const [server, { fault }] of this.lyingDisks)
         if (fault === event.id) this.lyingDisks.delete(server);
     } else {
-      const durable = this.lyingDisks.get(event.process)?.places;
-      if (durable === undefined) return;
+      const durableStates = this.lyingDisks.get(event.process)?.places;
+      if (durableStates === undefined) return;
       for (const place of this.places.keys())
         if (place.startsWith(`${event.process} `))
-          this.places.set(place, durable.get(place)?.clone() ?? new TargetState());
+          this.places.set(place, durableStates.get(place)?.clone() ?? new TargetState());
       for (const changefeed of this.changefeeds.values())
         if (changefeed.server === event.process) Object.assign(changefeed, { seen: 0, dropped: 0 });
     }
   }
 
   private holdingsAt(place: string): TargetState {
-    const holdings = this.places.get(place) ?? new TargetState();
-    this.places.set(place, holdings);
-    return holdings;
+    const targetState = this.places.get(place) ?? new TargetState();
+    this.places.set(place, targetState);
+    return targetState;
   }
 }
 

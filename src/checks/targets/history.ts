@@ -11,7 +11,7 @@ import { rowWithSchemaAt } from './row-schema.ts';
 import type { DecodedChange, ChangeType } from './read-changes.ts';
 
 /** The offsets of the numbers kept for each version. `before` and `after` are the previous and next version of the same key, 0 for none. */
-const FIELDS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
+const FIELD_OFFSETS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
 const FIELD_COUNT = 5;
 
 /** Returns a hash of a value and its expiry; 0 for null. */
@@ -50,8 +50,8 @@ export class VersionHistory {
     );
   }
 
-  get(version: number, field: keyof typeof FIELDS): number {
-    return this.fields.get(version * FIELD_COUNT + FIELDS[field]);
+  get(version: number, field: keyof typeof FIELD_OFFSETS): number {
+    return this.fields.get(version * FIELD_COUNT + FIELD_OFFSETS[field]);
   }
 
   newest(key: number): number {
@@ -77,16 +77,17 @@ export class VersionHistory {
   add(write: WriteProposal): boolean {
     const { ts, value } = write;
     const key = this.keys.idOf(write.key);
-    const before = this.newest(key);
+    const previousVersion = this.newest(key);
     const digest =
       write.kind === 'raw.proposed'
         ? digestOfValue(value && abbreviatePadding(value), write.expireS)
         : digestOfValue(value);
-    if (ts === this.get(before, 'ts') && digest === this.get(before, 'digest')) return false;
+    if (ts === this.get(previousVersion, 'ts') && digest === this.get(previousVersion, 'digest'))
+      return false;
     const version = ++this.count;
-    for (const [i, field] of [key, ts, digest, before].entries())
+    for (const [i, field] of [key, ts, digest, previousVersion].entries())
       this.fields.set(version * FIELD_COUNT + i, field);
-    if (before > 0) this.fields.set(before * FIELD_COUNT + FIELDS.after, version);
+    if (previousVersion > 0) this.fields.set(previousVersion * FIELD_COUNT + FIELD_OFFSETS.after, version);
     this.newestOfKey.set(key, version);
     if (write.kind === 'raw.proposed') return true;
     this.rows.set(key, value);
@@ -101,19 +102,19 @@ export class VersionHistory {
   find(change: DecodedChange, last: number, isExpected: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
     // In a format without commit ts, the deletes of a key differ only in the row that they remove.
-    const removes = ts === undefined && value === null && old !== undefined;
+    const isRemoval = ts === undefined && value === null && old !== undefined;
     const digest = digestOfValue(value, expireS);
-    const fits = (version: number) =>
+    const matchesVersion = (version: number) =>
       (ts === undefined || ts === this.get(version, 'ts')) &&
       this.digest(version) === digest &&
-      (!removes || this.digestBefore(version) === digestOfValue(old));
+      (!isRemoval || this.digestBefore(version) === digestOfValue(old));
     // A row that was rewritten unchanged has two versions with the same value, so compare the type and the old value too.
     const matchesChange = (version: number) =>
-      fits(version) &&
+      matchesVersion(version) &&
       this.typeOf(version) === change.type &&
       (old === undefined || this.digestBefore(version) === digestOfValue(old));
     const isDue = (version: number) => matchesChange(version) && isExpected(this.get(version, 'ts') as Ts);
-    return this.search(key, last, isDue) || this.search(key, last, fits);
+    return this.search(key, last, isDue) || this.search(key, last, matchesVersion);
   }
 
   /**

@@ -81,8 +81,8 @@ function readCanalJson(text: string, named: TableLookup): readonly DecodedChange
   };
   if (type === 'TIDB_WATERMARK') return [];
   return data.map((cells, i) => {
-    const before = type === 'DELETE' ? cells : old?.[i];
-    return rowChange(type, named(`${database}.${table}`), cells, before ?? null, _tidb?.commitTs);
+    const oldCells = type === 'DELETE' ? cells : old?.[i];
+    return rowChange(type, named(`${database}.${table}`), cells, oldCells ?? null, _tidb?.commitTs);
   });
 }
 
@@ -121,8 +121,8 @@ function readOpenEvent(key: string, value: string, named: TableLookup): readonly
   const { u, p, d } = parsed(value) as Partial<Record<'u' | 'p' | 'd', Columns>>;
   const cellsOf = (columns: Columns = {}): RowCells =>
     Object.fromEntries(Object.entries(columns).map(([name, { v }]) => [name, v]));
-  const written = p === undefined ? 'INSERT' : 'UPDATE';
-  const type = u === undefined ? 'DELETE' : written;
+  const writeType = p === undefined ? 'INSERT' : 'UPDATE';
+  const type = u === undefined ? 'DELETE' : writeType;
   return [
     rowChange(type, named(`${scm}.${tbl}`), cellsOf(u ?? d), type === 'INSERT' ? null : cellsOf(p ?? d), ts),
   ];

@@ -20,12 +20,12 @@ export function rowWithSchemaAt(
 ): string | null {
   const table = tableAt(catalogue, tableOfKey(key), ts - 1);
   if (value === null || table === null) return value;
-  const stored = new Map<number, string>();
+  const storedCells = new Map<number, string>();
   for (const [, name = '', cell = ''] of value.matchAll(/(\w+)=(\S*)/g))
-    stored.set(FIRST_IDS[name] ?? Number(name.slice(1)), cell);
+    storedCells.set(FIRST_IDS[name] ?? Number(name.slice(1)), cell);
   return table.columns
     .flatMap((column) => {
-      const cell = stored.get(column.id) ?? column.default;
+      const cell = storedCells.get(column.id) ?? column.default;
       return cell === undefined ? [] : [`${column.name}=${cell}`];
     })
     .join(' ');

@@ -105,19 +105,19 @@ class RegionMaxTs extends CheckBase {
     const current = this.current.get(event.region) ?? null;
     const range = peerRange === undefined || current === null ? null : intersectKeyRanges(peerRange, current);
     if (range === null) return;
-    let newest = 0;
+    let newestTs = 0;
     let key = '';
     for (let id = 0; id < this.keyCount; id++) {
       const ts = this.newest.get(id);
-      if (ts <= newest || !rangeContains(range, encodeRawKey(this.keys.keyOf(id)))) continue;
-      newest = ts;
+      if (ts <= newestTs || !rangeContains(range, encodeRawKey(this.keys.keyOf(id)))) continue;
+      newestTs = ts;
       key = this.keys.keyOf(id);
     }
-    if (newest === 0) return;
+    if (newestTs === 0) return;
     this.evaluations++;
-    if (event.clock > newest) return;
+    if (event.clock > newestTs) return;
     const { region, store, clock } = event;
-    const says = ['region-max-ts.clock-behind', region, store, clock, key, newest as Ts] as const;
+    const says = ['region-max-ts.clock-behind', region, store, clock, key, newestTs as Ts] as const;
     report(this.violation(record, region, store, says));
   }
 }

@@ -47,7 +47,7 @@ interface Stamp {
 /** The most attempts of one request that are tracked at once. A client would have more in flight only if it retried without waiting. */
 const ATTEMPTS_KEPT = 16;
 
-const NOBODY: Leadership = { leads: false, term: 0, synced: false };
+const NO_LEADERSHIP: Leadership = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
   private readonly leaderships: PeerColumn<Leadership>;
@@ -68,9 +68,9 @@ class StampedUnderLeadership extends CheckBase {
     const { event } = record;
     switch (event.kind) {
       case 'raft.role-changed': {
-        const before = this.leadershipOf(event.region, event.store);
+        const previousLeadership = this.leadershipOf(event.region, event.store);
         const isLeader = event.role === 'leader';
-        const isStillLeader = isLeader && before.leads && before.term === event.term;
+        const isStillLeader = isLeader && previousLeadership.leads && previousLeadership.term === event.term;
         if (!isStillLeader)
           this.leaderships.set(event.region, event.store, {
             leads: isLeader,
@@ -95,8 +95,8 @@ class StampedUnderLeadership extends CheckBase {
         if (event.kind === 'raw.stamped' && event.lockFree !== true) return;
         const { leads, synced, term } = this.leadershipOf(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
-        const others = this.stamps.get(event.request);
-        this.stamps.set(event.request, others?.concat(stamp).slice(-ATTEMPTS_KEPT) ?? [stamp]);
+        const otherStamps = this.stamps.get(event.request);
+        this.stamps.set(event.request, otherStamps?.concat(stamp).slice(-ATTEMPTS_KEPT) ?? [stamp]);
         return;
       }
       case 'client.acked':
@@ -147,7 +147,7 @@ class StampedUnderLeadership extends CheckBase {
   }
 
   private leadershipOf(region: RegionId, store: StoreId): Leadership {
-    return this.leaderships.get(region, store) ?? NOBODY;
+    return this.leaderships.get(region, store) ?? NO_LEADERSHIP;
   }
 }
 
@@ -156,11 +156,11 @@ function fault(
   stamp: Stamp,
   { region, key, ts, store, term }: EventOf<'raw.proposed'>,
 ): ViolationStatement | null {
-  const write = [region, key, ts, store, term] as const;
-  if (!stamp.leads) return ['stamped-under-leadership.not-leader', ...write];
+  const writeDetails = [region, key, ts, store, term] as const;
+  if (!stamp.leads) return ['stamped-under-leadership.not-leader', ...writeDetails];
   // A timestamp from the previous term is allowed: if the same store leads in the next term, no other can have led in between.
-  if (term > stamp.term + 1) return ['stamped-under-leadership.earlier-term', ...write, stamp.term];
-  return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...write];
+  if (term > stamp.term + 1) return ['stamped-under-leadership.earlier-term', ...writeDetails, stamp.term];
+  return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...writeDetails];
 }
 
 export const stampedUnderLeadershipCheck: CheckSpec = {

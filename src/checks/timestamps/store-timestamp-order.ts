@@ -22,7 +22,7 @@ interface Floor {
   readonly why: TsFloorStatement;
 }
 
-const NONE: Floor = { ts: -1, why: ['floor.handed-out', TS_ZERO] };
+const NO_FLOOR: Floor = { ts: -1, why: ['floor.handed-out', TS_ZERO] };
 
 class ProviderOrder extends CheckBase {
   private floors = new Map<ProcessId, Floor>();
@@ -47,8 +47,8 @@ class ProviderOrder extends CheckBase {
         this.raise(by, event.ts - 1, ['floor.flushed', event.ts]);
         return;
       case 'ts.flush-failed': {
-        const cached = this.granted.get(by);
-        if (cached !== undefined) this.raise(by, cached, ['floor.flush-failed', cached]);
+        const cachedTs = this.granted.get(by);
+        if (cachedTs !== undefined) this.raise(by, cachedTs, ['floor.flush-failed', cachedTs]);
         return;
       }
       case 'raw.locked':
@@ -69,7 +69,7 @@ class ProviderOrder extends CheckBase {
   }
 
   private raise(process: ProcessId, ts: number, why: TsFloorStatement): void {
-    if (ts > (this.floors.get(process) ?? NONE).ts) this.floors.set(process, { ts, why });
+    if (ts > (this.floors.get(process) ?? NO_FLOOR).ts) this.floors.set(process, { ts, why });
   }
 
   private onIssued(
@@ -78,7 +78,7 @@ class ProviderOrder extends CheckBase {
     report: ReportViolation,
   ): void {
     const { store, ts, region } = event;
-    const floor = this.floors.get(record.by) ?? NONE;
+    const floor = this.floors.get(record.by) ?? NO_FLOOR;
     if (floor.ts >= 0) this.evaluations++;
     if (ts <= floor.ts) {
       report(this.violation(record, region, store, ['provider-order.went-back', store, ts, floor.why]));

@@ -45,8 +45,8 @@ class TsoMonotonic extends CheckBase {
     const newest = this.newest.get(event.cluster) ?? { last: TS_ZERO, pd: '' };
     this.evaluations++;
     if (first <= newest.last) {
-      const before = [newest.pd, newest.last] as const;
-      const says = ['tso-monotonic.granted-again', event.pd, event.to, first, ...before] as const;
+      const previousGrant = [newest.pd, newest.last] as const;
+      const says = ['tso-monotonic.granted-again', event.pd, event.to, first, ...previousGrant] as const;
       report(this.violation(record, 0, 0, says));
     }
     if (event.last > newest.last) this.newest.set(event.cluster, { last: event.last, pd: event.pd });

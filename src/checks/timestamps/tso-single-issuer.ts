@@ -18,7 +18,7 @@ interface LeaderTerm {
   readonly pd: ProcessId;
 }
 
-const NOBODY: LeaderTerm = { revision: -1, pd: '' };
+const NO_LEADER: LeaderTerm = { revision: -1, pd: '' };
 
 class TsoSingleIssuer extends CheckBase {
   /** By PD member: the etcd revision of its newest election. */
@@ -47,7 +47,7 @@ class TsoSingleIssuer extends CheckBase {
   private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {
     // A single-member PD holds no election, so all its grants count as one leader's term.
     const revision = this.elected.get(event.pd) ?? 0;
-    const newest = this.newest.get(event.cluster) ?? NOBODY;
+    const newest = this.newest.get(event.cluster) ?? NO_LEADER;
     this.evaluations++;
     if (revision >= newest.revision) {
       if (revision > newest.revision) this.newest.set(event.cluster, { revision, pd: event.pd });

@@ -50,10 +50,10 @@ class TsoWindow extends CheckBase {
     const bounds = this.bounds.get(event.cluster) ?? [];
     const newBound: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
     const index = bounds.findIndex((bound) => bound.revision > newBound.revision);
-    const place = index === -1 ? bounds.length : index;
+    const insertIndex = index === -1 ? bounds.length : index;
     const pairs = [
-      [bounds[place - 1], newBound],
-      [newBound, bounds[place]],
+      [bounds[insertIndex - 1], newBound],
+      [newBound, bounds[insertIndex]],
     ] as const;
     for (const [before, after] of pairs) {
       if (before === undefined || after === undefined) continue;
@@ -64,17 +64,17 @@ class TsoWindow extends CheckBase {
     }
     this.bounds.set(
       event.cluster,
-      [...bounds.slice(0, place), newBound, ...bounds.slice(place)].slice(-KEPT),
+      [...bounds.slice(0, insertIndex), newBound, ...bounds.slice(insertIndex)].slice(-BOUNDS_KEPT),
     );
   }
 
   private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
-    let durable = 0;
-    for (const bound of bounds) durable = Math.max(durable, bound.savedMs);
+    let durableBound = 0;
+    for (const bound of bounds) durableBound = Math.max(durableBound, bound.savedMs);
     this.evaluations++;
-    if (physicalMs(event.last) < durable) return;
-    report(this.violation(record, 0, 0, ['tso-window.not-saved', event.pd, event.last, durable]));
+    if (physicalMs(event.last) < durableBound) return;
+    report(this.violation(record, 0, 0, ['tso-window.not-saved', event.pd, event.last, durableBound]));
   }
 }
 
@@ -82,6 +82,6 @@ class TsoWindow extends CheckBase {
  * How many of the TSO window's last saved upper bounds are kept per cluster. A few are enough, since a save appears in the trace at most a
  * few saves late.
  */
-const KEPT = 16;
+const BOUNDS_KEPT = 16;
 
 export const tsoWindowCheck: CheckSpec = { ...INFO, create: () => new TsoWindow() };

@@ -31,12 +31,12 @@ const INFO = {
  * For how long into a PD outage writes must keep succeeding. It is less than the time for which stores cache timestamps ahead: 300 ms with
  * fast timers, 3 s in production. A run with a smaller cache is not checked.
  */
-const BOUND_US = 250 * US_PER_MS;
+const TOLERATED_OUTAGE_US = 250 * US_PER_MS;
 /**
  * How long a store's cached timestamps must last into a PD outage for the store to pass. PD may stop just before a cache renewal, when a
  * third of the cache is used, and the load varies.
  */
-const ENOUGH_US = 150 * US_PER_MS;
+const CACHE_LASTS_MIN_US = 150 * US_PER_MS;
 
 /**
  * Checks that writes continue through a short PD outage. As a liveness check it is cautious: it reports only while a PD process is down or
@@ -92,10 +92,10 @@ class WriteAvailability extends CheckBase {
         this.stampedAt.set(event.store, at);
         return;
       case 'raw.refused': {
-        const since = event.error === 'TsoBatchUsedUp' ? this.outageOf(event.store, at) : null;
-        if (since === null) return;
+        const outageSince = event.error === 'TsoBatchUsedUp' ? this.outageOf(event.store, at) : null;
+        if (outageSince === null) return;
         this.evaluations++;
-        const says = ['write-availability.refused', event.store, at - since] as const;
+        const says = ['write-availability.refused', event.store, at - outageSince] as const;
         report(this.violation(record, event.region, event.store, says));
         return;
       }
@@ -121,11 +121,17 @@ class WriteAvailability extends CheckBase {
   private outageOf(store: StoreId, at: SimTime): SimTime | null {
     if (!this.isPromised || this.faults > 0 || this.othersStopped.size > 0) return null;
     for (const since of this.pdStopped.values()) {
-      if (at - since > BOUND_US) continue;
+      if (at - since > TOLERATED_OUTAGE_US) continue;
       // The store must have been undisturbed before the outage: a timestamp cache is full again only after a few renewals.
-      const quiet = Math.max(this.disturbedAt, this.emptiedAt.get(store) ?? 0) + BOUND_US <= since;
+      const wasUndisturbed =
+        Math.max(this.disturbedAt, this.emptiedAt.get(store) ?? 0) + TOLERATED_OUTAGE_US <= since;
       const stampedAt = this.stampedAt.get(store) ?? -Infinity;
-      if (quiet && stampedAt + BOUND_US >= since && stampedAt < since + ENOUGH_US) return since;
+      if (
+        wasUndisturbed &&
+        stampedAt + TOLERATED_OUTAGE_US >= since &&
+        stampedAt < since + CACHE_LASTS_MIN_US
+      )
+        return since;
     }
     return null;
   }

@@ -55,24 +55,24 @@ class BankSum extends CheckBase {
     if (balances.some((balance) => balance === null)) return;
     let sum = 0;
     for (const balance of balances) sum += balance ?? 0;
-    const accounts = `${this.most} ${event.keys.reduce((a, b) => (a < b ? a : b), event.keys[0] ?? '')}`;
-    const first = this.first.get(accounts);
+    const accountSetKey = `${this.most} ${event.keys.reduce((a, b) => (a < b ? a : b), event.keys[0] ?? '')}`;
+    const first = this.first.get(accountSetKey);
     const { client, startTs } = event;
     if (first === undefined) {
-      this.first.set(accounts, { sum, client, startTs });
+      this.first.set(accountSetKey, { sum, client, startTs });
       return;
     }
     this.evaluations++;
     if (first.sum === sum) return;
-    const before = [first.client, first.startTs, first.sum] as const;
-    const says = ['bank-sum.other-sum', client, startTs, this.most, sum, ...before] as const;
+    const firstReadDetails = [first.client, first.startTs, first.sum] as const;
+    const says = ['bank-sum.other-sum', client, startTs, this.most, sum, ...firstReadDetails] as const;
     report(this.violation(record, 0, 0, says));
   }
 }
 
 function balanceOf(value: string | null): number | null {
-  const found = /\bbalance=(-?\d+)/.exec(value ?? '');
-  return found === null ? null : Number(found[1]);
+  const balanceMatch = /\bbalance=(-?\d+)/.exec(value ?? '');
+  return balanceMatch === null ? null : Number(balanceMatch[1]);
 }
 
 export const bankSumCheck: CheckSpec = { ...INFO, create: () => new BankSum() };

@@ -140,10 +140,10 @@ class DeadlockEnds extends CheckBase {
   ): void {
     const { at } = record;
     if (this.faults.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;
-    const all = this.waitsOf.get(startTs) ?? [];
-    const before = all.find((each) => each.key === key && each.holderTs === holderTs);
-    const wait = { key, holderTs, isPessimistic, since: before?.since ?? at, until: at };
-    bounded(this.waitsOf).set(startTs, [...all.filter((each) => each.key !== key), wait]);
+    const txnWaits = this.waitsOf.get(startTs) ?? [];
+    const previousWait = txnWaits.find((each) => each.key === key && each.holderTs === holderTs);
+    const wait = { key, holderTs, isPessimistic, since: previousWait?.since ?? at, until: at };
+    bounded(this.waitsOf).set(startTs, [...txnWaits.filter((each) => each.key !== key), wait]);
     this.evaluations++;
     const cycle = this.cycleFrom([wait], startTs);
     if (cycle === null) return;
@@ -174,8 +174,8 @@ function overlapOf(waits: readonly Wait[]): number {
 }
 
 function bounded<K, V>(map: Map<K, V>): Map<K, V> {
-  const oldest = map.size < TRACKED_MAX ? undefined : map.keys().next().value;
-  if (oldest !== undefined) map.delete(oldest);
+  const oldestKey = map.size < TRACKED_MAX ? undefined : map.keys().next().value;
+  if (oldestKey !== undefined) map.delete(oldestKey);
   return map;
 }
 

@@ -181,9 +181,9 @@ class LockExclusive extends CheckBase {
     for (const [key, lock] of this.heldLocks) {
       if (!this.isIn(key, region)) continue;
       // The first leader of a Region created by a split inherits the in-memory locks of its own store.
-      const isKept =
+      const isLockKept =
         lock.kept === 'committed' || store === (knownRegion.leader === 0 ? lock.store : lock.transferee);
-      if (isKept) this.heldLocks.set(key, { ...lock, store, region, transferee: 0 });
+      if (isLockKept) this.heldLocks.set(key, { ...lock, store, region, transferee: 0 });
       else this.heldLocks.delete(key);
     }
   }

@@ -69,10 +69,10 @@ class OldValue extends CheckBase {
     } else if (event.kind === 'cdc.sent-txn' && event.what === 'prewrite' && this.regions.has(event.region)) {
       if (this.judge(event, ({ startTs }) => startTs === event.startTs, record, report)) return;
       const keyState = this.keys.get(event.key) ?? NEW_KEY;
-      const others = keyState.prewritten.filter(
+      const otherPrewrites = keyState.prewritten.filter(
         ({ oldValue, startTs }) => startTs === event.startTs && oldValue !== event.oldValue,
       );
-      this.keys.set(event.key, { ...keyState, prewritten: [...others, event] });
+      this.keys.set(event.key, { ...keyState, prewritten: [...otherPrewrites, event] });
     }
   }
 

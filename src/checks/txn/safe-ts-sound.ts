@@ -67,8 +67,8 @@ class SafeTsSound extends CheckBase {
     switch (event.kind) {
       case 'region.updated': {
         const { region, store, startKey, endKey, version } = event;
-        const applied = this.replicas.get(nameOf(event))?.applied ?? 0;
-        this.replicas.set(nameOf(event), { region, store, startKey, endKey, version, applied });
+        const appliedIndex = this.replicas.get(nameOf(event))?.applied ?? 0;
+        this.replicas.set(nameOf(event), { region, store, startKey, endKey, version, applied: appliedIndex });
         return;
       }
       case 'region.destroyed':
@@ -113,8 +113,10 @@ class SafeTsSound extends CheckBase {
     const claim = { ...replica, ts: event.ts };
     this.claims.set(nameOf(event), claim);
     for (const [key, commits] of this.commits) {
-      const newest = rangeContains(claim, key) ? commits.findLast(({ ts }) => ts <= claim.ts) : undefined;
-      if (newest !== undefined) this.judge(claim, newest, record, report);
+      const newestCommit = rangeContains(claim, key)
+        ? commits.findLast(({ ts }) => ts <= claim.ts)
+        : undefined;
+      if (newestCommit !== undefined) this.judge(claim, newestCommit, record, report);
     }
   }
 
@@ -124,10 +126,10 @@ class SafeTsSound extends CheckBase {
     report: ReportViolation,
   ): void {
     const commit = { key, ts, region, version, index };
-    const encoded = encodeRawKey(key);
-    this.commits.set(encoded, [...(this.commits.get(encoded) ?? []).slice(1 - COMMITS_MAX), commit]);
+    const encodedKey = encodeRawKey(key);
+    this.commits.set(encodedKey, [...(this.commits.get(encodedKey) ?? []).slice(1 - COMMITS_MAX), commit]);
     for (const claim of this.claims.values())
-      if (rangeContains(claim, encoded)) this.judge(claim, commit, applied, report);
+      if (rangeContains(claim, encodedKey)) this.judge(claim, commit, applied, report);
   }
 
   private judge(

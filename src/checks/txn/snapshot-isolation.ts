@@ -132,12 +132,12 @@ class SnapshotIsolation extends CheckBase {
     ];
     versions.sort((a, b) => a.ts - b.ts);
     const replacedUs = (physicalMs(ts) - physicalMs(versions[1]?.ts ?? ts)) * US_PER_MS;
-    const isWanted = this.stalenessUs !== null && replacedUs <= this.stalenessUs + READ_LASTS_US;
-    const cut = versions.length > VERSIONS_MAX && !isWanted;
+    const mayStillBeRead = this.stalenessUs !== null && replacedUs <= this.stalenessUs + READ_LASTS_US;
+    const shouldTrim = versions.length > VERSIONS_MAX && !mayStillBeRead;
     this.keys.set(name, {
       ...keyState,
-      versions: cut ? versions.slice(1) : versions,
-      cut: cut || keyState.cut,
+      versions: shouldTrim ? versions.slice(1) : versions,
+      cut: shouldTrim || keyState.cut,
     });
   }
 
@@ -154,11 +154,14 @@ class SnapshotIsolation extends CheckBase {
       for (const version of keyState.versions) if (version.ts <= readTs) visibleVersion = version;
       if (visibleVersion !== null || !keyState.cut) {
         this.evaluations++;
-        const got = event.values[i] ?? null;
-        const expected = visibleVersion?.value ?? null;
-        if (got !== expected) {
+        const actualValue = event.values[i] ?? null;
+        const expectedValue = visibleVersion?.value ?? null;
+        if (actualValue !== expectedValue) {
           const read = [event.client, key, readTs] as const;
-          const versions = [...shortValuePair(got, expected), visibleVersion?.ts ?? TS_ZERO] as const;
+          const versions = [
+            ...shortValuePair(actualValue, expectedValue),
+            visibleVersion?.ts ?? TS_ZERO,
+          ] as const;
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }

@@ -103,16 +103,16 @@ class TxnAtomicity extends CheckBase {
   private onStep(step: TxnProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (step.kind === 'txn.heart-beat-proposed' || step.kind === 'txn.lock-proposed') return;
     if (step.kind === 'txn.rollback-proposed' && this.inFlashback) return;
-    const before = this.txnOf(step.cluster, step.startTs);
+    const previousTxn = this.txnOf(step.cluster, step.startTs);
     if (step.kind === 'txn.prewrite-proposed') {
-      const keys = before.keys.includes(step.key) ? before.keys : [...before.keys, step.key];
+      const keys = previousTxn.keys.includes(step.key) ? previousTxn.keys : [...previousTxn.keys, step.key];
       // Skip a lock that only guards a read: its commit does not show in the trace.
-      if (step.op !== 'lock') this.set({ ...before, keys, primary: step.primary });
+      if (step.op !== 'lock') this.set({ ...previousTxn, keys, primary: step.primary });
       return;
     }
-    if (step.kind === 'txn.commit-proposed') this.onCommit(before, step, applied, report);
-    else this.set({ ...before, rolledBack: [...before.rolledBack, step.key] });
-    this.judge(before, step, applied, report);
+    if (step.kind === 'txn.commit-proposed') this.onCommit(previousTxn, step, applied, report);
+    else this.set({ ...previousTxn, rolledBack: [...previousTxn.rolledBack, step.key] });
+    this.judge(previousTxn, step, applied, report);
   }
 
   private onCommit(
@@ -135,11 +135,11 @@ class TxnAtomicity extends CheckBase {
       const says = ['txn-atomicity.told-too-little', before.refused, step.startTs, step.ts] as const;
       report(this.violation(applied, step.region, step.store, says));
     }
-    const committed = before.committed.includes(step.key)
+    const committedKeys = before.committed.includes(step.key)
       ? before.committed
       : [...before.committed, step.key];
-    const keys = step.onePc === true ? committed : before.keys;
-    this.set({ ...before, keys, committed, commitTs: step.ts });
+    const keys = step.onePc === true ? committedKeys : before.keys;
+    this.set({ ...before, keys, committed: committedKeys, commitTs: step.ts });
     this.byCommit.set(`${nameOf(step.cluster, step.ts)} ${step.key}`, step.startTs);
     if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
   }
@@ -147,13 +147,20 @@ class TxnAtomicity extends CheckBase {
   /** Reports a transaction that has both a committed key and a rolled-back key. */
   private judge(before: Txn, step: TxnProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     const txn = this.txnOf(step.cluster, step.startTs);
-    const done = txn.committed[0];
-    const undone = txn.rolledBack[0];
+    const committedKey = txn.committed[0];
+    const rolledBackKey = txn.rolledBack[0];
     this.evaluations++;
-    if (done === undefined || undone === undefined) return;
+    if (committedKey === undefined || rolledBackKey === undefined) return;
     // Report the violation only once, at the commit or rollback that broke atomicity.
     if (before.committed.length > 0 && before.rolledBack.length > 0) return;
-    const says = ['txn-atomicity.half', txn.cluster, txn.startTs, done, txn.commitTs, undone] as const;
+    const says = [
+      'txn-atomicity.half',
+      txn.cluster,
+      txn.startTs,
+      committedKey,
+      txn.commitTs,
+      rolledBackKey,
+    ] as const;
     report(this.violation(applied, step.region, step.store, says));
   }
 
@@ -163,16 +170,18 @@ class TxnAtomicity extends CheckBase {
     applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
-    const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
-    const source = this.byCommit.get(`${nameOf(other, step.sourceTs)} ${step.key}`);
-    const upstream = source === undefined ? undefined : this.txns.get(nameOf(other, source));
-    if (upstream === undefined) return;
+    const otherCluster = step.cluster === 'upstream' ? 'recovery' : 'upstream';
+    const source = this.byCommit.get(`${nameOf(otherCluster, step.sourceTs)} ${step.key}`);
+    const upstreamTxn = source === undefined ? undefined : this.txns.get(nameOf(otherCluster, source));
+    if (upstreamTxn === undefined) return;
     const { keys } = this.txnOf(step.cluster, step.startTs);
     this.evaluations++;
     const spanOf = (key: string): number => this.cuts.filter((cut) => cut <= encodeRawKey(key)).length;
-    const missing = upstream.keys.find((key) => !keys.includes(key) && spanOf(key) === spanOf(step.key));
-    if (missing === undefined) return;
-    const says = ['txn-atomicity.carried-in-part', step.ts, step.key, step.sourceTs, missing] as const;
+    const missingKey = upstreamTxn.keys.find(
+      (key) => !keys.includes(key) && spanOf(key) === spanOf(step.key),
+    );
+    if (missingKey === undefined) return;
+    const says = ['txn-atomicity.carried-in-part', step.ts, step.key, step.sourceTs, missingKey] as const;
     report(this.violation(applied, step.region, step.store, says));
   }
 
@@ -180,14 +189,14 @@ class TxnAtomicity extends CheckBase {
     const txn = this.txnOf(clusterOf(event.client), event.startTs);
     this.evaluations++;
     this.set({ ...txn, ackedTo: event.client, commitTs: event.commitTs });
-    const undone = txn.rolledBack[0];
-    const other = txn.commitTs > 0 && txn.commitTs !== event.commitTs;
-    if (undone === undefined && !other) return;
+    const rolledBackKey = txn.rolledBack[0];
+    const hasOtherCommitTs = txn.commitTs > 0 && txn.commitTs !== event.commitTs;
+    if (rolledBackKey === undefined && !hasOtherCommitTs) return;
     const ack = [event.client, event.startTs, event.commitTs] as const;
     const says: ViolationStatement =
-      undone === undefined
+      rolledBackKey === undefined
         ? ['txn-atomicity.told-other-ts', ...ack, txn.commitTs]
-        : ['txn-atomicity.told-too-much', ...ack, undone];
+        : ['txn-atomicity.told-too-much', ...ack, rolledBackKey];
     report(this.violation(record, 0, 0, says));
   }
 
@@ -212,13 +221,13 @@ class TxnAtomicity extends CheckBase {
     for (const txn of this.txns.values()) {
       if (txn.ackedTo === null) continue;
       this.evaluations++;
-      const missing = txn.keys.find(
+      const missingKey = txn.keys.find(
         (key) =>
           !txn.committed.includes(key) &&
           (txn.rolledBack.includes(key) || !this.replicated.nobodyOwes(key, txn.commitTs)),
       );
-      if (missing === undefined) continue;
-      const says = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missing] as const;
+      if (missingKey === undefined) continue;
+      const says = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missingKey] as const;
       report(this.violation(record, 0, 0, says));
     }
   }

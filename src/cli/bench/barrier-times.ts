@@ -69,9 +69,9 @@ export class BarrierTimes {
     let area = 0;
     let span = 0;
     for (const [i, { barrierAt, visibleAt }] of this.done.entries()) {
-      const us = (this.done[i + 1]?.visibleAt ?? visibleAt) - visibleAt;
-      area += us * (visibleAt - barrierAt + us / 2);
-      span += us;
+      const intervalUs = (this.done[i + 1]?.visibleAt ?? visibleAt) - visibleAt;
+      area += intervalUs * (visibleAt - barrierAt + intervalUs / 2);
+      span += intervalUs;
     }
     return area / span;
   }

@@ -34,7 +34,7 @@ const RUNS_MAX = 101;
 
 type Measure = (runs: number, io: Io, deps: CliDependencies) => Promise<Result<readonly BenchFigure[]>>;
 
-/** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
+/** The benchmarks that run when none is named. Add a new one here and in `BENCH_DESCRIPTIONS`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
   'first-light': (runs, io, deps) => scenarioBench('first-light', systemTourBenchScenario(), runs, io, deps),
   large: (runs, io, deps) => scenarioBench('large', largeBenchScenario(), runs, io, deps),
@@ -77,7 +77,7 @@ const PLANS = 'plans';
 const HUNT = 'hunt';
 
 /** The help text of every benchmark, by name. */
-const ABOUT: Readonly<Record<string, HelpText>> = {
+const BENCH_DESCRIPTIONS: Readonly<Record<string, HelpText>> = {
   [CALIBRATION]: 'A fixed loop of integer work, by which machines can be compared.',
   'first-light': "The engine's speed on the story first-light.",
   large: "The engine's speed with 100 Regions under load and capture.",
@@ -100,7 +100,7 @@ const ABOUT: Readonly<Record<string, HelpText>> = {
   blame: 'How often a comparison of two runs blames a cost-free action, or misses a costly one.',
   [HUNT]: 'Which rules a hunt finds, and how soon (takes an hour).',
 };
-const BENCH_NAMES = Object.keys(ABOUT);
+const BENCH_NAMES = Object.keys(BENCH_DESCRIPTIONS);
 
 export const BENCH_COMMAND: CliCommand = {
   name: 'bench',
@@ -110,7 +110,7 @@ export const BENCH_COMMAND: CliCommand = {
   arguments: {
     '[rule]': 'A rule to switch off and hunt for (default: each that is on and guarded by a check).',
     '[name]': 'One of the following.',
-    ...ABOUT,
+    ...BENCH_DESCRIPTIONS,
   },
   words: [0, 1_000],
   flags: {
@@ -138,17 +138,17 @@ function onlyForHunt(flag: Flag): Flag {
  * work, so that results from different machines can be compared.
  */
 async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
-  const chosen = args.positional[0];
-  const selectedBench = BENCH_NAMES.find((name) => name === chosen);
-  if (chosen !== undefined && selectedBench === undefined)
+  const benchName = args.positional[0];
+  const selectedBench = BENCH_NAMES.find((name) => name === benchName);
+  if (benchName !== undefined && selectedBench === undefined)
     return fail(
-      `no benchmark ${JSON.stringify(chosen)}${didYouMean(chosen, BENCH_NAMES)}; there are ${BENCH_NAMES.join(', ')}`,
+      `no benchmark ${JSON.stringify(benchName)}${didYouMean(benchName, BENCH_NAMES)}; there are ${BENCH_NAMES.join(', ')}`,
     );
-  const foreign = (selectedBench === HUNT ? ['--runs', '--seconds'] : Object.keys(HUNT_SEARCH_FLAGS)).find(
-    (flag) => args.has(flag),
-  );
-  if (foreign !== undefined)
-    return fail(`bench: ${foreign} is ${selectedBench === HUNT ? 'not' : 'only'} for bench hunt`);
+  const inapplicableFlag = (
+    selectedBench === HUNT ? ['--runs', '--seconds'] : Object.keys(HUNT_SEARCH_FLAGS)
+  ).find((flag) => args.has(flag));
+  if (inapplicableFlag !== undefined)
+    return fail(`bench: ${inapplicableFlag} is ${selectedBench === HUNT ? 'not' : 'only'} for bench hunt`);
   if (selectedBench === HUNT) return benchHunt(args, io, deps);
   if (args.positional.length > 1)
     return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
@@ -163,16 +163,16 @@ async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   for (const [name, measure] of Object.entries(BENCHES)) {
     if (selectedBench !== undefined && selectedBench !== name) continue;
     io.err(`measuring ${name} …\n`);
-    const measured = await measure(runs, io, deps);
-    if (!measured.ok) return measured;
-    figures.push(...measured.value);
+    const benchResult = await measure(runs, io, deps);
+    if (!benchResult.ok) return benchResult;
+    figures.push(...benchResult.value);
   }
   if (selectedBench === INSPECT) figures.push(...benchInspect(runs, io, deps));
   if (selectedBench === PLANS) figures.push(...benchPlans(io));
   if (selectedBench === SEEK) {
-    const measured = await deps.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
-    if (!measured.ok) return measured;
-    figures.push(...measured.value);
+    const benchResult = await deps.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
+    if (!benchResult.ok) return benchResult;
+    figures.push(...benchResult.value);
   }
   const report = args.has('--json') ? figuresJson : figuresText;
   await io.out(report(figures, runs, calibration));
@@ -182,8 +182,8 @@ async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<
 /** Parses `--runs` and `--seconds`, which set how much is measured. */
 function readSize(args: Args): Result<{ readonly runs: number; readonly seconds: number }> {
   const runsText = args.value('--runs') ?? String(RUNS_MIN);
-  const runs = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
-  if (runs < RUNS_MIN || runs > RUNS_MAX)
+  const runCount = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
+  if (runCount < RUNS_MIN || runCount > RUNS_MAX)
     return fail(
       `--runs: expected a whole number from ${RUNS_MIN} to ${RUNS_MAX}, got ${JSON.stringify(runsText)}`,
     );
@@ -194,24 +194,27 @@ function readSize(args: Args): Result<{ readonly runs: number; readonly seconds:
     return fail(
       `--seconds: expected a whole number from 1 to ${SEEK_BENCH_S}, got ${JSON.stringify(secondsText)}`,
     );
-  return ok({ runs, seconds });
+  return ok({ runs: runCount, seconds });
 }
 
 function figuresJson(figures: readonly BenchFigure[], runs: number, calibration: number): string {
-  const rated = figures.map((figure) => ({ ...figure, perCalibration: ratio(figure, calibration) }));
-  return `${JSON.stringify({ runs, figures: rated })}\n`;
+  const calibratedFigures = figures.map((figure) => ({
+    ...figure,
+    perCalibration: ratio(figure, calibration),
+  }));
+  return `${JSON.stringify({ runs, figures: calibratedFigures })}\n`;
 }
 
 function figuresText(figures: readonly BenchFigure[], runs: number, calibration: number): string {
   const hasRaft = figures.some(({ name }) => name.startsWith('raft:'));
-  const head = ['benchmark', 'median', 'unit', 'per calibration'];
+  const headings = ['benchmark', 'median', 'unit', 'per calibration'];
   const rows = figures.map((figure) => [
     figure.name,
     number(figure.value),
     figure.unit,
     perCalibration(figure, calibration),
   ]);
-  return `${formatTable([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`;
+  return `${formatTable([headings, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`;
 }
 
 async function raftBench(

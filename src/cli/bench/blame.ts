@@ -40,9 +40,9 @@ export async function benchBlameAccuracy(json: boolean, io: Io): Promise<Result<
   const counter = new ProgressCounter(io, io.errIsTerminal, BLAME_CASES.length, 'cases');
   const cases: Judged[] = [];
   for (const each of BLAME_CASES) {
-    const judged = judge(each);
-    if (!judged.ok) return judged;
-    cases.push(judged.value);
+    const judgedCase = judge(each);
+    if (!judgedCase.ok) return judgedCase;
+    cases.push(judgedCase.value);
     counter.show(cases.length, cases.filter(({ isBlamed, isMissed }) => isBlamed || isMissed).length);
   }
   counter.clear();
@@ -56,22 +56,28 @@ export async function benchBlameAccuracy(json: boolean, io: Io): Promise<Result<
       cases.filter(({ windowS }) => windowS !== null),
     ),
   ];
-  const all = scoreOf('all', cases);
-  const isGood = all.falseBlame <= FALSE_BLAME_MAX * all.harmless && all.missed <= MISSED_MAX * all.costly;
-  const wrong = cases.filter(({ isBlamed, isMissed }) => isBlamed || isMissed);
+  const overallScore = scoreOf('all', cases);
+  const meetsThresholds =
+    overallScore.falseBlame <= FALSE_BLAME_MAX * overallScore.harmless &&
+    overallScore.missed <= MISSED_MAX * overallScore.costly;
+  const misjudgedCases = cases.filter(({ isBlamed, isMissed }) => isBlamed || isMissed);
   const lines = [
     formatTable([
       ['cases', 'false blame', 'missed'],
-      ...[...rows, all].map((row) => [
+      ...[...rows, overallScore].map((row) => [
         row.name,
         `${row.falseBlame} of ${row.harmless}`,
         `${row.missed} of ${row.costly}`,
       ]),
     ]),
-    ...wrong.map((each) => `${each.isBlamed ? 'blamed' : 'missed'}: ${each.story} --do '${each.do}'`),
+    ...misjudgedCases.map(
+      (each) => `${each.isBlamed ? 'blamed' : 'missed'}: ${each.story} --do '${each.do}'`,
+    ),
   ];
-  await io.out(`${json ? JSON.stringify({ ok: isGood, rows: [...rows, all], cases }) : lines.join('\n')}\n`);
-  return ok(isGood ? EXIT_OK : EXIT_FAILED);
+  await io.out(
+    `${json ? JSON.stringify({ ok: meetsThresholds, rows: [...rows, overallScore], cases }) : lines.join('\n')}\n`,
+  );
+  return ok(meetsThresholds ? EXIT_OK : EXIT_FAILED);
 }
 
 interface Judged extends BlameCase {
@@ -81,9 +87,9 @@ interface Judged extends BlameCase {
 }
 
 function judge(each: BlameCase): Result<Judged> {
-  const found = effectsOf(each);
-  if (!found.ok) return found;
-  const effects = found.value;
+  const foundEffects = effectsOf(each);
+  if (!foundEffects.ok) return foundEffects;
+  const effects = foundEffects.value;
   const onWrites = effects.filter(({ figure }) => figure === 'withoutService' || figure === 'latency');
   const onDelivery = effects.filter(({ figure }) => figure === 'lag');
   const { wrongly, rightly } = {
@@ -96,23 +102,23 @@ function judge(each: BlameCase): Result<Judged> {
 }
 
 function effectsOf({ story, do: command, windowS }: BlameCase): Result<readonly Effect[]> {
-  const without = must(libraryDoc(story), `story ${story}`);
-  const changed = applyVariantChanges(without, { ...NO_VARIANT_CHANGES, do: [command] });
-  if (!changed.ok) return changed;
-  const { commands } = changed.value;
-  const index = commands.findIndex((each, i) => !isDeepEqual(each, without.commands[i]));
+  const baseScenario = must(libraryDoc(story), `story ${story}`);
+  const changedScenario = applyVariantChanges(baseScenario, { ...NO_VARIANT_CHANGES, do: [command] });
+  if (!changedScenario.ok) return changedScenario;
+  const { commands } = changedScenario.value;
+  const index = commands.findIndex((each, i) => !isDeepEqual(each, baseScenario.commands[i]));
   const { at } = must(commands[index], 'the command of a case');
-  const built = createEngine(changed.value, { history: true, checks: [] });
-  if (!built.ok) return built;
-  built.value.advance(at);
-  if (built.value.refusals.some(({ id }) => id === `c${index + 1}`))
+  const engineResult = createEngine(changedScenario.value, { history: true, checks: [] });
+  if (!engineResult.ok) return engineResult;
+  engineResult.value.advance(at);
+  if (engineResult.value.refusals.some(({ id }) => id === `c${index + 1}`))
     return fail(`${story}: ${command} was refused`);
   if (windowS !== null) {
     const outcome = { atMs: (at + windowS * US_PER_S) / US_PER_MS, lost: 0 };
     const runOf = (scenario: ScenarioDoc) => ({ scenario, checks: [], outcome });
-    return differencesBetweenRuns(runOf(without), runOf(changed.value));
+    return differencesBetweenRuns(runOf(baseScenario), runOf(changedScenario.value));
   }
-  const experiment = built.value.experiment({ commands: [index], horizonUs: HORIZON_US });
+  const experiment = engineResult.value.experiment({ commands: [index], horizonUs: HORIZON_US });
   while (!experiment.advance(Infinity, Infinity));
   return ok(must(experiment.view(Infinity).effects, 'the effects of an experiment that is done'));
 }

@@ -23,14 +23,14 @@ import { formatTable } from '../table.ts';
 type Engines = Pick<CliDependencies, 'createEngine'>;
 
 const { accounts, rich, levels, ledger, auditAccounts } = MATERIALIZED_VIEWS;
-/** The time that the view `levels` needs per row when it cannot keep up. With `BUSY_US` it is busy for only a part of each second. */
-const OVERLOADED_US = 150 * US_PER_MS;
-const BUSY_US = 15 * US_PER_MS;
-const COMPARED_US = 30 * US_PER_S;
+/** The time that the view `levels` needs per row when it cannot keep up. With `BUSY_ROW_COST_US` it is busy for only a part of each second. */
+const OVERLOADED_ROW_COST_US = 150 * US_PER_MS;
+const BUSY_ROW_COST_US = 15 * US_PER_MS;
+const COMPARISON_RUN_US = 30 * US_PER_S;
 const FAILS_AT_US = 20_900 * US_PER_MS;
 const PREDICTED_S = 120;
 const TOLERANCE_PERCENT = 5;
-const RHYTHMS = [
+const CHECKPOINT_SETTINGS = [
   { barrierIntervalUs: US_PER_S / 2, checkpointFrequency: 1 },
   { barrierIntervalUs: 5 * US_PER_S, checkpointFrequency: 1 },
   { barrierIntervalUs: US_PER_S, checkpointFrequency: 5 },
@@ -61,27 +61,29 @@ function run(
  * run measures the restart after that view's actor fails.
  */
 export function compareCheckpointScopes(deps: Engines) {
-  const failed = run(deps, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
+  const failureReports = run(deps, OVERLOADED_ROW_COST_US, FAILS_AT_US + US_PER_S, {}, [
     { at: FAILS_AT_US, do: 'failActor', view: levels.name },
   ]).reports;
-  return run(deps, OVERLOADED_US, COMPARED_US).reports.map(({ scope, views, logKeptBytes }, i) => {
-    const age = (view: { readonly name: string }) =>
-      views.find(({ name }) => name === view.name)?.lagMs?.p50 ?? NaN;
-    const restart = failed[i]?.restarts[0];
-    return {
-      scope,
-      ageMs: {
-        slow: age(levels),
-        sibling: age(rich),
-        unconnected: age(ledger),
-        otherDatabase: age(auditAccounts),
-      },
-      logKeptBytes,
-      viewsRestarted: restart?.affected.length ?? 0,
-      restartMs: restart?.tookMs ?? NaN,
-      rowsRepeated: failed[i]?.rowsRepeated ?? 0,
-    };
-  });
+  return run(deps, OVERLOADED_ROW_COST_US, COMPARISON_RUN_US).reports.map(
+    ({ scope, views, logKeptBytes }, i) => {
+      const age = (view: { readonly name: string }) =>
+        views.find(({ name }) => name === view.name)?.lagMs?.p50 ?? NaN;
+      const restart = failureReports[i]?.restarts[0];
+      return {
+        scope,
+        ageMs: {
+          slow: age(levels),
+          sibling: age(rich),
+          unconnected: age(ledger),
+          otherDatabase: age(auditAccounts),
+        },
+        logKeptBytes,
+        viewsRestarted: restart?.affected.length ?? 0,
+        restartMs: restart?.tookMs ?? NaN,
+        rowsRepeated: failureReports[i]?.rowsRepeated ?? 0,
+      };
+    },
+  );
 }
 
 /**
@@ -89,10 +91,10 @@ export function compareCheckpointScopes(deps: Engines) {
  * prediction uses the stage durations of a run with one checkpoint per second.
  */
 export function predictViewStaleness(deps: Engines, seconds = PREDICTED_S) {
-  const base = run(deps, BUSY_US, seconds * US_PER_S).times;
-  return RHYTHMS.flatMap((rhythm) => {
-    const { times } = run(deps, BUSY_US, seconds * US_PER_S, rhythm);
-    return base.map(({ terms }, i) => {
+  const baselineTimes = run(deps, BUSY_ROW_COST_US, seconds * US_PER_S).times;
+  return CHECKPOINT_SETTINGS.flatMap((rhythm) => {
+    const { times } = run(deps, BUSY_ROW_COST_US, seconds * US_PER_S, rhythm);
+    return baselineTimes.map(({ terms }, i) => {
       const predictedUs =
         terms.pathUs +
         terms.uploadUs +
@@ -117,7 +119,7 @@ export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Pro
   const scopes = compareCheckpointScopes(deps);
   const predictions = predictViewStaleness(deps);
   const isWithinTolerance = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
-  const ms = (us: number) => (us / US_PER_MS).toFixed(1);
+  const formatAsMs = (us: number) => (us / US_PER_MS).toFixed(1);
   const sections = [
     formatTable(
       [
@@ -162,7 +164,9 @@ export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Pro
           row.scope,
           String(row.barrierIntervalUs / US_PER_MS),
           String(row.checkpointFrequency),
-          ...[row.pathUs, row.uploadUs, row.commitUs, row.notifyUs, row.predictedUs, row.measuredUs].map(ms),
+          ...[row.pathUs, row.uploadUs, row.commitUs, row.notifyUs, row.predictedUs, row.measuredUs].map(
+            formatAsMs,
+          ),
           `${row.offPercent.toFixed(1)} %`,
         ]),
       ],

@@ -6,18 +6,18 @@ import type { Io } from '../io.ts';
 import { median } from './stats.ts';
 import { formatTable } from '../table.ts';
 
-const SEEDS = 200;
+const SEED_COUNT = 200;
 
 /** `bench failover`: measures what the loss of a zone costs, in simulated time. */
 export async function benchFailover(json: boolean, io: Io): Promise<Result<number>> {
   const rows = Object.entries({ production: DEFAULT_CONFIG, fast: FAST_TIMERS_CONFIG }).map(
     ([clocks, config]) => {
-      const runs = Array.from({ length: SEEDS }, (_, seed) => measureZoneLoss(seed, config));
-      const spread = (ms: readonly number[]) => ({ median: median(ms), worst: Math.max(...ms) });
+      const runs = Array.from({ length: SEED_COUNT }, (_, seed) => measureZoneLoss(seed, config));
+      const medianAndWorst = (ms: readonly number[]) => ({ median: median(ms), worst: Math.max(...ms) });
       return {
         clocks,
-        writesMs: spread(runs.map((run) => run.writesMs)),
-        lagMs: spread(runs.map((run) => run.lagMs)),
+        writesMs: medianAndWorst(runs.map((run) => run.writesMs)),
+        lagMs: medianAndWorst(runs.map((run) => run.lagMs)),
         failed: runs.filter((run) => !run.ok).length,
       };
     },
@@ -29,11 +29,11 @@ export async function benchFailover(json: boolean, io: Io): Promise<Result<numbe
     ),
     String(failed),
   ]);
-  const head = ['clocks', 'writes answered', 'worst', 'lag calm', 'worst', 'failed'];
+  const headings = ['clocks', 'writes answered', 'worst', 'lag calm', 'worst', 'failed'];
   await io.out(
     json
-      ? `${JSON.stringify({ seeds: SEEDS, rows })}\n`
-      : `${formatTable([head, ...cells], [1, 2, 3, 4, 5])}\nmedians of ${SEEDS} seeds, from the loss of a zone\n`,
+      ? `${JSON.stringify({ seeds: SEED_COUNT, rows })}\n`
+      : `${formatTable([headings, ...cells], [1, 2, 3, 4, 5])}\nmedians of ${SEED_COUNT} seeds, from the loss of a zone\n`,
   );
   return ok(0);
 }

@@ -16,7 +16,7 @@ import { median } from './stats.ts';
 import { groupDigits } from '../table.ts';
 
 /** The ids of the protocol rules that are on by default and whose absence a check should detect. */
-const GUARDED = RULES.filter(({ initially, guards }) => initially === 'on' && guards.length > 0).map(
+const GUARDED_RULE_IDS = RULES.filter(({ initially, guards }) => initially === 'on' && guards.length > 0).map(
   ({ id }) => id,
 );
 
@@ -36,18 +36,18 @@ interface Row {
   } | null;
 }
 
-const RULE_WIDTH = Math.max(...GUARDED.map((id) => id.length));
+const RULE_WIDTH = Math.max(...GUARDED_RULE_IDS.map((id) => id.length));
 
 /**
  * `bench hunt`: runs a hunt with each rule switched off in turn. A row is printed as soon as it is known, since all together take about an
  * hour of CPU.
  */
 export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
-  const chosen = [...new Set(args.positional.slice(1))];
-  const unknown = chosen.find((id) => !GUARDED.includes(id));
-  if (unknown !== undefined)
+  const chosenRuleIds = [...new Set(args.positional.slice(1))];
+  const unknownRuleId = chosenRuleIds.find((id) => !GUARDED_RULE_IDS.includes(id));
+  if (unknownRuleId !== undefined)
     return fail(
-      `no rule ${JSON.stringify(unknown)} that is on and guarded${didYouMean(unknown, GUARDED) || '; try rules'}`,
+      `no rule ${JSON.stringify(unknownRuleId)} that is on and guarded${didYouMean(unknownRuleId, GUARDED_RULE_IDS) || '; try rules'}`,
     );
   const plan = readSearchFlags(args);
   if (!plan.ok) return plan;
@@ -60,7 +60,7 @@ export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Prom
   const pool = new HuntThreadPool(deps.startThread, jobs.value);
   try {
     await print(lineOf('rule', 'runs', 'events', 'steps', 'found by'));
-    for (const rule of chosen.length > 0 ? chosen : GUARDED) {
+    for (const rule of chosenRuleIds.length > 0 ? chosenRuleIds : GUARDED_RULE_IDS) {
       const state = await hunt({ ...plan.value, off: [rule] }, pool.runJobs, () => undefined);
       if (!state.ok) return state;
       const row = await rowOf({ ...plan.value, off: [rule] }, state.value);
@@ -71,14 +71,14 @@ export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Prom
   } finally {
     await pool.close();
   }
-  const finds = rows.flatMap(({ found }) => found ?? []);
-  const medianSteps = finds.length === 0 ? null : median(finds.map(({ steps }) => steps));
+  const findings = rows.flatMap(({ found }) => found ?? []);
+  const medianSteps = findings.length === 0 ? null : median(findings.map(({ steps }) => steps));
   const { seed, budget } = plan.value;
-  const share = `${finds.length} of ${rows.length} found (${Math.round((100 * finds.length) / rows.length)} %)`;
+  const foundShareText = `${findings.length} of ${rows.length} found (${Math.round((100 * findings.length) / rows.length)} %)`;
   await io.out(
     json
-      ? `${JSON.stringify({ seed, budget, found: finds.length, of: rows.length, medianSteps, rules: rows })}\n`
-      : `${share} within ${groupDigits(budget)} events each${medianSteps === null ? '' : `; median steps: ${medianSteps}`}\n`,
+      ? `${JSON.stringify({ seed, budget, found: findings.length, of: rows.length, medianSteps, rules: rows })}\n`
+      : `${foundShareText} within ${groupDigits(budget)} events each${medianSteps === null ? '' : `; median steps: ${medianSteps}`}\n`,
   );
   return ok(0);
 }
@@ -91,10 +91,17 @@ async function rowOf(plan: HuntPlan, state: HuntState): Promise<Row> {
   if (find === null || shrunk === null || found === null) return { ...row, found: null };
   const { check } = find.finding;
   const guard = RULES.some(({ id, guards }) => id === rule && guards.includes(check));
-  const steps = shrunk.scenario.commands.length;
+  const commandCount = shrunk.scenario.commands.length;
   return {
     ...row,
-    found: { check, guard, base: find.base, steps, shrinkEvents: shrunk.events, link: found.link },
+    found: {
+      check,
+      guard,
+      base: find.base,
+      steps: commandCount,
+      shrinkEvents: shrunk.events,
+      link: found.link,
+    },
   };
 }
 

@@ -16,8 +16,8 @@ import { median } from './stats.ts';
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
 export function benchInspect(runs: number, io: Io, deps: CliDependencies): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
-    const sketch = randomSyntheticCluster(regions, 1);
-    const texts = [pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch)];
+    const syntheticCluster = randomSyntheticCluster(regions, 1);
+    const texts = [pdCtlStoreOutput(syntheticCluster), pdCtlRegionOutput(syntheticCluster)];
     return median(
       Array.from({ length: runs }, () => {
         const startedMs = io.now();
@@ -26,7 +26,7 @@ export function benchInspect(runs: number, io: Io, deps: CliDependencies): reado
       }),
     );
   };
-  const planned = (imported: ImportedCluster): ClusterChangePlan => {
+  const planChange = (imported: ImportedCluster): ClusterChangePlan => {
     const plan = parsePlanOption(imported, 'remove 11 14; add 4', 'plan');
     if (!plan.ok) throw new AssertionError(plan.error);
     return plan.value;
@@ -42,7 +42,7 @@ export function benchInspect(runs: number, io: Io, deps: CliDependencies): reado
     { name: 'inspect: facts of 100,000 Regions', value: measure(100_000, diagnoseCluster), unit: 'ms' },
     {
       name: 'inspect: a plan for 100,000 Regions',
-      value: measure(100_000, (imported) => inspectReport(imported, 0, planned(imported))),
+      value: measure(100_000, (imported) => inspectReport(imported, 0, planChange(imported))),
       unit: 'ms',
     },
     {

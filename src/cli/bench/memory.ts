@@ -11,7 +11,7 @@ import type { Io } from '../io.ts';
 import { retainedHeapBytes } from '../memory.ts';
 import { formatTable } from '../table.ts';
 
-const SEEDS = 70;
+const SEED_COUNT = 70;
 /**
  * The memory budget of each run of `bench memory`, in bytes. It is small to keep the benchmark quick, which is valid because a run's memory
  * grows evenly.
@@ -23,7 +23,7 @@ export const BENCH_MEMORY_BUDGET_BYTES = 40_000_000;
  */
 const ITEMS_MAX = 60_000;
 
-const SINKS = [
+const SINK_URIS = [
   'kafka://broker:9092/t?protocol=open-protocol',
   's3://bucket/p?protocol=canal-json',
   'mysql://root@mysql:3306/',
@@ -32,20 +32,26 @@ const SINKS = [
 /** Returns a random scenario whose sizes are each small or at their limit, often with a fault that makes data pile up. */
 export function extremeScenario(seed: number): ScenarioDoc {
   const rng = Rng.fromSeed(seed);
-  const any = <T>(...choices: T[]): T => choices[rng.below(choices.length)] as T;
+  const pickRandom = <T>(...choices: T[]): T => choices[rng.below(choices.length)] as T;
   const arrayOf = <T>(count: number, each: (i: number) => T): T[] =>
     Array.from({ length: count }, (_, i) => each(i));
-  const bytes = any(1, 16_384, LIMITS.valueBytes);
-  const threads = any(8, LIMITS.threads);
-  const load = any<object>(
-    { kind: 'mixed', keys: any(1, LIMITS.keys), readPercent: 0, valueBytes: bytes, thinkUs: 0 },
+  const bytes = pickRandom(1, 16_384, LIMITS.valueBytes);
+  const threads = pickRandom(8, LIMITS.threads);
+  const workload = pickRandom<object>(
+    { kind: 'mixed', keys: pickRandom(1, LIMITS.keys), readPercent: 0, valueBytes: bytes, thinkUs: 0 },
     { kind: 'counter', keys: 100, valueBytes: bytes, thinkUs: 0 },
-    { kind: 'ycsb', records: LIMITS.keys, fields: any(1, 100), fieldBytes: 10_000 },
-    { kind: 'bank', accounts: any(2, 20, 1_000), sumPercent: any(0, 50), noteBytes: bytes, thinkUs: 0 },
+    { kind: 'ycsb', records: LIMITS.keys, fields: pickRandom(1, 100), fieldBytes: 10_000 },
+    {
+      kind: 'bank',
+      accounts: pickRandom(2, 20, 1_000),
+      sumPercent: pickRandom(0, 50),
+      noteBytes: bytes,
+      thinkUs: 0,
+    },
   );
-  const isBank = 'accounts' in load;
-  const sink = any(null, isBank ? any(...SINKS) : SINKS[0]);
-  const problem = any<object | null>(
+  const isBank = 'accounts' in workload;
+  const sink = pickRandom(null, isBank ? pickRandom(...SINK_URIS) : SINK_URIS[0]);
+  const problem = pickRandom<object | null>(
     null,
     { do: 'pause', process: 'store-2' },
     { do: 'kill', process: 'store-3' },
@@ -56,30 +62,30 @@ export function extremeScenario(seed: number): ScenarioDoc {
   const scenario = parseScenario({
     ...{ v: 1, id: `extreme-${seed}`, seed, untilUs: '10s' },
     cluster: {
-      stores: arrayOf(any(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
-      replicas: any(1, 3, LIMITS.replicas),
+      stores: arrayOf(pickRandom(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
+      replicas: pickRandom(1, 3, LIMITS.replicas),
       splitKeys: arrayOf(
-        any(0, 100, LIMITS.regions - 1),
+        pickRandom(0, 100, LIMITS.regions - 1),
         (i) => `${String.fromCharCode(97 + (i % 19))}${1_000 + i}`,
       ).toSorted(),
-      captures: arrayOf(any(1, LIMITS.captures), () => ({ az: 'az-1' })),
+      captures: arrayOf(pickRandom(1, LIMITS.captures), () => ({ az: 'az-1' })),
       recovery: { az: 'az-3' },
-      changefeeds: arrayOf(any(0, 1, LIMITS.changefeeds), (i) => ({
+      changefeeds: arrayOf(pickRandom(0, 1, LIMITS.changefeeds), (i) => ({
         id: `cf-${i}`,
-        spans: any(1, LIMITS.spans),
+        spans: pickRandom(1, LIMITS.spans),
         ...(sink === null ? {} : { sink }),
       })),
     },
     config: {
-      raft: any({}, { tickUs: 1_000, electionTicks: 1_000, leaderLeaseUs: 0, hibernate: false }),
-      cdc: { minTsIntervalUs: any(1_000, 100_000) },
+      raft: pickRandom({}, { tickUs: 1_000, electionTicks: 1_000, leaderLeaseUs: 0, hibernate: false }),
+      cdc: { minTsIntervalUs: pickRandom(1_000, 100_000) },
       ticdc: { safeIntervalUs: 0, ownerTickUs: 10_000, processorTickUs: 10_000 },
     },
-    workload: arrayOf(isBank ? 1 : any(1, 1, LIMITS.workloads), (i) => ({
+    workload: arrayOf(isBank ? 1 : pickRandom(1, 1, LIMITS.workloads), (i) => ({
       id: `w${i}`,
       threads,
-      startAtUs: any(0, 200_000),
-      ...load,
+      startAtUs: pickRandom(0, 200_000),
+      ...workload,
     })),
     commands: problem === null ? [] : [{ at: 20_000, ...problem }],
   });
@@ -101,19 +107,22 @@ export function measureMemory(scenario: ScenarioDoc): { at: number; counted: num
 
 /** `bench memory`: searches for the scenarios that use the most memory, compared with their budget. */
 export async function benchMemory(json: boolean, io: Io): Promise<Result<number>> {
-  const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...measureMemory(extremeScenario(seed)) }));
-  const worst = all.toSorted((a, b) => b.real - a.real).slice(0, 10);
-  const mb = (bytes: number) => (bytes / 1_000_000).toFixed(1);
-  const rows = worst.map(({ seed, at, counted, real }) => [
+  const measurements = Array.from({ length: SEED_COUNT }, (_, seed) => ({
+    seed,
+    ...measureMemory(extremeScenario(seed)),
+  }));
+  const largestRuns = measurements.toSorted((a, b) => b.real - a.real).slice(0, 10);
+  const formatAsMb = (bytes: number) => (bytes / 1_000_000).toFixed(1);
+  const rows = largestRuns.map(({ seed, at, counted, real }) => [
     String(seed),
     formatTimeToMs(at),
-    mb(counted),
-    mb(real),
+    formatAsMb(counted),
+    formatAsMb(real),
   ]);
   await io.out(
     json
-      ? `${JSON.stringify({ budget: BENCH_MEMORY_BUDGET_BYTES, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
-      : `${formatTable([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(BENCH_MEMORY_BUDGET_BYTES)} MB\n`,
+      ? `${JSON.stringify({ budget: BENCH_MEMORY_BUDGET_BYTES, worst: largestRuns.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
+      : `${formatTable([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEED_COUNT} documents, with a budget of ${formatAsMb(BENCH_MEMORY_BUDGET_BYTES)} MB\n`,
   );
   return ok(0);
 }

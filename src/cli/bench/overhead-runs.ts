@@ -95,21 +95,21 @@ export function sampleOverhead(
   });
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
-  const writesUs: number[] = [];
+  const writeLatenciesUs: number[] = [];
   const waitsUs: number[] = [];
-  let answered = 0;
+  let answeredCount = 0;
   engine.advance(START_US + WARM_UP_US);
   engine.onRecord = ({ event }) => {
     if (event.kind === 'raw.proposed' && event.cluster === 'upstream') waitsUs.push(event.waitedUs);
     if (event.kind !== 'client.acked') return;
-    answered++;
-    if (event.op !== 'get') writesUs.push(event.latencyUs);
+    answeredCount++;
+    if (event.op !== 'get') writeLatenciesUs.push(event.latencyUs);
   };
   engine.advance(START_US + runUs);
   return ok({
-    opsPerS: (answered * US_PER_S) / windowUs,
-    p50Ms: quantileMs(writesUs, 50),
-    p99Ms: quantileMs(writesUs, 99),
+    opsPerS: (answeredCount * US_PER_S) / windowUs,
+    p50Ms: quantileMs(writeLatenciesUs, 50),
+    p99Ms: quantileMs(writeLatenciesUs, 99),
     beforeProposeMs: quantileMs(waitsUs, 50),
     beforeProposeP99Ms: quantileMs(waitsUs, 99),
   });

@@ -34,7 +34,7 @@ const COST_STEPS = [1, 4, 16, 64, 256, 1_024];
  * How many times to bisect the interval in which the overhead crosses its goal. The measured values are a factor of four apart; this
  * narrows that to 1.4.
  */
-const BISECTIONS = 2;
+const BISECTION_STEPS = 2;
 
 /**
  * The simulated duration of one sample times its number of client threads, which gives about 10,000 operations. With more threads a sample
@@ -67,21 +67,23 @@ export function measureCurve(
 ): Result<OverheadCurve> {
   const points: SweepPoint[] = [];
   let lastWithinLimit: number | null = null;
-  let beyond: number | null = null;
-  for (let step = 0, bisections = 0; bisections < BISECTIONS;) {
-    if (beyond !== null) bisections++;
+  let firstOverLimit: number | null = null;
+  for (let step = 0, bisections = 0; bisections < BISECTION_STEPS;) {
+    if (firstOverLimit !== null) bisections++;
     const value: number | undefined =
-      beyond === null ? steps[step++] : Math.round(Math.sqrt((lastWithinLimit ?? beyond) * beyond));
-    if (value === undefined || value === lastWithinLimit || value === beyond) break;
-    const measured = measure(value);
-    if (!measured.ok) return measured;
-    points.push({ value, ...measured.value });
-    if (overheadPercent(measured.value) < OVERHEAD_GOAL_PERCENT) lastWithinLimit = value;
-    else beyond = value;
+      firstOverLimit === null
+        ? steps[step++]
+        : Math.round(Math.sqrt((lastWithinLimit ?? firstOverLimit) * firstOverLimit));
+    if (value === undefined || value === lastWithinLimit || value === firstOverLimit) break;
+    const measurement = measure(value);
+    if (!measurement.ok) return measurement;
+    points.push({ value, ...measurement.value });
+    if (overheadPercent(measurement.value) < OVERHEAD_GOAL_PERCENT) lastWithinLimit = value;
+    else firstOverLimit = value;
   }
   return ok({
     points: points.toSorted((a, b) => a.value - b.value),
-    crossing: beyond === null ? null : { within: lastWithinLimit, beyond },
+    crossing: firstOverLimit === null ? null : { within: lastWithinLimit, beyond: firstOverLimit },
   });
 }
 
@@ -93,8 +95,8 @@ export function overheadSweeps(
   const metricsCache = new Map<string, OverheadMetrics>();
   const figuresOf = (setup: OverheadSetup): Result<OverheadMetrics> => {
     const name = JSON.stringify(setup);
-    const before = metricsCache.get(name);
-    if (before !== undefined) return ok(before);
+    const cachedMetrics = metricsCache.get(name);
+    if (cachedMetrics !== undefined) return ok(cachedMetrics);
     const windowUs = Math.max(WINDOW_MIN_US, Math.floor(THREAD_TIME_US / setup.threads));
     const runs: OverheadMetrics[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
@@ -123,10 +125,10 @@ export function overheadSweeps(
         varies === 'threads'
           ? { build, threads: value }
           : { build, threads: CLIENT_THREADS, costs: { [varies]: value } };
-      const base = figuresOf({ build: 'off', threads: setup.threads });
-      if (!base.ok) return base;
+      const baseline = figuresOf({ build: 'off', threads: setup.threads });
+      if (!baseline.ok) return baseline;
       const setupMetrics = figuresOf(setup);
-      return setupMetrics.ok ? ok(compareWithBaseline(setupMetrics.value, base.value)) : setupMetrics;
+      return setupMetrics.ok ? ok(compareWithBaseline(setupMetrics.value, baseline.value)) : setupMetrics;
     });
     if (!curve.ok) return curve;
     sweeps.push({ build, varies, ...curve.value });

@@ -72,13 +72,13 @@ export async function benchOverhead(
       .map(verdict)
       .join('\n'),
     ...sweeps.value.map(sweepText),
-    WHY,
+    EXPLANATION,
   ];
   await io.out(`${sections.join('\n\n')}\n`);
   return ok(0);
 }
 
-const WHY =
+const EXPLANATION =
   'Why: with batched TSO a write takes two timestamps and a memory lock in the storage layer, with an HLC or in a lock-free store one\n' +
   'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
   'writes and a round trip. They count once writes queue for the worker that pays them: timestamps and locks then show before propose, the\n' +
@@ -88,7 +88,7 @@ const WHY =
   'The sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
 function figuresTable(title: string, rows: readonly (readonly [string, MetricsWithRatios])[]): string {
-  const head = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];
+  const headings = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];
   const lines = rows.map(([name, row]) => [
     name,
     row.opsPerS.toFixed(0),
@@ -96,20 +96,20 @@ function figuresTable(title: string, rows: readonly (readonly [string, MetricsWi
     ...[row.throughputRatio, row.p50Ratio, row.p99Ratio].map((ratio) => ratio.toFixed(3)),
   ]);
   return formatTable(
-    [[...head, 'throughput ratio', 'p50 ratio', 'p99 ratio'], ...lines],
+    [[...headings, 'throughput ratio', 'p50 ratio', 'p99 ratio'], ...lines],
     [1, 2, 3, 4, 5, 6, 7, 8],
   );
 }
 
 export function sweepText({ build, varies, points, crossing }: OverheadSweep): string {
-  const isLoad = varies === 'threads';
-  const amount = (value: number): string => `${value} ${isLoad ? 'threads' : 'µs'}`;
-  const title = isLoad
+  const variesThreads = varies === 'threads';
+  const formatAmount = (value: number): string => `${value} ${variesThreads ? 'threads' : 'µs'}`;
+  const title = variesThreads
     ? `${VARIANT_LABELS[build]}, by load`
-    : `${VARIANT_LABELS[build]}, by store.${varies} (modelled: ${amount(SETTINGS.store[varies].real)}), with ${CLIENT_THREADS} threads`;
-  return `${title}: the cost ${crossingText(crossing, points, amount)}\n${figuresTable(
+    : `${VARIANT_LABELS[build]}, by store.${varies} (modelled: ${formatAmount(SETTINGS.store[varies].real)}), with ${CLIENT_THREADS} threads`;
+  return `${title}: the cost ${crossingText(crossing, points, formatAmount)}\n${figuresTable(
     '',
-    points.map((point) => [amount(point.value), point]),
+    points.map((point) => [formatAmount(point.value), point]),
   )}`;
 }
 
@@ -126,11 +126,11 @@ function crossingText(
 }
 
 function verdict(row: Row): string {
-  const slower = (row.p99Ratio - 1) * 100;
+  const slowdownPercent = (row.p99Ratio - 1) * 100;
   return (
-    `${VARIANT_LABELS[row.build]}: p99 ${signed(slower)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
+    `${VARIANT_LABELS[row.build]}: p99 ${signed(slowdownPercent)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
     `${overheadPercent(row) < OVERHEAD_GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${OVERHEAD_GOAL_PERCENT} % regression, ` +
-    `p99 ${slower < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT} % that the shipped system claims`
+    `p99 ${slowdownPercent < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT} % that the shipped system claims`
   );
 }
 

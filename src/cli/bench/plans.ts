@@ -16,7 +16,7 @@ import type { BenchFigure } from '../dependencies.ts';
  * The number of Regions in the cluster of each seed. The seed also chooses one of nine kinds of cluster change; each kind is tried at every
  * small size, and at one large size.
  */
-const SIZES = [10, 20, 50, 100, 200]
+const REGION_COUNTS = [10, 20, 50, 100, 200]
   .flatMap((size) => Array.from({ length: 9 }, () => size))
   .concat(1_000, 700, 1_000, 400, 400, 400, 700, 1_000, 400);
 
@@ -55,15 +55,15 @@ export interface PlanAccuracy {
 /** Plans a random change to a random cluster, simulates the change, and returns how plan and simulation compare. */
 export function measurePlanAccuracy(regions: number, seed: number, isUneven = false): PlanAccuracy {
   const { text, plan: change } = randomClusterAndChange(regions, seed, isUneven);
-  const imported = importCluster([parsePastedText('random', text)]);
-  const plan = planClusterChange(imported, change);
+  const importedCluster = importCluster([parsePastedText('random', text)]);
+  const plan = planClusterChange(importedCluster, change);
   if (!plan.ok) throw new AssertionError(`${change}: ${plan.error.join(' ')}`);
   const { replicas, dropped, range, least, zones, changed, stuck, isBalanced, crossZoneMib } = plan.value;
-  const { scenario } = scenarioOfImportedCluster(imported, { plan: plan.value });
+  const { scenario } = scenarioOfImportedCluster(importedCluster, { plan: plan.value });
   const engine = createEngine(must(scenario, 'a rehearsal'), { history: false });
   if (!engine.ok) throw new AssertionError(engine.error);
   const names = [...changed.zones.keys()];
-  let unforeseen = 0;
+  let unforeseenCount = 0;
   for (
     let at = US_PER_S;
     !engine.value.ended && engine.value.frame().rehearsal?.state !== 'stalled';
@@ -71,10 +71,10 @@ export function measurePlanAccuracy(regions: number, seed: number, isUneven = fa
   ) {
     engine.value.advance(at);
     const frame = engine.value.frame();
-    const beyond = zones.map(
+    const excessByZone = zones.map(
       ({ zone, meanwhile }) => crowdedIn(frame, `az-${names.indexOf(zone) + 1}`) - meanwhile,
     );
-    unforeseen = Math.max(unforeseen, ...beyond);
+    unforeseenCount = Math.max(unforeseenCount, ...excessByZone);
   }
   const {
     state,
@@ -84,7 +84,13 @@ export function measurePlanAccuracy(regions: number, seed: number, isUneven = fa
     crossZoneBytes,
   } = must(engine.value.report().rehearsal, 'its figures');
   return {
-    ...{ change, state, unforeseen, leastS: stuck.length > 0 ? 0 : least.ms / 1_000, tookS: realS },
+    ...{
+      change,
+      state,
+      unforeseen: unforeseenCount,
+      leastS: stuck.length > 0 ? 0 : least.ms / 1_000,
+      tookS: realS,
+    },
     expected: stuck.length > 0 ? 'stalled' : 'done',
     ofMostTraffic:
       isBalanced || change.startsWith('restart')
@@ -127,18 +133,18 @@ export function isMoveCountInPlannedRange({ range, rehearsed }: PlanAccuracy): b
 
 /** `bench plans`: compares the plans of cluster changes with simulations of those changes. Prints one line on stderr for each cluster. */
 export function benchPlans(io: Io): readonly BenchFigure[] {
-  const all = [...SIZES, ...UNEVEN_SIZES].map((regions, seed) => {
-    const isUneven = seed >= SIZES.length;
-    const found = measurePlanAccuracy(regions, seed, isUneven);
-    const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen, ofMostTraffic } = found;
+  const accuracies = [...REGION_COUNTS, ...UNEVEN_SIZES].map((regions, seed) => {
+    const isUneven = seed >= REGION_COUNTS.length;
+    const accuracy = measurePlanAccuracy(regions, seed, isUneven);
+    const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen, ofMostTraffic } = accuracy;
     io.err(
       `${regions} Regions${isUneven ? ' on unequal stores' : ''}, ${change}: ${state}, ${rehearsed} of ${planned} (${range.join(' to ')}) in ${tookS.toFixed(0)} s of at least ${leastS.toFixed(0)} s, ${unforeseen} less isolated${ofMostTraffic === null ? '' : `, ${Math.ceil(100 * ofMostTraffic)} % of the most traffic`}\n`,
     );
-    return found;
+    return accuracy;
   });
   const count = (name: string, holds: (each: PlanAccuracy) => boolean): BenchFigure => ({
-    name: `plans: ${name}, of ${all.length}`,
-    value: all.filter(holds).length,
+    name: `plans: ${name}, of ${accuracies.length}`,
+    value: accuracies.filter(holds).length,
     unit: '',
   });
   return [

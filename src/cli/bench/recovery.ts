@@ -15,12 +15,12 @@ import { median } from './stats.ts';
 import { formatTable } from '../table.ts';
 import { STORY_PRODUCTION_CONFIG, OPTIMISTIC_BANK } from '../../scenario/library/story.ts';
 
-const INSTANTS = 100;
-/** Disasters happen between this time and `TO_US`: two syncpoint intervals, after the first syncpoint. */
-const FROM_US = 40 * US_PER_S;
-const TO_US = 100 * US_PER_S;
+const DISASTER_COUNT = 100;
+/** Disasters happen between this time and `LAST_DISASTER_US`: two syncpoint intervals, after the first syncpoint. */
+const FIRST_DISASTER_US = 40 * US_PER_S;
+const LAST_DISASTER_US = 100 * US_PER_S;
 /** The syncpoint interval: the shortest that TiCDC accepts. */
-const SYNCPOINT_US = 30 * US_PER_S;
+const SYNCPOINT_INTERVAL_US = 30 * US_PER_S;
 
 interface Setup {
   readonly name: string;
@@ -41,8 +41,8 @@ const SETUPS: readonly Setup[] = [
     name: 'store out',
     redo: true,
     commands: [
-      { at: FROM_US, do: 'kill', process: REDO_STORE },
-      { at: TO_US, do: 'restart', process: REDO_STORE },
+      { at: FIRST_DISASTER_US, do: 'kill', process: REDO_STORE },
+      { at: LAST_DISASTER_US, do: 'restart', process: REDO_STORE },
     ],
     ways: [['nothing'], ['undo'], ['redo']],
   },
@@ -51,7 +51,7 @@ const SETUPS: readonly Setup[] = [
     redo: true,
     commands: [
       {
-        at: FROM_US,
+        at: FIRST_DISASTER_US,
         do: 'fault',
         id: 'slow',
         fault: 'slow-link',
@@ -81,15 +81,15 @@ export interface RecoveryRow {
 /** `bench recovery`: tries each recovery method on disasters at the same random instants, with production timers and all checks on. */
 export async function benchRecovery(json: boolean, io: Io): Promise<Result<number>> {
   const rng = Rng.fromSeed(1).fork('disasters');
-  const instants = Array.from({ length: INSTANTS }, () => rng.between(FROM_US, TO_US)).toSorted(
-    (a, b) => a - b,
-  );
+  const instants = Array.from({ length: DISASTER_COUNT }, () =>
+    rng.between(FIRST_DISASTER_US, LAST_DISASTER_US),
+  ).toSorted((a, b) => a - b);
   const rows: (RecoveryRow & { readonly setup: string })[] = [];
   for (const setup of SETUPS) {
     io.err(`measuring ${setup.name} …\n`);
-    const measured = measureRecovery(recoveryBenchScenario(setup), setup.ways, instants);
-    if (!measured.ok) return measured;
-    rows.push(...measured.value.map((row) => ({ setup: setup.name, ...row })));
+    const measuredRows = measureRecovery(recoveryBenchScenario(setup), setup.ways, instants);
+    if (!measuredRows.ok) return measuredRows;
+    rows.push(...measuredRows.value.map((row) => ({ setup: setup.name, ...row })));
   }
   const inS = (ms: number): string => (ms / 1_000).toFixed(2);
   const cells = (spread: Spread | null, text: (value: number) => string) =>
@@ -106,13 +106,13 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
       row.way === 'nothing' ? '—' : String(row.equal),
     ]),
   ];
-  const violated = rows.reduce((sum, row) => sum + row.violated, 0);
+  const violationCount = rows.reduce((sum, row) => sum + row.violated, 0);
   await io.out(
     json
-      ? `${JSON.stringify({ instants: INSTANTS, rows })}\n`
-      : `${formatTable(lines, [2, 3, 4, 5, 6, 7, 8, 9, 10])}\nmedian and worst of ${INSTANTS} disasters, in simulated time; each recovery begins at once; ${violated} violated a check\n`,
+      ? `${JSON.stringify({ instants: DISASTER_COUNT, rows })}\n`
+      : `${formatTable(lines, [2, 3, 4, 5, 6, 7, 8, 9, 10])}\nmedian and worst of ${DISASTER_COUNT} disasters, in simulated time; each recovery begins at once; ${violationCount} violated a check\n`,
   );
-  return ok(violated === 0 ? 0 : 1);
+  return ok(violationCount === 0 ? 0 : 1);
 }
 
 export function measureRecovery(
@@ -122,14 +122,14 @@ export function measureRecovery(
 ): Result<readonly RecoveryRow[]> {
   const drill = DisasterDrill.of(scenario);
   if (!drill.ok) return drill;
-  const played = instants.map((at) =>
+  const drillResults = instants.map((at) =>
     ways.map(([way, mode]) => runToCompletion(drill.value.rehearse(at, way, mode))),
   );
   return ok(
     ways.map((way, i) => {
-      const own = played.flatMap((each) => each[i] ?? []);
+      const resultsOfWay = drillResults.flatMap((each) => each[i] ?? []);
       const spread = (figure: keyof DataLoss | 'rtoMs'): Spread | null => {
-        const values = own.flatMap(({ report }) => report?.[figure] ?? []);
+        const values = resultsOfWay.flatMap(({ report }) => report?.[figure] ?? []);
         return values.length === 0 ? null : { median: median(values), worst: Math.max(...values) };
       };
       return {
@@ -138,8 +138,8 @@ export function measureRecovery(
         rtoMs: spread('rtoMs'),
         lostTxns: spread('lostTxns'),
         tornTxns: spread('tornTxns'),
-        equal: own.filter(({ report }) => report?.equal === true).length,
-        violated: own.filter(({ violations }) => violations > 0).length,
+        equal: resultsOfWay.filter(({ report }) => report?.equal === true).length,
+        violated: resultsOfWay.filter(({ violations }) => violations > 0).length,
       };
     }),
   );
@@ -147,15 +147,18 @@ export function measureRecovery(
 
 export function recoveryBenchScenario({ redo, commands }: Pick<Setup, 'redo' | 'commands'>): ScenarioDoc {
   const scenario = must(libraryDoc('dr-nothing'), 'story');
-  const precautions = { syncpointIntervalUs: SYNCPOINT_US, ...(redo ? { redo: REDO_DEFAULTS } : {}) };
+  const recoveryOptions = {
+    syncpointIntervalUs: SYNCPOINT_INTERVAL_US,
+    ...(redo ? { redo: REDO_DEFAULTS } : {}),
+  };
   return {
     ...scenario,
     commands,
-    untilUs: TO_US,
+    untilUs: LAST_DISASTER_US,
     config: STORY_PRODUCTION_CONFIG,
     cluster: {
       ...scenario.cluster,
-      changefeeds: scenario.cluster.changefeeds.map((changefeed) => ({ ...changefeed, ...precautions })),
+      changefeeds: scenario.cluster.changefeeds.map((changefeed) => ({ ...changefeed, ...recoveryOptions })),
     },
     workload: [
       { ...OPTIMISTIC_BANK, kind: 'bank', id: 'bank', threads: 2, thinkUs: 180 * US_PER_MS, sumPercent: 0 },

@@ -33,7 +33,7 @@ export const BENCH_REPLICA_PLACEMENTS: readonly ReplicaPlacement[] = [
   { name: '1-2-2, led from the zone of one', zones: [zone(1), zone(2), zone(2)] },
 ];
 
-const SIZES = [100, 1_000, 10_000] as const;
+const VALUE_SIZES = [100, 1_000, 10_000] as const;
 const STANDARD_SIZE = 1_000;
 /** The index in `BENCH_REPLICA_PLACEMENTS` of the layout on which value sizes are compared. */
 const STANDARD_PLACEMENT = 3;
@@ -43,14 +43,14 @@ const OTHER_MODES = ['ranges', 'forward', 'pull'] as const;
 type Mode = 'leader' | 'broadcast' | (typeof OTHER_MODES)[number];
 
 /** When the writes begin. Elections are over by then. */
-const BEGIN_US = 1_500 * US_PER_MS;
-const WRITING_US = 8 * US_PER_S;
+const WRITES_START_US = 1_500 * US_PER_MS;
+const WRITE_DURATION_US = 8 * US_PER_S;
 
 /** Returns the share of the entry copies leaving the leader's zone that is saved by sending only one copy per zone. */
 export function expectedCrossZoneSaving({ zones }: ReplicaPlacement): number {
-  const others = zones.slice(1).map(({ voters, learners }) => voters + learners);
-  const copies = others.reduce((sum, count) => sum + count, 0);
-  return 1 - others.filter((count) => count > 0).length / copies;
+  const remoteZoneReplicas = zones.slice(1).map(({ voters, learners }) => voters + learners);
+  const remoteReplicaCount = remoteZoneReplicas.reduce((sum, count) => sum + count, 0);
+  return 1 - remoteZoneReplicas.filter((count) => count > 0).length / remoteReplicaCount;
 }
 
 export function placementScenario(
@@ -75,10 +75,14 @@ export function placementScenario(
       {
         ...DEFAULT_MIXED,
         ...{ kind: 'mixed', id: 'w', threads: 8, keys: 400, readPercent: 0, deletePercent: 0, valueBytes },
-        ...{ startAtUs: BEGIN_US, endAtUs: BEGIN_US + WRITING_US, thinkUs: 10 * US_PER_MS },
+        ...{
+          startAtUs: WRITES_START_US,
+          endAtUs: WRITES_START_US + WRITE_DURATION_US,
+          thinkUs: 10 * US_PER_MS,
+        },
       },
     ],
-    untilUs: BEGIN_US + WRITING_US + US_PER_S,
+    untilUs: WRITES_START_US + WRITE_DURATION_US + US_PER_S,
   });
 }
 
@@ -137,7 +141,7 @@ export async function benchReplication(
   const standard = BENCH_REPLICA_PLACEMENTS[STANDARD_PLACEMENT] as ReplicaPlacement;
   const benchCases: readonly { placement: ReplicaPlacement; valueBytes: number; mode?: Mode }[] = [
     ...BENCH_REPLICA_PLACEMENTS.map((placement) => ({ placement, valueBytes: STANDARD_SIZE as number })),
-    ...SIZES.filter((size) => size !== STANDARD_SIZE).map((valueBytes) => ({
+    ...VALUE_SIZES.filter((size) => size !== STANDARD_SIZE).map((valueBytes) => ({
       placement: standard,
       valueBytes,
     })),
@@ -161,7 +165,7 @@ export async function benchReplication(
     await io.out(`${JSON.stringify({ rows })}\n`);
     return ok(0);
   }
-  const head = [
+  const headings = [
     'replicas by zone, the leader’s first',
     'mode',
     'write',
@@ -185,7 +189,7 @@ export async function benchReplication(
     `× ${row.writeP99Ratio.toFixed(3)}`,
     `${row.targetLagBeforeMs.toFixed(2)} → ${row.targetLagMs.toFixed(2)} ms`,
   ]);
-  await io.out(`${formatTable([head, ...lines], [2, 3, 4, 5, 6, 7, 8, 9])}\n\n${NOTES}\n`);
+  await io.out(`${formatTable([headings, ...lines], [2, 3, 4, 5, 6, 7, 8, 9])}\n\n${NOTES}\n`);
   return ok(0);
 }
 

@@ -18,7 +18,7 @@ import { formatTable } from '../table.ts';
 import { cpuMs } from '../cpu-time.ts';
 
 /** When measuring starts by default. By then every Region has its leader, and the clients have cached their routes. */
-const SETTLED_US = 3 * US_PER_S;
+const WARM_UP_US = 3 * US_PER_S;
 
 /** A benchmark case. The simulated time before `fromUs` is not measured. */
 type Case = readonly [name: string, scenario: ScenarioDoc, fromUs?: number];
@@ -84,22 +84,22 @@ async function compared(
     row.ratio?.toFixed(2) ?? '',
     row.range?.map((each) => each.toFixed(2)).join(' to ') ?? '',
   ]);
-  const head = ['cluster', 'CPU ms per simulated s', 'of the row above', 'in single rounds'];
+  const headings = ['cluster', 'CPU ms per simulated s', 'of the row above', 'in single rounds'];
   await io.out(
     json
       ? `${JSON.stringify({ runs, rows })}\n`
-      : `${formatTable([head, ...cells], [1, 2])}\nmedians of ${runs} rounds\n`,
+      : `${formatTable([headings, ...cells], [1, 2])}\nmedians of ${runs} rounds\n`,
   );
   return ok(0);
 }
 
-function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, deps: CliDependencies): number {
+function cpuMsPerS([, scenario, fromUs = WARM_UP_US]: Case, deps: CliDependencies): number {
   // Collect the previous run's garbage first, so that it is not measured.
   collectGarbage();
   const engine = playedTo(fromUs, scenario, deps);
-  const before = cpuMs();
+  const cpuBeforeMs = cpuMs();
   engine.advance(scenario.untilUs);
-  return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - fromUs);
+  return ((cpuMs() - cpuBeforeMs) * US_PER_S) / (scenario.untilUs - fromUs);
 }
 
 function playedTo(at: number, scenario: ScenarioDoc, deps: CliDependencies) {

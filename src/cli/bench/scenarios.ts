@@ -43,12 +43,12 @@ export function storeRemovalBenchScenario(): ScenarioDoc {
     const start = i === 0 ? '' : encodedTidbRowKey(100, i);
     return { id: 1_000 + i, start, voters: [first, first + 1, first + 2], leader: first + (i % 3) };
   });
-  const imported = importCluster([
+  const importedCluster = importCluster([
     parsePastedText('bench', pdCtlStoreOutput({ stores, regions }) + pdCtlRegionOutput({ regions })),
   ]);
-  const plan = parsePlanOption(imported, 'remove 1', 'plan');
+  const plan = parsePlanOption(importedCluster, 'remove 1', 'plan');
   if (!plan.ok) throw new AssertionError(plan.error);
-  const { scenario } = scenarioOfImportedCluster(imported, { plan: plan.value });
+  const { scenario } = scenarioOfImportedCluster(importedCluster, { plan: plan.value });
   return { ...must(scenario, 'a rehearsal'), untilUs: 12 * US_PER_S };
 }
 
@@ -160,7 +160,7 @@ export const KEYS_BENCH_LOADED_AT_US = 15 * US_PER_S;
  */
 export function keysBenchScenario(records: number): ScenarioDoc {
   const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };
-  const trickle = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
+  const lightWorkload = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
   return scenarioFromDefinition({
     id: 'bench-keys',
     title: `A quiet cluster after ${records} keys`,
@@ -179,7 +179,7 @@ export function keysBenchScenario(records: number): ScenarioDoc {
     config: STORY_PRODUCTION_CONFIG,
     workload: [
       { ...DEFAULT_YCSB, kind: 'ycsb', id: 'load', ...load },
-      { ...DEFAULT_MIXED, kind: 'mixed', id: 'trickle', ...trickle },
+      { ...DEFAULT_MIXED, kind: 'mixed', id: 'trickle', ...lightWorkload },
     ],
     untilUs: KEYS_BENCH_LOADED_AT_US + seconds(30),
   });

@@ -12,8 +12,8 @@ import { largeBenchScenario } from './scenarios.ts';
 import type { BenchFigure } from '../dependencies.ts';
 import { collectGarbage } from '../memory.ts';
 
-const SEEKS = 1_000;
-const PORTION_US = 10 * US_PER_S;
+const SEEK_COUNT = 1_000;
+const ADVANCE_STEP_US = 10 * US_PER_S;
 
 /**
  * `bench seek`: measures the extra memory per simulated second that a run's history takes, and the time of a seek to a random moment. The
@@ -34,22 +34,23 @@ export async function benchSeek(
   const { engine, heapBytes, wallMs } = runWithHistory.value;
   const { fingerprint } = engine;
   const keyframes = must(engine.keyframes, 'keyframes of an engine with history');
-  const moments = Rng.fromSeed(1);
-  const tookMs: number[] = [];
-  for (let i = 0; i < SEEKS; i++) {
-    const at = moments.below(scenario.untilUs);
+  const seekTimeRng = Rng.fromSeed(1);
+  const seekTimesMs: number[] = [];
+  for (let i = 0; i < SEEK_COUNT; i++) {
+    const at = seekTimeRng.below(scenario.untilUs);
     const startedMs = now();
     engine.seek(at);
     engine.frame();
-    tookMs.push(now() - startedMs);
+    seekTimesMs.push(now() - startedMs);
     if ((i + 1) % 100 === 0) note(`${i + 1} seeks`);
     await setImmediate();
   }
   engine.seek(scenario.untilUs);
   must(engine.fingerprint === fingerprint ? true : null, 'the same run after a thousand seeks');
-  tookMs.sort((a, b) => a - b);
+  seekTimesMs.sort((a, b) => a - b);
   const perSecond = (bytes: number): number => bytes / 1e6 / seconds;
-  const percentile = (percent: number): number => tookMs[Math.ceil((tookMs.length * percent) / 100) - 1] ?? 0;
+  const percentile = (percent: number): number =>
+    seekTimesMs[Math.ceil((seekTimesMs.length * percent) / 100) - 1] ?? 0;
   return ok([
     { name: 'seek: p50', value: percentile(50), unit: 'ms' },
     { name: 'seek: p99', value: percentile(99), unit: 'ms' },
@@ -74,8 +75,10 @@ interface Ran extends Cost {
 
 /** Measures a run without history, and drops its engine, which would otherwise slow every later garbage collection. */
 function runBare(scenario: ScenarioDoc, now: () => number, note: (words: string) => void): Result<Cost> {
-  const ran = runWhole(scenario, false, now, note);
-  return ran.ok ? ok({ heapBytes: ran.value.heapBytes, wallMs: ran.value.wallMs }) : ran;
+  const runResult = runWhole(scenario, false, now, note);
+  return runResult.ok
+    ? ok({ heapBytes: runResult.value.heapBytes, wallMs: runResult.value.wallMs })
+    : runResult;
 }
 
 /** Runs a scenario to its end. Returns the engine, the wall time, and the memory that the run added to the process after garbage collection. */
@@ -91,8 +94,8 @@ function runWhole(
   const engine = engineResult.value;
   const startedMs = now();
   while (!engine.ended) {
-    engine.advance(Math.min(scenario.untilUs, engine.at + PORTION_US));
-    if (engine.at % (6 * PORTION_US) === 0)
+    engine.advance(Math.min(scenario.untilUs, engine.at + ADVANCE_STEP_US));
+    if (engine.at % (6 * ADVANCE_STEP_US) === 0)
       note(`${history ? 'with' : 'without'} history: ${engine.at / US_PER_S} s`);
   }
   const wallMs = now() - startedMs;

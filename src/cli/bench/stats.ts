@@ -2,6 +2,6 @@
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);
-  const upper = sorted[middle] ?? 0;
-  return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? 0) + upper) / 2;
+  const upperMedian = sorted[middle] ?? 0;
+  return sorted.length % 2 === 1 ? upperMedian : ((sorted[middle - 1] ?? 0) + upperMedian) / 2;
 }

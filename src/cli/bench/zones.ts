@@ -15,15 +15,15 @@ import { formatTable } from '../table.ts';
 
 type Home = ScenarioDoc['config']['replication']['zonesIn'];
 const HOMES: readonly Home[] = ['store', 'peer'];
-const SIZES: readonly number[] = [100, 1_000];
+const REGION_COUNTS: readonly number[] = [100, 1_000];
 
 /**
  * The time by which the cluster is at rest. Stores ask PD for zones at their start and then every minute: the first refresh is over by this
  * time, and the second comes after it.
  */
 const CALM_US = 3 * US_PER_S;
-const SPLIT_US = 5 * US_PER_S;
-const MERGE_US = 75 * US_PER_S;
+const SPLIT_AT_US = 5 * US_PER_S;
+const MERGE_AT_US = 75 * US_PER_S;
 const UNTIL_US = 140 * US_PER_S;
 const LOOK_EVERY_US = US_PER_S / 4;
 /** The size of an entry in a table of zones: two 64-bit numbers, a store and its zone. */
@@ -59,10 +59,10 @@ function zonesScenario(home: Home, regions: number): ScenarioDoc {
     },
     workload: [],
     commands: [
-      ...writes(SPLIT_US, MERGE_US, [0.2, 0.8], regions),
-      ...writes(MERGE_US, UNTIL_US, [3.5, 4.5, 5.5], regions),
-      { at: SPLIT_US, do: 'splitRegion', region: 1, key: keyAtFraction(0.5 / regions) },
-      { at: MERGE_US, do: 'mergeRegion', region: 5 },
+      ...writes(SPLIT_AT_US, MERGE_AT_US, [0.2, 0.8], regions),
+      ...writes(MERGE_AT_US, UNTIL_US, [3.5, 4.5, 5.5], regions),
+      { at: SPLIT_AT_US, do: 'splitRegion', region: 1, key: keyAtFraction(0.5 / regions) },
+      { at: MERGE_AT_US, do: 'mergeRegion', region: 5 },
     ],
     untilUs: UNTIL_US,
   });
@@ -96,10 +96,10 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
   let blind = 0;
   while (engine.at < untilUs) {
     engine.advance(engine.at + LOOK_EVERY_US);
-    const unknown = regions.some((id) =>
+    const isZoneUnknown = regions.some((id) =>
       (engine.inspect(`region:${id}`)?.facts ?? []).some(({ value }) => value.endsWith('zone unknown')),
     );
-    if (unknown) blind = engine.at - from;
+    if (isZoneUnknown) blind = engine.at - from;
   }
   return blind;
 }
@@ -114,10 +114,10 @@ export function measureZoneTableCost(
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
   engine.advance(CALM_US);
-  const before = engine.report().replication.zoneNews;
-  engine.advance(SPLIT_US);
+  const zoneNewsBefore = engine.report().replication.zoneNews;
+  engine.advance(SPLIT_AT_US);
   // The Region created by the split has the next free id.
-  const afterSplit = blindUs(engine, [1, regions + 1, regions + 2], MERGE_US);
+  const afterSplit = blindUs(engine, [1, regions + 1, regions + 2], MERGE_AT_US);
   const { zoneNews, zonesKept } = engine.report().replication;
   const afterMerge = blindUs(engine, [4, 5, 6], UNTIL_US);
   const { operations } = engine.report();
@@ -127,7 +127,7 @@ export function measureZoneTableCost(
     );
   return ok({
     ...{ home, regions },
-    messages: zoneNews - before,
+    messages: zoneNews - zoneNewsBefore,
     bytesPerRegion: (zonesKept * ENTRY_BYTES) / regions,
     afterSplitS: afterSplit / US_PER_S,
     afterMergeS: afterMerge / US_PER_S,
@@ -136,7 +136,7 @@ export function measureZoneTableCost(
 
 export async function benchZones(json: boolean, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const rows: Row[] = [];
-  for (const regions of SIZES)
+  for (const regions of REGION_COUNTS)
     for (const zoneHolder of HOMES) {
       io.err(`measuring ${regions} Regions, zones in each ${zoneHolder} …\n`);
       const row = measureZoneTableCost(zoneHolder, regions, deps);
@@ -147,7 +147,7 @@ export async function benchZones(json: boolean, io: Io, deps: CliDependencies): 
     await io.out(`${JSON.stringify({ rows })}\n`);
     return ok(0);
   }
-  const head = [
+  const headings = [
     'Regions',
     'zones in each',
     'messages a refresh',
@@ -163,7 +163,7 @@ export async function benchZones(json: boolean, io: Io, deps: CliDependencies): 
     `${row.afterSplitS.toFixed(1)} s`,
     `${row.afterMergeS.toFixed(1)} s`,
   ]);
-  await io.out(`${formatTable([head, ...lines], [0, 2, 3, 4, 5])}\n\n${NOTES}\n`);
+  await io.out(`${formatTable([headings, ...lines], [0, 2, 3, 4, 5])}\n\n${NOTES}\n`);
   return ok(0);
 }
 

@@ -22,7 +22,7 @@ import { readJobsFlag, readShard } from '../seeds.ts';
 import { loadScenario, SCENARIO_FLAGS } from '../load-scenario.ts';
 
 /** The flags of `hunt` that change a scenario, and so require one. */
-const CHANGES: FlagsByName = {
+const CHANGE_FLAGS: FlagsByName = {
   '--timers': SCENARIO_FLAGS['--timers'],
   '--until': SCENARIO_FLAGS['--until'],
   '--set': SCENARIO_FLAGS['--set'],
@@ -77,7 +77,7 @@ export const HUNT_COMMAND: CliCommand = {
       about: 'Hunt as shard I of N, counted from 0: in the series whose seed is N times --seed, plus I.',
     },
     '--futures': { about: 'Also find the moment from which the failure was inevitable.' },
-    ...CHANGES,
+    ...CHANGE_FLAGS,
     '--base': BASE_URL_FLAG,
     '--json': JSON_FLAG,
     '--progress': PROGRESS_FLAG,
@@ -94,12 +94,12 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
   const jobs = readJobsFlag(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : deps.cpus);
   if (!jobs.ok) return jobs;
 
-  const cpu = readCpu(args);
-  if (!cpu.ok) return cpu;
+  const cpuLimit = readCpu(args);
+  if (!cpuLimit.ok) return cpuLimit;
   if (wantsSchedulerJob(args)) {
     const rules = disabledRulesOf(plan.value);
     if (!rules.ok) return rules;
-    const off = plan.value.off.flatMap((rule) => ['--off', rule]);
+    const offArgs = plan.value.off.flatMap((rule) => ['--off', rule]);
     const flags = flagsToArgv(args, [
       '--goal',
       '--seed',
@@ -114,7 +114,7 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
       {
         command: 'hunt',
         scenario: plan.value.scenario,
-        flags: [...off, ...flags],
+        flags: [...offArgs, ...flags],
         shardsMax: Infinity,
         threads: jobs.value,
       },
@@ -125,37 +125,37 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
 
   const startedMs = io.cpuMs();
   const cpuS = () => (io.cpuMs() - startedMs) / 1_000;
-  const limitS = cpu.value;
-  const spent = ({ tried }: HuntState) =>
+  const limitS = cpuLimit.value;
+  const budgetShareSpent = ({ tried }: HuntState) =>
     limitS === null ? tried.events / plan.value.budget : cpuS() / limitS;
   const progress = new ProgressLine(io, io.errIsTerminal || args.has('--progress'));
-  const stop = new AbortController();
-  const pool = new HuntThreadPool(deps.startThread, jobs.value, stop.signal);
-  let interrupted = 0;
-  const release = io.onInterrupt?.((code) => {
-    interrupted = code;
-    stop.abort();
+  const abortController = new AbortController();
+  const pool = new HuntThreadPool(deps.startThread, jobs.value, abortController.signal);
+  let interruptCode = 0;
+  const removeListener = io.onInterrupt?.((code) => {
+    interruptCode = code;
+    abortController.abort();
   });
-  const onState = (state: HuntState) => progress.update(() => progressText(state, spent(state)));
+  const onState = (state: HuntState) => progress.update(() => progressText(state, budgetShareSpent(state)));
   let state: Result<HuntState>;
   try {
     state = await hunt(
       plan.value,
       pool.runJobs,
       onState,
-      stop.signal,
+      abortController.signal,
       () => limitS !== null && cpuS() >= limitS,
     );
   } finally {
     await pool.close();
-    release?.();
+    removeListener?.();
     progress.clear();
   }
   if (!state.ok) return state;
   const base = linkBaseUrl(args.value('--base'));
   const report = await huntReport(plan.value, state.value, base, limitS);
   await io.out(`${args.has('--json') ? JSON.stringify(report) : formatHuntReport(report)}\n`);
-  return ok(report.found === null ? interrupted : 1);
+  return ok(report.found === null ? interruptCode : 1);
 }
 
 function progressText({ phase, tried, shrunk, harm, futures }: HuntState, spent: number): string {
@@ -189,7 +189,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
   };
   const [word] = args.positional;
   if (word === undefined || link.value !== null) {
-    const change = Object.keys(CHANGES).find((flag) => args.has(flag));
+    const change = Object.keys(CHANGE_FLAGS).find((flag) => args.has(flag));
     return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
   }
   return withScenario(plan, word, args, io);
@@ -205,11 +205,11 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
   if (plan.goal.on === 'lag' && plan.goal.of !== 'write' && !hasChangefeed)
     return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
   const { opens, brokenRule } = viewpoint;
-  const off =
+  const disabledRules =
     opens === 'hunt' && brokenRule !== undefined && brokenRule !== EXPLAIN_ANY_VIOLATION
       ? [...new Set([brokenRule, ...plan.off])]
       : plan.off;
-  return ok({ ...plan, scenario, off });
+  return ok({ ...plan, scenario, off: disabledRules });
 }
 
 /** Returns the default hunt plan with the values of `--seed` and `--budget`. */
@@ -232,9 +232,9 @@ function readWhole(args: Args, flag: string, least: number, standard: number): R
   const text = args.value(flag);
   if (text === null) return ok(standard);
   if (/^\d{1,15}$/.test(text) && Number(text) >= least) return ok(Number(text));
-  const amounts: Readonly<Record<string, string>> = { '--budget': 'events', '--cpu': 'seconds' };
+  const unitsByFlag: Readonly<Record<string, string>> = { '--budget': 'events', '--cpu': 'seconds' };
   const expectedText =
-    flag in amounts ? `a number of ${amounts[flag]}, such as ${standard}` : 'a whole number';
+    flag in unitsByFlag ? `a number of ${unitsByFlag[flag]}, such as ${standard}` : 'a whole number';
   return fail(`${flag}: expected ${expectedText}, got ${JSON.stringify(text)}`);
 }
 

@@ -144,13 +144,13 @@ function textOf({ at, ...action }: ScenarioCommand): string {
 }
 
 function curvesOf({ dropped, kept, inevitable }: BranchedRerunResults): Curves {
-  const failing = ({ fails }: BranchPointResults) => fails.filter(Boolean).length;
+  const countFailures = ({ fails }: BranchPointResults) => fails.filter(Boolean).length;
   return {
     each: RERUNS_PER_BRANCH_POINT,
     moments: dropped.map((branching) => ({
       atMs: branching.at / US_PER_MS,
-      dropped: failing(branching),
-      kept: kept.filter(({ at }) => at === branching.at).map(failing)[0] ?? null,
+      dropped: countFailures(branching),
+      kept: kept.filter(({ at }) => at === branching.at).map(countFailures)[0] ?? null,
     })),
     inevitable: inevitable && {
       atMs: inevitable.at / US_PER_MS,
@@ -162,13 +162,13 @@ function curvesOf({ dropped, kept, inevitable }: BranchedRerunResults): Curves {
 export function formatHuntReport(report: HuntReport): string {
   const { found, harm, futures, unrelated, off, stopped } = report;
   const rules = `${off.join(' and ')} on`;
-  const asides = unrelated.flatMap(({ trial, check, words, link }) => [
+  const unrelatedLines = unrelated.flatMap(({ trial, check, words, link }) => [
     `Trial ${trial} also fails with ${rules}, so this is a known hole or a bug of Raftide: ${check}: ${words}`,
     `    ${link}`,
   ]);
-  if (found === null) return [...asides, ...triedLines(report), ...knownLines(report)].join('\n');
+  if (found === null) return [...unrelatedLines, ...triedLines(report), ...knownLines(report)].join('\n');
   return [
-    ...asides,
+    ...unrelatedLines,
     ...stepLines(leadOf(report, found), found),
     ...(futures === null ? [] : inevitableLines(futures)),
     `At ${moment(found.atMs)}, ${found.check === GOAL_MET_CHECK_ID ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
@@ -258,9 +258,9 @@ const ACTIONS_SHOWN = 8;
 
 function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
   const { runs, events, judged, notAtRest, marksNotReached: never } = tried;
-  const list = (counts: readonly (readonly [string, number])[]) =>
+  const formatCounts = (counts: readonly (readonly [string, number])[]) =>
     counts.map(([name, count]) => `${name} ${count}`).join(', ');
-  const reached = COVERAGE_POINT_IDS.length - never.length;
+  const reachedCount = COVERAGE_POINT_IDS.length - never.length;
   const actions = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
 
   const overflowText =
@@ -268,9 +268,11 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
       ? `, and ${countWithNoun(actions.length - ACTIONS_SHOWN, 'other kind')}`
       : '';
   return [
-    `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
+    `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} judged to the end, ${reachedCount} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
 
-    ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${overflowText}`] : []),
+    ...(actions.length > 0
+      ? [`    commands: ${formatCounts(actions.slice(0, ACTIONS_SHOWN))}${overflowText}`]
+      : []),
     ...(notAtRest.length > 0 ? [`    did not come to rest: ${countWithNoun(notAtRest.length, 'run')}`] : []),
     `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
   ];

@@ -34,9 +34,9 @@ export async function mergeShardReports(
   if (!files.ok) return files;
   const shardReports: ShardReport[] = [];
   for (const { name, bytes } of files.value) {
-    const read = shardReportsIn(name === '-' ? 'standard input' : name, decodeText(bytes));
-    if (!read.ok) return read;
-    for (const shardReport of read.value) shardReports.push(shardReport);
+    const parsedReports = shardReportsIn(name === '-' ? 'standard input' : name, decodeText(bytes));
+    if (!parsedReports.ok) return parsedReports;
+    for (const shardReport of parsedReports.value) shardReports.push(shardReport);
   }
   const from = shardReports.reduce((lowest, { report }) => Math.min(lowest, report.coverage.from), Infinity);
   const problem = foreign(shardReports) ?? gapOrOverlap(shardReports, from);
@@ -117,40 +117,43 @@ function foreign(shardReports: readonly ShardReport[]): string | null {
  */
 function gapOrOverlap(shardReports: readonly ShardReport[], from: number): string | null {
   const { to, shard } = must(shardReports[0], 'a report').report.coverage;
-  const startOf = ({ report: { coverage } }: ShardReport) => firstSeedOfShard(coverage.from, coverage.shard);
-  const lastOf = new Map<number, ShardReport>();
+  const firstSeedOf = ({ report: { coverage } }: ShardReport) =>
+    firstSeedOfShard(coverage.from, coverage.shard);
+  const lastReportByShard = new Map<number, ShardReport>();
   for (const shardReport of shardReports.toSorted(
-    (a, b) => startOf(a) - startOf(b) || a.report.seeds - b.report.seeds,
+    (a, b) => firstSeedOf(a) - firstSeedOf(b) || a.report.seeds - b.report.seeds,
   )) {
     const { coverage } = shardReport.report;
     const { index } = coverage.shard;
-    const last = lastOf.get(index);
-    const expected = last === undefined ? firstSeedOfShard(from, coverage.shard) : last.report.coverage.next;
-    if (expected === null || startOf(shardReport) < expected)
+    const last = lastReportByShard.get(index);
+    const expectedSeed =
+      last === undefined ? firstSeedOfShard(from, coverage.shard) : last.report.coverage.next;
+    if (expectedSeed === null || firstSeedOf(shardReport) < expectedSeed)
       return `shard ${index}/${shard.of} is repeated: ${last?.name} and ${shardReport.name} overlap`;
-    if (startOf(shardReport) > expected)
-      return `shard ${index}/${shard.of} lacks its seeds in ${expected}..${coverage.from - 1}, before those of ${shardReport.name}`;
-    lastOf.set(index, shardReport);
+    if (firstSeedOf(shardReport) > expectedSeed)
+      return `shard ${index}/${shard.of} lacks its seeds in ${expectedSeed}..${coverage.from - 1}, before those of ${shardReport.name}`;
+    lastReportByShard.set(index, shardReport);
   }
-  for (const [index, { name, report }] of lastOf) {
+  for (const [index, { name, report }] of lastReportByShard) {
     const { next } = report.coverage;
     if (next !== null)
       return `${name} is unfinished; add the report of --seeds ${next}..${to} --shard ${index}/${shard.of}`;
   }
-  const missing = shard.of - lastOf.size;
-  if (missing === 0) return null;
+  const missingShardCount = shard.of - lastReportByShard.size;
+  if (missingShardCount === 0) return null;
   const missingShards: string[] = [];
-  for (let index = 0; missingShards.length < Math.min(missing, 5); index++)
-    if (!lastOf.has(index)) missingShards.push(`${index}/${shard.of}`);
-  const overflowText = missing > missingShards.length ? ` and ${missing - missingShards.length} more` : '';
-  return missing === 1
+  for (let index = 0; missingShards.length < Math.min(missingShardCount, 5); index++)
+    if (!lastReportByShard.has(index)) missingShards.push(`${index}/${shard.of}`);
+  const overflowText =
+    missingShardCount > missingShards.length ? ` and ${missingShardCount - missingShards.length} more` : '';
+  return missingShardCount === 1
     ? `shard ${missingShards[0]} is missing`
     : `shards ${missingShards.join(', ')}${overflowText} are missing`;
 }
 
-const WHOLE = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const COUNTS = v.record(v.string(), WHOLE);
-const ABOUT_SEED = { seed: WHOLE, words: v.string() };
+const WHOLE_NUMBER_SCHEMA = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const COUNTS_SCHEMA = v.record(v.string(), WHOLE_NUMBER_SCHEMA);
+const ABOUT_SEED = { seed: WHOLE_NUMBER_SCHEMA, words: v.string() };
 
 const FAILURE = v.object({
   ...ABOUT_SEED,
@@ -159,28 +162,49 @@ const FAILURE = v.object({
   commands: v.array(v.string()),
   link: v.string(),
 });
-const DAMAGE = v.object({ ...ABOUT_SEED, cause: v.nullable(v.string()) });
-const OPTIONS = v.object({ checks: v.nullable(v.array(v.string())), shrink: v.boolean(), base: v.string() });
+const DAMAGE_SCHEMA = v.object({ ...ABOUT_SEED, cause: v.nullable(v.string()) });
+const OPTIONS_SCHEMA = v.object({
+  checks: v.nullable(v.array(v.string())),
+  shrink: v.boolean(),
+  base: v.string(),
+});
 
-const REPORT = v.object({
-  ...{ scenario: v.string(), seeds: WHOLE, events: WHOLE, nemesis: v.boolean(), mix: v.boolean() },
-  ...{ deeds: COUNTS, agents: COUNTS, paths: COUNTS, results: v.optional(COUNTS) },
+const REPORT_SCHEMA = v.object({
+  ...{
+    scenario: v.string(),
+    seeds: WHOLE_NUMBER_SCHEMA,
+    events: WHOLE_NUMBER_SCHEMA,
+    nemesis: v.boolean(),
+    mix: v.boolean(),
+  },
+  ...{
+    deeds: COUNTS_SCHEMA,
+    agents: COUNTS_SCHEMA,
+    paths: COUNTS_SCHEMA,
+    results: v.optional(COUNTS_SCHEMA),
+  },
   failures: v.array(FAILURE),
-  damage: v.array(DAMAGE),
+  damage: v.array(DAMAGE_SCHEMA),
   notJudged: v.array(v.object(ABOUT_SEED)),
-  refused: v.array(v.object({ seed: WHOLE, command: v.string() })),
-  timers: v.optional(v.object({ name: v.string(), changes: WHOLE })),
+  refused: v.array(v.object({ seed: WHOLE_NUMBER_SCHEMA, command: v.string() })),
+  timers: v.optional(v.object({ name: v.string(), changes: WHOLE_NUMBER_SCHEMA })),
   coverage: v.object({
-    ...{ from: WHOLE, to: WHOLE, next: v.nullable(WHOLE), document: v.string(), version: v.string() },
-    shard: v.object({ index: WHOLE, of: WHOLE }),
-    options: OPTIONS,
+    ...{
+      from: WHOLE_NUMBER_SCHEMA,
+      to: WHOLE_NUMBER_SCHEMA,
+      next: v.nullable(WHOLE_NUMBER_SCHEMA),
+      document: v.string(),
+      version: v.string(),
+    },
+    shard: v.object({ index: WHOLE_NUMBER_SCHEMA, of: WHOLE_NUMBER_SCHEMA }),
+    options: OPTIONS_SCHEMA,
   }),
 });
 
 function isReport(value: unknown): value is SweepReport {
-  if (!v.is(REPORT, value)) return false;
+  if (!v.is(REPORT_SCHEMA, value)) return false;
   const { seeds, coverage } = value;
   const { from, to, next, shard } = coverage;
-  const done = { from, to: next === null ? to : next - 1 };
-  return from <= to && shard.index < shard.of && seeds === seedCount(done, shard);
+  const finishedSeeds = { from, to: next === null ? to : next - 1 };
+  return from <= to && shard.index < shard.of && seeds === seedCount(finishedSeeds, shard);
 }

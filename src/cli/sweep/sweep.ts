@@ -77,17 +77,23 @@ async function sweep(args: Args, io: Io, deps: CliDependencies): Promise<Result<
     return mergeShardReports(rest, args, io, deps.heapBytes);
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
-  const printing = wantsSchedulerJob(args);
+  const printsJob = wantsSchedulerJob(args);
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
-  const plan = await readPlan(args, io, deps, printing ? 1 : deps.cpus);
+  const plan = await readPlan(args, io, deps, printsJob ? 1 : deps.cpus);
   if (!plan.ok) return plan;
-  if (printing) return printSchedulerJob(workOf(plan.value, args), args, io);
-  const stop = new AbortController();
-  const release = io.onInterrupt?.((code) => stop.abort(code));
+  if (printsJob) return printSchedulerJob(workOf(plan.value, args), args, io);
+  const abortController = new AbortController();
+  const removeListener = io.onInterrupt?.((code) => abortController.abort(code));
   try {
-    return await runSweep(plan.value, args, io, deps, release === undefined ? undefined : stop.signal);
+    return await runSweep(
+      plan.value,
+      args,
+      io,
+      deps,
+      removeListener === undefined ? undefined : abortController.signal,
+    );
   } finally {
-    release?.();
+    removeListener?.();
   }
 }
 
@@ -145,10 +151,10 @@ async function runSweep(
     }
     const findings = await sweepFindingsOfTrial(answer.value, options.base);
     totals.add(findings);
-    for (const failed of findings.failures) {
+    for (const failedSeed of findings.failures) {
       counter.clear();
-      if (json) io.err(failureText(failed, options.shrink));
-      else await io.out(failureText(failed, options.shrink));
+      if (json) io.err(failureText(failedSeed, options.shrink));
+      else await io.out(failureText(failedSeed, options.shrink));
     }
     counter.show(totals.seeds, totals.failures.length);
     return !io.outIsClosed();
@@ -161,8 +167,11 @@ async function runSweep(
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
   if (complete || stop?.aborted !== true) return ok(exitCodeOfSweep(report, args.has('--strict')));
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
-  const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
-  const resumeCommand = quoteForShell([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
+  const resumeArgs = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
+  const resumeCommand = quoteForShell([
+    ...(io.program ?? ['raftide']),
+    ...resumeArgs.map(withoutSecretsInText),
+  ]);
   io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${resumeCommand}\n`);
   return ok(Number(stop.reason));
 }

@@ -22,26 +22,28 @@ export function summaryText(report: SweepReport): string {
   const actions = Object.entries(report.deeds).sort(([, x], [, y]) => y - x);
   const paths = Object.entries(report.paths);
   const counts = report.nemesis || report.mix ? [actions, paths, Object.entries(report.agents)] : [paths];
-  const found = [
+  const findings = [
     ...(judged < seeds && !isJudgedInPart(report) ? [`${judged} judged`] : []),
     `${failures.length} ${failures.length === 1 ? 'failure' : 'failures'}`,
     ...(damage.length > 0 ? [`${seedsIn(damage).length} with damage`] : []),
     ...(coverage.complete ? [] : [`${seedCount(coverage, coverage.shard) - seeds} not run`]),
   ];
-  const all = `${seeds} ${seeds === 1 ? 'seed' : 'seeds'}`;
+  const seedCountText = `${seeds} ${seeds === 1 ? 'seed' : 'seeds'}`;
   const last =
-    judged < seeds ? `${all}: ${found.join(', ')}; ${unjudgedText(report)}` : `${all}, ${found.join(', ')}`;
-  const degraded = report.results?.['degraded'] ?? 0;
+    judged < seeds
+      ? `${seedCountText}: ${findings.join(', ')}; ${unjudgedText(report)}`
+      : `${seedCountText}, ${findings.join(', ')}`;
+  const degradedCount = report.results?.['degraded'] ?? 0;
   const hasMoments = failures.length + damage.length + report.notJudged.length > 0;
   const lines = [
     hasMoments && report.timers !== undefined ? `timers: ${timersText(report.timers)}\n` : '',
     ...counts.map(countsLine),
-    degraded === 0 ? '' : `${degraded} of the seeds ended degraded\n`,
+    degradedCount === 0 ? '' : `${degradedCount} of the seeds ended degraded\n`,
   ];
   return `${warningLines(report)}${refusedLines(report)}${lines.join('')}${last}\n`;
 }
 
-const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
+const NOT_JUDGED_REASONS: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
   memory: 'the memory budget stopped the run',
   script: 'commands were left',
   idle: 'no check judged anything',
@@ -52,10 +54,12 @@ const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
 /** Says on how many seeds the checks reached no verdict and why, using the first reason of each seed. */
 function unjudgedText(report: SweepReport): string {
   const { seeds, judged, notJudged } = report;
-  const firsts = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
+  const firstPerSeed = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
   // Sweep reports of earlier versions do not say why a seed was not judged.
   const reasons = new Set(
-    firsts.map(({ why, words }) => (why === 'recovery' ? words.split(':')[0] : (WHY[why] ?? WHY.check))),
+    firstPerSeed.map(({ why, words }) =>
+      why === 'recovery' ? words.split(':')[0] : (NOT_JUDGED_REASONS[why] ?? NOT_JUDGED_REASONS.check),
+    ),
   );
   return `${seeds - judged} ${isJudgedInPart(report) ? 'judged only in part' : 'not judged'} (${[...reasons].join('; ')})`;
 }
@@ -74,15 +78,17 @@ function seedsIn(list: readonly WithSeed<object>[]): number[] {
 }
 
 function warningLines({ damage, notJudged }: SweepFindings): string {
-  const warned = seedsIn([...damage, ...notJudged]);
-  const lines = warned.slice(0, WARNED_SHOWN_MAX).flatMap((seed) => {
-    const isOwn = (each: WithSeed<object>) => each.seed === seed;
-    return caveatLines({ damage: damage.filter(isOwn), notJudged: notJudged.filter(isOwn) }).map(
+  const warnedSeeds = seedsIn([...damage, ...notJudged]);
+  const lines = warnedSeeds.slice(0, WARNED_SHOWN_MAX).flatMap((seed) => {
+    const isOfSeed = (each: WithSeed<object>) => each.seed === seed;
+    return caveatLines({ damage: damage.filter(isOfSeed), notJudged: notJudged.filter(isOfSeed) }).map(
       (line) => `seed ${seed}: warning: ${line}\n`,
     );
   });
-  const more = warned.length - WARNED_SHOWN_MAX;
-  return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
+  const hiddenCount = warnedSeeds.length - WARNED_SHOWN_MAX;
+  return (
+    lines.join('') + (hiddenCount > 0 ? `… and ${hiddenCount} more with warnings; --json lists them\n` : '')
+  );
 }
 
 /**
@@ -93,8 +99,8 @@ function refusedLines({ refused }: SweepFindings): string {
   return [...new Set(refused.map(({ command }) => command))]
     .map((step) => {
       const seeds = seedsIn(refused.filter(({ command }) => command === step));
-      const which = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds, first ${seeds[0]}`;
-      return `note: the step "${step}" was not possible (${which})\n`;
+      const seedsText = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds, first ${seeds[0]}`;
+      return `note: the step "${step}" was not possible (${seedsText})\n`;
     })
     .join('');
 }

@@ -10,17 +10,17 @@ const CHARS_MAX = 100;
 /** Table ids from here on are system tables, which TiDB numbers down from 2^48. Their ids must not widen the padding of all other ids. */
 const SYSTEM_TABLES = 100_000_000_000_000;
 
-const padded = (value: number, most: number): string => String(value).padStart(String(most).length, '0');
+const zeroPad = (value: number, most: number): string => String(value).padStart(String(most).length, '0');
 
 /** Returns anonymous keys that keep only the rank of each key and of its table. */
 export function anonymizedKeys(keys: readonly string[]): string[] {
   let tables = 0;
   return keys.map((key, i) => {
     const table = tableOfEncodedKey(key);
-    const rank = padded(i + 1, keys.length);
+    const rank = zeroPad(i + 1, keys.length);
     if (table !== '' && table !== tableOfEncodedKey(keys[i - 1] ?? ''))
-      return `t${padded(++tables, keys.length)}`;
-    return tables === 0 ? `k${rank}` : `t${padded(tables, keys.length)}${table === '' ? '~' : ':'}${rank}`;
+      return `t${zeroPad(++tables, keys.length)}`;
+    return tables === 0 ? `k${rank}` : `t${zeroPad(tables, keys.length)}${table === '' ? '~' : ':'}${rank}`;
   });
 }
 
@@ -37,7 +37,7 @@ export function readableKeys(keys: readonly string[]): string[] | null {
     spellings
       .map((names) =>
         names.map((name, i) =>
-          name.length > CHARS_MAX ? `${name.slice(0, CHARS_MAX)}~${padded(i, keys.length)}` : name,
+          name.length > CHARS_MAX ? `${name.slice(0, CHARS_MAX)}~${zeroPad(i, keys.length)}` : name,
         ),
       )
       .find((names) => names.every((name, i) => !isRecordKey(name) && name >= `${names[i - 1] ?? ''}"`)) ??
@@ -64,20 +64,20 @@ function spelled(userKeys: readonly string[], decimalRows: boolean): string[] {
   const inTables = userKeys.flatMap((key) => parseTableKey(key) ?? []);
   const lastTable = Math.max(0, ...inTables.map(({ table }) => (table < SYSTEM_TABLES ? table : 0)));
   const lastRow = Math.max(0, ...inTables.map(({ row }) => row ?? 0));
-  const letters = (hex: string): string =>
+  const hexToLetters = (hex: string): string =>
     printableText(hex) ?? [printableText(hex.slice(0, 2)) ?? '', hex].filter(Boolean).join(':');
   return userKeys.map((key) => {
     const prefix = keyspaceOf(key);
     const parts = [printableText(prefix.slice(0, 2)), prefix.slice(2)];
-    const found = parseTableKey(key);
-    if (found === null) parts.push(letters(key.slice(prefix.length)));
+    const tableKey = parseTableKey(key);
+    if (tableKey === null) parts.push(hexToLetters(key.slice(prefix.length)));
     else {
-      const { table, row, rest } = found;
-      parts.push(table < SYSTEM_TABLES ? `t${padded(table, lastTable)}` : `t~${table}`);
+      const { table, row, rest } = tableKey;
+      parts.push(table < SYSTEM_TABLES ? `t${zeroPad(table, lastTable)}` : `t~${table}`);
       if (!decimalRows) parts.push(rest);
       else
         parts.push(
-          row === null ? rest.replace(/^5f72/, 'r').replace(/^5f69/, 'i') : `r${padded(row, lastRow)}`,
+          row === null ? rest.replace(/^5f72/, 'r').replace(/^5f69/, 'i') : `r${zeroPad(row, lastRow)}`,
         );
     }
     return parts.filter(Boolean).join(':');

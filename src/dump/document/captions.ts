@@ -51,17 +51,17 @@ function outageCaption(
   outage: Outage,
 ): string {
   // In the simulation, replicas on live stores respond, and joint consensus changes are complete.
-  const stopped = groups.filter(
+  const stoppedGroups = groups.filter(
     ({ representative }) =>
       !hasMajority({ ...representative, down: [], outgoing: [] }, imported, (store) =>
         outage.stores.includes(store),
       ),
   );
-  const [first] = stopped;
+  const [first] = stoppedGroups;
   if (first === undefined) return words['story.survives'];
-  if (imported.isInvented) return words['story.invented-stop'](stopped.length, groups.length);
+  if (imported.isInvented) return words['story.invented-stop'](stoppedGroups.length, groups.length);
   return words['story.stops'](
-    stopped.length,
+    stoppedGroups.length,
     groups.length,
     groups.indexOf(first) + 1,
     first.representative.id,

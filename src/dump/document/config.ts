@@ -30,8 +30,8 @@ export function systemConfigOfCluster(imported: ImportedCluster, regions: number
   const hasSizes = imported.regions.some(({ mib }) => mib > 0);
   // With halt-scheduling, PD starts no operator of any kind.
   const limit = (value: number): number => (settings.isHalted ? 0 : Math.min(Math.floor(value), 1_000_000));
-  const permille = (ratio: number): number => Math.min(1_000, Math.max(0, Math.round(1_000 * ratio)));
-  const lowSpacePermille = Math.max(1, permille(settings.lowSpaceRatio));
+  const toPermille = (ratio: number): number => Math.min(1_000, Math.max(0, Math.round(1_000 * ratio)));
+  const lowSpacePermille = Math.max(1, toPermille(settings.lowSpaceRatio));
   return {
     ...FAST_TIMERS_CONFIG,
     raft: { ...raft, hibernate: imported.regions.length >= HIBERNATE_FROM },
@@ -55,7 +55,7 @@ export function systemConfigOfCluster(imported: ImportedCluster, regions: number
       maxReplicas: settings.maxReplicas,
       regionScoreFormula: settings.scoreFormula,
       lowSpacePermille,
-      highSpacePermille: Math.min(lowSpacePermille - 1, permille(settings.highSpaceRatio)),
+      highSpacePermille: Math.min(lowSpacePermille - 1, toPermille(settings.highSpaceRatio)),
       fewReplicas: Math.round((settings.fewReplicas * regions) / imported.regions.length),
       maxMergeRegionBytes: settings.mergeMib * MIB,
       maxMergeRegionKeys: settings.mergeKeys,

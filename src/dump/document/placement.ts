@@ -33,31 +33,35 @@ export function scenarioPlacementRules(
   zoneOf: ((zone: string) => string) | null,
 ): Placement {
   const rulesOf = assumedPlacementRules(imported);
-  const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
-    [];
-  let open: typeof runs = [];
+  const ruleRanges: {
+    readonly rule: PlacementRule;
+    readonly index: number;
+    readonly from: number;
+    to: number;
+  }[] = [];
+  let openRanges: typeof ruleRanges = [];
   for (const [position, { representative }] of groups.entries()) {
-    open = rulesOf(representative).map((rule, index) => {
-      const run = open[index]?.rule === rule ? open[index] : undefined;
-      if (run !== undefined) return Object.assign(run, { to: position });
+    openRanges = rulesOf(representative).map((rule, index) => {
+      const openRange = openRanges[index]?.rule === rule ? openRanges[index] : undefined;
+      if (openRange !== undefined) return Object.assign(openRange, { to: position });
       const newRun = { rule, index, from: position, to: position };
-      runs.push(newRun);
+      ruleRanges.push(newRun);
       return newRun;
     });
   }
 
-  const labelKeys = runs.flatMap(({ rule }) => [
+  const labelKeys = ruleRanges.flatMap(({ rule }) => [
     ...(rule.locationLabels ?? []),
     ...(rule.constraints ?? []).map(({ key }) => key),
   ]);
-  const exclusive = [...imported.stores.values()].flatMap(({ labels }) =>
+  const exclusiveLabels = [...imported.stores.values()].flatMap(({ labels }) =>
     [...labels.keys()].filter((key) => /^(?:engine|exclusive|\$.*)$/.test(key)),
   );
-  const keys = unique([...labelKeys.map((key) => key.toLowerCase()), ...exclusive]);
-  const isZone = (key: string): boolean => zoneOf !== null && key === imported.zoneLabel;
+  const keys = unique([...labelKeys.map((key) => key.toLowerCase()), ...exclusiveLabels]);
+  const isZoneLabel = (key: string): boolean => zoneOf !== null && key === imported.zoneLabel;
   const keyOf = (rawKey: string): string => {
     const key = rawKey.toLowerCase();
-    if (isZone(key)) return 'zone';
+    if (isZoneLabel(key)) return 'zone';
     return COMMON_LABELS.includes(key)
       ? key
       : `${key.startsWith('$') ? '$' : ''}label-${keys.indexOf(key) + 1}`;
@@ -66,7 +70,7 @@ export function scenarioPlacementRules(
   const valueOf = (key: string, rawValue: string): string => {
     const value = rawValue.toLowerCase();
     if (key === 'engine' && /^(?:tiflash|tiflash_compute|tikv)$/.test(value)) return value;
-    const zone = isZone(key.toLowerCase())
+    const zone = isZoneLabel(key.toLowerCase())
       ? [...imported.zones.keys()].find((name) => name.toLowerCase() === value)
       : undefined;
     if (zone !== undefined && zoneOf !== null) return zoneOf(zone);
@@ -75,7 +79,7 @@ export function scenarioPlacementRules(
   };
   const labelsOf = (id: number): Labels => {
     const labels = [...(imported.stores.get(id)?.labels ?? [])].filter(
-      ([key, value]) => keys.includes(key) && !isZone(key) && value !== '',
+      ([key, value]) => keys.includes(key) && !isZoneLabel(key) && value !== '',
     );
     return {
       ...Object.fromEntries(labels.map(([key, value]) => [keyOf(key), valueOf(key, value)])),
@@ -83,7 +87,7 @@ export function scenarioPlacementRules(
     };
   };
 
-  const rules = runs.map(({ rule, index, from, to }, i): PlacementRule => {
+  const rules = ruleRanges.map(({ rule, index, from, to }, i): PlacementRule => {
     const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
     const isDefault = i === 0 && role === 'voter' && from === 0 && to === groups.length - 1;
     return {

@@ -25,13 +25,13 @@ export function sumRegionGroupsByStore(
 ): Map<number, number> {
   const totals = new Map<number, number>();
   for (const group of groups) {
-    const mib = regionGroupMib(group);
-    for (const store of replicaStoresOf(group.representative)) addCount(totals, store, of(mib, store));
+    const groupMib = regionGroupMib(group);
+    for (const store of replicaStoresOf(group.representative)) addCount(totals, store, of(groupMib, store));
   }
   return totals;
 }
 
-const flowOf = ({ written, read }: Region): number => written + read;
+const trafficOf = ({ written, read }: Region): number => written + read;
 
 /**
  * Combines a real cluster's Regions into at most `limit` groups, in key order, each simulated as one Region. `alone` counts the Regions
@@ -74,7 +74,7 @@ export function groupRegions(
  */
 function notableRegions(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = imported;
-  const groupFlow = sum(regions, flowOf) / limit;
+  const groupFlow = sum(regions, trafficOf) / limit;
   const needsZoneOf = (region: Region, voter: number): boolean =>
     !hasMajority(region, imported, (store) => zoneOfStore(store, imported) === zoneOfStore(voter, imported));
   const kinds = [
@@ -83,7 +83,7 @@ function notableRegions(imported: ImportedCluster, limit: number, dying: readonl
     regions.filter(
       (region) => imported.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
     ),
-    regions.filter((region) => flowOf(region) > groupFlow).sort((a, b) => flowOf(b) - flowOf(a)),
+    regions.filter((region) => trafficOf(region) > groupFlow).sort((a, b) => trafficOf(b) - trafficOf(a)),
   ];
   return new Set(kinds.flatMap((kind) => kind.slice(0, Math.floor(limit / 20))));
 }
@@ -104,15 +104,15 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
     read: number,
     mib: number,
   ) => {
-    const list: [string, number][] = [
+    const featureShares: [string, number][] = [
       [`leads ${leader}`, count],
       [`writes ${leader}`, written / meanWritten],
       [`reads ${leader}`, read / meanRead],
     ];
-    for (const a of voters) for (const b of voters) if (a <= b) list.push([`${a} ${b}`, count]);
-    for (const store of learners) list.push([`learns ${store}`, count]);
-    for (const store of [...voters, ...learners]) list.push([`holds ${store}`, mib / meanMib]);
-    return list;
+    for (const a of voters) for (const b of voters) if (a <= b) featureShares.push([`${a} ${b}`, count]);
+    for (const store of learners) featureShares.push([`learns ${store}`, count]);
+    for (const store of [...voters, ...learners]) featureShares.push([`holds ${store}`, mib / meanMib]);
+    return featureShares;
   };
   const pending = new Map<string, number>();
   return runs.map((members) => {

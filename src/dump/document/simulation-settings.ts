@@ -65,14 +65,14 @@ export function planSimulationSettings(
       : (SPEEDUPS.find((each) => each >= Math.max(RESTART_SPEEDUP, leastS / RESTART_AIM_S)) ?? 1);
   // Divide snapshot rates by the compression ratio: a simulated snapshot has the uncompressed size that PD counts, while a real one is
   // compressed.
-  const faster = (rate: number): number => Math.floor(Math.min(RATE_MAX, (rate * speedup) / inSnapshot));
+  const speedUpRate = (rate: number): number => Math.floor(Math.min(RATE_MAX, (rate * speedup) / inSnapshot));
   const limits = scaledStoreLimits(changed, groups, speedup);
-  const downUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
+  const downtimeUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
   // Unlike the real PD, the simulated one cannot disable single kinds of replica repair. So disable them all if the real cluster's settings
   // leave nothing to move.
-  const repairs = downUs === null && (moves > 0 || changed.settings.repairsOff.length === 0);
+  const repairs = downtimeUs === null && (moves > 0 || changed.settings.repairsOff.length === 0);
   const kept =
-    downUs === null
+    downtimeUs === null
       ? ['balance-leader', 'rule-checker', 'joint-state-checker']
       : ['balance-leader', 'joint-state-checker'];
 
@@ -84,9 +84,9 @@ export function planSimulationSettings(
       at,
       do: 'pdConfig',
       name: 'patrol-region-interval',
-      value: `${isBalanced || downUs !== null ? ROUND_MS : 4 * ROUND_MS}ms`,
+      value: `${isBalanced || downtimeUs !== null ? ROUND_MS : 4 * ROUND_MS}ms`,
     },
-    downUs !== null && { at: FIRST_PD_ROUND_US, do: 'rollingRestart', downUs },
+    downtimeUs !== null && { at: FIRST_PD_ROUND_US, do: 'rollingRestart', downUs: downtimeUs },
   ]);
   return {
     config: {
@@ -100,15 +100,15 @@ export function planSimulationSettings(
         replicaScheduleLimit: repairs ? pd.replicaScheduleLimit : 0,
         maxStoreDownUs: Math.max(2 * pd.storeDisconnectedUs, Math.round(pd.maxStoreDownUs / speedup)),
       },
-      store: { ...store, regionSplitBytes: 0, snapshotBytesPerS: faster(store.snapshotBytesPerS) },
-      net: { ...net, bandwidthBytesPerS: faster(net.bandwidthBytesPerS) },
-      disk: { ...disk, bytesPerS: faster(disk.bytesPerS) },
+      store: { ...store, regionSplitBytes: 0, snapshotBytesPerS: speedUpRate(store.snapshotBytesPerS) },
+      net: { ...net, bandwidthBytesPerS: speedUpRate(net.bandwidthBytesPerS) },
+      disk: { ...disk, bytesPerS: speedUpRate(disk.bytesPerS) },
     },
     commands,
     limits,
     untilUs: Math.min(
       LIMITS.untilUs,
-      Math.ceil(60 + (6 * leastS) / speedup + moves / 2 + (downUs === null ? 0 : groups.length / 5)) *
+      Math.ceil(60 + (6 * leastS) / speedup + moves / 2 + (downtimeUs === null ? 0 : groups.length / 5)) *
         US_PER_S,
     ),
     rate: 1,

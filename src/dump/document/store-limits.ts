@@ -15,9 +15,9 @@ export interface RunStoreLimits {
 }
 
 const LIMIT_MAX = LIMITS.storeLimit.max;
-const STEPS = 1 / LIMITS.storeLimit.min;
+const LIMIT_STEPS_PER_UNIT = 1 / LIMITS.storeLimit.min;
 /** A store whose own limit exceeds the run's default store limit by at most this factor uses the default. */
-const CLOSE = 1.02;
+const USUAL_LIMIT_TOLERANCE = 1.02;
 
 /**
  * Returns the store limits for a simulation: the real ones times `speedup`. They are then lowered to make up for grouping, since a
@@ -32,9 +32,13 @@ export function scaledStoreLimits(
   const share =
     sum(groups, (group) => storeLimitCostOfMove(regionGroupMib(group))) /
       sum(regions, ({ mib }) => storeLimitCostOfMove(mib)) || 1;
-  const scaled = (realCostByStore = LIFTED_STORE_LIMIT, by = share): number =>
+  const scaleLimit = (realCostByStore = LIFTED_STORE_LIMIT, by = share): number =>
     settings.usesStoreLimits && realCostByStore < LIMIT_MAX
-      ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(realCostByStore * speedup * by * STEPS)) / STEPS)
+      ? Math.min(
+          LIMIT_MAX,
+          Math.max(1, Math.floor(realCostByStore * speedup * by * LIMIT_STEPS_PER_UNIT)) /
+            LIMIT_STEPS_PER_UNIT,
+        )
       : LIMIT_MAX;
   // A draining store loses all its replicas, so the ratio of the simulated (grouped) cost of removing them to the real cost can be computed
   // for that store.
@@ -43,18 +47,20 @@ export function scaledStoreLimits(
     return storeLimitCostOfRemoval(mib, store !== undefined && isStoreDown(store, imported));
   };
   const groupedCostByStore = sumRegionGroupsByStore(groups, costThere);
-  const real = sumRegionGroupsByStore(
+  const realCosts = sumRegionGroupsByStore(
     regions.map((representative) => ({ members: [representative], representative })),
     costThere,
   );
   const shareOf = (id: number): number =>
-    stores.get(id)?.state === 'Up' ? share : (groupedCostByStore.get(id) ?? 0) / (real.get(id) ?? 0) || share;
-  const usual = commonest(tikv.map(({ id }) => storeLimits.get(id)?.addPeer));
+    stores.get(id)?.state === 'Up'
+      ? share
+      : (groupedCostByStore.get(id) ?? 0) / (realCosts.get(id) ?? 0) || share;
+  const commonestLimit = commonest(tikv.map(({ id }) => storeLimits.get(id)?.addPeer));
   return {
-    usual: Math.max(1, Math.floor(scaled(usual))),
+    usual: Math.max(1, Math.floor(scaleLimit(commonestLimit))),
     of: (id) => ({
-      addPeer: scaled(storeLimits.get(id)?.addPeer),
-      removePeer: scaled(storeLimits.get(id)?.removePeer, shareOf(id)),
+      addPeer: scaleLimit(storeLimits.get(id)?.addPeer),
+      removePeer: scaleLimit(storeLimits.get(id)?.removePeer, shareOf(id)),
     }),
   };
 }
@@ -66,10 +72,11 @@ export function storeLimitOverrides(
   isOffline: boolean,
 ): { limits?: StoreLimits } {
   const { addPeer, removePeer } = limits.of(store);
-  const isUsual = (limit: number): boolean => limit >= limits.usual && limit <= CLOSE * limits.usual;
-  const own = {
+  const isUsual = (limit: number): boolean =>
+    limit >= limits.usual && limit <= USUAL_LIMIT_TOLERANCE * limits.usual;
+  const storeOverrides = {
     ...(isUsual(addPeer) ? {} : { addPeer }),
     ...((isOffline ? removePeer === LIMIT_MAX : isUsual(removePeer)) ? {} : { removePeer }),
   };
-  return Object.keys(own).length === 0 ? {} : { limits: own };
+  return Object.keys(storeOverrides).length === 0 ? {} : { limits: storeOverrides };
 }

@@ -18,26 +18,26 @@ export function describePlanAssumptions({
   guessed,
   otherwise,
 }: ClusterChangePlan): ConditionalList<Sentence> {
-  const unzoned = imported.zones.size > 1 && missingZonesNote(imported);
-  if (change.restartMs !== null) return [unzoned];
-  const silent = idsOf(
+  const zonesNote = imported.zones.size > 1 && missingZonesNote(imported);
+  if (change.restartMs !== null) return [zonesNote];
+  const silentStores = idsOf(
     imported.tikv.filter(({ id, state }) => state === 'Disconnected' && !change.remove.includes(id)),
   );
-  const lags = imported.regions.some((region) =>
+  const hasLaggingReplica = imported.regions.some((region) =>
     region.pending.some((id) => replicaHealthOf(id, region, imported) === 'lags'),
   );
-  const own = stores.filter(({ id }) => imported.stores.has(id));
-  const unlimited = own.filter(
+  const existingStores = stores.filter(({ id }) => imported.stores.has(id));
+  const unlimitedStores = existingStores.filter(
     ({ id, gets }) =>
       (gets > 0 || least.stores.includes(id)) && imported.storeLimits.get(id)?.isPasted !== true,
   );
   const hasLimits =
     change.limit !== null ||
     !imported.settings.usesStoreLimits ||
-    ([...imported.storeLimits.values()].some(({ isPasted }) => isPasted) && unlimited.length === 0);
-  const unsized = sum(imported.regions, ({ mib }) => Number(mib === 0));
-  const staying = own.filter(({ is }) => is === 'staying');
-  const changing = stores.filter(
+    ([...imported.storeLimits.values()].some(({ isPasted }) => isPasted) && unlimitedStores.length === 0);
+  const unsizedCount = sum(imported.regions, ({ mib }) => Number(mib === 0));
+  const stayingStores = existingStores.filter(({ is }) => is === 'staying');
+  const changingStores = stores.filter(
     ({ id, before, after }) => guessed.includes(id) && before.used !== null && after.mib !== before.mib,
   );
   return [
@@ -45,13 +45,15 @@ export function describePlanAssumptions({
     !imported.hasRules && ['plan.default-rule', changed.settings.maxReplicas],
     !areLocationLabelsKnown(imported) &&
       imported.zoneLabel !== null && ['plan.default-isolation', imported.zoneLabel],
-    unzoned,
-    unsized > 0 && ['plan.default-size', unsized, defaultRegionMib(imported)],
-    otherwise === null && changing.length > 0 && ['plan.default-used'],
-    isBalanced && staying.some(({ before }) => before.used === null) && ['plan.default-disks'],
+    zonesNote,
+    unsizedCount > 0 && ['plan.default-size', unsizedCount, defaultRegionMib(imported)],
+    otherwise === null && changingStores.length > 0 && ['plan.default-used'],
+    isBalanced && stayingStores.some(({ before }) => before.used === null) && ['plan.default-disks'],
     isBalanced &&
-      staying.some(({ id }) => imported.stores.get(id)?.regionWeight === null) && ['plan.default-weights'],
-    silent.length > 0 && ['plan.disconnected', silent],
-    lags && ['plan.catch-up'],
+      stayingStores.some(({ id }) => imported.stores.get(id)?.regionWeight === null) && [
+        'plan.default-weights',
+      ],
+    silentStores.length > 0 && ['plan.disconnected', silentStores],
+    hasLaggingReplica && ['plan.catch-up'],
   ];
 }

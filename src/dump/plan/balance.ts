@@ -12,7 +12,7 @@ import {
 import type { PlannedStore } from './planned-store.ts';
 
 /** How many random Regions are tried for a pair of stores. PD also tries Regions at random, and gives up much sooner. */
-const TRIES = 48;
+const TRIES_MAX = 48;
 /** If `tolerant-size-ratio` is automatic, PD tolerates a difference of this share of the fullest store's Regions, and at least one Region. */
 const TOLERATED_SHARE = 0.005;
 /** In a cluster with at least this many Regions, PD does not move empty ones. */
@@ -28,15 +28,15 @@ const EMPTY_MOVES_BELOW = 100;
 export function balanceReplicas(layout: ReplicaLayout, tolerantSizeRatio: number, rng: Rng): void {
   const { regions } = layout;
   const sites = layout.sites.filter(({ isLost, isDead }) => !isLost && !isDead);
-  const held = new Map(sites.map((site) => [site, [] as PlannedRegion[]]));
+  const regionsByStore = new Map(sites.map((site) => [site, [] as PlannedRegion[]]));
   for (const placed of regions)
     if (placed.region.mib > 1 || regions.length < EMPTY_MOVES_BELOW)
-      for (const { site } of placed.copies) held.get(site)?.push(placed);
+      for (const { site } of placed.copies) regionsByStore.get(site)?.push(placed);
   const averageMib = Math.floor(sum(regions, ({ region }) => region.mib) / regions.length);
   // Pairs of stores between which no replica could move. They are tried again once the other pairs are done.
-  let fruitless = new Map(sites.map((site) => [site, new Set<PlannedStore>()]));
+  let failedTargets = new Map(sites.map((site) => [site, new Set<PlannedStore>()]));
 
-  const clock = new BalancingRateTracker(sites);
+  const rateTracker = new BalancingRateTracker(sites);
 
   const moveOne = (): boolean => {
     const ratio =
@@ -44,29 +44,31 @@ export function balanceReplicas(layout: ReplicaLayout, tolerantSizeRatio: number
       Math.max(1, TOLERATED_SHARE * Math.max(...sites.map(({ replicas }) => replicas)));
     const toleranceMib = Math.floor(averageMib * ratio);
     sites.sort((a, b) => a.score - b.score || a.id - b.id);
-    const targets = sites.filter((site) => clock.mayAdd(site) && site.takesReplicas);
+    const targets = sites.filter((site) => rateTracker.mayAdd(site) && site.takesReplicas);
     const targetScores: number[] = [];
     for (const from of sites.toReversed()) {
       if (from.score <= (targets[0]?.score ?? Infinity)) break;
-      if (!clock.mayRemove(from) || (from.isReserved && !from.isFull)) continue;
-      const [own = [], tried] = [held.get(from), fruitless.get(from)];
-      const sourceScore = from.expectedScore(clock.influenceOn(from, -1) - toleranceMib);
+      if (!rateTracker.mayRemove(from) || (from.isReserved && !from.isFull)) continue;
+      const [own = [], tried] = [regionsByStore.get(from), failedTargets.get(from)];
+      const sourceScore = from.expectedScore(rateTracker.influenceOn(from, -1) - toleranceMib);
       for (const [i, to] of targets.entries()) {
         if (to.score >= sourceScore) break;
         if (tried?.has(to) === true) continue;
-        if (sourceScore <= (targetScores[i] ??= to.expectedScore(clock.influenceOn(to, 1) + toleranceMib)))
+        if (
+          sourceScore <= (targetScores[i] ??= to.expectedScore(rateTracker.influenceOn(to, 1) + toleranceMib))
+        )
           continue;
-        const found = pick(layout, own, from, to, rng);
-        if (found === null) {
+        const chosenMove = pick(layout, own, from, to, rng);
+        if (chosenMove === null) {
           tried?.add(to);
           continue;
         }
-        clock.begin(from, to, leaderStoreOfRegion(found.placed), found.placed.region.mib);
-        layout.copy(found.placed, [to], found.copy.role, 'balance', found.copy);
-        own[found.index] = own.at(-1) ?? found.placed;
+        rateTracker.begin(from, to, leaderStoreOfRegion(chosenMove.placed), chosenMove.placed.region.mib);
+        layout.copy(chosenMove.placed, [to], chosenMove.copy.role, 'balance', chosenMove.copy);
+        own[chosenMove.index] = own.at(-1) ?? chosenMove.placed;
         own.pop();
 
-        held.get(to)?.push(found.placed);
+        regionsByStore.get(to)?.push(chosenMove.placed);
         return true;
       }
     }
@@ -74,11 +76,11 @@ export function balanceReplicas(layout: ReplicaLayout, tolerantSizeRatio: number
   };
 
   // Each move lowers the higher of two scores, so this loop terminates.
-  for (let hasMoved = true; hasMoved; fruitless = new Map(sites.map((site) => [site, new Set()]))) {
+  for (let hasMoved = true; hasMoved; failedTargets = new Map(sites.map((site) => [site, new Set()]))) {
     hasMoved = false;
     do {
       while (moveOne()) hasMoved = true;
-    } while (clock.advance());
+    } while (rateTracker.advance());
   }
 }
 
@@ -96,19 +98,20 @@ function pick(
   let leader: { placed: PlannedRegion; copy: PlannedReplica; index: number } | null = null;
   // Sample the store's Regions at random to find one to move; if it has few, try them all.
   const first = own.length === 0 ? 0 : rng.below(own.length);
-  for (let i = 0; i < Math.min(TRIES, own.length); i++) {
-    const index = own.length > TRIES ? rng.below(own.length) : (first + i) % own.length;
-    const placed = own[index];
-    const copy = placed?.copies.find(({ site }) => site === from);
-    if (placed === undefined || copy === undefined || (leader !== null && copy.role === 'leader')) continue;
-    if (placed.copies.some(({ site, staysSilent }) => site === to || staysSilent)) continue;
-    const fit = layout.fitOf(placed);
-    if (!mayReplaceReplica(fit, copy, to) || !hasPlannedLeader(placed) || !areAllRulesSatisfied(fit))
+  for (let i = 0; i < Math.min(TRIES_MAX, own.length); i++) {
+    const index = own.length > TRIES_MAX ? rng.below(own.length) : (first + i) % own.length;
+    const plannedRegion = own[index];
+    const copy = plannedRegion?.copies.find(({ site }) => site === from);
+    if (plannedRegion === undefined || copy === undefined || (leader !== null && copy.role === 'leader'))
       continue;
-    const { mib } = placed.region;
+    if (plannedRegion.copies.some(({ site, staysSilent }) => site === to || staysSilent)) continue;
+    const fit = layout.fitOf(plannedRegion);
+    if (!mayReplaceReplica(fit, copy, to) || !hasPlannedLeader(plannedRegion) || !areAllRulesSatisfied(fit))
+      continue;
+    const { mib } = plannedRegion.region;
     if (Math.max(to.scoreAfter(mib), from.scoreAfter(-mib)) >= from.score) continue;
-    if (copy.role !== 'leader') return { placed, copy, index };
-    leader = { placed, copy, index };
+    if (copy.role !== 'leader') return { placed: plannedRegion, copy, index };
+    leader = { placed: plannedRegion, copy, index };
   }
   return leader;
 }

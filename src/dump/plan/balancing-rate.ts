@@ -13,7 +13,7 @@ const MOVING_WEIGHT = 5;
  * The smallest time step in the prediction of PD's balancing: a quarter of a second, in minutes. Events that are closer together count as
  * simultaneous.
  */
-const ROUND = 0.25 / 60;
+const ROUND_MINUTES = 0.25 / 60;
 
 /** Tracks each store's limits and snapshots in flight while PD balances. Times are in minutes. */
 export class BalancingRateTracker {
@@ -55,25 +55,25 @@ export class BalancingRateTracker {
 
   /** Records the start of a move. The leader's store sends its snapshots one after another. */
   begin(from: PlannedStore, to: PlannedStore, leader: PlannedStore, mib: number): void {
-    const until = Math.max(this.now, this.sendsAt.get(leader) ?? 0) + mib / SNAPSHOT_MIB_PER_S / 60;
-    this.sendsAt.set(leader, until);
+    const sendEndsAt = Math.max(this.now, this.sendsAt.get(leader) ?? 0) + mib / SNAPSHOT_MIB_PER_S / 60;
+    this.sendsAt.set(leader, sendEndsAt);
     this.addsAt.set(to, this.now + storeLimitCostOfMove(mib) / to.addLimit);
     this.removesAt.set(from, this.now + storeLimitCostOfMove(mib) / from.removeLimit);
-    this.moving.push({ from, to, mib, until });
+    this.moving.push({ from, to, mib, until: sendEndsAt });
     addCount(this.under, to, mib);
     addCount(this.under, from, -mib);
   }
 
   /** Advances to the next time at which a store limit allows a move or a snapshot arrives. Returns false if there is no such time. */
   advance(): boolean {
-    const moments = [
+    const eventTimes = [
       ...this.addsAt.values(),
       ...this.removesAt.values(),
       ...this.moving.map(({ until }) => until),
     ];
-    const next = moments.reduce((first, at) => (at > this.now && at < first ? at : first), Infinity);
+    const next = eventTimes.reduce((first, at) => (at > this.now && at < first ? at : first), Infinity);
     if (next === Infinity) return false;
-    this.now = Math.max(next, this.now + ROUND);
+    this.now = Math.max(next, this.now + ROUND_MINUTES);
     for (const { from, to, mib } of this.moving.filter(({ until }) => until <= this.now)) {
       addCount(this.under, to, -mib);
       addCount(this.under, from, mib);

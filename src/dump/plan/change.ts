@@ -45,7 +45,7 @@ const VERBS: readonly (readonly [RegExp, Step])[] = [
   [/^(?:set )?(?:store[ -])?limit\b/, limit],
   [/^(?:rolling[ -]?)?(?:restart|reload)\b/, restart],
 ];
-const FILLERS = /^(?:stores?|nodes?|a|an|the|new|and|in|to|of|all|each|for|turn|down|--node|-n)$/i;
+const FILLER_WORDS = /^(?:stores?|nodes?|a|an|the|new|and|in|to|of|all|each|for|turn|down|--node|-n)$/i;
 const NEXT_STEP =
   /\s*(?:[;\n]|(?:,|\band\b|\bthen\b)\s*(?=(?:remove|delete|add|set|max-replicas|replicas|limit|rolling|restart)\b))\s*/i;
 
@@ -58,14 +58,14 @@ export function parseChange(text: string, imported: ImportedCluster): Result<Clu
     const lower = step.toLowerCase().replaceAll(/\s+/g, ' ');
     const [verb, read] = VERBS.find(([pattern]) => pattern.test(lower)) ?? [];
     if (verb === undefined || read === undefined) return fail(['plan.no-step', step.slice(0, 60)]);
-    const rest = step.replaceAll(/\s+/g, ' ').slice(verb.exec(lower)?.[0].length);
+    const textAfterVerb = step.replaceAll(/\s+/g, ' ').slice(verb.exec(lower)?.[0].length);
     // Turn "zone east" into `zone=east` before filler words are dropped, since a zone may be called "a".
-    const words = rest
+    const words = textAfterVerb
       .replaceAll(/\b(?:zone|az)(?: |=)(?=\S)/gi, 'zone=')
       .split(/[\s,]+/)
       .map((word) => word.replace(/^(?:stores?)?=/i, ''));
     const next = read(
-      words.filter((word) => word !== '' && !FILLERS.test(word)),
+      words.filter((word) => word !== '' && !FILLER_WORDS.test(word)),
       change,
       imported,
     );
@@ -106,13 +106,13 @@ function removal(
   if (words.length === 0) return fail(['plan.no-store', '', idsOf(stores)]);
   for (const word of words) {
     const [key, value] = labelIn(word, imported);
-    const found = stores.filter(({ id, address, labels }) =>
+    const matchingStores = stores.filter(({ id, address, labels }) =>
       value === undefined
         ? [String(id), address, address.replace(/:\d+$/, '')].includes(word)
         : labels.get(key)?.toLowerCase() === value.toLowerCase(),
     );
-    if (found.length === 0) return fail(['plan.no-store', word.slice(0, 60), idsOf(stores)]);
-    remove.push(...idsOf(found));
+    if (matchingStores.length === 0) return fail(['plan.no-store', word.slice(0, 60), idsOf(stores)]);
+    remove.push(...idsOf(matchingStores));
   }
   return ok({ ...before, remove: sortedUnique(remove) });
 }
@@ -124,14 +124,14 @@ function addition(
   imported: ImportedCluster,
 ): Result<ClusterChange, Sentence> {
   const { zoneLabel, zones } = imported;
-  const known = [...zones.keys()].filter(Boolean);
-  const asked = readAddition(words, known, imported);
+  const knownZones = [...zones.keys()].filter(Boolean);
+  const asked = readAddition(words, knownZones, imported);
   if (!asked.ok) return asked;
   const { labels, capacityMib } = asked.value;
   const zone = labels.get(zoneLabel ?? '');
-  const same = known.find((name) => name.toLowerCase() === zone?.toLowerCase());
-  if (same !== undefined) labels.set(zoneLabel ?? '', same);
-  const isNewZone = zone !== undefined && same === undefined;
+  const matchingZone = knownZones.find((name) => name.toLowerCase() === zone?.toLowerCase());
+  if (matchingZone !== undefined) labels.set(zoneLabel ?? '', matchingZone);
+  const isNewZone = zone !== undefined && matchingZone === undefined;
   const usualSize = commonest([...zones.values()].map(({ length }) => length)) ?? 1;
   const count = asked.value.count ?? (isNewZone ? usualSize : 1);
   if (count < 1 || before.add.length + count > NEW_STORES_MAX)
@@ -179,10 +179,10 @@ function restart(words: readonly string[], before: ClusterChange): Result<Cluste
   if (words.length === 0) return ok({ ...before, restartMs: ASSUMED_RESTART_MS });
   // The duration needs a unit, because a bare number could be a store id.
   const text = words.join(' ');
-  const us = /[a-z]$/.test(text) ? parseDuration(text) : null;
-  return us === null || us < 1_000 * US_PER_MS || us > LIMITS.untilUs
+  const durationUs = /[a-z]$/.test(text) ? parseDuration(text) : null;
+  return durationUs === null || durationUs < 1_000 * US_PER_MS || durationUs > LIMITS.untilUs
     ? fail(['plan.bad-restart', text.slice(0, 60)])
-    : ok({ ...before, restartMs: Math.round(us / US_PER_MS) });
+    : ok({ ...before, restartMs: Math.round(durationUs / US_PER_MS) });
 }
 
 function wholeIn(words: readonly string[], verb: string, max: number): Result<number, Sentence> {

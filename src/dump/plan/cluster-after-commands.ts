@@ -14,40 +14,40 @@ import type { ClusterChange, NewStore } from './change.ts';
  */
 export function clusterAfterCommands(imported: ImportedCluster, change: ClusterChange): ImportedCluster {
   const lastId = maxBy([...imported.stores.keys()], Number) ?? 0;
-  const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, imported));
+  const addedStores = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, imported));
   // Deleting a store that is Offline already changes nothing, not even its limit (pd: server/cluster/cluster.go, RemoveStore).
-  const deleted = change.remove.filter((id) => imported.stores.get(id)?.state !== 'Offline');
-  const back = idsOf(
+  const deletedStoreIds = change.remove.filter((id) => imported.stores.get(id)?.state !== 'Offline');
+  const restoredStoreIds = idsOf(
     [...imported.stores.values()].filter(
-      ({ id, state }) => state === 'Disconnected' && !deleted.includes(id),
+      ({ id, state }) => state === 'Disconnected' && !deletedStoreIds.includes(id),
     ),
   );
-  const stores = [...imported.stores.values(), ...added].map((store): Store => {
-    if (deleted.includes(store.id)) return { ...store, state: 'Offline', silentMs: silenceOf(store) };
-    return back.includes(store.id) ? { ...store, state: 'Up' } : store;
+  const stores = [...imported.stores.values(), ...addedStores].map((store): Store => {
+    if (deletedStoreIds.includes(store.id)) return { ...store, state: 'Offline', silentMs: silenceOf(store) };
+    return restoredStoreIds.includes(store.id) ? { ...store, state: 'Up' } : store;
   });
-  const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
+  const tikvStores = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const maxReplicas = change.replicas ?? imported.settings.maxReplicas;
   const rules = imported.rules.map((rule) =>
     change.replicas !== null && isDefaultRule(rule) ? { ...rule, count: maxReplicas } : rule,
   );
   const limits = storeLimitsOf(imported.readings, stores, imported.config);
   // `store limit all` also sets the limit of stores that join later.
-  const usual = commonest(imported.tikv.map(({ id }) => imported.storeLimits.get(id)?.addPeer));
-  const limitOf = (id: number) => change.limit ?? (id > lastId ? usual : undefined);
-  const mib = defaultRegionMib(imported);
+  const commonestLimit = commonest(imported.tikv.map(({ id }) => imported.storeLimits.get(id)?.addPeer));
+  const limitOf = (id: number) => change.limit ?? (id > lastId ? commonestLimit : undefined);
+  const regionMib = defaultRegionMib(imported);
   return {
     ...imported,
     stores: new Map(stores.map((store) => [store.id, store])),
-    tikv,
-    zones: groupStoresByLabel(imported.zoneLabel ?? '', tikv),
+    tikv: tikvStores,
+    zones: groupStoresByLabel(imported.zoneLabel ?? '', tikvStores),
     regions: imported.regions.map((region) =>
       region.mib > 0 && region.down.length + region.pending.length === 0
         ? region
         : {
             ...region,
-            mib: region.mib || mib,
-            down: region.down.filter((id) => !back.includes(id)),
+            mib: region.mib || regionMib,
+            down: region.down.filter((id) => !restoredStoreIds.includes(id)),
             pending: [],
           },
     ),
@@ -60,7 +60,7 @@ export function clusterAfterCommands(imported: ImportedCluster, change: ClusterC
         {
           ...own,
           addPeer: limitOf(id) ?? own.addPeer,
-          removePeer: deleted.includes(id) ? LIFTED_STORE_LIMIT : (limitOf(id) ?? own.removePeer),
+          removePeer: deletedStoreIds.includes(id) ? LIFTED_STORE_LIMIT : (limitOf(id) ?? own.removePeer),
         },
       ]),
     ),
@@ -78,10 +78,12 @@ function silenceOf({ state, silentMs }: Store): number {
  * size at which Regions split.
  */
 export function defaultRegionMib({ regions, tikv, settings }: ImportedCluster): number {
-  const sized = regions.filter(({ mib }) => mib > 0);
+  const sizedRegions = regions.filter(({ mib }) => mib > 0);
   const ofStores =
     sum(tikv, ({ replicaMib }) => replicaMib ?? NaN) / sum(tikv, ({ replicas }) => replicas ?? NaN);
-  return Math.round(sum(sized, ({ mib }) => mib) / sized.length || ofStores) || settings.splitMib;
+  return (
+    Math.round(sum(sizedRegions, ({ mib }) => mib) / sizedRegions.length || ofStores) || settings.splitMib
+  );
 }
 
 /**
@@ -95,17 +97,26 @@ function newStore(
   imported: ImportedCluster,
 ): Store {
   const { zoneLabel, zones, tikv } = imported;
-  const levels = unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels));
+  const labelLevels = unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels));
   const [neighbour] = zones.get(given.get(zoneLabel ?? '') ?? '') ?? [];
-  const above = levels.slice(0, Math.max(0, levels.indexOf(zoneLabel ?? '')));
-  const placed = levels.map(
+  const levelsAboveZone = labelLevels.slice(0, Math.max(0, labelLevels.indexOf(zoneLabel ?? '')));
+  const locationPairs = labelLevels.map(
     (level) =>
-      [level, (above.includes(level) ? neighbour?.labels.get(level) : undefined) ?? `new-${number}`] as const,
+      [
+        level,
+        (levelsAboveZone.includes(level) ? neighbour?.labels.get(level) : undefined) ?? `new-${number}`,
+      ] as const,
   );
   const capacity =
     capacityMib === null ? (commonest(tikv.map((store) => store.capacity)) ?? 0) : capacityMib * MIB;
   return {
-    ...{ id, address: '', state: 'Up', labels: new Map([...placed, ...given]), version: imported.version },
+    ...{
+      id,
+      address: '',
+      state: 'Up',
+      labels: new Map([...locationPairs, ...given]),
+      version: imported.version,
+    },
     ...{ heartbeatMs: imported.nowMs, silentMs: 0, uptimeMs: 0, capacity, available: capacity },
     ...{ leaders: 0, leaderWeight: 1, leaderScore: 0, leaderMib: 0 },
     ...{

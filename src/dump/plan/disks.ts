@@ -43,40 +43,40 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
     const knownDisk = diskOfStore(id, imported);
     const disk =
       knownDisk !== null && isGuessed && guess === 'none' ? { ...knownDisk, usedMib: 0 } : knownDisk;
-    const mib = sizes.get(id) ?? 0;
+    const storeMib = sizes.get(id) ?? 0;
     return {
       id,
-      mib,
+      mib: storeMib,
       disk,
       isGuessed,
       isTiflash: isTiflash(store),
       zone: zoneOfStore(id, imported),
-      onDisk: (disk?.usedMib ?? 0) / mib,
+      onDisk: (disk?.usedMib ?? 0) / storeMib,
     };
   });
-  const relevant = [false, true].flatMap((engine) => {
+  const referenceStores = [false, true].flatMap((engine) => {
     const sameEngineStores = stores.filter((store) => store.isTiflash === engine && store.mib > 0);
     const leastMib = (RELEVANT_SHARE * sum(sameEngineStores, ({ mib }) => mib)) / sameEngineStores.length;
     return sameEngineStores.filter(({ disk, mib }) => disk !== null && mib >= leastMib);
   });
-  const unmeasured = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
+  const guessedUsage = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
   const byStore = stores.map((store): [number, StoreUsage] => {
     // A new or nearly empty store is assumed to compress like the least compressed store of its zone, or else of the cluster.
-    const sameEngineStores = relevant.filter((other) => other.isTiflash === store.isTiflash);
+    const sameEngineStores = referenceStores.filter((other) => other.isTiflash === store.isTiflash);
     const sameZoneStores = sameEngineStores.filter(({ zone }) => zone === store.zone);
-    const model = relevant.includes(store)
+    const referenceStore = referenceStores.includes(store)
       ? store
       : maxBy(sameZoneStores.length > 0 ? sameZoneStores : sameEngineStores, ({ onDisk }) => onDisk);
-    const { onDisk, isGuessed } = model ?? unmeasured;
+    const { onDisk, isGuessed } = referenceStore ?? guessedUsage;
     return [
       store.id,
       { mib: store.mib, replicas: counts.get(store.id) ?? 0, disk: store.disk, onDisk, isGuessed },
     ];
   });
-  const ratios = relevant.filter((store) => !store.isTiflash).map(({ onDisk }) => onDisk);
+  const ratios = referenceStores.filter((store) => !store.isTiflash).map(({ onDisk }) => onDisk);
   return {
     byStore: new Map(byStore),
-    inSnapshot: Math.min(1, ...(ratios.length > 0 ? ratios : [unmeasured.onDisk])),
+    inSnapshot: Math.min(1, ...(ratios.length > 0 ? ratios : [guessedUsage.onDisk])),
   };
 }
 

@@ -29,11 +29,11 @@ export const NO_MIN_DURATION: MinDuration = { ms: 0, limit: 'none', stores: [], 
  */
 export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnce: number): MinDuration {
   const { sites, reasons, largestMib } = layout;
-  const staying = sites.filter(({ isLost }) => !isLost);
+  const stayingStores = sites.filter(({ isLost }) => !isLost);
   const sendingMs = (mib: number, stores: number): number =>
     mib <= 0 ? 0 : (SECOND * mib * inSnapshot) / (stores * SNAPSHOT_MIB_PER_S);
   // The snapshot rate limits receiving too (tikv: components/raftstore/src/store/snap.rs).
-  const receiving = (targets: readonly PlannedStore[], cost: number, mib: number): MinDuration[] => [
+  const receiveBounds = (targets: readonly PlannedStore[], cost: number, mib: number): MinDuration[] => [
     byStoreLimit('add-peer', targets, cost),
     {
       ...NO_MIN_DURATION,
@@ -50,16 +50,16 @@ export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnc
       ...demands.map((demand) => demand.sites),
       new Set(demands.flatMap((demand) => [...demand.sites])),
     ].flatMap((group) => {
-      const within = demands.filter((demand) => [...demand.sites].every((site) => group.has(site)));
-      return receiving(
+      const demandsInGroup = demands.filter((demand) => [...demand.sites].every((site) => group.has(site)));
+      return receiveBounds(
         [...group],
-        sum(within, ({ cost }) => cost),
-        sum(within, ({ mib }) => mib),
+        sum(demandsInGroup, ({ cost }) => cost),
+        sum(demandsInGroup, ({ mib }) => mib),
       );
     }),
     // Rebalancing ends only when each store has its share of the replicas, so every store's own limits bound the duration.
-    ...(reasons.has('balance') ? staying : []).flatMap((site) => [
-      ...receiving([site], site.gets.cost - site.gives.cost, site.gets.mib - site.gives.mib),
+    ...(reasons.has('balance') ? stayingStores : []).flatMap((site) => [
+      ...receiveBounds([site], site.gets.cost - site.gives.cost, site.gets.mib - site.gives.mib),
       byStoreLimit('remove-peer', [site], site.gives.cost - site.gets.cost),
     ]),
     // A store that is being emptied must remove all its replicas at the rate of its own store limit. For the other stores, PD can choose
@@ -69,8 +69,8 @@ export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnc
       .map((site) => byStoreLimit('remove-peer', [site], site.gives.cost)),
     byStoreLimit(
       'remove-peer',
-      staying,
-      sum(staying, ({ gives }) => gives.cost),
+      stayingStores,
+      sum(stayingStores, ({ gives }) => gives.cost),
     ),
     {
       ...NO_MIN_DURATION,

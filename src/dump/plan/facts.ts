@@ -14,7 +14,7 @@ import { type PlanReport, planReportOf, trafficCostUsd } from './report.ts';
 import { rollingRestartFacts, planZoneLossFacts } from './risks.ts';
 
 /** The share of a disk in use from which PD prefers stores by their free space (`high-space-ratio`). Operators are alerted soon after. */
-const CROWDED = 0.7;
+const CROWDED_DISK_SHARE = 0.7;
 
 /**
  * Describes a planned change as findings: what moves, whether it fits, how long it takes, what it costs, and what the loss of a zone would
@@ -43,10 +43,10 @@ export function planFacts(
           ...planZoneLossFacts(plan, figures, losses),
         ]
       : rollingRestartFacts(plan, plan.restart);
-  const assumed = withoutFalse(describePlanAssumptions(plan));
+  const assumptions = withoutFalse(describePlanAssumptions(plan));
   return withoutFalse([
     ...downgradeUnprovenFacts(withoutFalse(own), 'plan', plan.imported),
-    assumed.length > 0 && makeFact('unknown', ['plan.assumed'], assumed),
+    assumptions.length > 0 && makeFact('unknown', ['plan.assumed'], assumptions),
   ]);
 }
 
@@ -62,14 +62,16 @@ function unfinished(
   figures: PlanReport,
 ): ClusterFact | false {
   // If the cluster change gets stuck only under the worst guess of disk usage, leave that to the finding about disk space.
-  const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
-  if (sure === null || sure.obstacle === null) return false;
-  const holders = idsOf(sure.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0));
+  const certainFigures = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
+  if (certainFigures === null || certainFigures.obstacle === null) return false;
+  const holders = idsOf(
+    certainFigures.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0),
+  );
   return makeFact(
     'broken',
-    holders.length > 0 ? ['plan.stays', holders, sure.stuck] : ['plan.unmet', sure.stuck],
-    [sure.obstacle],
-    { regions: sure.stuck, stores: holders },
+    holders.length > 0 ? ['plan.stays', holders, certainFigures.stuck] : ['plan.unmet', certainFigures.stuck],
+    [certainFigures.obstacle],
+    { regions: certainFigures.stuck, stores: holders },
   );
 }
 
@@ -117,34 +119,43 @@ function moves(
 
 /** Returns facts about new stores that PD will not fill. */
 function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): ConditionalList<ClusterFact> {
-  const added = stores.filter(({ is }) => is === 'new');
-  const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelledStore(id, changed));
-  const reserved = idsOf(empty.filter(isSpecialUseStore));
-  const unwanted = empty.filter(
+  const addedStores = stores.filter(({ is }) => is === 'new');
+  const emptyStores = addedStores
+    .filter(({ gets }) => gets === 0)
+    .map(({ id }) => labelledStore(id, changed));
+  const reservedStoreIds = idsOf(emptyStores.filter(isSpecialUseStore));
+  const unwantedStores = emptyStores.filter(
     (store) => !changed.rules.some(({ constraints }) => meetsConstraints(store, constraints)),
   );
-  const demands = changed.rules.flatMap(({ constraints = [] }) => constraints);
-  const unmet = demands.find(
+  const ruleConstraints = changed.rules.flatMap(({ constraints = [] }) => constraints);
+  const unmetConstraint = ruleConstraints.find(
     (constraint) =>
-      constraint.key !== 'engine' && unwanted.some((store) => !meetsConstraints(store, [constraint])),
+      constraint.key !== 'engine' && unwantedStores.some((store) => !meetsConstraints(store, [constraint])),
   );
-  const others = idsOf(empty).filter((id) => !reserved.includes(id) && !idsOf(unwanted).includes(id));
+  const otherEmptyIds = idsOf(emptyStores).filter(
+    (id) => !reservedStoreIds.includes(id) && !idsOf(unwantedStores).includes(id),
+  );
   const stayEmptyFact = (ids: readonly number[], reason: Sentence): ClusterFact | false =>
     ids.length > 0 && makeFact('risk', ['plan.stay-empty', ids], [reason], { stores: ids });
   const noBalancing: Sentence = imported.settings.isHalted
     ? ['plan.halted']
     : ['plan.no-balancing', runsScheduler('balance-region-scheduler', imported)];
   return [
-    stayEmptyFact(reserved, ['plan.reserved', reserved]),
+    stayEmptyFact(reservedStoreIds, ['plan.reserved', reservedStoreIds]),
     stayEmptyFact(
-      idsOf(unwanted),
-      unmet === undefined
+      idsOf(unwantedStores),
+      unmetConstraint === undefined
         ? ['plan.no-rule']
-        : ['plan.lack-label', unmet.key, unmet.op, (unmet.values ?? []).join(', ')],
+        : [
+            'plan.lack-label',
+            unmetConstraint.key,
+            unmetConstraint.op,
+            (unmetConstraint.values ?? []).join(', '),
+          ],
     ),
     isBalanced
-      ? stayEmptyFact(others, ['plan.no-gain'])
-      : added.length > 0 && makeFact('risk', noBalancing, [], { stores: idsOf(added) }),
+      ? stayEmptyFact(otherEmptyIds, ['plan.no-gain'])
+      : addedStores.length > 0 && makeFact('risk', noBalancing, [], { stores: idsOf(addedStores) }),
   ];
 }
 
@@ -167,42 +178,50 @@ function unsettled({ stores, isBalanced }: ClusterChangePlan): ClusterFact | fal
 
 function space(plan: ClusterChangePlan): ClusterFact | false {
   const { stores, changed, stuck, guessed, otherwise } = plan;
-  const growing = stores.filter(({ before, after }) => after.mib > before.mib);
-  const unknown = idsOf(growing.filter(({ after }) => after.used === null));
-  if (unknown.length > 0)
-    return makeFact('unknown', ['plan.no-disks', unknown], [['plan.room-assumed']], { stores: unknown });
-  const full = storesThatFillUp(plan);
+  const growingStores = stores.filter(({ before, after }) => after.mib > before.mib);
+  const unknownUsageIds = idsOf(growingStores.filter(({ after }) => after.used === null));
+  if (unknownUsageIds.length > 0)
+    return makeFact('unknown', ['plan.no-disks', unknownUsageIds], [['plan.room-assumed']], {
+      stores: unknownUsageIds,
+    });
+  const fullStoreIds = storesThatFillUp(plan);
   if (otherwise !== null) {
     const storesWithoutUsage = guessed.filter((id) => plan.imported.stores.has(id));
     return makeFact(
       'unknown',
       ['plan.no-used', storesWithoutUsage],
-      [full.length > 0 && ['plan.may-fill', full]],
+      [fullStoreIds.length > 0 && ['plan.may-fill', fullStoreIds]],
       {
         stores: storesWithoutUsage,
       },
     );
   }
-  if (growing.length === 0) return false;
-  const filled = growing.filter(({ id }) => full.includes(id));
+  if (growingStores.length === 0) return false;
+  const filledStores = growingStores.filter(({ id }) => fullStoreIds.includes(id));
   const { id, before, after } = must(
-    maxBy(filled.length > 0 ? filled : growing, (store) => store.after.used ?? 0),
+    maxBy(filledStores.length > 0 ? filledStores : growingStores, (store) => store.after.used ?? 0),
     'a store',
   );
-  const used = after.used ?? 0;
+  const usedAfter = after.used ?? 0;
   const withRoom = stuck.length > 0 ? 'plan.fullest' : 'plan.fits';
   const { lowSpaceRatio } = changed.settings;
   return makeFact(
-    filled.length > 0 || used >= CROWDED ? 'risk' : 'fine',
-    [filled.length > 0 ? 'plan.fills' : withRoom, id, before.used ?? 0, used, guessed.includes(id)],
+    filledStores.length > 0 || usedAfter >= CROWDED_DISK_SHARE ? 'risk' : 'fine',
     [
-      filled.length > 1 && ['plan.fill-too', idsOf(filled).filter((other) => other !== id)],
-      (filled.length > 0 || used >= CROWDED) &&
-        (filled.length === 0 && used > lowSpaceRatio
+      filledStores.length > 0 ? 'plan.fills' : withRoom,
+      id,
+      before.used ?? 0,
+      usedAfter,
+      guessed.includes(id),
+    ],
+    [
+      filledStores.length > 1 && ['plan.fill-too', idsOf(filledStores).filter((other) => other !== id)],
+      (filledStores.length > 0 || usedAfter >= CROWDED_DISK_SHARE) &&
+        (filledStores.length === 0 && usedAfter > lowSpaceRatio
           ? ['plan.few-replicas', changed.settings.fewReplicas]
           : ['plan.low-space', lowSpaceRatio]),
     ],
-    { stores: filled.length > 0 ? idsOf(filled) : [id] },
+    { stores: filledStores.length > 0 ? idsOf(filledStores) : [id] },
   );
 }
 

@@ -75,19 +75,19 @@ export function planFiguresOf(layout: ReplicaLayout, setup: PlanInputs, inSnapsh
   const { sites, regions, reasons, dropped, crossZoneMib, likelyCrossZoneMib } = layout;
   const { imported, changed, change } = setup;
   const replicas = sum(sites, ({ gets }) => gets.replicas);
-  const stuck =
+  const stuckRegions =
     change.restartMs === null ? regions.filter((placed) => isRegionMisplaced(layout, placed)) : [];
   // Prefer as the example a Region that blocks the removal of a store, which matters most to the operator.
   const isKept = ({ copies }: PlannedRegion): boolean =>
     copies.some(({ site }) => change.remove.includes(site.id));
-  const example = stuck.find(isKept) ?? stuck[0];
+  const example = stuckRegions.find(isKept) ?? stuckRegions[0];
   return {
     ...{ replicas, dropped, crossZoneMib, likelyCrossZoneMib },
     mib: sum(sites, ({ gets }) => gets.mib),
     range: [replicas, replicas],
     reasons: Object.fromEntries(reasons),
     least: minChangeDuration(layout, setup, inSnapshot),
-    stuck: stuck.map(({ region }) => region.id),
+    stuck: stuckRegions.map(({ region }) => region.id),
     obstacle: example === undefined ? null : whyRegionIsStuck(layout, example, changed.settings),
     stores: sites.map((site) => {
       const { id, zone, first } = site;
@@ -128,15 +128,15 @@ function usedShare(disk: Disk | null): number | null {
 function zonesOf({ regions }: ReplicaLayout, { zones }: ImportedCluster): readonly ZoneLossFigures[] {
   // Only Regions with an entry in `stoppedEver` matter: a zone whose loss stops a Region after the change already did so at the change's
   // last step, and is listed there.
-  const exposed = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
-  const afterwards = exposed.map(({ copies }) => zonesNeededForMajority(copies, 'staysSilent'));
+  const exposedRegions = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
+  const neededZonesAfter = exposedRegions.map(({ copies }) => zonesNeededForMajority(copies, 'staysSilent'));
   return [...zones.keys()].filter(Boolean).map((zone) => {
-    const ever = exposed.filter(({ stoppedEver }) => stoppedEver.includes(zone));
+    const ever = exposedRegions.filter(({ stoppedEver }) => stoppedEver.includes(zone));
     return {
       zone,
       before: sum(ever, ({ stoppedAtFirst }) => Number(stoppedAtFirst.includes(zone))),
       meanwhile: ever.length,
-      after: sum(afterwards, (stopping) => Number(stopping.includes(zone))),
+      after: sum(neededZonesAfter, (stopping) => Number(stopping.includes(zone))),
       regions: ever.map(({ region }) => region.id),
     };
   });

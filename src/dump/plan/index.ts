@@ -48,8 +48,8 @@ export function planClusterChange(
   imported: ImportedCluster,
   text: string,
 ): Result<ClusterChangePlan, Sentence> {
-  const lacking = whyNoPlan(imported);
-  if (lacking !== null) return fail(lacking);
+  const noPlanReason = whyNoPlan(imported);
+  if (noPlanReason !== null) return fail(noPlanReason);
   const parsed = parseChange(text, imported);
   if (!parsed.ok) return parsed;
   if (parsed.value.replicas !== null && !imported.rules.some(isDefaultRule))
@@ -67,17 +67,18 @@ export function planClusterChange(
     !isHalted &&
     runsScheduler('balance-region-scheduler', imported);
 
-  const fullest = clusterUsageOf(setup.changed, 'all');
-  const guessed = [...fullest.byStore].flatMap(([id, { isGuessed }]) => (isGuessed ? [id] : []));
-  const emptiest = guessed.length === 0 ? fullest : clusterUsageOf(setup.changed, 'none');
-  const { leastIfLarge, ...worst } = tried(setup, isBalanced, fullest, emptiest.inSnapshot);
+  const highestUsage = clusterUsageOf(setup.changed, 'all');
+  const guessedStores = [...highestUsage.byStore].flatMap(([id, { isGuessed }]) => (isGuessed ? [id] : []));
+  const lowestUsage = guessedStores.length === 0 ? highestUsage : clusterUsageOf(setup.changed, 'none');
+  const { leastIfLarge, ...worst } = tried(setup, isBalanced, highestUsage, lowestUsage.inSnapshot);
   // Not knowing the disk usage affects the plan only if the plan includes balancing, or if a store fills up during repair.
-  const matters = fullest !== emptiest && (isBalanced || storesThatFillUp(worst).length > 0);
-  const best = matters ? tried(setup, isBalanced, emptiest, emptiest.inSnapshot) : worst;
+  const usageGuessMatters =
+    highestUsage !== lowestUsage && (isBalanced || storesThatFillUp(worst).length > 0);
+  const bestCase = usageGuessMatters ? tried(setup, isBalanced, lowestUsage, lowestUsage.inSnapshot) : worst;
   return ok({
-    ...widened(worst, [worst, best]),
-    ...{ ...setup, isBalanced, refusal, guessed, leastIfLarge },
-    otherwise: isSameVerdict(worst, best) ? null : best,
+    ...widened(worst, [worst, bestCase]),
+    ...{ ...setup, isBalanced, refusal, guessed: guessedStores, leastIfLarge },
+    otherwise: isSameVerdict(worst, bestCase) ? null : bestCase,
   });
 }
 
@@ -99,7 +100,7 @@ function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, i
   const count = isBalanced
     ? Math.max(1, Math.min(TRIES_MAX, Math.floor(TRIED_REGIONS / imported.regions.length)))
     : 1;
-  const tries = Array.from({ length: count }, (_, seed) => {
+  const trials = Array.from({ length: count }, (_, seed) => {
     const layout = initialLayout(imported, changed, holdings);
     if (change.restartMs === null) repairRegionPlacement(layout, changed.settings);
     if (isBalanced) balanceReplicas(layout, changed.settings.tolerantSizeRatio, Rng.fromSeed(seed));
@@ -108,7 +109,7 @@ function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, i
       leastIfLarge: minChangeDuration(layout, setup, holdings.inSnapshot),
     };
   }).sort((a, b) => a.replicas - b.replicas);
-  return widened(must(tries[count >> 1], 'the median try'), tries);
+  return widened(must(trials[count >> 1], 'the median try'), trials);
 }
 
 /**
@@ -130,11 +131,11 @@ export function storesThatFillUp({ stores }: PlanFigures): number[] {
 }
 
 /** Two predicted counts of replica moves are treated as equal if they differ by at most this share. */
-const CLOSE = 0.1;
+const CLOSENESS_TOLERANCE = 0.1;
 
 function isSameVerdict(a: PlanFigures, b: PlanFigures): boolean {
   const reaches = (low: PlanFigures, high: PlanFigures): boolean =>
-    low.range[1] >= (1 - CLOSE) * high.range[0];
+    low.range[1] >= (1 - CLOSENESS_TOLERANCE) * high.range[0];
   return (
     a.stuck.length === b.stuck.length &&
     storesThatFillUp(a).join() === storesThatFillUp(b).join() &&

@@ -20,15 +20,15 @@ export function initialLayout(
   const scoresDisks = [...byStore].every(
     ([id, { disk }]) => disk !== null || changed.stores.get(id)?.state !== 'Up',
   );
-  const sites = new Map(
+  const storesById = new Map(
     [...byStore].map(([id, first]) => [id, new PlannedStore(id, first, changed, scoresDisks)]),
   );
   const rulesOf = assumedPlacementRules(changed);
   const regions = changed.regions.map((region, i): PlannedRegion => {
     const now = today.regions[i] ?? region;
     const leader = isRegionServing(now, today) ? leaderOf(now, today) : undefined;
-    const copies = replicaStoresOf(region).flatMap((id): PlannedReplica[] => {
-      const site = sites.get(id);
+    const replicas = replicaStoresOf(region).flatMap((id): PlannedReplica[] => {
+      const site = storesById.get(id);
       if (site === undefined) return [];
       const isSilent = replicaHealthOf(id, now, today) === 'silent';
       const staysSilent = isSilent && replicaHealthOf(id, region, changed) === 'silent';
@@ -42,22 +42,22 @@ export function initialLayout(
         },
       ];
     });
-    const works = hasMajority(now, today);
-    const stopped = works ? zonesThatStopToday(now, today, sites) : NONE;
-    const placed = {
+    const hasQuorum = hasMajority(now, today);
+    const criticalZones = hasQuorum ? zonesThatStopToday(now, today, storesById) : NO_ZONES;
+    const plannedRegion = {
       region,
-      works,
+      works: hasQuorum,
       rules: rulesOf(region),
-      copies,
+      copies: replicas,
       fit: null,
-      stoppedAtFirst: stopped,
-      stoppedEver: stopped,
+      stoppedAtFirst: criticalZones,
+      stoppedEver: criticalZones,
     };
     // PD first completes a pending joint change, so the Region passes through its incoming configuration.
-    if (works && region.outgoing.length > 0) recordZoneLossRisks(placed, copies);
-    return placed;
+    if (hasQuorum && region.outgoing.length > 0) recordZoneLossRisks(plannedRegion, replicas);
+    return plannedRegion;
   });
-  return new ReplicaLayout([...sites.values()], regions);
+  return new ReplicaLayout([...storesById.values()], regions);
 }
 
 /** Returns a Region's leader. PD may still name a leader that has died, and then the first responding voter is taken as elected. */
@@ -68,15 +68,15 @@ function leaderOf(region: Region, today: ImportedCluster): number | undefined {
   );
 }
 
-const NONE: readonly string[] = [];
+const NO_ZONES: readonly string[] = [];
 
 function zonesThatStopToday(
   region: Region,
   today: ImportedCluster,
   sites: ReadonlyMap<number, PlannedStore>,
 ): readonly string[] {
-  const stops = (zone: string): boolean =>
+  const isZoneCritical = (zone: string): boolean =>
     zone !== '' && !hasMajority(region, today, (id) => sites.get(id)?.zone === zone);
   const zones = votersOf(region).map((id) => sites.get(id)?.zone ?? '');
-  return zones.some(stops) ? unique(zones.filter(stops)) : NONE;
+  return zones.some(isZoneCritical) ? unique(zones.filter(isZoneCritical)) : NO_ZONES;
 }

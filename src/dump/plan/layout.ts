@@ -90,12 +90,13 @@ export class ReplicaLayout {
     const { mib } = placed.region;
     const readyTimeOf = ({ addsUntil }: PlannedStore): number =>
       Math.max(addsUntil, old?.site.removesUntil ?? 0);
-    const site = choices.reduce((best, each) =>
+    const bestStore = choices.reduce((best, each) =>
       (readyTimeOf(each) - readyTimeOf(best) || each.score - best.score) < 0 ? each : best,
     );
     const zones = zonesAmong(choices);
     const leader = leaderStoreOfRegion(placed);
-    if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.likelyCrossZoneMib += mib;
+    if (leader.zone !== bestStore.zone && leader.zone !== '' && bestStore.zone !== '')
+      this.likelyCrossZoneMib += mib;
     // Any voter may be the leader by the time of the move, and send the snapshot.
     const mayCross = ({ site: sender, role: senderRole }: PlannedReplica): boolean =>
       senderRole !== 'learner' && zones.some(({ zone }) => zone !== sender.zone || zone === '');
@@ -103,20 +104,21 @@ export class ReplicaLayout {
     this.largestMib = Math.max(this.largestMib, mib);
     addCount(this.reasons, reason, 1);
     if (reason !== 'balance') this.demand(choices, zones, mib);
-    site.get(mib);
+    bestStore.get(mib);
     old?.site.give(mib);
     const copy: PlannedReplica = {
-      site,
-      labels: site.labels,
+      site: bestStore,
+      labels: bestStore.labels,
       role: role === 'learner' ? role : 'follower',
       isSilent: false,
       staysSilent: false,
     };
-    const others = placed.copies.filter((each) => each !== old);
+    const otherReplicas = placed.copies.filter((each) => each !== old);
     // PD could just as well move the replica to an equally good store in another zone, so record the zone-loss risk of those choices too.
     for (const other of zones)
-      if (other.zone !== site.zone) recordZoneLossRisks(placed, [...others, { ...copy, site: other }]);
-    this.set(placed, [...others, copy]);
+      if (other.zone !== bestStore.zone)
+        recordZoneLossRisks(placed, [...otherReplicas, { ...copy, site: other }]);
+    this.set(placed, [...otherReplicas, copy]);
   }
 
   drop(placed: PlannedRegion, old: PlannedReplica): void {
@@ -168,7 +170,7 @@ export function leaderStoreOfRegion({ copies }: PlannedRegion): PlannedStore {
   ).site;
 }
 
-const NONE: readonly string[] = [];
+const NO_ZONES: readonly string[] = [];
 
 /** Returns the zones whose loss would leave these replicas without a majority of voters. */
 export function zonesNeededForMajority(
@@ -176,9 +178,11 @@ export function zonesNeededForMajority(
   silence: 'isSilent' | 'staysSilent',
 ): readonly string[] {
   const voters = copies.filter(({ role }) => role !== 'learner');
-  const stops = ({ site: { zone } }: PlannedReplica): boolean =>
+  const isZoneCritical = ({ site: { zone } }: PlannedReplica): boolean =>
     zone !== '' && !isMajority(voters, (voter) => !voter[silence] && voter.site.zone !== zone);
-  return voters.some(stops) ? unique(voters.filter(stops).map(({ site }) => site.zone)) : NONE;
+  return voters.some(isZoneCritical)
+    ? unique(voters.filter(isZoneCritical).map(({ site }) => site.zone))
+    : NO_ZONES;
 }
 
 /** Returns one of the given stores for each distinct zone among them. */

@@ -113,11 +113,11 @@ export class PlannedStore implements Labelled {
   }
 
   private measure(): ScoredStore {
-    const scored = this.scoredAt(this.mib);
-    this.score = regionScore(scored, this.settings);
+    const scoredStore = this.scoredAt(this.mib);
+    this.score = regionScore(scoredStore, this.settings);
     this.isFull = isLowOnSpace(this.disk, this.replicas, this.settings);
     this.wasFull ||= this.isFull;
-    return scored;
+    return scoredStore;
   }
 
   private scoredAt(regionMib: number): ScoredStore {

@@ -21,7 +21,7 @@ export function randomClusterAndChange(
   isUneven = false,
 ): { readonly text: string; readonly plan: string } {
   const rng = Rng.fromSeed(seed);
-  const any = <T>(items: readonly T[], otherwise: T): T =>
+  const pickRandom = <T>(items: readonly T[], otherwise: T): T =>
     items[rng.below(Math.max(1, items.length))] ?? otherwise;
   let lastId = 0;
   const nextId = (): number => {
@@ -31,44 +31,46 @@ export function randomClusterAndChange(
   const zones = Array.from({ length: rng.between(3, 4) }, () =>
     Array.from({ length: rng.between(2, 4) }, nextId),
   );
-  const tikv = zones.flat();
-  const tiflash = rng.chance(1, 4) ? [lastId + 1, lastId + 2] : [];
-  const dead = rng.chance(1, 6) ? any(zones[2] ?? [], 0) : 0;
+  const tikvIds = zones.flat();
+  const tiflashIds = rng.chance(1, 4) ? [lastId + 1, lastId + 2] : [];
+  const deadStoreId = rng.chance(1, 6) ? pickRandom(zones[2] ?? [], 0) : 0;
   const stores: SyntheticStore[] = [
     ...zones.flatMap((ids, zone) =>
       ids.map((id) => ({
         id,
         labels: { zone: `z${zone}`, host: `h${id}` },
-        state: id === dead ? 'Down' : 'Up',
+        state: id === deadStoreId ? 'Down' : 'Up',
       })),
     ),
-    ...tiflash.map((id) => ({ id, labels: { engine: 'tiflash' } })),
+    ...tiflashIds.map((id) => ({ id, labels: { engine: 'tiflash' } })),
   ];
   const isMisplacing = rng.chance(1, 3);
-  const largest = any([96, 140, 256], 96);
+  const regionMibMax = pickRandom([96, 140, 256], 96);
   const regions = Array.from({ length: regionCount }, (_, i): SyntheticRegion => {
-    const left = zones.length === 3 ? -1 : rng.below(4);
-    const spread = zones
-      .filter((__, zone) => zone !== left)
+    const skippedZone = zones.length === 3 ? -1 : rng.below(4);
+    const spreadStoreIds = zones
+      .filter((__, zone) => zone !== skippedZone)
       .map((ids) => ids[Math.min(rng.below(ids.length), rng.below(ids.length + 2))] ?? 0);
     const voters =
-      isMisplacing && rng.chance(1, 20) ? [...(zones[0] ?? []).slice(0, 2), spread.at(-1) ?? 0] : spread;
+      isMisplacing && rng.chance(1, 20)
+        ? [...(zones[0] ?? []).slice(0, 2), spreadStoreIds.at(-1) ?? 0]
+        : spreadStoreIds;
     return {
       ...{
         id: 100 + i,
         voters,
-        leader: any(
-          voters.filter((id) => id !== dead),
+        leader: pickRandom(
+          voters.filter((id) => id !== deadStoreId),
           0,
         ),
       },
-      learners: tiflash.length > 0 && i >= regionCount / 2 ? [any(tiflash, 0)] : [],
+      learners: tiflashIds.length > 0 && i >= regionCount / 2 ? [pickRandom(tiflashIds, 0)] : [],
       start: i === 0 ? '' : encodedTidbRowKey(100 + i),
-      mib: rng.chance(1, 8) ? 1 : rng.between(2, largest),
+      mib: rng.chance(1, 8) ? 1 : rng.between(2, regionMibMax),
       written: rng.below(50_000),
     };
   });
-  const limit = (): number => (isUneven ? any([10, 15, 60, 200], 15) : 15 + 45 * (seed % 2));
+  const limit = (): number => (isUneven ? pickRandom([10, 15, 60, 200], 15) : 15 + 45 * (seed % 2));
   const config = {
     schedule: {
       'store-limit': Object.fromEntries(
@@ -81,10 +83,10 @@ export function randomClusterAndChange(
       'isolation-level': rng.chance(1, 3) ? 'host' : '',
     },
   };
-  const [first, second] = zones.map((ids) => any(ids, 0));
+  const [first, second] = zones.map((ids) => pickRandom(ids, 0));
   const plans = [
-    `remove ${any(
-      tikv.filter((id) => id !== dead && !(zones[2]?.includes(id) === true && dead !== 0)),
+    `remove ${pickRandom(
+      tikvIds.filter((id) => id !== deadStoreId && !(zones[2]?.includes(id) === true && deadStoreId !== 0)),
       0,
     )}`,
     `remove ${first} ${second}`,
@@ -92,28 +94,31 @@ export function randomClusterAndChange(
     'add zone=west',
     'replicas 5',
     `remove ${first}; add 1 zone=z0`,
-    tiflash.length > 0 ? `remove ${tiflash[0]}` : 'replicas 1',
-    zones.length > 3 && dead === 0 ? 'remove zone=z1' : `remove ${second}; limit 200`,
+    tiflashIds.length > 0 ? `remove ${tiflashIds[0]}` : 'replicas 1',
+    zones.length > 3 && deadStoreId === 0 ? 'remove zone=z1' : `remove ${second}; limit 200`,
     'restart 20s',
   ];
   const plan = plans[seed % plans.length] ?? '';
   // On small disks PD never stops balancing, so small disks are used only for changes that add no store.
   const isTight = isUneven && !plan.includes('add') && rng.chance(1, 2);
-  const sketch = isUneven
+  const syntheticCluster = isUneven
     ? withUnequalDisks(withLaggingPeers({ stores, regions }, rng), isTight, rng)
     : { stores, regions };
-  const text = pdCtlStoreOutput(sketch) + pdCtlRegionOutput(sketch) + pdCtlOutput('config show', config);
+  const text =
+    pdCtlStoreOutput(syntheticCluster) +
+    pdCtlRegionOutput(syntheticCluster) +
+    pdCtlOutput('config show', config);
   return { text, plan };
 }
 
 /** Gives one Region in ten a follower that lags or is down, unless the Region already has a replica on a dead store. */
 function withLaggingPeers({ stores, regions }: SyntheticCluster, rng: Rng): SyntheticCluster {
-  const dead = stores.find(({ state }) => state === 'Down')?.id ?? 0;
+  const deadStoreId = stores.find(({ state }) => state === 'Down')?.id ?? 0;
   return {
     stores,
     regions: regions.map((region) => {
       const follower = region.voters.filter((id) => id !== region.leader).slice(-1);
-      if (region.voters.includes(dead) || !rng.chance(1, 10)) return region;
+      if (region.voters.includes(deadStoreId) || !rng.chance(1, 10)) return region;
       return { ...region, [rng.chance(1, 2) ? 'pending' : 'down']: follower };
     }),
   };
@@ -125,7 +130,7 @@ function withUnequalDisks(
   isTight: boolean,
   rng: Rng,
 ): SyntheticCluster {
-  const any = (values: readonly number[]): number => values[rng.below(values.length)] ?? 1;
+  const pickRandom = (values: readonly number[]): number => values[rng.below(values.length)] ?? 1;
   const baseMib = isTight ? 0 : 300 * 1_024;
   const averageMib = (3 * sum(regions, ({ mib = 0 }) => mib)) / stores.length;
   return {
@@ -134,14 +139,14 @@ function withUnequalDisks(
       const heldMib = sum(regions, ({ voters, learners = [], mib = 0 }) =>
         [...voters, ...learners].includes(store.id) ? mib : 0,
       );
-      const usedMib = Math.round(heldMib * any([0.3, 0.5, 0.5, 0.9, 1.5]));
-      const otherMib = Math.round(averageMib * any([0, 0, 0.5, 2]));
-      const freeMib = Math.round((baseMib + averageMib) * any([0.5, 1, 1, 4]));
+      const usedMib = Math.round(heldMib * pickRandom([0.3, 0.5, 0.5, 0.9, 1.5]));
+      const otherMib = Math.round(averageMib * pickRandom([0, 0, 0.5, 2]));
+      const freeMib = Math.round((baseMib + averageMib) * pickRandom([0.5, 1, 1, 4]));
       const status = {
         capacity: `${usedMib + otherMib + freeMib}MiB`,
         available: `${freeMib}MiB`,
         used_size: `${usedMib}MiB`,
-        region_weight: any([1, 1, 1, 2]),
+        region_weight: pickRandom([1, 1, 1, 2]),
       };
       return { ...store, status };
     }),

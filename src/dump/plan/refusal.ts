@@ -18,19 +18,23 @@ export function removalsRefusedByPd(
   { remove, add, replicas }: ClusterChange,
 ): RefusedRemoval | null {
   if (!settings.guardsDelete) return null;
-  const wanted = replicas ?? settings.maxReplicas;
-  let left = idsOf([...stores.values()].filter(({ state }) => state !== 'Offline' && state !== 'Tombstone'));
-  const refused: number[] = [];
-  let why: Sentence | null = null;
-  for (const id of remove.filter((each) => left.includes(each))) {
-    const others = left.filter((other) => other !== id);
-    const isTooFew = others.length + add.length < wanted;
+  const wantedReplicas = replicas ?? settings.maxReplicas;
+  let remainingStoreIds = idsOf(
+    [...stores.values()].filter(({ state }) => state !== 'Offline' && state !== 'Tombstone'),
+  );
+  const refusedStoreIds: number[] = [];
+  let refusalReason: Sentence | null = null;
+  for (const id of remove.filter((each) => remainingStoreIds.includes(each))) {
+    const others = remainingStoreIds.filter((other) => other !== id);
+    const isTooFew = others.length + add.length < wantedReplicas;
     if (!isTooFew && (add.length > 0 || others.some((other) => !evicted.includes(other)))) {
-      left = others;
+      remainingStoreIds = others;
       continue;
     }
-    refused.push(id);
-    why ??= isTooFew ? ['plan.too-few', others.length + add.length, wanted] : ['plan.all-evicted'];
+    refusedStoreIds.push(id);
+    refusalReason ??= isTooFew
+      ? ['plan.too-few', others.length + add.length, wantedReplicas]
+      : ['plan.all-evicted'];
   }
-  return why === null ? null : { stores: refused, why };
+  return refusalReason === null ? null : { stores: refusedStoreIds, why: refusalReason };
 }

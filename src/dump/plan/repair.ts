@@ -36,21 +36,25 @@ function step(
   isolated: Map<PlacementRule, Set<string>>,
   settings: ImportedSettings,
 ): boolean {
-  const may = (kind: RepairKind): boolean => settingThatBlocksRepair(kind, settings) === null;
+  const mayRepair = (kind: RepairKind): boolean => settingThatBlocksRepair(kind, settings) === null;
   const { fits, orphans } = layout.fitOf(placed);
-  const spare = orphans.at(-1);
-  const isWell = (ruleFit: RuleFit<PlannedReplica>): boolean =>
+  const spareReplica = orphans.at(-1);
+  const isHealthyFit = (ruleFit: RuleFit<PlannedReplica>): boolean =>
     isRuleSatisfied(ruleFit) && !ruleFit.replicas.some(({ staysSilent }) => staysSilent);
-  if (spare !== undefined && may('surplus') && (orphans.length > 1 || fits.every(isWell))) {
-    layout.drop(placed, spare);
+  if (
+    spareReplica !== undefined &&
+    mayRepair('surplus') &&
+    (orphans.length > 1 || fits.every(isHealthyFit))
+  ) {
+    layout.drop(placed, spareReplica);
     return true;
   }
   return fits.some(
     (own) =>
       replaceLost(layout, placed, own, settings) ||
-      (may('missing') && addMissing(layout, placed, own)) ||
+      (mayRepair('missing') && addMissing(layout, placed, own)) ||
       changeRole(layout, placed, own) ||
-      (may('isolation') && isolate(layout, placed, own, isolated)),
+      (mayRepair('isolation') && isolate(layout, placed, own, isolated)),
   );
 }
 
@@ -63,10 +67,10 @@ export function replicasToReplace(
   { replicas }: RuleFit<PlannedReplica>,
   { usesRules }: ImportedSettings,
 ): PlannedReplica[] {
-  const lost = replicas
+  const lostReplicas = replicas
     .filter(({ site }) => site.isLost)
     .sort((a, b) => Number(a.site.isDead) - Number(b.site.isDead));
-  return usesRules ? lost.slice(0, 1) : lost.reverse();
+  return usesRules ? lostReplicas.slice(0, 1) : lostReplicas.reverse();
 }
 
 function replaceLost(
@@ -77,9 +81,10 @@ function replaceLost(
 ): boolean {
   return replicasToReplace(own, settings).some((old) => {
     if (settingThatBlocksRepair(repairKindOf(old.site), settings) !== null) return false;
-    const choices = storesToReplace(own, old, layout.openTo(placed));
-    if (choices.length > 0) layout.copy(placed, choices, old.role, old.site.isDead ? 'down' : 'leaving', old);
-    return choices.length > 0;
+    const candidateStores = storesToReplace(own, old, layout.openTo(placed));
+    if (candidateStores.length > 0)
+      layout.copy(placed, candidateStores, old.role, old.site.isDead ? 'down' : 'leaving', old);
+    return candidateStores.length > 0;
   });
 }
 
@@ -88,10 +93,11 @@ function addMissing(
   placed: PlannedRegion,
   { rule, replicas }: RuleFit<PlannedReplica>,
 ): boolean {
-  const choices = replicas.length < rule.count ? storesToAdd(rule, replicas, layout.openTo(placed)) : [];
-  if (choices.length > 0)
-    layout.copy(placed, choices, rule.role === 'learner' ? 'learner' : 'follower', 'missing', null);
-  return choices.length > 0;
+  const candidateStores =
+    replicas.length < rule.count ? storesToAdd(rule, replicas, layout.openTo(placed)) : [];
+  if (candidateStores.length > 0)
+    layout.copy(placed, candidateStores, rule.role === 'learner' ? 'learner' : 'follower', 'missing', null);
+  return candidateStores.length > 0;
 }
 
 /** Corrects the role of one replica. That moves no data, but decides who sends the snapshots and who counts in a majority. */
@@ -146,11 +152,13 @@ function isolate(
   const isolatedKeys = isolated.get(rule) ?? new Set();
   const key = arrangementOf(own);
   if (isolatedKeys.has(key) || placed.copies.some(({ site }) => site.isLost)) return false;
-  const open = layout.openTo(placed);
-  for (const old of replicas.toSorted((a, b) => Number(a.role === 'leader') - Number(b.role === 'leader'))) {
-    const choices = storesToImprove(layout.fitOf(placed), own, old, open);
-    if (choices.length === 0) continue;
-    layout.copy(placed, choices, old.role, 'isolation', old);
+  const eligibleStores = layout.openTo(placed);
+  for (const oldReplica of replicas.toSorted(
+    (a, b) => Number(a.role === 'leader') - Number(b.role === 'leader'),
+  )) {
+    const candidateStores = storesToImprove(layout.fitOf(placed), own, oldReplica, eligibleStores);
+    if (candidateStores.length === 0) continue;
+    layout.copy(placed, candidateStores, oldReplica.role, 'isolation', oldReplica);
     return true;
   }
   isolated.set(rule, isolatedKeys.add(key));
@@ -162,10 +170,13 @@ function isolate(
  * locations all differ, because then its values do not matter.
  */
 function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<PlannedReplica>): string {
-  const paths = replicas.map((copy) => locationLabels.map((label) => labelOf(copy, label).toLowerCase()));
+  const locationPaths = replicas.map((copy) =>
+    locationLabels.map((label) => labelOf(copy, label).toLowerCase()),
+  );
   const areApart =
-    new Set(paths.map(String)).size === paths.length && paths.every((path) => path.at(-1) !== '');
-  return paths
+    new Set(locationPaths.map(String)).size === locationPaths.length &&
+    locationPaths.every((path) => path.at(-1) !== '');
+  return locationPaths
     .map((path) => String(areApart ? path.slice(0, -1) : path))
     .sort()
     .join('\n');

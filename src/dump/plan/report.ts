@@ -8,39 +8,39 @@ export type PlanReport = ReturnType<typeof planReportOf>;
 /** Returns a plan's results as shown to users and in JSON. A value that the texts leave uncertain is null. */
 export function planReportOf(plan: ClusterChangePlan, usdPerGb: number) {
   const { range, crossZoneMib, least, leastIfLarge, restart, refusal, guessed, otherwise } = plan;
-  const agreed = <T>(of: (figures: PlanFigures) => T): T | null =>
+  const valueIfAgreed = <T>(of: (figures: PlanFigures) => T): T | null =>
     otherwise === null || isDeepEqual(of(plan), of(otherwise)) ? of(plan) : null;
-  const ends = refusal === null && plan.stuck.length === 0;
+  const willFinish = refusal === null && plan.stuck.length === 0;
   // If the size on disk is unknown and no store limit slows the change, its snapshots could take any time.
-  const isTimed = ends && (least.ms > 0 || leastIfLarge.ms === 0);
+  const isTimed = willFinish && (least.ms > 0 || leastIfLarge.ms === 0);
   return {
-    replicas: agreed(({ replicas }) => replicas),
-    dropped: agreed(({ dropped }) => dropped),
-    mib: agreed(({ mib }) => mib),
-    reasons: agreed(({ reasons }) => reasons),
+    replicas: valueIfAgreed(({ replicas }) => replicas),
+    dropped: valueIfAgreed(({ dropped }) => dropped),
+    mib: valueIfAgreed(({ mib }) => mib),
+    reasons: valueIfAgreed(({ reasons }) => reasons),
     ...{ range, crossZoneMib, restart },
-    likelyCrossZoneMib: agreed(({ likelyCrossZoneMib }) => likelyCrossZoneMib),
+    likelyCrossZoneMib: valueIfAgreed(({ likelyCrossZoneMib }) => likelyCrossZoneMib),
     usd: trafficCostUsd(crossZoneMib, usdPerGb),
     least: { ...least, ms: isTimed ? least.ms : null },
-    stuck: agreed(({ stuck }) => stuck),
+    stuck: valueIfAgreed(({ stuck }) => stuck),
     refused: refusal?.stores ?? [],
-    obstacle: refusal?.why ?? agreed(({ obstacle }) => obstacle),
+    obstacle: refusal?.why ?? valueIfAgreed(({ obstacle }) => obstacle),
     stores: plan.stores.map(({ id, zone, is, before, after }, i) => {
       const isGuessed = guessed.includes(id) && after.mib !== before.mib;
       return {
         ...{ id, zone, is, before },
-        gets: agreed(({ stores }) => stores[i]?.gets ?? 0),
+        gets: valueIfAgreed(({ stores }) => stores[i]?.gets ?? 0),
         after: {
-          replicas: agreed(({ stores }) => stores[i]?.after.replicas ?? 0),
-          mib: agreed(({ stores }) => stores[i]?.after.mib ?? 0),
-          used: isGuessed ? null : agreed(({ stores }) => stores[i]?.after.used ?? null),
+          replicas: valueIfAgreed(({ stores }) => stores[i]?.after.replicas ?? 0),
+          mib: valueIfAgreed(({ stores }) => stores[i]?.after.mib ?? 0),
+          used: isGuessed ? null : valueIfAgreed(({ stores }) => stores[i]?.after.used ?? null),
         },
       };
     }),
     zones: plan.zones.map(({ zone, before }, i) => ({
       ...{ zone, before },
-      meanwhile: agreed(({ zones }) => zones[i]?.meanwhile ?? 0),
-      after: agreed(({ zones }) => zones[i]?.after ?? 0),
+      meanwhile: valueIfAgreed(({ zones }) => zones[i]?.meanwhile ?? 0),
+      after: valueIfAgreed(({ zones }) => zones[i]?.after ?? 0),
     })),
   };
 }

@@ -26,12 +26,12 @@ export interface RestartRisks {
 export function restartRisks(today: ImportedCluster): RestartRisks {
   const causes = today.regions
     .map((region) => {
-      const serves = isRegionServing(region, today);
+      const isServing = isRegionServing(region, today);
       return {
         id: region.id,
-        serves,
-        vital: serves ? storesNeededForMajority(region, today) : [],
-        awaited: serves ? storesNeededToCommit(region, today) : [],
+        serves: isServing,
+        vital: isServing ? storesNeededForMajority(region, today) : [],
+        awaited: isServing ? storesNeededToCommit(region, today) : [],
       };
     })
     .filter(({ serves, vital, awaited }) => !serves || vital.length + awaited.length > 0);
@@ -46,20 +46,20 @@ export function restartRisks(today: ImportedCluster): RestartRisks {
 
 function worstLoss(today: ImportedCluster): RestartRisks['worst'] {
   const zones = new Map([...today.stores.keys()].map((id) => [id, zoneOfStore(id, today)]));
-  const stops = new Map<number, Map<string, number>>();
+  const stopsByStoreAndZone = new Map<number, Map<string, number>>();
   for (const region of today.regions.filter((each) => hasMajority(each, today))) {
-    const living = votersOf(region).filter((id) => replicaHealthOf(id, region, today) !== 'silent');
-    const held = unique(living.map((id) => zones.get(id) ?? '')).filter(Boolean);
-    for (const down of living) {
-      const byZone = stops.get(down) ?? new Map<string, number>();
-      stops.set(down, byZone);
+    const liveVoters = votersOf(region).filter((id) => replicaHealthOf(id, region, today) !== 'silent');
+    const voterZones = unique(liveVoters.map((id) => zones.get(id) ?? '')).filter(Boolean);
+    for (const downStore of liveVoters) {
+      const byZone = stopsByStoreAndZone.get(downStore) ?? new Map<string, number>();
+      stopsByStoreAndZone.set(downStore, byZone);
       const isFatal = (zone: string): boolean =>
-        zone !== zones.get(down) &&
-        !hasMajority(region, today, (id) => id === down || zones.get(id) === zone);
-      for (const zone of held.filter(isFatal)) addCount(byZone, zone, 1);
+        zone !== zones.get(downStore) &&
+        !hasMajority(region, today, (id) => id === downStore || zones.get(id) === zone);
+      for (const zone of voterZones.filter(isFatal)) addCount(byZone, zone, 1);
     }
   }
-  const pairs = [...stops].flatMap(([store, byZone]) =>
+  const pairs = [...stopsByStoreAndZone].flatMap(([store, byZone]) =>
     [...byZone].map(([zone, stop]) => ({ store, zone, stop })),
   );
   return maxBy(pairs, ({ stop }) => stop) ?? null;

@@ -28,24 +28,26 @@ export function planZoneLossFacts(
   losses: readonly ClusterFact[],
 ): ConditionalList<ClusterFact> {
   if (zones.length < 2) return [];
-  const stopped = imported.regions.filter((region) => !hasMajority(region, imported)).length;
-  const besides: Sentence | false = stopped > 0 && ['loss.besides', stopped];
-  const full = idsOf(stores.filter(({ is, fills }) => is !== 'leaving' && fills));
-  const endangered = zones.flatMap(({ zone, before, meanwhile, after, regions }, i): ClusterFact[] => {
-    const about = { regions, stores: idsOf(stores.filter((store) => store.zone === zone)) };
+  const stoppedCount = imported.regions.filter((region) => !hasMajority(region, imported)).length;
+  const besides: Sentence | false = stoppedCount > 0 && ['loss.besides', stoppedCount];
+  const fullStoreIds = idsOf(stores.filter(({ is, fills }) => is !== 'leaving' && fills));
+  const zoneRiskFacts = zones.flatMap(({ zone, before, meanwhile, after, regions }, i): ClusterFact[] => {
+    const factSubject = { regions, stores: idsOf(stores.filter((store) => store.zone === zone)) };
     if (figures.zones[i]?.meanwhile === null || figures.zones[i]?.after === null)
-      return [makeFact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], about)];
-    const more: ConditionalList<Sentence> = [
+      return [
+        makeFact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], factSubject),
+      ];
+    const details: ConditionalList<Sentence> = [
       besides,
       meanwhile > before && after <= before && ['plan.passing'],
       after > before && ['plan.less-isolated'],
-      after > before && full.length > 0 && ['plan.full', full],
+      after > before && fullStoreIds.length > 0 && ['plan.full', fullStoreIds],
     ];
     return meanwhile === 0
       ? []
-      : [makeFact('risk', ['plan.zone', zone, before, meanwhile, after], more, about)];
+      : [makeFact('risk', ['plan.zone', zone, before, meanwhile, after], details, factSubject)];
   });
-  if (endangered.length > 0) return endangered;
+  if (zoneRiskFacts.length > 0) return zoneRiskFacts;
   const [worst] = losses
     .filter(
       ({ state, says, zone, outage }) =>
@@ -66,26 +68,32 @@ export function rollingRestartFacts(
   { least, change, imported }: ClusterChangePlan,
   { regions, stores, stopped, lagging, worst }: RestartRisks,
 ): ConditionalList<ClusterFact> {
-  const ms = change.restartMs ?? 0;
-  const led = imported.regions.filter(({ leader }) => leader !== 0).length;
-  const others = new Set([...stopped, ...lagging]);
-  const stopping = regions.filter((id) => !others.has(id));
+  const restartTimeMs = change.restartMs ?? 0;
+  const leaderCount = imported.regions.filter(({ leader }) => leader !== 0).length;
+  const stoppedOrLagging = new Set([...stopped, ...lagging]);
+  const stoppingRegions = regions.filter((id) => !stoppedOrLagging.has(id));
   const [anyStore] = withoutFalse(adjustForDrAutoSync([makeFact('fine', ['all.any-store'])], imported));
   return [
     stopped.length > 0 && makeFact('broken', ['plan.restart-stopped', stopped], [], { regions: stopped }),
-    stopping.length > 0 &&
-      makeFact('broken', ['plan.restart-stops', stopping, stores], [], { regions: stopping, stores }),
+    stoppingRegions.length > 0 &&
+      makeFact('broken', ['plan.restart-stops', stoppingRegions, stores], [], {
+        regions: stoppingRegions,
+        stores,
+      }),
     lagging.length > 0 && makeFact('risk', ['plan.restart-waits', lagging], [], { regions: lagging, stores }),
     regions.length === 0 &&
       anyStore !== undefined &&
       (anyStore.state === 'fine' ? makeFact('fine', ['plan.restart-safe']) : anyStore),
-    ms >= imported.settings.storeDownMs
+    restartTimeMs >= imported.settings.storeDownMs
       ? makeFact('risk', ['plan.restart-too-long', imported.settings.storeDownMs])
-      : makeFact('note', ['plan.restart-moves', led]),
+      : makeFact('note', ['plan.restart-moves', leaderCount]),
     makeFact(
       'note',
       ['plan.least', least.ms],
-      [['plan.restart-time', least.stores.length, ms], ms === ASSUMED_RESTART_MS && ['plan.restart-assumed']],
+      [
+        ['plan.restart-time', least.stores.length, restartTimeMs],
+        restartTimeMs === ASSUMED_RESTART_MS && ['plan.restart-assumed'],
+      ],
     ),
     worst !== null &&
       makeFact('risk', ['plan.restart-zone', worst.zone, worst.store, worst.stop], [], {

@@ -21,26 +21,35 @@ export function whyRegionIsStuck(
   const { region, copies, works } = placed;
   const { id } = region;
   if (!hasPlannedLeader(placed)) return [works ? 'plan.no-leader' : 'plan.no-majority', id];
-  const short = layout
+  const underfilledFit = layout
     .fitOf(placed)
     .fits.find((own) => !isRuleSatisfied(own) || own.replicas.some(({ site }) => site.isLost));
-  const [lost] = short === undefined ? [] : replicasToReplace(short, settings);
-  const wanted: RepairKind = short === undefined ? 'surplus' : 'missing';
-  const setting = settingThatBlocksRepair(lost === undefined ? wanted : repairKindOf(lost.site), settings);
+  const [lost] = underfilledFit === undefined ? [] : replicasToReplace(underfilledFit, settings);
+  const neededRepair: RepairKind = underfilledFit === undefined ? 'surplus' : 'missing';
+  const setting = settingThatBlocksRepair(
+    lost === undefined ? neededRepair : repairKindOf(lost.site),
+    settings,
+  );
   if (setting !== null)
     return setting[0] === 'replica-schedule-limit' ? ['plan.no-limit'] : ['plan.switched-off', ...setting];
   const silent = idsOf(copies.filter(({ staysSilent }) => staysSilent).map(({ site }) => site));
-  if (short === undefined || (lost === undefined && short.replicas.length === short.rule.count))
+  if (
+    underfilledFit === undefined ||
+    (lost === undefined && underfilledFit.replicas.length === underfilledFit.rule.count)
+  )
     return silent.length > 0 ? ['plan.silent-replica', id, silent] : ['plan.no-store-fits', id];
-  const { count, constraints = [], isolationLevel = '' } = short.rule;
-  const allowed = layout.sites.filter((site) => !site.isLost && meetsConstraints(site, constraints));
-  if (allowed.length < count) return ['plan.few-stores', allowed.length, count, constraints.length > 0];
+  const { count, constraints = [], isolationLevel = '' } = underfilledFit.rule;
+  const allowedStores = layout.sites.filter((site) => !site.isLost && meetsConstraints(site, constraints));
+  if (allowedStores.length < count)
+    return ['plan.few-stores', allowedStores.length, count, constraints.length > 0];
   // Name only stores that the placement rule would accept.
-  const free = allowed.filter((site) => !copies.some((copy) => copy.site === site));
-  const fitting =
-    lost === undefined ? storesToAdd(short.rule, short.replicas, free) : storesToReplace(short, lost, free);
-  const full = fitting.filter(({ isFull }) => isFull);
+  const freeStores = allowedStores.filter((site) => !copies.some((copy) => copy.site === site));
+  const fittingStores =
+    lost === undefined
+      ? storesToAdd(underfilledFit.rule, underfilledFit.replicas, freeStores)
+      : storesToReplace(underfilledFit, lost, freeStores);
+  const full = fittingStores.filter(({ isFull }) => isFull);
   if (full.length > 0) return ['plan.full', idsOf(full)];
-  if (fitting.length > 0) return ['plan.reserved', idsOf(fitting)];
+  if (fittingStores.length > 0) return ['plan.reserved', idsOf(fittingStores)];
   return isolationLevel === '' ? ['plan.no-store-fits', id] : ['plan.isolation-level', isolationLevel, count];
 }

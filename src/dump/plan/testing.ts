@@ -19,13 +19,13 @@ export function planForTest(sketch: SyntheticCluster, text: string, ...more: str
   );
   if (!plan.ok) throw new Error(formatStatement(plan.error, englishSentences));
   const facts = planFacts(plan.value, 0.02);
-  const words = facts
+  const factsText = facts
     .flatMap(({ state, says, more: rest }) => [
       `${state}:`,
       ...[says, ...rest].map((each) => formatStatement(each, englishSentences)),
     ])
     .join(' ');
-  return { ...plan.value, facts, words, json: planReportOf(plan.value, 0.02) };
+  return { ...plan.value, facts, words: factsText, json: planReportOf(plan.value, 0.02) };
 }
 
 export const configShowText = (replication: object, schedule: object = {}): string =>

@@ -8,16 +8,19 @@ const NAMED_MAX = 3;
  * the finding names more than `NAMED_MAX` such stores.
  */
 export function addStoreAddressesToFact(about: ClusterFact, imported: ImportedCluster): ClusterFact {
-  const numbered = about.stores
+  const numberedStores = about.stores
     .flatMap((id) => imported.stores.get(id) ?? [])
     .filter(({ lacks }) => lacks?.id);
   const isNamed =
     /^(?:store\.(?:state|full)|offline\.|all\.pairs|loss\.(?:store|fragile)|leaders\.(?:uneven|rests))/.test(
       about.says[0],
     );
-  if (!isNamed || numbered.length === 0 || numbered.length > NAMED_MAX) return about;
+  if (!isNamed || numberedStores.length === 0 || numberedStores.length > NAMED_MAX) return about;
   return {
     ...about,
-    more: [...about.more, ...numbered.map(({ id, address }) => ['store.address', id, address] as const)],
+    more: [
+      ...about.more,
+      ...numberedStores.map(({ id, address }) => ['store.address', id, address] as const),
+    ],
   };
 }

@@ -36,7 +36,7 @@ export function adjustForDrAutoSync(
   const sites = sitesOf(mode, imported);
   // Find the sets of stores in each of which one store must survive: a Region's live voters in one DR site. If not all Regions were pasted,
   // each site's stores form one set.
-  const needed = sites.flatMap((site) =>
+  const neededStoreSets = sites.flatMap((site) =>
     imported.whole.has('region')
       ? unique(imported.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))
           .filter(Boolean)
@@ -46,12 +46,14 @@ export function adjustForDrAutoSync(
   return losses.map((loss) => {
     if (loss === false || loss.state !== 'fine' || loss.says[0] === 'region.answers') return loss;
     if (sites.length === 0) return { ...loss, state: 'unknown', says: ['dr.unknown'], more: [loss.says] };
-    const any = ANY_STORES.get(loss.says[0]) ?? 0;
-    const hit = needed.filter((ids) => ids.length <= any || ids.every((each) => loss.stores.includes(each)));
-    if (hit.length === 0)
+    const anyStoreCount = ANY_STORES.get(loss.says[0]) ?? 0;
+    const lostStoreSets = neededStoreSets.filter(
+      (ids) => ids.length <= anyStoreCount || ids.every((each) => loss.stores.includes(each)),
+    );
+    if (lostStoreSets.length === 0)
       return imported.whole.has('region') ? loss : { ...loss, state: 'unknown', more: [['dr.maybe']] };
     const zone = [...imported.zones].find(([, stores]) => idsOf(stores).join() === loss.stores.join())?.[0];
-    const stores = any === 0 ? loss.stores : (hit[0] ?? []);
+    const stores = anyStoreCount === 0 ? loss.stores : (lostStoreSets[0] ?? []);
     const says: Sentence =
       zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
     // Offer no outage to simulate: the simulation models only majorities, and would not show writes waiting for the lost DR site.
@@ -61,10 +63,12 @@ export function adjustForDrAutoSync(
 
 /** Returns the live stores of each DR site; empty if the texts do not distinguish the sites. */
 function sitesOf({ labelKey, primary, dr }: DrAutoSync, imported: ImportedCluster): number[][] {
-  const sites = [primary, dr].map((name) =>
+  const storesBySite = [primary, dr].map((name) =>
     idsOf(
       imported.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isStoreDead(id, imported)),
     ),
   );
-  return sites.every(({ length }) => length === 0) ? [] : sites.filter(({ length }) => length > 0);
+  return storesBySite.every(({ length }) => length === 0)
+    ? []
+    : storesBySite.filter(({ length }) => length > 0);
 }

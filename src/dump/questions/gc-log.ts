@@ -12,15 +12,15 @@ import type { ClusterFact, ConditionalList } from './fact.ts';
 /** TiDB's own entry among the safe points of services. */
 export const TIDB_GC_SERVICE = 'gc_worker';
 /** Two GC rounds at the default tidb_gc_run_interval, plus a minute. */
-const ROUNDS_MS = 21 * MINUTE;
+const TWO_GC_ROUNDS_MS = 21 * MINUTE;
 /** The age above which a GC safe point is unusually old. With the default GC life time and interval, it is about 20 minutes old. */
 export const OLD_SAFE_POINT_MS = 60 * MINUTE;
 
 /** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
 export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const round = logLinesOf('gc-round', imported).at(-1);
-  const roundMs = tsoPhysicalMs(round?.fields['safepoint']);
-  const collectedMs = Math.max(roundMs ?? 0, tsoPhysicalMs(imported.gcSafePoint) ?? 0);
+  const roundSafePointMs = tsoPhysicalMs(round?.fields['safepoint']);
+  const gcSafePointMs = Math.max(roundSafePointMs ?? 0, tsoPhysicalMs(imported.gcSafePoint) ?? 0);
   const tell = (
     line: LogLine,
     says: Sentence,
@@ -33,7 +33,7 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
       line.atMs,
       imported,
       status,
-      ROUNDS_MS,
+      TWO_GC_ROUNDS_MS,
     );
   const untilRound = ({ atMs }: LogLine): LoggedProblemStatus =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
@@ -42,34 +42,41 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
     const ownMs = isSession
       ? (imported.safePoints.find(({ service }) => service === TIDB_GC_SERVICE)?.atMs ?? 0)
       : 0;
-    if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
+    if (Math.max(ownMs, gcSafePointMs) > heldMs) return 'over';
     return Math.max(ownMs, tsoPhysicalMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
   };
   const last = (kind: LogLine['kind']): LogLine[] => logLinesOf(kind, imported).slice(-1);
 
-  const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
+  const blockerFacts = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
     const { globalminstartts, minsafepoint, newtxnsafepoint, blockerdesc = '' } = line.fields;
     const tso = globalminstartts ?? minsafepoint ?? newtxnsafepoint ?? '';
-    const ms = tsoPhysicalMs(tso) ?? 0;
-    const ageMs = Math.max(0, (line.atMs ?? ms) - ms);
+    const blockerTsMs = tsoPhysicalMs(tso) ?? 0;
+    const ageMs = Math.max(0, (line.atMs ?? blockerTsMs) - blockerTsMs);
     const isSession = line.kind === 'gc-session' || blockerdesc.includes('MinStartTS');
-    const status = ofBlocker(ms, isSession);
-    if (isSession) return tell(line, ['gc.session', ms, ageMs], [['gc.find-session', tso]], status, 'risk');
+    const status = ofBlocker(blockerTsMs, isSession);
+    if (isSession)
+      return tell(line, ['gc.session', blockerTsMs, ageMs], [['gc.find-session', tso]], status, 'risk');
     const service = /BarrierID: \\?"([^"\\]+)/.exec(blockerdesc)?.[1];
-    if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], status, 'risk');
+    if (service !== undefined) return tell(line, ['gc.holder', service, blockerTsMs], [], status, 'risk');
     if (line.kind === 'gc-blocked' && blockerdesc === '')
-      return tell(line, ['gc.skipped'], [['gc.stays', ms]], status, 'note');
+      return tell(line, ['gc.skipped'], [['gc.stays', blockerTsMs]], status, 'note');
     const whichServiceHint: Sentence | false = !imported.whole.has('service-gc-safepoint') && [
       'gc.which-service',
     ];
-    return tell(line, ['gc.service', ms, ageMs], [whichServiceHint], status, 'risk');
+    return tell(line, ['gc.service', blockerTsMs, ageMs], [whichServiceHint], status, 'risk');
   });
   const problems = [
-    ...blocked,
+    ...blockerFacts,
     // TiDB also logs a skipped GC round when a session or a service blocks GC, so report a skipped round only if nothing blocks GC.
-    ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
-      const ms = parseTimeMs(line.fields['lastsafepoint'] ?? '');
-      return tell(line, ['gc.skipped'], [ms !== null && ['gc.stays', ms]], untilRound(line), 'note');
+    ...(blockerFacts.length > 0 ? [] : last('gc-skipped')).map((line) => {
+      const lastSafePointMs = parseTimeMs(line.fields['lastsafepoint'] ?? '');
+      return tell(
+        line,
+        ['gc.skipped'],
+        [lastSafePointMs !== null && ['gc.stays', lastSafePointMs]],
+        untilRound(line),
+        'note',
+      );
     }),
     ...last('gc-off').map((line) => tell(line, ['gc.off'], [], untilRound(line), 'risk')),
     ...last('gc-failed').map((line) => {
@@ -79,17 +86,23 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
     }),
     ...last('gc-busy').map((line) => {
       const first = maxBy([round, logLinesOf('gc-busy', imported)[0]], (each) => each?.atMs ?? 0);
-      const ms = Math.max(0, (line.atMs ?? 0) - (first?.atMs ?? 0));
-      return tell(line, ['gc.busy', ms], [], untilRound(line), ms > OLD_SAFE_POINT_MS ? 'risk' : 'note');
+      const elapsedMs = Math.max(0, (line.atMs ?? 0) - (first?.atMs ?? 0));
+      return tell(
+        line,
+        ['gc.busy', elapsedMs],
+        [],
+        untilRound(line),
+        elapsedMs > OLD_SAFE_POINT_MS ? 'risk' : 'note',
+      );
     }),
   ];
-  const ageMs = (round?.atMs ?? 0) - (roundMs ?? 0);
+  const ageMs = (round?.atMs ?? 0) - (roundSafePointMs ?? 0);
   return [
     ...problems,
     round !== undefined &&
       makeFact(
         'note',
-        ['gc.round', round.atMs ?? 0, roundMs ?? 0],
+        ['gc.round', round.atMs ?? 0, roundSafePointMs ?? 0],
         [ageMs > OLD_SAFE_POINT_MS && problems.length === 0 && ['gc.old', ageMs]],
       ),
     ...newestLogLines('gc-lost', ['changefeed'], imported).map((line) => lost(line, imported)),

@@ -16,7 +16,10 @@ const LAPSES_MAX = 3;
 
 /** Returns facts on who keeps old versions from being garbage collected, and until when. */
 export function gcFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
-  const logged = groupBy(logLinesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
+  const linesByService = groupBy(
+    logLinesOf('safe-point', imported),
+    ({ fields }) => fields['serviceid'] ?? '?',
+  );
   const ofLog = withoutFalse(gcLogFacts(imported));
   return [
     ...ofLog,
@@ -25,11 +28,11 @@ export function gcFacts(imported: ImportedCluster): ConditionalList<ClusterFact>
       ofLog.some(({ state }) => state !== 'note'),
     ),
     ...imported.changefeeds.map((changefeed) => changefeedFact(changefeed, imported)),
-    ...[...logged].map(([service, lines]) => renewals(service, lines)),
+    ...[...linesByService].map(([service, lines]) => renewals(service, lines)),
   ];
 }
 
-const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] : ['gc.expires', ms]);
+const expirySentence = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] : ['gc.expires', ms]);
 
 /**
  * Returns facts on the service safe points. The lowest that has not expired holds GC back, and two of them may differ only in their last
@@ -41,18 +44,18 @@ function safePoints(
 ): ConditionalList<ClusterFact> {
   if (!whole.has('service-gc-safepoint'))
     return all.map(({ service, atMs }) => makeFact('unknown', ['gc.point', service, atMs], [['gc.part']]));
-  const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
+  const expiredSafePoints = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
   const points = all
-    .filter((point) => !expired.includes(point))
+    .filter((point) => !expiredSafePoints.includes(point))
     .sort((a, b) => a.atMs - b.atMs || compareText(a.tso, b.tso));
   const [lowest] = points;
   const holders = points.filter(({ tso, service }) => tso === lowest?.tso && service !== TIDB_GC_SERVICE);
   // A safe point of 0 was never set, so it has no age and no distance from others.
-  const lowestMs = lowest?.atMs ?? 0;
-  const ageMs = (latestMs ?? 0) - (lowestMs || Infinity);
+  const lowestSafePointMs = lowest?.atMs ?? 0;
+  const ageMs = (latestMs ?? 0) - (lowestSafePointMs || Infinity);
   return [
     ...holders.map(({ service, atMs, expiresMs }) =>
-      makeFact('risk', ['gc.holder', service, atMs], [expiry(expiresMs)], { symptom: 'gc' }),
+      makeFact('risk', ['gc.holder', service, atMs], [expirySentence(expiresMs)], { symptom: 'gc' }),
     ),
     lowest === undefined
       ? makeFact('fine', ['gc.nobody'])
@@ -62,7 +65,9 @@ function safePoints(
           ageMs > OLD_SAFE_POINT_MS ? 'unknown' : 'fine',
           ['gc.tidb', lowest.atMs],
           [
-            ageMs > OLD_SAFE_POINT_MS ? ['gc.old', ageMs] : [lowestMs === 0 ? 'gc.unset' : 'gc.life-time'],
+            ageMs > OLD_SAFE_POINT_MS
+              ? ['gc.old', ageMs]
+              : [lowestSafePointMs === 0 ? 'gc.unset' : 'gc.life-time'],
             gcSafePoint === '0' && ['gc.not-run'],
           ],
         ),
@@ -71,11 +76,15 @@ function safePoints(
       .map(({ service, atMs, expiresMs }) =>
         makeFact(
           'fine',
-          lowestMs === 0 ? ['gc.point', service, atMs] : ['gc.later', service, atMs - lowestMs],
-          [service !== TIDB_GC_SERVICE && expiry(expiresMs)],
+          lowestSafePointMs === 0
+            ? ['gc.point', service, atMs]
+            : ['gc.later', service, atMs - lowestSafePointMs],
+          [service !== TIDB_GC_SERVICE && expirySentence(expiresMs)],
         ),
       ),
-    ...expired.map(({ service, expiresMs }) => makeFact('note', ['gc.expired', service, expiresMs ?? 0])),
+    ...expiredSafePoints.map(({ service, expiresMs }) =>
+      makeFact('note', ['gc.expired', service, expiresMs ?? 0]),
+    ),
     Number(gcSafePoint) !== 0 &&
       tsoPhysicalMs(gcSafePoint) === null &&
       makeFact('unknown', ['gc.no-timestamp', gcSafePoint]),
@@ -90,25 +99,30 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Clus
   const { id, state, checkpointMs, error } = changefeed;
   if (state === 'finished' || state === 'removed') return false;
   const nowMs = imported.latestMs ?? 0;
-  const runs = state === 'normal' || hasChangefeedRecovered(changefeed);
-  const collectedMs = tsoPhysicalMs(imported.gcSafePoint);
-  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error))
+  const isRunning = state === 'normal' || hasChangefeedRecovered(changefeed);
+  const gcSafePointMs = tsoPhysicalMs(imported.gcSafePoint);
+  if (!isRunning && /GCTTLExceeded|LostByGC|BeforeGC/.test(error))
     return changefeedLostToGcFact(id, error, checkpointMs);
   // Only a changefeed that is not running is reported as lost to GC. A running one may seem to be behind the GC safe point just because its
   // status was pasted earlier.
-  if (!runs && (collectedMs ?? 0) > checkpointMs) return changefeedLostToGcFact(id, '', checkpointMs);
-  const holds = runs
+  if (!isRunning && (gcSafePointMs ?? 0) > checkpointMs) return changefeedLostToGcFact(id, '', checkpointMs);
+  const holdsGc = isRunning
     ? nowMs - checkpointMs > LIFE_TIME_MS
     : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);
-  if (!holds) return false;
-  const untilMs = checkpointMs + TTL_MS;
-  const more: ConditionalList<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
-  if (nowMs <= untilMs)
-    return makeFact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
-  const isKept = collectedMs !== null && collectedMs <= checkpointMs;
-  return makeFact('broken', ['gc.feed-late', id, untilMs], [isKept && ['gc.not-yet', collectedMs], ...more], {
-    symptom: 'gc',
-  });
+  if (!holdsGc) return false;
+  const expiresAtMs = checkpointMs + TTL_MS;
+  const details: ConditionalList<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
+  if (nowMs <= expiresAtMs)
+    return makeFact('risk', ['gc.feed', id, checkpointMs, expiresAtMs], details, { symptom: 'gc' });
+  const isDataKept = gcSafePointMs !== null && gcSafePointMs <= checkpointMs;
+  return makeFact(
+    'broken',
+    ['gc.feed-late', id, expiresAtMs],
+    [isDataKept && ['gc.not-yet', gcSafePointMs], ...details],
+    {
+      symptom: 'gc',
+    },
+  );
 }
 
 /**
@@ -126,7 +140,7 @@ function renewals(service: string, lines: readonly LogLine[]): ClusterFact | fal
   });
   const point: Sentence = ['gc.point', service, atMs];
   return lapses.length === 0
-    ? makeFact('note', point, [expiry(endOf(lines.at(-1)))], { symptom: 'gc' })
+    ? makeFact('note', point, [expirySentence(endOf(lines.at(-1)))], { symptom: 'gc' })
     : makeFact('risk', ['gc.lapses', service, lapses.length], [...lapses.slice(0, LAPSES_MAX), point], {
         symptom: 'gc',
       });

@@ -51,72 +51,78 @@ function leaderless(imported: ImportedCluster): ClusterFact | false {
   const lines = logLinesByRegion('leaderless', imported);
   const regions = sortedUnique([...lines.keys()]);
   const atMs = maxBy([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
-  const found = makeFact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
+  const leaderlessFact = makeFact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
     regions,
     symptom: 'down',
   });
-  return regions.length > 0 && adjustFactForLogAge(found, atMs, imported);
+  return regions.length > 0 && adjustFactForLogAge(leaderlessFact, atMs, imported);
 }
 
 function brokenRegions(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const { storeDownMs } = imported.settings;
-  const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
-  const others = imported.regions.filter((region) => hasMajority(region, imported));
-  const unled = idsOf(others.filter(({ leader }) => leader === 0));
+  const regionsWithoutQuorum = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
+  const regionsWithQuorum = imported.regions.filter((region) => hasMajority(region, imported));
+  const leaderlessRegions = idsOf(regionsWithQuorum.filter(({ leader }) => leader === 0));
   const mayBeUnreported = isEveryStoreUp(imported) || lacksManyLeaders(imported);
   const holes = imported.whole.has('region')
     ? idsOf(imported.holes.filter(({ start }) => start !== null))
     : [];
-  const having = (of: (region: Region) => readonly number[]) => ({
-    regions: idsOf(others.filter((region) => of(region).length > 0)),
-    stores: sortedUnique(others.flatMap(of)),
+  const affectedBy = (of: (region: Region) => readonly number[]) => ({
+    regions: idsOf(regionsWithQuorum.filter((region) => of(region).length > 0)),
+    stores: sortedUnique(regionsWithQuorum.flatMap(of)),
   });
-  const down = having((region) => unresponsiveStoresOf(region, imported));
-  const pending = having((region) =>
+  const downReplicas = affectedBy((region) => unresponsiveStoresOf(region, imported));
+  const pendingReplicas = affectedBy((region) =>
     region.pending.filter((store) => replicaHealthOf(store, region, imported) === 'lags'),
   );
-  const waiting = idsOf(others.filter((region) => !canRegionCommit(region, imported)));
-  const downMs = maxBy(others, (region) => region.downMs)?.downMs ?? 0;
+  const blockedRegions = idsOf(regionsWithQuorum.filter((region) => !canRegionCommit(region, imported)));
+  const downMs = maxBy(regionsWithQuorum, (region) => region.downMs)?.downMs ?? 0;
   return [
-    lost.length > 0 &&
-      makeFact('broken', ['region.no-majority', lost], [['region.recover']], {
-        regions: lost,
+    regionsWithoutQuorum.length > 0 &&
+      makeFact('broken', ['region.no-majority', regionsWithoutQuorum], [['region.recover']], {
+        regions: regionsWithoutQuorum,
         symptom: 'down',
       }),
-    unled.length > 0 &&
+    leaderlessRegions.length > 0 &&
       makeFact(
         isEveryStoreUp(imported) ? 'risk' : 'broken',
-        ['region.no-leader', unled],
+        ['region.no-leader', leaderlessRegions],
         [mayBeUnreported && ['pd.restarted']],
         {
-          regions: unled,
+          regions: leaderlessRegions,
         },
       ),
-    waiting.length > 0 && makeFact('risk', ['region.waits', waiting], [], { regions: waiting }),
+    blockedRegions.length > 0 &&
+      makeFact('risk', ['region.waits', blockedRegions], [], { regions: blockedRegions }),
     holes.length > 0 && makeFact('risk', ['all.holes', holes], [], { regions: holes }),
-    ...fewVoters(others, imported),
-    down.regions.length > 0 &&
+    ...fewVoters(regionsWithQuorum, imported),
+    downReplicas.regions.length > 0 &&
       makeFact(
         'risk',
-        ['region.down', down.regions, down.stores],
+        ['region.down', downReplicas.regions, downReplicas.stores],
         [downMs > 0 && ['store.silent', downMs], ['store.replaced', storeDownMs]],
-        down,
+        downReplicas,
       ),
-    pending.regions.length > 0 &&
-      makeFact('risk', ['region.pending', pending.regions, pending.stores], [], pending),
+    pendingReplicas.regions.length > 0 &&
+      makeFact(
+        'risk',
+        ['region.pending', pendingReplicas.regions, pendingReplicas.stores],
+        [],
+        pendingReplicas,
+      ),
   ];
 }
 
 function fewVoters(all: readonly Region[], imported: ImportedCluster): ClusterFact[] {
-  const wantedOf = (region: Region): number =>
+  const wantedVotersOf = (region: Region): number =>
     sum(rulesOfRegion(region, imported), ({ role, count }) => (role === 'learner' ? 0 : count));
-  const doubt = missingRulesWarning(imported);
-  const few = all.filter((region) => region.voters.length < wantedOf(region));
-  return [...groupBy(few, wantedOf)].map(([wanted, group]) => {
+  const rulesWarning = missingRulesWarning(imported);
+  const underReplicated = all.filter((region) => region.voters.length < wantedVotersOf(region));
+  return [...groupBy(underReplicated, wantedVotersOf)].map(([wanted, group]) => {
     const regions = idsOf(group);
-    return doubt === false
+    return rulesWarning === false
       ? makeFact('risk', ['region.few-voters', regions, wanted], [], { regions })
-      : makeFact('unknown', ['region.counted', regions], [doubt], { regions });
+      : makeFact('unknown', ['region.counted', regions], [rulesWarning], { regions });
   });
 }
 

@@ -101,17 +101,17 @@ export function diagnoseCluster(
 
 /** Returns only the findings that are broken or a risk, and the undecided ones about health and about store or zone failures. */
 export function diagnoseProblemsOnly(imported: ImportedCluster): ClusterFindings {
-  const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isAboutProblems: true });
-  const sections = all.sections.flatMap(({ topic, facts }) => {
-    const kept = facts.filter(
+  const allFindings = answers(imported, ALL_TOPICS, { usdPerGb: 0, isAboutProblems: true });
+  const sections = allFindings.sections.flatMap(({ topic, facts }) => {
+    const keptFacts = facts.filter(
       ({ state }) =>
         state === 'broken' ||
         state === 'risk' ||
         (state === 'unknown' && (topic === 'broken' || topic === 'loss')),
     );
-    return kept.length === 0 ? [] : [{ topic, facts: kept }];
+    return keptFacts.length === 0 ? [] : [{ topic, facts: keptFacts }];
   });
-  return { ...all, sections };
+  return { ...allFindings, sections };
 }
 
 function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: Asking): ClusterFindings {

@@ -8,9 +8,9 @@ import type { ClusterFact } from './fact.ts';
 
 /** Reports the rows of `tiup cluster display` that are not Up, whatever their role. */
 
-const MONITORS = ['prometheus', 'grafana', 'alertmanager', 'tidb-dashboard'];
+const MONITORING_ROLES = ['prometheus', 'grafana', 'alertmanager', 'tidb-dashboard'];
 /** The roles without which the cluster or its changefeeds stop, if no instance of the role responds. */
-const SERVICES = ['tidb', 'cdc', 'tiproxy', 'tso', 'pd'];
+const SERVICE_ROLES = ['tidb', 'cdc', 'tiproxy', 'tso', 'pd'];
 
 /** Returns the last pasted row of `tiup cluster display` for each address. */
 const instancesOf = ({ readings }: ImportedCluster): TiupInstance[] =>
@@ -43,22 +43,23 @@ function isNamed(row: TiupInstance, imported: ImportedCluster): boolean {
 }
 
 function stateOf({ role, state }: TiupInstance, isAll: boolean): ClusterFact['state'] {
-  if (MONITORS.includes(role) || state === 'Offline' || state === 'Tombstone') return 'note';
+  if (MONITORING_ROLES.includes(role) || state === 'Offline' || state === 'Tombstone') return 'note';
   if (state === null) return 'risk';
-  return role === 'tikv' || role === 'tiflash' || (isAll && SERVICES.includes(role)) ? 'broken' : 'risk';
+  return role === 'tikv' || role === 'tiflash' || (isAll && SERVICE_ROLES.includes(role)) ? 'broken' : 'risk';
 }
 
 export function tiupInstanceFacts(imported: ImportedCluster): ClusterFact[] {
-  const all = instancesOf(imported);
-  const unwell = all.filter((row) => row.state !== 'Up' && !isNamed(row, imported));
-  const isPdLost = all.some(({ role, state }) => role === 'pd' && state !== 'Up') && !all.some(isLivingPd);
-  return [...groupBy(unwell, ({ role, status }) => `${role} ${status}`).values()].map((rows) => {
+  const allInstances = instancesOf(imported);
+  const unhealthyInstances = allInstances.filter((row) => row.state !== 'Up' && !isNamed(row, imported));
+  const isPdLost =
+    allInstances.some(({ role, state }) => role === 'pd' && state !== 'Up') && !allInstances.some(isLivingPd);
+  return [...groupBy(unhealthyInstances, ({ role, status }) => `${role} ${status}`).values()].map((rows) => {
     const [{ role, status, state }] = rows;
-    const ofRole = all.filter((row) => row.role === role);
+    const ofRole = allInstances.filter((row) => row.role === role);
     const isUnknownStore = state === null && (role === 'tikv' || role === 'tiflash');
-    const isAll = ofRole.every((row) => row.state === 'Down' && row.isOfAll);
+    const isWholeRoleDown = ofRole.every((row) => row.state === 'Down' && row.isOfAll);
     return makeFact(
-      stateOf(rows[0], isAll),
+      stateOf(rows[0], isWholeRoleDown),
       [
         'tiup.status',
         role,
@@ -69,7 +70,7 @@ export function tiupInstanceFacts(imported: ImportedCluster): ClusterFact[] {
       ],
       [
         isUnknownStore && isPdLost && ['tiup.unasked'],
-        isUnknownStore && status === 'N/A' && all.some(isLivingPd) && ['tiup.unregistered'],
+        isUnknownStore && status === 'N/A' && allInstances.some(isLivingPd) && ['tiup.unregistered'],
       ],
       { stores: idsOf(rows.flatMap((row) => storesAt(row, imported))) },
     );

@@ -11,26 +11,30 @@ import type { ConditionalList } from './fact.ts';
 export function describeResolvedTsLocks({ fields }: LogLine): ConditionalList<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
   const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
-  const stopped = lockIn(attempt);
-  if (reason === 'rts_cm_min_lock') return [['lag.memory-lock', stopped.key], startOf(stopped)];
-  const oldest = lockIn(minlock);
+  const blockingLock = lockIn(attempt);
+  if (reason === 'rts_cm_min_lock') return [['lag.memory-lock', blockingLock.key], startOf(blockingLock)];
+  const oldestLock = lockIn(minlock);
   const count = /lock_count: (\d{1,15}),/.exec(minlock)?.[1] ?? (fields['txnnum'] === '1' ? locknum : '');
-  const holds: Sentence | false = Number(count) > 0 && ['lag.lock-count', Number(count)];
+  const lockCountNote: Sentence | false = Number(count) > 0 && ['lag.lock-count', Number(count)];
   if (reason === 'lock')
     return [
-      ['lag.lock', stopped.key],
-      startOf(stopped),
+      ['lag.lock', blockingLock.key],
+      startOf(blockingLock),
       // TiKV reads the Region's locks for the log line only after trying to advance the resolved ts, and by then they may belong to another
       // transaction.
-      oldest.ts === stopped.ts && holds,
+      oldestLock.ts === blockingLock.ts && lockCountNote,
       locknum === '0' && ['lag.lock-gone'],
     ];
   // A busy store always holds some lock. So if the log does not give a lock as the reason for the stalled resolved ts, list the oldest
   // locks without blaming them.
   const inMemory = lockIn(minmemorylock);
-  const ofRegion: ConditionalList<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
+  const ofRegion: ConditionalList<Sentence> = [
+    ['lag.oldest-lock', oldestLock.key],
+    startOf(oldestLock),
+    lockCountNote,
+  ];
   const ofStore: ConditionalList<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
-  return [...(oldest.ts === undefined ? [] : ofRegion), ...(inMemory.ts === undefined ? [] : ofStore)];
+  return [...(oldestLock.ts === undefined ? [] : ofRegion), ...(inMemory.ts === undefined ? [] : ofStore)];
 }
 
 interface Lock {
@@ -52,6 +56,6 @@ function lockIn(text: string): Lock {
 }
 
 function startOf({ ts = '' }: Lock): Sentence | false {
-  const ms = tsoPhysicalMs(ts);
-  return ms !== null && ['lag.lock-ts', ts, ms];
+  const physicalTimeMs = tsoPhysicalMs(ts);
+  return physicalTimeMs !== null && ['lag.lock-ts', ts, physicalTimeMs];
 }

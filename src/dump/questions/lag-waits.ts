@@ -34,11 +34,11 @@ export function cdcWaitFacts(imported: ImportedCluster): ConditionalList<Cluster
     say: (line: LogLine) => ClusterFact | false,
   ) =>
     newestLogLines(kind, keys, imported).map((line) => adjustFactForCheckpoints(say(line), line, imported));
-  const named = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
-  const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
-    const ms = tsoAgeMs(line.fields['checkpointts'], line.atMs);
+  const unresolvedSubIds = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
+  const checkpointLagFact = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
+    const checkpointLagMs = tsoAgeMs(line.fields['checkpointts'], line.atMs);
     return makeFact('risk', says(line), [
-      ms !== null && ['wait.behind', ms],
+      checkpointLagMs !== null && ['wait.behind', checkpointLagMs],
       changefeedPhraseOfLogLine(line),
     ]);
   };
@@ -46,21 +46,29 @@ export function cdcWaitFacts(imported: ImportedCluster): ConditionalList<Cluster
   return [
     ...each('dispatcher', ['changefeed', 'tableid'], dispatcher),
     ...each('late-table', ['subid', 'tableid'], ({ fields, atMs }) => {
-      const ms = tsoAgeMs(fields['resolvedts'], atMs) ?? 0;
-      const says: Sentence = ['wait.table', fields['tableid'] ?? '?', ms];
-      const more: Sentence | false = !named.has(fields['subid']) && ['lag.puller'];
-      return ms >= SLOW_TABLE_LAG_MS && makeFact('broken', says, [more], { symptom: 'unresolved' });
+      const resolvedLagMs = tsoAgeMs(fields['resolvedts'], atMs) ?? 0;
+      const says: Sentence = ['wait.table', fields['tableid'] ?? '?', resolvedLagMs];
+      const pullerNote: Sentence | false = !unresolvedSubIds.has(fields['subid']) && ['lag.puller'];
+      return (
+        resolvedLagMs >= SLOW_TABLE_LAG_MS &&
+        makeFact('broken', says, [pullerNote], { symptom: 'unresolved' })
+      );
     }),
     ...each('subscriptions', [], ({ fields }) => {
       const count = Number(fields['uninitializedcount']);
       return count > 0 && makeFact('note', ['wait.scans', count], [], { symptom: 'scans' });
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
-      const ms = tsoAgeMs(line.fields['resolvedts'], line.atMs);
-      const more: ConditionalList<Sentence> = [['wait.ddl-why'], changefeedPhraseOfLogLine(line)];
+      const resolvedLagMs = tsoAgeMs(line.fields['resolvedts'], line.atMs);
+      const details: ConditionalList<Sentence> = [['wait.ddl-why'], changefeedPhraseOfLogLine(line)];
       return (
-        ms !== null &&
-        makeFact(ms > SLOW_TABLE_LAG_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
+        resolvedLagMs !== null &&
+        makeFact(
+          resolvedLagMs > SLOW_TABLE_LAG_MS ? 'broken' : 'note',
+          ['wait.ddl', resolvedLagMs],
+          details,
+          { symptom: 'ddl' },
+        )
       );
     }),
     ...each('barrier', ['changefeed'], barrier),
@@ -77,17 +85,17 @@ export function cdcWaitFacts(imported: ImportedCluster): ConditionalList<Cluster
     ...each(
       'unscheduled',
       ['changefeed'],
-      held(({ fields }) => ['wait.unscheduled', fields['tableid'] ?? '']),
+      checkpointLagFact(({ fields }) => ['wait.unscheduled', fields['tableid'] ?? '']),
     ),
     ...each(
       'no-heartbeat',
       ['changefeed'],
-      held(() => ['wait.heartbeat']),
+      checkpointLagFact(() => ['wait.heartbeat']),
     ),
     ...each(
       'no-bootstrap',
       ['changefeed'],
-      held(() => ['wait.bootstrap']),
+      checkpointLagFact(() => ['wait.bootstrap']),
     ),
     memory !== undefined &&
       adjustFactForLogAge(
@@ -113,13 +121,17 @@ function dispatcher(line: LogLine): ClusterFact | false {
     'receivedresolvedts',
   ].map((name) => tsoAgeMs(fields[name], atMs));
   if (ms === null || sent === null || received === null) return false;
-  const adds = { puller: received, 'event service': sent - received, sink: ms - sent };
-  const stage = maxBy(['puller', 'event service', 'sink'] as const, (each) => adds[each]) ?? 'sink';
+  const lagByStage = { puller: received, 'event service': sent - received, sink: ms - sent };
+  const slowestStage =
+    maxBy(['puller', 'event service', 'sink'] as const, (each) => lagByStage[each]) ?? 'sink';
   return makeFact(
     'broken',
-    ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedPhraseOfLogLine(line)],
-    { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
+    ['lag.stage', fields['tableid'] ?? '?', ms, slowestStage, lagByStage[slowestStage]],
+    [
+      slowestStage === 'event service' ? ['wait.event-service'] : [`lag.${slowestStage}`],
+      changefeedPhraseOfLogLine(line),
+    ],
+    { symptom: slowestStage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
 
@@ -129,12 +141,12 @@ function dispatcher(line: LogLine): ClusterFact | false {
  */
 function barrier(line: LogLine): ClusterFact | false {
   const { fields, atMs } = line;
-  const ms = tsoAgeMs(fields['committs'], atMs);
-  if (ms === null) return false;
+  const commitAgeMs = tsoAgeMs(fields['committs'], atMs);
+  if (commitAgeMs === null) return false;
   const step = barrierStep(line);
   return makeFact(
-    ms > SLOW_TABLE_LAG_MS ? 'broken' : 'note',
-    ['wait.barrier', fields['issyncpoint'] === 'true', ms],
+    commitAgeMs > SLOW_TABLE_LAG_MS ? 'broken' : 'note',
+    ['wait.barrier', fields['issyncpoint'] === 'true', commitAgeMs],
     [step !== null && [`wait.${step}`], changefeedPhraseOfLogLine(line)],
     { symptom: 'ddl' },
   );

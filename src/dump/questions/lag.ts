@@ -37,11 +37,11 @@ export function lagFacts(imported: ImportedCluster): ConditionalList<ClusterFact
     ...scans(imported),
     ...cdcWaitFacts(imported),
     ...[...logLinesByRegion('fell-back', imported)].map(([region, { fields, atMs }]) => {
-      const ms = tsoAgeMs(fields['resolvedts'], tsoPhysicalMs(fields['lastresolvedts']));
+      const resolvedGapMs = tsoAgeMs(fields['resolvedts'], tsoPhysicalMs(fields['lastresolvedts']));
       return (
-        ms !== null &&
+        resolvedGapMs !== null &&
         adjustFactForLogAge(
-          makeFact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }),
+          makeFact('risk', ['lag.fell-back', region, resolvedGapMs], [], { regions: [region] }),
           atMs,
           imported,
         )
@@ -56,9 +56,9 @@ export function lagFacts(imported: ImportedCluster): ConditionalList<ClusterFact
 
 function slowTable(line: LogLine): ClusterFact | false {
   const { fields, atMs } = line;
-  const ms = tsoAgeMs(fields['checkpointts'], atMs);
-  const resolved = tsoAgeMs(fields['resolvedts'], atMs);
-  if (ms === null || resolved === null) return false;
+  const checkpointLagMs = tsoAgeMs(fields['checkpointts'], atMs);
+  const resolvedLagMs = tsoAgeMs(fields['resolvedts'], atMs);
+  if (checkpointLagMs === null || resolvedLagMs === null) return false;
   const table = fields['tableid'] ?? '?';
   const changefeed = changefeedPhraseOfLogLine(line);
   const stages = [
@@ -70,18 +70,35 @@ function slowTable(line: LogLine): ClusterFact | false {
     'sorter-egress',
   ].map((stage) => tsoAgeMs(stages.find(([, name]) => name === stage)?.[2], atMs));
   if (newest === null || pulled === null || sorted === null)
-    return 2 * resolved > ms
-      ? makeFact('broken', ['lag.before-sink', table, ms, resolved], [changefeed], { symptom: 'unresolved' })
-      : makeFact('broken', ['lag.stage', table, ms, 'sink', ms - resolved], [['lag.sink'], changefeed], {
-          symptom: 'sink',
-        });
-  const adds = { source: newest, puller: pulled - newest, sorter: sorted - pulled, sink: ms - sorted };
-  const stage = maxBy(['source', 'puller', 'sorter', 'sink'] as const, (each) => adds[each]) ?? 'sink';
+    return 2 * resolvedLagMs > checkpointLagMs
+      ? makeFact('broken', ['lag.before-sink', table, checkpointLagMs, resolvedLagMs], [changefeed], {
+          symptom: 'unresolved',
+        })
+      : makeFact(
+          'broken',
+          ['lag.stage', table, checkpointLagMs, 'sink', checkpointLagMs - resolvedLagMs],
+          [['lag.sink'], changefeed],
+          {
+            symptom: 'sink',
+          },
+        );
+  const lagByStage = {
+    source: newest,
+    puller: pulled - newest,
+    sorter: sorted - pulled,
+    sink: checkpointLagMs - sorted,
+  };
+  const slowestStage =
+    maxBy(['source', 'puller', 'sorter', 'sink'] as const, (each) => lagByStage[each]) ?? 'sink';
   return makeFact(
     'broken',
-    ['lag.stage', table, ms, stage, adds[stage]],
-    [[`lag.${stage}`], ['lag.stages', adds.source, adds.puller, adds.sorter, adds.sink], changefeed],
-    { symptom: stage === 'sorter' || stage === 'sink' ? 'sink' : 'unresolved' },
+    ['lag.stage', table, checkpointLagMs, slowestStage, lagByStage[slowestStage]],
+    [
+      [`lag.${slowestStage}`],
+      ['lag.stages', lagByStage.source, lagByStage.puller, lagByStage.sorter, lagByStage.sink],
+      changefeed,
+    ],
+    { symptom: slowestStage === 'sorter' || slowestStage === 'sink' ? 'sink' : 'unresolved' },
   );
 }
 
@@ -90,32 +107,32 @@ function stuckRegions(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const silent = logLinesByRegion('silent', imported);
   const locks = logLinesByRegion('locks', imported);
   const tableOf = logLineTableFinder(imported);
-  const stuck = (region: number, line: LogLine): ClusterFact => {
+  const stuckRegionFact = (region: number, line: LogLine): ClusterFact => {
     const { kind, fields, atMs } = line;
     const { isDdl, holds } = spanOf(line, tableOf(line));
-    const about = { regions: [region], symptom: isDdl ? 'ddl' : 'unresolved' } as const;
-    const ms =
+    const factSubject = { regions: [region], symptom: isDdl ? 'ddl' : 'unresolved' } as const;
+    const lagMs =
       kind === 'silent'
         ? null
         : (tsoAgeMs(fields['resolvedts'], atMs) ?? parseDurationMs(fields['duration']));
-    const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
+    const lagSentence: Sentence | false = lagMs !== null && ['lag.unresolved', region, lagMs];
     const quietMs = parseDurationMs(fields['lastevent'] ?? silent.get(region)?.fields['duration']);
-    if (quietMs !== null && (quietMs > SLOW_TABLE_LAG_MS || old === false))
-      return makeFact('broken', ['lag.silent', region, quietMs], [holds, old], about);
+    if (quietMs !== null && (quietMs > SLOW_TABLE_LAG_MS || lagSentence === false))
+      return makeFact('broken', ['lag.silent', region, quietMs], [holds, lagSentence], factSubject);
     const foundNone = locks.get(region)?.fields['lockcount'] === '0';
-    const why: Sentence | false =
+    const reason: Sentence | false =
       quietMs === null ? 'slowregion' in fields && ['lag.scanned'] : ['lag.events'];
     return makeFact(
-      ms === null || ms > SLOW_TABLE_LAG_MS ? 'broken' : 'risk',
-      old || ['lag.named', region],
-      [holds, foundNone ? ['lag.no-lock'] : why, changefeedPhraseOfLogLine(line)],
-      about,
+      lagMs === null || lagMs > SLOW_TABLE_LAG_MS ? 'broken' : 'risk',
+      lagSentence || ['lag.named', region],
+      [holds, foundNone ? ['lag.no-lock'] : reason, changefeedPhraseOfLogLine(line)],
+      factSubject,
     );
   };
-  const since = ({ fields }: LogLine): number => tsoPhysicalMs(fields['resolvedts']) ?? 0;
+  const resolvedMsOf = ({ fields }: LogLine): number => tsoPhysicalMs(fields['resolvedts']) ?? 0;
   return [...new Map([...silent, ...logLinesByRegion('unresolved', imported)])]
-    .sort(([, a], [, b]) => since(a) - since(b))
-    .map(([region, line]) => adjustFactForCheckpoints(stuck(region, line), line, imported));
+    .sort(([, a], [, b]) => resolvedMsOf(a) - resolvedMsOf(b))
+    .map(([region, line]) => adjustFactForCheckpoints(stuckRegionFact(region, line), line, imported));
 }
 
 /** Returns what the span in a log line replicates: the DDL jobs, or a table. */
@@ -132,12 +149,12 @@ function spanOf(
 /** Returns facts on unfinished incremental scans. A scan is left out if a later log line of its Region shows that it has ended. */
 function scans(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const tableOf = logLineTableFinder(imported);
-  const ends = [logLinesByRegion('scanned', imported), logLinesByRegion('unresolved', imported)];
-  const open = (kind: LogLine['kind']) =>
+  const scanEndLines = [logLinesByRegion('scanned', imported), logLinesByRegion('unresolved', imported)];
+  const unfinishedLines = (kind: LogLine['kind']) =>
     [...logLinesByRegion(kind, imported)].filter(([region, { atMs }]) =>
-      ends.every((lines) => (lines.get(region)?.atMs ?? 0) <= (atMs ?? 0)),
+      scanEndLines.every((lines) => (lines.get(region)?.atMs ?? 0) <= (atMs ?? 0)),
     );
-  const long = open('long-scan');
+  const long = unfinishedLines('long-scan');
   const regions = long.map(([region]) => region);
   const takesMs =
     maxBy(
@@ -150,21 +167,21 @@ function scans(imported: ImportedCluster): ConditionalList<ClusterFact> {
       Number,
     ) ?? null;
   return [
-    ...open('unscanned').map(([region, line]) => {
-      const ms = (line.atMs ?? 0) - Number(line.fields['createdms']);
+    ...unfinishedLines('unscanned').map(([region, line]) => {
+      const elapsedMs = (line.atMs ?? 0) - Number(line.fields['createdms']);
       const table = Number(tableOf(line));
-      const found = makeFact(
+      const fact = makeFact(
         'broken',
         ['lag.unscanned', region],
         [
-          ms > 0 && ['lag.subscribed', ms],
+          elapsedMs > 0 && ['lag.subscribed', elapsedMs],
           table > 0 && ['lag.table', table],
           ['lag.scan-queue'],
           changefeedPhraseOfLogLine(line),
         ],
         { regions: [region], symptom: 'scans' },
       );
-      return adjustFactForCheckpoints(found, line, imported);
+      return adjustFactForCheckpoints(fact, line, imported);
     }),
     takesMs > 0 &&
       adjustFactForLogAge(
@@ -178,12 +195,12 @@ function scans(imported: ImportedCluster): ConditionalList<ClusterFact> {
 /** Returns the fact for the log line in which TiKV names the Region whose resolved ts is furthest behind. */
 function gap(line: LogLine): ClusterFact | false {
   const { message, fields } = line;
-  const ms = parseDurationMs(fields['gap']);
+  const gapMs = parseDurationMs(fields['gap']);
   const region = Number(fields['regionid']);
-  if (ms === null || Number.isNaN(region)) return false;
+  if (gapMs === null || Number.isNaN(region)) return false;
   return makeFact(
     'risk',
-    ['lag.gap', region, ms, !message.includes('follower')],
+    ['lag.gap', region, gapMs, !message.includes('follower')],
     describeResolvedTsLocks(line),
     {
       regions: [region],
@@ -201,29 +218,30 @@ export const hasChangefeedRecovered = ({ state, checkpointMs, errorMs }: Changef
 
 function urgencyOf(state: string, isRecovered = false, isSlow = false): ClusterFact['state'] {
   if (state === 'failed' || state === 'error') return 'broken';
-  const isHeld = ['stopped', 'warning', 'pending'].includes(state) && !isRecovered;
-  return isSlow || isHeld ? 'risk' : 'note';
+  const isHalted = ['stopped', 'warning', 'pending'].includes(state) && !isRecovered;
+  return isSlow || isHalted ? 'risk' : 'note';
 }
 
 function changefeedFact(changefeed: Changefeed, nowMs: number | null): ClusterFact {
   const { id, state, checkpointMs, resolvedMs, error, errorMs } = changefeed;
-  const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
-  const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
+  const checkpointLagMs = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
+  const sinkLagMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
   const isSlow =
-    !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_TABLE_LAG_MS;
+    !['finished', 'removed'].includes(state) &&
+    Math.max(checkpointLagMs ?? 0, sinkLagMs ?? 0) > SLOW_TABLE_LAG_MS;
   return makeFact(
     urgencyOf(state, hasChangefeedRecovered(changefeed), isSlow),
     ['feed.state', id, state, checkpointMs],
     [
-      ms !== null && ['feed.lag', ms],
-      sinkMs !== null && ['feed.sink', sinkMs],
+      checkpointLagMs !== null && ['feed.lag', checkpointLagMs],
+      sinkLagMs !== null && ['feed.sink', sinkLagMs],
       state === 'normal' && ['feed.normal'],
       error === '' ? state === 'warning' && ['feed.hidden-error'] : ['feed.error', error],
       errorMs !== null && ['feed.error-at', errorMs],
       hasChangefeedRecovered(changefeed) && ['feed.recovered'],
     ],
-    isSlow && state !== 'stopped' && sinkMs !== null
-      ? { symptom: 2 * sinkMs > (ms ?? 0) ? 'sink' : 'unresolved' }
+    isSlow && state !== 'stopped' && sinkLagMs !== null
+      ? { symptom: 2 * sinkLagMs > (checkpointLagMs ?? 0) ? 'sink' : 'unresolved' }
       : {},
   );
 }

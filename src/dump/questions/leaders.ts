@@ -14,20 +14,20 @@ import { lacksManyLeaders } from '../unreported.ts';
 
 const BALANCE_LEADER = 'balance-leader-scheduler';
 /** PD's default tolerance when it balances by count: how many leaders one store may have too many, and the other too few. */
-const TOLERANCE = 5;
+const LEADER_TOLERANCE = 5;
 /** When PD balances leaders by size, its tolerance is this share of the fullest store's Regions, and at least one Region. */
 const SIZE_TOLERANCE = 0.005;
-const YOUNG_MS = 30 * MINUTE;
+const RECENT_START_MS = 30 * MINUTE;
 
 /** Returns facts on whether PD would balance the leaders, and on what prevents it. */
 export function leaderFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
-  const ordered = withoutFalse(orders(imported));
+  const orderFacts = withoutFalse(orders(imported));
   return [
-    ...ordered,
+    ...orderFacts,
     ...(lacksManyLeaders(imported)
       ? [makeFact('unknown', ['leaders.unreported'])]
       : [...byRules(imported), largeRegions(imported)]),
-    imported.whole.has('scheduler') && ordered.length === 0 && makeFact('fine', ['leaders.schedulers']),
+    imported.whole.has('scheduler') && orderFacts.length === 0 && makeFact('fine', ['leaders.schedulers']),
   ];
 }
 
@@ -60,12 +60,12 @@ function orders(imported: ImportedCluster): ConditionalList<ClusterFact> {
 function byRules(imported: ImportedCluster): ConditionalList<ClusterFact> {
   if (!imported.hasRules || missingRulesWarning(imported) !== false)
     return [balance(imported.tikv, imported)];
-  const sets = distinctPlacementRuleSets(imported).map((rules) => {
-    const leading = rules.filter(({ role }) => role === 'leader');
-    return leading.length > 0 ? leading : rules;
+  const ruleSets = distinctPlacementRuleSets(imported).map((rules) => {
+    const leaderRules = rules.filter(({ role }) => role === 'leader');
+    return leaderRules.length > 0 ? leaderRules : rules;
   });
   const groups = groupBy(imported.tikv, ({ id }) =>
-    sets.map((rules) => Number(allowsLeader(rules, labelledStore(id, imported)))).join(''),
+    ruleSets.map((rules) => Number(allowsLeader(rules, labelledStore(id, imported)))).join(''),
   );
   return [...groups].map(([leads, stores]) =>
     leads.includes('1')
@@ -83,10 +83,11 @@ function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false 
   const members = (zone === '' ? undefined : imported.zones.get(zone)) ?? [];
   const isEvicting =
     !imported.whole.has('scheduler') || imported.schedulers.some((name) => name.startsWith('evict-leader'));
-  const isBare = members.length > Number(isEvicting) && members.every(({ leaders: count }) => count === 0);
+  const hasNoLeaders =
+    members.length > Number(isEvicting) && members.every(({ leaders: count }) => count === 0);
   return (
     missingRulesWarning(imported) ||
-    (isBare && !imported.hasRules && imported.settings.usesRules && ['doubt.leaders', zone])
+    (hasNoLeaders && !imported.hasRules && imported.settings.usesRules && ['doubt.leaders', zone])
   );
 }
 
@@ -111,28 +112,31 @@ function balance(among: readonly Store[], imported: ImportedCluster): ClusterFac
   const score = (store: Store): number =>
     ((bySize ? store.leaderMib : store.leaders) ?? 0) / store.leaderWeight;
   const [most, ...others] = stores.toSorted((a, b) => score(b) - score(a));
-  const least = others.at(-1);
-  if (most === undefined || least === undefined) return false;
-  const tolerance = toleranceOf(stores, bySize, settings) * (1 / most.leaderWeight + 1 / least.leaderWeight);
-  const difference = score(most) - score(least);
-  const ends = [most.id, most.leaders, least.id, least.leaders] as const;
+  const lowestStore = others.at(-1);
+  if (most === undefined || lowestStore === undefined) return false;
+  const tolerance =
+    toleranceOf(stores, bySize, settings) * (1 / most.leaderWeight + 1 / lowestStore.leaderWeight);
+  const difference = score(most) - score(lowestStore);
+  const extremes = [most.id, most.leaders, lowestStore.id, lowestStore.leaders] as const;
   const rule: ConditionalList<Sentence> = [
     [bySize ? 'leaders.by-size' : 'leaders.by-count', difference, tolerance],
     stores.some(({ leaderWeight }) => leaderWeight !== 1) && ['leaders.weights'],
   ];
-  const about = { stores: idsOf(among), symptom: 'leaders' } as const;
+  const factSubject = { stores: idsOf(among), symptom: 'leaders' } as const;
   if (difference <= tolerance)
-    return imported.whole.has('store') && makeFact('fine', ['leaders.rests', ...ends], rule, about);
-  const uptimeMs = least.uptimeMs ?? Infinity;
-  const doubt = uptimeMs >= YOUNG_MS && doubtAbout(least, imported);
-  if (doubt !== false) return makeFact('unknown', ['leaders.unknown', ...ends], [doubt], about);
+    return imported.whole.has('store') && makeFact('fine', ['leaders.rests', ...extremes], rule, factSubject);
+  const uptimeMs = lowestStore.uptimeMs ?? Infinity;
+  const doubt = uptimeMs >= RECENT_START_MS && doubtAbout(lowestStore, imported);
+  if (doubt !== false) return makeFact('unknown', ['leaders.unknown', ...extremes], [doubt], factSubject);
   const cause: Sentence =
-    uptimeMs < YOUNG_MS ? ['leaders.young', least.id, uptimeMs] : ['leaders.kept-away', least.id];
+    uptimeMs < RECENT_START_MS
+      ? ['leaders.young', lowestStore.id, uptimeMs]
+      : ['leaders.kept-away', lowestStore.id];
   return makeFact(
     'risk',
-    ['leaders.uneven', ...ends],
+    ['leaders.uneven', ...extremes],
     [...rule, runsScheduler(BALANCE_LEADER, imported) && settings.leaderLimit > 0 && cause],
-    about,
+    factSubject,
   );
 }
 
@@ -142,7 +146,7 @@ function toleranceOf(
   bySize: boolean,
   { tolerantSizeRatio }: ImportedCluster['settings'],
 ): number {
-  if (!bySize) return tolerantSizeRatio || TOLERANCE;
+  if (!bySize) return tolerantSizeRatio || LEADER_TOLERANCE;
   const count = sum(stores, (store) => store.leaders ?? 0);
   const meanMib = sum(stores, (store) => store.leaderMib ?? 0) / Math.max(1, count);
   const mostReplicas = maxBy(stores, (store) => store.replicas ?? 0)?.replicas ?? 0;
@@ -154,12 +158,13 @@ function toleranceOf(
  * the same.
  */
 function largeRegions({ tikv, whole, settings }: ImportedCluster): ClusterFact | false {
-  const sized = filterByNonNullFields(tikv, 'leaders', 'leaderMib');
-  const store = maxBy(sized, ({ leaderMib }) => leaderMib);
-  if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;
-  const all = sum(sized, ({ leaderMib }) => leaderMib);
+  const sizedStores = filterByNonNullFields(tikv, 'leaders', 'leaderMib');
+  const store = maxBy(sizedStores, ({ leaderMib }) => leaderMib);
+  if (store === undefined || !whole.has('store') || sizedStores.length < Math.max(2, tikv.length))
+    return false;
+  const totalLeaderMib = sum(sizedStores, ({ leaderMib }) => leaderMib);
   return (
-    store.leaderMib > Math.max(0.8 * all, store.leaders * settings.splitMib) &&
-    makeFact('risk', ['leaders.data', store.id, store.leaderMib, all], [], { stores: [store.id] })
+    store.leaderMib > Math.max(0.8 * totalLeaderMib, store.leaders * settings.splitMib) &&
+    makeFact('risk', ['leaders.data', store.id, store.leaderMib, totalLeaderMib], [], { stores: [store.id] })
   );
 }

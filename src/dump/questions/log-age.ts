@@ -7,7 +7,7 @@ import type { ClusterFact } from './fact.ts';
  * A log line older than this no longer describes the present. A lasting problem is logged at least every five minutes, so by then two
  * repeats are missing.
  */
-const REPEAT_MS = 11 * MINUTE;
+const REPEAT_INTERVAL_MS = 11 * MINUTE;
 
 /** Whether newer pasted data shows the problem in a log line to be `over`, or shows that it `lasts`; null if neither. */
 export type LoggedProblemStatus = 'over' | 'lasts' | null;
@@ -18,15 +18,15 @@ export function adjustFactForLogAge(
   atMs: number | null,
   { latestMs }: ImportedCluster,
   status: LoggedProblemStatus = null,
-  repeatMs = REPEAT_MS,
+  repeatMs = REPEAT_INTERVAL_MS,
 ): ClusterFact | false {
   if (found === false || atMs === null) return found;
-  const ms = (latestMs ?? atMs) - atMs;
-  if (status === 'over' || (status === null && ms > repeatMs)) {
-    const says = status === 'over' ? (['log.over', atMs] as const) : (['log.earlier', atMs, ms] as const);
+  const ageMs = (latestMs ?? atMs) - atMs;
+  if (status === 'over' || (status === null && ageMs > repeatMs)) {
+    const says = status === 'over' ? (['log.over', atMs] as const) : (['log.earlier', atMs, ageMs] as const);
     return { ...found, state: 'note', says, more: [found.says, ...found.more] };
   }
-  return ms > MINUTE ? { ...found, more: [...found.more, ['log.at', atMs]] } : found;
+  return ageMs > MINUTE ? { ...found, more: [...found.more, ['log.at', atMs]] } : found;
 }
 
 /**
@@ -42,10 +42,11 @@ export function adjustFactForCheckpoints(
   const changefeeds = imported.changefeeds.filter(({ id, state }) =>
     changefeed === undefined ? state === 'normal' || state === 'warning' : id === changefeed,
   );
-  const stuckMs = tsoPhysicalMs(checkpointts ?? committs ?? resolvedts) ?? 0;
+  const stuckAtMs = tsoPhysicalMs(checkpointts ?? committs ?? resolvedts) ?? 0;
   const isOver =
     changefeeds.length > 0 && changefeeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
   if (isOver) return adjustFactForLogAge(found, atMs, imported, 'over');
-  const lasts = changefeed !== undefined && changefeeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
-  return adjustFactForLogAge(found, atMs, imported, lasts ? 'lasts' : null);
+  const isStillStuck =
+    changefeed !== undefined && changefeeds.some(({ checkpointMs }) => checkpointMs <= stuckAtMs);
+  return adjustFactForLogAge(found, atMs, imported, isStillStuck ? 'lasts' : null);
 }

@@ -33,17 +33,30 @@ export function stoppedRegionEstimator(
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);
   if (!imported.whole.has('store') || replicas === null || holders.length < replicas) return null;
-  const isCounted = holders.every((store) => store.replicas !== null);
-  const all = isCounted ? Math.round(sum(holders, (store) => store.replicas ?? 0) / replicas) : 1;
+  const hasReplicaCounts = holders.every((store) => store.replicas !== null);
+  const regionCount = hasReplicaCounts
+    ? Math.round(sum(holders, (store) => store.replicas ?? 0) / replicas)
+    : 1;
   return (dying) => {
     const isGone = (store: Store) => dying.includes(store) || isStoreDead(store.id, imported);
     const gone = holders.filter(isGone).map((store) => store.replicas ?? 0);
-    const left = holders.filter((store) => !isGone(store)).map((store) => store.replicas ?? 0);
-    if (isCounted) return { ...countedBounds(gone, left, replicas, all), all, isCounted };
+    const survivorCounts = holders.filter((store) => !isGone(store)).map((store) => store.replicas ?? 0);
+    if (hasReplicaCounts)
+      return {
+        ...countedBounds(gone, survivorCounts, replicas, regionCount),
+        all: regionCount,
+        isCounted: hasReplicaCounts,
+      };
     // A store holds at most one replica of a Region.
-    const fatal = Math.ceil(replicas / 2);
-    const least = Number(replicas - left.length >= fatal);
-    return { least, most: Number(gone.length >= fatal), all, even: least, isCounted };
+    const fatalLossCount = Math.ceil(replicas / 2);
+    const stoppedMin = Number(replicas - survivorCounts.length >= fatalLossCount);
+    return {
+      least: stoppedMin,
+      most: Number(gone.length >= fatalLossCount),
+      all: regionCount,
+      even: stoppedMin,
+      isCounted: hasReplicaCounts,
+    };
   };
 }
 
@@ -57,11 +70,11 @@ export function countedBounds(
   replicas: number,
   all: number,
 ): Pick<StoppedRegionBounds, 'least' | 'most' | 'even'> {
-  const fatal = Math.ceil(replicas / 2);
+  const fatalLossCount = Math.ceil(replicas / 2);
   // The stores report at different moments, so their counts may not add up.
-  const held = (counts: readonly number[]) => sum(counts, (count) => Math.min(count, all));
-  const lost = held(gone);
-  const slack = Math.abs(lost + held(left) - replicas * all);
+  const cappedSum = (counts: readonly number[]) => sum(counts, (count) => Math.min(count, all));
+  const lostReplicas = cappedSum(gone);
+  const slack = Math.abs(lostReplicas + cappedSum(left) - replicas * all);
   // A store holds at most one replica of each Region, which bounds how many of its replicas belong to the stopped ones. Whatever keeps
   // within these bounds can be dealt out in turn, so that no Region gets two replicas of one store.
   const canStop = (stopped: number): boolean => {
@@ -70,13 +83,13 @@ export function countedBounds(
     const atMost = (counts: readonly number[]) => sum(counts, (count) => Math.min(count, stopped));
     const fewestLost = Math.max(
       atLeast(gone),
-      fatal * stopped,
-      lost - (fatal - 1) * (all - stopped),
+      fatalLossCount * stopped,
+      lostReplicas - (fatalLossCount - 1) * (all - stopped),
       replicas * stopped - atMost(left) - slack,
     );
     return fewestLost <= Math.min(atMost(gone), replicas * stopped - Math.max(0, atLeast(left) - slack));
   };
-  const even = Math.min(all, Math.max(0, lost - (fatal - 1) * all));
+  const even = Math.min(all, Math.max(0, lostReplicas - (fatalLossCount - 1) * all));
   // The possible numbers form an interval around `even`, whose ends are found by bisection.
   const endBefore = (limit: number): number => {
     let [possible, beyond] = [even, limit];
@@ -112,13 +125,13 @@ export function estimatedStoreLossFacts(imported: ImportedCluster): ClusterFact[
   ): ClusterFact => {
     const { least, most, all, even, isCounted } = boundsOf(dying);
     const stores = idsOf(dying);
-    const blind: Sentence =
+    const caveat: Sentence =
       zone === undefined
         ? ['loss.stores-uncounted', stores, least, most]
         : ['loss.zone-uncounted', zone, least, most];
     return makeFact(
       stateOf(least, most),
-      isCounted ? says(least, most, all) : blind,
+      isCounted ? says(least, most, all) : caveat,
       isCounted
         ? [least < most && ['loss.spread', even], ['loss.counted', replicas]]
         : [['loss.assumed', replicas]],
@@ -126,37 +139,41 @@ export function estimatedStoreLossFacts(imported: ImportedCluster): ClusterFact[
     );
   };
 
-  const living = holders
+  const liveStores = holders
     .filter(({ id }) => !isStoreDead(id, imported))
     .sort((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
   const zones = [...imported.zones]
     .filter(([zone, stores]) => zone !== '' && stores.length > 1)
     .map(([zone, stores]) => estimate(stores, (...figures) => ['loss.zone-bounds', zone, ...figures], zone));
-  if (living.length < holders.length)
+  if (liveStores.length < holders.length)
     return [
       ...zones,
-      ...living.map((store) =>
+      ...liveStores.map((store) =>
         estimate([store], (...figures) => ['loss.store-bounds', store.id, ...figures]),
       ),
     ];
   // Estimate the worst case from the one or two fullest stores, since their loss stops the most Regions.
-  const fullest = [1, 2]
-    .filter((count) => count <= living.length)
+  const worstCaseFacts = [1, 2]
+    .filter((count) => count <= liveStores.length)
     .map((count): ClusterFact => {
-      const worst = estimate(living.slice(0, count), (...figures) => ['loss.any-bounds', count, ...figures]);
-      const { least, most, isCounted } = boundsOf(living.slice(0, count));
-      const says: Sentence = isCounted ? worst.says : ['loss.any-uncounted', count, least, most];
-      return { ...worst, says, state: count === 2 && most > 0 ? 'note' : worst.state };
+      const worstCase = estimate(liveStores.slice(0, count), (...figures) => [
+        'loss.any-bounds',
+        count,
+        ...figures,
+      ]);
+      const { least, most, isCounted } = boundsOf(liveStores.slice(0, count));
+      const says: Sentence = isCounted ? worstCase.says : ['loss.any-uncounted', count, least, most];
+      return { ...worstCase, says, state: count === 2 && most > 0 ? 'note' : worstCase.state };
     });
-  return [...zones, ...fullest];
+  return [...zones, ...worstCaseFacts];
 }
 
 /** Returns the number of voters of every Region. Null unless all replicas on TiKV are voters, and all Regions have equally many. */
 function votersOfAll(imported: ImportedCluster): number | null {
-  const sets = distinctPlacementRuleSets(imported).map((rules) =>
+  const ruleSets = distinctPlacementRuleSets(imported).map((rules) =>
     rules.filter(({ group }) => group !== 'tiflash'),
   );
-  const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));
-  const hasLearners = sets.flat().some(({ role }) => role === 'learner');
+  const [voters = null, ...others] = unique(ruleSets.map((rules) => sum(rules, ({ count }) => count)));
+  const hasLearners = ruleSets.flat().some(({ role }) => role === 'learner');
   return missingRulesWarning(imported) !== false || hasLearners || others.length > 0 ? null : voters;
 }

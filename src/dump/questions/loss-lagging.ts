@@ -15,26 +15,26 @@ export function adjustForLaggingPeers(
   working: readonly Region[],
   imported: ImportedCluster,
 ): readonly ClusterFact[] {
-  const lagging = working.filter(({ pending }) => pending.length > 0);
-  if (lagging.length === 0) return losses;
-  const weak = lagging.filter((region) => storesNeededToCommit(region, imported).length > 0);
-  const regions = idsOf(weak);
-  const stores = sortedUnique(weak.flatMap((region) => storesNeededToCommit(region, imported)));
-  const corrected = losses.flatMap((loss): ClusterFact[] => {
-    if (loss.says[0] === 'all.any-store') return weak.length > 0 ? [] : [loss];
-    const waiting = lagging.filter((region) =>
+  const laggingRegions = working.filter(({ pending }) => pending.length > 0);
+  if (laggingRegions.length === 0) return losses;
+  const fragileRegions = laggingRegions.filter((region) => storesNeededToCommit(region, imported).length > 0);
+  const regions = idsOf(fragileRegions);
+  const stores = sortedUnique(fragileRegions.flatMap((region) => storesNeededToCommit(region, imported)));
+  const correctedFacts = losses.flatMap((loss): ClusterFact[] => {
+    if (loss.says[0] === 'all.any-store') return fragileRegions.length > 0 ? [] : [loss];
+    const blockedRegions = laggingRegions.filter((region) =>
       outagesOf(loss, region, imported).some((dying) =>
         needsLaggingReplica(region, imported, (store) => dying.includes(store)),
       ),
     );
-    if (waiting.length === 0) return [loss];
+    if (blockedRegions.length === 0) return [loss];
     // A risk that needs two stores to fail is only a note, as in the other findings about pairs of stores.
     const state = loss.says[0] === 'all.any-pair' ? 'note' : 'risk';
-    return [{ ...loss, state, more: [...loss.more, ['loss.waits', idsOf(waiting)]] }];
+    return [{ ...loss, state, more: [...loss.more, ['loss.waits', idsOf(blockedRegions)]] }];
   });
-  return weak.length === 0
-    ? corrected
-    : [...corrected, makeFact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
+  return fragileRegions.length === 0
+    ? correctedFacts
+    : [...correctedFacts, makeFact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
 }
 
 /**
@@ -50,7 +50,7 @@ function outagesOf(
   if (id === 'all.zone' || id === 'loss.zone' || id === 'loss.machine') return [stores];
   if (id === 'all.any-pair') return voters.flatMap((a) => voters.map((b) => [a, b]));
   if (id !== 'all.any-machine') return [];
-  const machine = (voter: number): string =>
+  const machineOf = (voter: number): string =>
     hostOfAddress(imported.stores.get(voter) ?? { address: String(voter) });
-  return voters.map((a) => voters.filter((b) => machine(a) === machine(b)));
+  return voters.map((a) => voters.filter((b) => machineOf(a) === machineOf(b)));
 }

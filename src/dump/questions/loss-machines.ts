@@ -14,31 +14,31 @@ export function machineLossFacts(
   imported: ImportedCluster,
 ): ConditionalList<ClusterFact> {
   // Skip addresses that the user has masked before pasting. Two stores with the same host and port are one sign of that.
-  const shared = [...groupBy(imported.tikv, hostOfAddress)].filter(
+  const sharedMachines = [...groupBy(imported.tikv, hostOfAddress)].filter(
     ([machine, stores]) =>
       stores.length > 1 &&
       machine !== '' &&
       unique(stores.map(({ address }) => address)).length === stores.length &&
       !/[*?]|x{2}|\bx\b/.test(machine),
   );
-  if (shared.length === 0) return [];
-  const isWhole = imported.whole.has('region');
+  if (sharedMachines.length === 0) return [];
+  const hasAllRegions = imported.whole.has('region');
   const boundsOf = stoppedRegionEstimator(imported);
-  const stopped = stoppedByMachine(
-    new Map(shared.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
+  const regionsStopped = stoppedByMachine(
+    new Map(sharedMachines.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
     working,
     imported,
   );
-  const facts = shared.map(([machine, machineStores]): ClusterFact | false => {
+  const facts = sharedMachines.map(([machine, machineStores]): ClusterFact | false => {
     const stores = idsOf(machineStores);
-    const regions = stopped.get(machine) ?? [];
+    const regions = regionsStopped.get(machine) ?? [];
     const cause = causeOf(machineStores, imported);
     if (regions.length > 0)
-      return makeFact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
+      return makeFact('risk', ['loss.machine', machine, stores, regions.length, hasAllRegions], [cause], {
         ...{ regions, stores },
-        ...(isWhole ? { outage: { stores } } : {}),
+        ...(hasAllRegions ? { outage: { stores } } : {}),
       });
-    if (isWhole || boundsOf === null) return false;
+    if (hasAllRegions || boundsOf === null) return false;
     const { least, most, all } = boundsOf(machineStores);
     const isKept = cause === false && imported.config.has('location-labels');
     return (
@@ -51,7 +51,7 @@ export function machineLossFacts(
       )
     );
   });
-  return isWhole && facts.every((each) => each === false)
+  return hasAllRegions && facts.every((each) => each === false)
     ? [makeFact('fine', ['all.any-machine'], [], {})]
     : facts;
 }
@@ -61,22 +61,22 @@ function stoppedByMachine(
   working: readonly Region[],
   imported: ImportedCluster,
 ): Map<string, number[]> {
-  const stopped = new Map([...machines.values()].map((machine): [string, number[]] => [machine, []]));
+  const regionsStopped = new Map([...machines.values()].map((machine): [string, number[]] => [machine, []]));
   for (const region of working)
     for (const machine of unique(votersOf(region).flatMap((id) => machines.get(id) ?? [])))
       if (!hasMajority(region, imported, (id) => machines.get(id) === machine))
-        stopped.get(machine)?.push(region.id);
-  return stopped;
+        regionsStopped.get(machine)?.push(region.id);
+  return regionsStopped;
 }
 
 /** Returns a warning if no location label tells PD that these stores share a machine. False if one does, or if the texts do not say. */
 function causeOf(own: readonly Store[], imported: ImportedCluster): Sentence | false {
   if (own.some(({ lacks }) => lacks?.labels) && !imported.isInvented) return false;
-  const isListed = imported.hasRules || imported.config.has('location-labels');
-  const levels = isListed
+  const areLabelsKnown = imported.hasRules || imported.config.has('location-labels');
+  const labelLevels = areLabelsKnown
     ? unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels))
     : imported.labels;
-  const isReported = levels.some((label) => {
+  const isReported = labelLevels.some((label) => {
     const values = unique(own.map(({ labels }) => labels.get(label)?.toLowerCase()));
     return (
       values.length === 1 &&

@@ -18,31 +18,38 @@ export function storeAndZoneLossFacts(
   imported: ImportedCluster,
   isAboutProblems = false,
 ): ConditionalList<ClusterFact> {
-  const working = imported.regions.filter((region) => hasMajority(region, imported));
-  const isWhole = imported.whole.has('region');
-  if (isWhole && working.length === 0) return addPdQuorumLossFacts([], imported);
-  const weak = working.filter((region) => storesNeededForMajority(region, imported).length > 0);
-  const regions = idsOf(weak);
-  const stores = sortedUnique(weak.flatMap((region) => storesNeededForMajority(region, imported)));
-  const fragile =
+  const workingRegions = imported.regions.filter((region) => hasMajority(region, imported));
+  const hasAllRegions = imported.whole.has('region');
+  if (hasAllRegions && workingRegions.length === 0) return addPdQuorumLossFacts([], imported);
+  const fragileRegions = workingRegions.filter(
+    (region) => storesNeededForMajority(region, imported).length > 0,
+  );
+  const regions = idsOf(fragileRegions);
+  const stores = sortedUnique(fragileRegions.flatMap((region) => storesNeededForMajority(region, imported)));
+  const fragilityFact =
     regions.length > 0 && makeFact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
   const zones = [...imported.zones].map(
-    ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
+    ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), workingRegions, imported),
   );
-  const machines = withoutFalse(machineLossFacts(working, imported));
+  const machines = withoutFalse(machineLossFacts(workingRegions, imported));
   // Do not report that the cluster survives the loss of any one store if losing a machine with several stores is a risk.
   const anyStore = machines.every(({ state }) => state === 'fine') && makeFact('fine', ['all.any-store']);
-  const few = imported.regions.length <= DESCRIBED_REGIONS_MAX ? working : [];
-  const facts = isWhole
-    ? [...zones, ...machines, fragile || anyStore, !isAboutProblems && pairLoss(working, imported)]
+  const describedRegions = imported.regions.length <= DESCRIBED_REGIONS_MAX ? workingRegions : [];
+  const facts = hasAllRegions
+    ? [
+        ...zones,
+        ...machines,
+        fragilityFact || anyStore,
+        !isAboutProblems && pairLoss(workingRegions, imported),
+      ]
     : [
         ...zones,
         ...machines,
-        fragile,
+        fragilityFact,
         ...estimatedStoreLossFacts(imported),
-        ...few.map((region) => answers(region, imported)),
+        ...describedRegions.map((region) => answers(region, imported)),
       ];
-  return addPdQuorumLossFacts(adjustForLaggingPeers(withoutFalse(facts), working, imported), imported);
+  return addPdQuorumLossFacts(adjustForLaggingPeers(withoutFalse(facts), workingRegions, imported), imported);
 }
 
 function answers(region: Region, imported: ImportedCluster): ClusterFact | false {
@@ -62,22 +69,29 @@ function zoneLoss(
   imported: ImportedCluster,
 ): ClusterFact | false {
   const failingStores = new Set(stores);
-  const dies = (store: number): boolean => failingStores.has(store);
+  const isFailing = (store: number): boolean => failingStores.has(store);
   const regions = idsOf(
-    working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, imported, dies)),
+    working.filter((region) => votersOf(region).some(isFailing) && !hasMajority(region, imported, isFailing)),
   );
   if (!imported.whole.has('region') || !imported.whole.has('store'))
     return (
       regions.length > 0 && makeFact('risk', ['loss.zone', zone, regions.length], [], { regions, stores })
     );
-  const moving = working.filter((region) => dies(region.leader) && hasMajority(region, imported, dies));
-  const isAssumed = working.some(({ lacks }) => lacks?.leader);
-  const isUnknown = working.some(({ leader, voters }) => leader === 0 && voters.some(dies));
-  const stopped = imported.regions.length - working.length;
+  const regionsLosingLeader = working.filter(
+    (region) => isFailing(region.leader) && hasMajority(region, imported, isFailing),
+  );
+  const isLeaderAssumed = working.some(({ lacks }) => lacks?.leader);
+  const isLeaderUnknown = working.some(({ leader, voters }) => leader === 0 && voters.some(isFailing));
+  const stoppedCount = imported.regions.length - working.length;
   return makeFact(
     regions.length > 0 ? 'risk' : 'fine',
-    ['all.zone', zone, regions.length, isAssumed || isUnknown ? null : moving.length],
-    [stopped > 0 && ['loss.besides', stopped], isUnknown && ['loss.moves-unknown']],
+    [
+      'all.zone',
+      zone,
+      regions.length,
+      isLeaderAssumed || isLeaderUnknown ? null : regionsLosingLeader.length,
+    ],
+    [stoppedCount > 0 && ['loss.besides', stoppedCount], isLeaderUnknown && ['loss.moves-unknown']],
     {
       regions,
       stores,
@@ -95,15 +109,15 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Cluste
   const pairCorrections = new Map<string, number>();
   for (const region of working) {
     const voters = votersOf(region);
-    const vital = storesNeededForMajority(region, imported);
+    const criticalStores = storesNeededForMajority(region, imported);
     for (const a of voters) {
-      addCount(stopsByStore, a, Number(vital.includes(a)));
+      addCount(stopsByStore, a, Number(criticalStores.includes(a)));
       for (const b of voters.filter((other) => other > a)) {
-        const stops = !hasMajority(region, imported, (store) => store === a || store === b);
+        const losesMajority = !hasMajority(region, imported, (store) => store === a || store === b);
         addCount(
           pairCorrections,
           `${a} ${b}`,
-          Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)),
+          Number(losesMajority) - Number(criticalStores.includes(a)) - Number(criticalStores.includes(b)),
         );
       }
     }

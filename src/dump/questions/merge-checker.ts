@@ -49,22 +49,25 @@ const TARGET_MAX_REGIONS = 4;
  */
 export function mergeVerdicts(imported: ImportedCluster): MergeVerdict[] {
   const { regions, settings } = imported;
-  const hot = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
+  const hotRegionIds = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
   const fitOf = placementRuleFitter(imported);
   const whyNot = (region: Region): Reason | null =>
-    whyUnfit(region, fitOf, imported) ?? (hot.has(region.id) ? 'hot' : null);
+    whyUnfit(region, fitOf, imported) ?? (hotRegionIds.has(region.id) ? 'hot' : null);
   return regions.map((region, i): MergeVerdict => {
     if (region.leader === 0) return { region, why: 'no-leader' };
-    const why = isSmallEnoughToMerge(region, settings) ? whyNot(region) : 'too-large';
-    if (why !== null) return { region, why };
+    const reason = isSmallEnoughToMerge(region, settings) ? whyNot(region) : 'too-large';
+    if (reason !== null) return { region, why: reason };
     const { start, end } = region;
     if (start === null || end === null) return { region, why: 'unknown' };
     const next = regions[i + 1]?.start === end ? regions[i + 1] : undefined;
-    const before = regions[i - 1]?.end === start ? regions[i - 1] : undefined;
-    const lacksNeighbour = (next === undefined && end !== '') || (before === undefined && start !== '');
+    const leftNeighbour = regions[i - 1]?.end === start ? regions[i - 1] : undefined;
+    const lacksNeighbour =
+      (next === undefined && end !== '') || (leftNeighbour === undefined && start !== '');
     if (lacksNeighbour && !imported.whole.has('region'))
       return { region, why: whyByKeys(start, end, imported) };
-    const neighbours = (settings.oneWayMerge ? [next] : [next, before]).filter((each) => each !== undefined);
+    const neighbours = (settings.oneWayMerge ? [next] : [next, leftNeighbour]).filter(
+      (each) => each !== undefined,
+    );
     const reasons = neighbours.map((each) => whyApart(region, each, imported) ?? whyNot(each));
     const target = maxBy(
       neighbours.filter((_, k) => reasons[k] === null),
@@ -93,8 +96,8 @@ function whyUnfit(
   if (region.leader === 0) return 'no-leader';
   if (region.pending.length > 0 || unresponsiveStoresOf(region, imported).length > 0) return 'unhealthy';
   // A learner on a store that is not listed is most likely TiFlash's.
-  const isListed = imported.hasRules || region.learners.every((store) => imported.stores.has(store));
-  const fit = fitOf(isListed ? region : { ...region, learners: [] });
+  const areLearnersKnown = imported.hasRules || region.learners.every((store) => imported.stores.has(store));
+  const fit = fitOf(areLearnersKnown ? region : { ...region, learners: [] });
   if (fit !== null && areAllRulesSatisfied(fit)) return null;
   return fit === null || missingRulesWarning(imported) !== false ? 'rules' : 'replicas';
 }

@@ -23,23 +23,23 @@ export function regionMergeFacts(
   isAboutProblems = false,
 ): ConditionalList<ClusterFact> {
   const { settings, whole } = imported;
-  const off = switchedOffBy(settings);
-  const small = (isAboutProblems ? [] : mergeVerdicts(imported)).filter(
+  const disablingSetting = switchedOffBy(settings);
+  const smallRegionVerdicts = (isAboutProblems ? [] : mergeVerdicts(imported)).filter(
     ({ region }) => isEmpty(region) || (region.mib > 0 && isSmallEnoughToMerge(region, settings)),
   );
   const empty = idsOf(imported.regions.filter(isEmpty));
   const groups = groupBy(
-    off === null ? small : [],
+    disablingSetting === null ? smallRegionVerdicts : [],
     ({ why, ofNeighbour, region }) => why && `${why} ${ofNeighbour} ${isEmpty(region)}`,
   );
   const intervalNote: Sentence = ['merge.interval', settings.splitMergeMs];
   return [
-    off !== null && makeFact('risk', ['merge.off', off]),
+    disablingSetting !== null && makeFact('risk', ['merge.off', disablingSetting]),
     whole.has('region') &&
       imported.regions.some(({ mib }) => mib > 0) &&
       makeFact(
-        small.length > 0 ? 'note' : 'fine',
-        ['all.empty', empty.length, small.length - empty.length, imported.regions.length],
+        smallRegionVerdicts.length > 0 ? 'note' : 'fine',
+        ['all.empty', empty.length, smallRegionVerdicts.length - empty.length, imported.regions.length],
         [],
         { regions: empty },
       ),
@@ -59,7 +59,7 @@ export function regionMergeFacts(
               { regions },
             );
       }),
-    off === null &&
+    disablingSetting === null &&
       whole.has('config') &&
       !whole.has('region') &&
       makeFact(

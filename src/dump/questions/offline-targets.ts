@@ -19,10 +19,10 @@ export interface ReplicaMove {
   readonly cost: number;
 }
 
-const staying = (imported: ImportedCluster): Store[] =>
+const stayingStores = (imported: ImportedCluster): Store[] =>
   [...imported.stores.values()].filter((store) => mayReceiveReplicas(store, imported));
 const withRoom = (imported: ImportedCluster) =>
-  staying(imported)
+  stayingStores(imported)
     .filter((store) => !isStoreFull(store, imported))
     .map(({ id }) => labelledStore(id, imported));
 
@@ -41,16 +41,16 @@ export function replicaMovesOffStore(
   return held.flatMap((region) => {
     const fit = fitOf(region);
     const replica = fit?.fits.flatMap(({ replicas }) => replicas).find(({ id }) => id === from);
-    const own = fit && replica && ruleFitOf(fit, replica);
+    const replicaRuleFit = fit && replica && ruleFitOf(fit, replica);
     if (
-      !own ||
+      !replicaRuleFit ||
       fit.orphans.some(
-        (each) => !isStoreDead(each.id, imported) && meetsConstraints(each, own.rule.constraints),
+        (each) => !isStoreDead(each.id, imported) && meetsConstraints(each, replicaRuleFit.rule.constraints),
       )
     )
       return [];
-    const free = (): typeof stores => stores.filter(({ id }) => !replicaStoresOf(region).includes(id));
-    const targets = known.get(fit) ?? idsOf(storesToReplace(own, replica, free()));
+    const freeStores = (): typeof stores => stores.filter(({ id }) => !replicaStoresOf(region).includes(id));
+    const targets = known.get(fit) ?? idsOf(storesToReplace(replicaRuleFit, replica, freeStores()));
     known.set(fit, targets);
     return [{ region: region.id, targets, cost: storeLimitCostOfMove(region.mib) }];
   });
@@ -61,10 +61,12 @@ export function replicaMovesOffStore(
  * one learner.
  */
 function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly PlacementRule[])[] {
-  const own = labelledStore(store.id, imported);
-  const sets =
+  const leavingStore = labelledStore(store.id, imported);
+  const ruleSets =
     isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : distinctPlacementRuleSets(imported);
-  return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
+  return ruleSets.filter((rules) =>
+    rules.some(({ constraints }) => meetsConstraints(leavingStore, constraints)),
+  );
 }
 
 /** Returns a placement rule that cannot be satisfied without this store, and how many of the rule's replicas the other stores can take. */
@@ -72,12 +74,12 @@ export function ruleThatNeedsStore(
   store: Store,
   imported: ImportedCluster,
 ): { rule: PlacementRule; room: number } | undefined {
-  const own = labelledStore(store.id, imported);
-  const others = staying(imported).map(({ id }) => labelledStore(id, imported));
+  const leavingStore = labelledStore(store.id, imported);
+  const otherStores = stayingStores(imported).map(({ id }) => labelledStore(id, imported));
   for (const rules of ruleSetsFor(store, imported)) {
-    const slots = placeRegion(rules, others);
+    const slots = placeRegion(rules, otherStores);
     const rule = slots.find(
-      (slot) => slot.store === null && meetsConstraints(own, slot.rule.constraints),
+      (slot) => slot.store === null && meetsConstraints(leavingStore, slot.rule.constraints),
     )?.rule;
     if (rule !== undefined)
       return { rule, room: slots.filter((slot) => slot.rule === rule && slot.store !== null).length };
@@ -90,19 +92,21 @@ export function ruleThatNeedsStore(
  * replica stays in its zone.
  */
 export function likelyTargetStores(store: Store, imported: ImportedCluster): number[] {
-  const own = labelledStore(store.id, imported);
+  const leavingStore = labelledStore(store.id, imported);
   const rules = ruleSetsFor(store, imported)
     .flat()
-    .filter(({ constraints }) => meetsConstraints(own, constraints));
+    .filter(({ constraints }) => meetsConstraints(leavingStore, constraints));
   const stores = withRoom(imported);
   return sortedUnique(
     rules.flatMap(({ constraints, count, locationLabels: [widest = ''] = [] }) => {
-      const allowed = stores.filter((each) => meetsConstraints(each, constraints));
-      const placeOf = (each: typeof own): string => labelOf(each, widest).toLowerCase();
-      const near = allowed.filter((each) => placeOf(each) === placeOf(own));
-      const places = unique(allowed.map(placeOf));
+      const allowedStores = stores.filter((each) => meetsConstraints(each, constraints));
+      const locationOf = (each: typeof leavingStore): string => labelOf(each, widest).toLowerCase();
+      const nearbyStores = allowedStores.filter((each) => locationOf(each) === locationOf(leavingStore));
+      const places = unique(allowedStores.map(locationOf));
       return idsOf(
-        count > 1 && places.length === count && !places.includes('') && near.length > 0 ? near : allowed,
+        count > 1 && places.length === count && !places.includes('') && nearbyStores.length > 0
+          ? nearbyStores
+          : allowedStores,
       );
     }),
   );
@@ -117,11 +121,11 @@ export function minDrainTime(moves: readonly ReplicaMove[], imported: ImportedCl
     targets: group[0].targets,
     cost: sum(group, ({ cost }) => cost),
   }));
-  const sets = [
+  const targetSets = [
     sortedUnique(groups.flatMap(({ targets }) => targets)),
     ...groups.map(({ targets }) => targets),
   ];
-  return sets
+  return targetSets
     .map((stores) => {
       const cost = sum(groups, (group) =>
         group.targets.every((id) => stores.includes(id)) ? group.cost : 0,

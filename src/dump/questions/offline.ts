@@ -55,22 +55,25 @@ interface Departure {
 }
 
 function departureOf(store: Store, imported: ImportedCluster): Departure {
-  const held = imported.regions.filter((region) => replicaStoresOf(region).includes(store.id));
-  const doubt = isTiflash(store) && !imported.kinds.has('rules') ? false : missingRulesWarning(imported);
-  const knowsTargets = imported.whole.has('store') && doubt === false;
-  const moves = knowsTargets ? replicaMovesOffStore(store.id, held, imported) : [];
-  const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
+  const regionsOnStore = imported.regions.filter((region) => replicaStoresOf(region).includes(store.id));
+  const rulesWarning =
+    isTiflash(store) && !imported.kinds.has('rules') ? false : missingRulesWarning(imported);
+  const knowsTargets = imported.whole.has('store') && rulesWarning === false;
+  const moves = knowsTargets ? replicaMovesOffStore(store.id, regionsOnStore, imported) : [];
+  const stuckRegions = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
   const isGuessed = isTiflash(store) && !imported.hasRules;
   return {
     store,
-    held,
+    held: regionsOnStore,
     knowsTargets,
     moves,
-    stuck,
+    stuck: stuckRegions,
     isGuessed,
-    replicas: store.replicas || held.length,
-    open: doubt || (isGuessed && (held.length === 0 || stuck.length > 0) && ['doubt.tiflash']),
-    about: { stores: [store.id], regions: idsOf(held), symptom: 'offline' },
+    replicas: store.replicas || regionsOnStore.length,
+    open:
+      rulesWarning ||
+      (isGuessed && (regionsOnStore.length === 0 || stuckRegions.length > 0) && ['doubt.tiflash']),
+    about: { stores: [store.id], regions: idsOf(regionsOnStore), symptom: 'offline' },
   };
 }
 
@@ -78,16 +81,16 @@ function departureOf(store: Store, imported: ImportedCluster): Departure {
 function blockage(departure: Departure, imported: ImportedCluster): ClusterFact | null {
   const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
-  const unled = idsOf(held.filter((region) => !isRegionServing(region, imported)));
+  const unservedRegions = idsOf(held.filter((region) => !isRegionServing(region, imported)));
   const canElect = held.every((region) => hasMajority(region, imported));
-  if (unled.length > 0)
+  if (unservedRegions.length > 0)
     return makeFact(
       'broken',
-      ['offline.no-leader', id, unled],
+      ['offline.no-leader', id, unservedRegions],
       [canElect && ['pd.restarted'], (!canElect || !imported.whole.has('store')) && ['region.recover']],
       {
         ...about,
-        regions: unled,
+        regions: unservedRegions,
       },
     );
   const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, imported);
@@ -118,13 +121,13 @@ function progress(
   const pace = paceOf(store, imported);
   if (open !== false && pace[0] === 'offline.again')
     return makeFact('unknown', ['offline.unknown', id], [open, pace], about);
-  const isCounted = !imported.whole.has('region') && held.length < replicas;
-  const targets = knowsTargets && isCounted ? likelyTargetStores(store, imported) : null;
+  const usesStoreCount = !imported.whole.has('region') && held.length < replicas;
+  const targets = knowsTargets && usesStoreCount ? likelyTargetStores(store, imported) : null;
   if (targets?.length === 0 && pace[0] !== 'offline.rate')
     return makeFact('broken', ['offline.full', id], [], about);
   const meanMib = (store.replicaMib ?? Infinity) / replicas;
-  const all = targets === null ? moves : [{ targets, cost: replicas * storeLimitCostOfMove(meanMib) }];
-  const removals = isCounted
+  const allMoves = targets === null ? moves : [{ targets, cost: replicas * storeLimitCostOfMove(meanMib) }];
+  const removals = usesStoreCount
     ? replicas * storeLimitCostOfRemoval(meanMib, isStoreDown(store, imported))
     : sum(held, ({ mib }) => storeLimitCostOfRemoval(mib, isStoreDown(store, imported)));
   return makeFact(
@@ -132,7 +135,7 @@ function progress(
     ['offline.left', id, replicas, store.replicaMib, store.leaders],
     [
       !isStoreDead(id, imported) && ['offline.keep-running'],
-      ...timeLeft(store, all, removals, isCounted, imported),
+      ...timeLeft(store, allMoves, removals, usesStoreCount, imported),
       exampleMove(id, moves, imported),
       store.sendingSnapshots > 0 && ['offline.sending', store.sendingSnapshots],
       pace,
@@ -145,24 +148,26 @@ function progress(
 function exampleMove(from: number, moves: Departure['moves'], imported: ImportedCluster): Sentence | false {
   const first = moves.find(({ targets }) => targets.length > 0);
   if (first === undefined) return false;
-  const near = first.targets.find((target) => zoneOfStore(target, imported) === zoneOfStore(from, imported));
-  return ['offline.target', first.region, near ?? first.targets[0] ?? 0];
+  const sameZoneTarget = first.targets.find(
+    (target) => zoneOfStore(target, imported) === zoneOfStore(from, imported),
+  );
+  return ['offline.target', first.region, sameZoneTarget ?? first.targets[0] ?? 0];
 }
 
 /** Returns why a store cannot be emptied, as far as the list of stores alone shows; false if it shows no reason. */
 function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
   const { id } = store;
-  const needed = ruleThatNeedsStore(store, imported);
-  if (needed === undefined) return false;
-  const { rule, room } = needed;
+  const ruleNeedingStore = ruleThatNeedsStore(store, imported);
+  if (ruleNeedingStore === undefined) return false;
+  const { rule, room } = ruleNeedingStore;
   if (isTiflash(store)) return ['offline.tiflash', id];
   if (imported.hasRules || !isDefaultRule(rule))
     return ['offline.rule', id, ruleName(rule), rule.count, room];
-  const up = imported.tikv.filter((each) => mayReceiveReplicas(each, imported)).length;
-  if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
+  const receivingStoreCount = imported.tikv.filter((each) => mayReceiveReplicas(each, imported)).length;
+  if (receivingStoreCount < rule.count) return ['offline.few-stores', id, receivingStoreCount, rule.count];
   // Skip this general explanation if the store's Regions were pasted, since they give a more exact one.
-  const isListed = imported.regions.some((region) => replicaStoresOf(region).includes(id));
-  return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
+  const hasListedReplica = imported.regions.some((region) => replicaStoresOf(region).includes(id));
+  return !hasListedReplica && ['offline.isolation', id, rule.isolationLevel ?? ''];
 }
 
 /**
@@ -179,28 +184,32 @@ function timeLeft(
   const { storeLimits, settings } = imported;
   const { ms, stores, perMinute } = minDrainTime(moves, imported);
   const { removePeer = LIFTED_STORE_LIMIT } = storeLimits.get(id) ?? {};
-  const ownMs = minMoveMsUnderStoreLimits(removals, [removePeer]);
-  if (Math.max(ms, ownMs) === 0 || !settings.usesStoreLimits) return [];
+  const removalMinMs = minMoveMsUnderStoreLimits(removals, [removePeer]);
+  if (Math.max(ms, removalMinMs) === 0 || !settings.usesStoreLimits) return [];
   return [
-    ownMs > ms ? ['offline.own-limit', ownMs, id, removePeer] : ['offline.least', ms, stores, perMinute],
-    ownMs <= ms &&
+    removalMinMs > ms
+      ? ['offline.own-limit', removalMinMs, id, removePeer]
+      : ['offline.least', ms, stores, perMinute],
+    removalMinMs <= ms &&
       stores.some((target) => storeLimits.get(target)?.isPasted === false) && ['offline.usual-limit'],
     isCounted && ['offline.by-count'],
   ];
 }
 
 function paceOf(store: Store, imported: ImportedCluster): Sentence {
-  const age = ({ heartbeatMs }: Store): number =>
+  const heartbeatAgeOf = ({ heartbeatMs }: Store): number =>
     heartbeatMs === null ? 0 : (store.heartbeatMs ?? 0) - heartbeatMs;
   const first = maxBy(
     filterByNonNullFields(imported.reports, 'replicas').filter(
       ({ id, state }) => id === store.id && state === 'Offline',
     ),
-    age,
+    heartbeatAgeOf,
   );
   if (first === undefined || store.replicas === null) return ['offline.again'];
-  const moved = first.replicas - store.replicas;
-  const ms = age(first);
-  if (ms < MINUTE) return ['offline.again'];
-  return moved > 0 ? ['offline.rate', moved, ms, (ms * store.replicas) / moved] : ['offline.still', ms];
+  const movedReplicas = first.replicas - store.replicas;
+  const elapsedMs = heartbeatAgeOf(first);
+  if (elapsedMs < MINUTE) return ['offline.again'];
+  return movedReplicas > 0
+    ? ['offline.rate', movedReplicas, elapsedMs, (elapsedMs * store.replicas) / movedReplicas]
+    : ['offline.still', elapsedMs];
 }

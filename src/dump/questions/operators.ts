@@ -5,25 +5,32 @@ import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact, ConditionalList } from './fact.ts';
 
-const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
+const FACT_STATE_BY_END = {
+  timeout: 'broken',
+  'given-up': 'note',
+  running: 'note',
+  finished: 'fine',
+} as const;
 
 /** Returns facts on PD's operators, grouped by what they do and the step that they have reached. */
 export function pdOperatorFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
-  const all = withMergesPaired(lastAttempts(imported.operators));
+  const allOperators = withMergesPaired(lastAttempts(imported.operators));
   const isMerging = (each: PdOperator): boolean =>
     isMerge(each) && (each.end === 'running' || mayHaveMerged(each));
-  const finished = new Map(
-    all.filter(({ end }) => end === 'finished').map(({ name, region, atMs }) => [`${name} ${region}`, atMs]),
+  const finishTimes = new Map(
+    allOperators
+      .filter(({ end }) => end === 'finished')
+      .map(({ name, region, atMs }) => [`${name} ${region}`, atMs]),
   );
   const isRedone = ({ name, region, atMs }: PdOperator): boolean =>
-    (finished.get(`${name} ${region}`) ?? 0) > (atMs ?? Infinity);
+    (finishTimes.get(`${name} ${region}`) ?? 0) > (atMs ?? Infinity);
   const groups = groupBy(
-    all.filter((each) => !isMerging(each)),
+    allOperators.filter((each) => !isMerging(each)),
     (each) => `${each.name} ${each.end} ${isRedone(each)} ${stepOf(each)}`,
   );
   // A merge consists of two operators, and the target's only waits, so keep the one with more steps.
   const merges = maxByPerKey(
-    all.filter(isMerging),
+    allOperators.filter(isMerging),
     (each) => stepOf(each, -1),
     ({ steps }) => steps.length,
   );
@@ -32,13 +39,13 @@ export function pdOperatorFacts(imported: ImportedCluster): ConditionalList<Clus
       .sort((a, b) => b.length - a.length)
       .map((group) => {
         const atMs = maxBy(group, (each) => each.atMs ?? Infinity)?.atMs ?? null;
-        const found = ofGroup(group);
+        const groupFact = ofGroup(group);
         return group[0].end === 'finished'
-          ? found
-          : adjustFactForLogAge(found, atMs, imported, group.every(isRedone) ? 'over' : null);
+          ? groupFact
+          : adjustFactForLogAge(groupFact, atMs, imported, group.every(isRedone) ? 'over' : null);
       }),
     ...merges.map((each) => adjustFactForLogAge(ofMerge(each), each.atMs, imported)),
-    all.length === 0 && imported.whole.has('operator') && makeFact('fine', ['operator.none']),
+    allOperators.length === 0 && imported.whole.has('operator') && makeFact('fine', ['operator.none']),
   ];
 }
 
@@ -83,15 +90,20 @@ function mayHaveMerged(operator: PdOperator): boolean {
 /** Of the operators of each merge, keeps only those that show the merge's current state. */
 function withMergesPaired(all: readonly PdOperator[]): PdOperator[] {
   const merges = [...groupBy(all.filter(isMerge), (each) => stepOf(each, -1)).values()].flatMap((group) => {
-    const ended = group.filter(({ end }) => end !== 'running');
-    const running = group.filter(
-      (each) => each.end === 'running' && ended.every((other) => timeOf(other) <= timeOf(each)),
+    const endedOperators = group.filter(({ end }) => end !== 'running');
+    const runningOperators = group.filter(
+      (each) => each.end === 'running' && endedOperators.every((other) => timeOf(other) <= timeOf(each)),
     );
-    const finished = ended.findLast(({ end }) => end === 'finished');
-    if (finished !== undefined && running.length === 0) return [finished];
-    const open = [...ended.filter(({ end }) => end === 'timeout'), ...running];
-    if (open.length > 0) return open;
-    return ended.every(mayHaveMerged) ? ended : ended.filter((each) => !mayHaveMerged(each));
+    const lastFinished = endedOperators.findLast(({ end }) => end === 'finished');
+    if (lastFinished !== undefined && runningOperators.length === 0) return [lastFinished];
+    const unfinishedOperators = [
+      ...endedOperators.filter(({ end }) => end === 'timeout'),
+      ...runningOperators,
+    ];
+    if (unfinishedOperators.length > 0) return unfinishedOperators;
+    return endedOperators.every(mayHaveMerged)
+      ? endedOperators
+      : endedOperators.filter((each) => !mayHaveMerged(each));
   });
   return [...all.filter((each) => !isMerge(each)), ...merges];
 }
@@ -111,17 +123,22 @@ function ofGroup(group: readonly [PdOperator, ...PdOperator[]]): ClusterFact {
   const regions = sortedUnique(group.map(({ region }) => region));
   const takesMs = maxBy(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
   const last = stepOf(first, -1);
-  const kept = end === 'timeout' && name.includes('offline') && last.startsWith('remove') ? storeIn(last) : 0;
+  const unremovedStore =
+    end === 'timeout' && name.includes('offline') && last.startsWith('remove') ? storeIn(last) : 0;
   return makeFact(
-    STATE[end],
+    FACT_STATE_BY_END[end],
     [`operator.${end}`, name, regions, step],
     [
       takesMs !== null && ['operator.took', takesMs, group.length],
-      kept > 0 && ['operator.keeps', kept],
+      unremovedStore > 0 && ['operator.keeps', unremovedStore],
       end === 'timeout' && step.startsWith('add ') && ['operator.snapshot', store],
       end === 'running' && step.startsWith('transfer leader') && ['operator.transfer', store],
     ],
-    { regions, stores: unique([store, kept]).filter(Boolean), ...(kept > 0 ? { symptom: 'offline' } : {}) },
+    {
+      regions,
+      stores: unique([store, unremovedStore]).filter(Boolean),
+      ...(unremovedStore > 0 ? { symptom: 'offline' } : {}),
+    },
   );
 }
 
@@ -129,8 +146,8 @@ function ofMerge(operator: PdOperator): ClusterFact {
   const { source, target } = mergedRegions(operator);
   if (operator.end !== 'running')
     return makeFact('unknown', ['merge.source-ended', source, target], [], { regions: [source, target] });
-  const moves = operator.steps.filter((step) => step.startsWith('add ')).length;
-  return makeFact('note', ['merge.operator', source, target, moves], [], {
+  const addStepCount = operator.steps.filter((step) => step.startsWith('add ')).length;
+  return makeFact('note', ['merge.operator', source, target, addStepCount], [], {
     regions: [source, target],
     symptom: 'merges',
   });

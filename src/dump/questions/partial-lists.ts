@@ -11,26 +11,27 @@ export const DESCRIBED_REGIONS_MAX = 3;
 
 /** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */
 export function partialRegionListFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
-  const known = new Set(idsOf(imported.regions));
-  const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
+  const knownRegionIds = new Set(idsOf(imported.regions));
+  const unlistedRegions = [...imported.details.values()].filter(({ id }) => !knownRegionIds.has(id));
   const { regions, whole } = imported;
   if (whole.has('region')) return [];
   return [
     ...(regions.length <= DESCRIBED_REGIONS_MAX
       ? regions.map((region) => described(region, imported))
       : [summed(regions, ['listed.some', regions.length])]),
-    ...withoutReplicas(alone),
+    ...withoutReplicas(unlistedRegions),
   ];
 }
 
 /** Returns a note that all pasted stores are Up, if they are only some of the cluster's stores. */
 export function partialStoreListFact({ stores, whole }: ImportedCluster): ClusterFact | false {
-  const all = [...stores.values()];
-  const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
+  const allStores = [...stores.values()];
+  const areUp =
+    allStores.length > 1 && allStores.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
   return (
     !whole.has('store') &&
     areUp &&
-    makeFact('note', ['listed.stores', all.length], [], { stores: idsOf(all) })
+    makeFact('note', ['listed.stores', allStores.length], [], { stores: idsOf(allStores) })
   );
 }
 
@@ -40,7 +41,7 @@ function described(
 ): ClusterFact {
   const [first, last] = [start, end].map((key) => parseTableKey(decodeHexKey(key ?? '')));
   // A Region that ends where a table begins holds no data of that table.
-  const through = last && first ? last.table - Number(last.rest === '') : null;
+  const lastTableId = last && first ? last.table - Number(last.rest === '') : null;
   const isLarge = mib > 4 * settings.splitMib;
   return makeFact(
     isLarge ? 'risk' : 'note',
@@ -49,7 +50,7 @@ function described(
       mib > 0 && ['region.size', mib, keys],
       isLarge && ['region.large', settings.splitMib],
       table === undefined
-        ? !!first && ['region.table-id', first.table, through === first.table]
+        ? !!first && ['region.table-id', first.table, lastTableId === first.table]
         : ['region.table', table],
     ],
     { regions: [id], stores: [...voters, ...learners] },
@@ -57,19 +58,19 @@ function described(
 }
 
 function summed(details: readonly PartialRegionInfo[], says: Sentence): ClusterFact {
-  const sized = details.filter(({ mib = 0 }) => mib > 0);
-  const largest = maxBy(sized, ({ mib = 0 }) => mib);
-  const empty = sized.filter(({ mib }) => mib === 1).length;
-  const led = details.filter(({ leader = 0, lacks }) => leader > 0 && !lacks?.leader);
+  const sizedRegions = details.filter(({ mib = 0 }) => mib > 0);
+  const largestRegion = maxBy(sizedRegions, ({ mib = 0 }) => mib);
+  const emptyCount = sizedRegions.filter(({ mib }) => mib === 1).length;
+  const regionsWithLeader = details.filter(({ leader = 0, lacks }) => leader > 0 && !lacks?.leader);
   const [store, most] =
-    maxBy([...groupBy(led, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
+    maxBy([...groupBy(regionsWithLeader, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
   return makeFact('note', says, [
-    largest !== undefined && [
+    largestRegion !== undefined && [
       'listed.sizes',
-      sum(sized, ({ mib = 0 }) => mib),
-      empty,
-      largest.id,
-      largest.mib ?? 0,
+      sum(sizedRegions, ({ mib = 0 }) => mib),
+      emptyCount,
+      largestRegion.id,
+      largestRegion.mib ?? 0,
     ],
     store !== undefined && most !== undefined && ['listed.leaders', store, most.length],
   ]);
@@ -77,13 +78,13 @@ function summed(details: readonly PartialRegionInfo[], says: Sentence): ClusterF
 
 function withoutReplicas(details: readonly PartialRegionInfo[]): ConditionalList<ClusterFact> {
   if (details.length === 0) return [];
-  const unwell = (['down', 'pending'] as const).map((state) => {
+  const unhealthyPeerFacts = (['down', 'pending'] as const).map((state) => {
     const regions = idsOf(details.filter((each) => each[state]?.length));
     const stores = sortedUnique(details.flatMap((each) => each[state] ?? []));
     return regions.length > 0 && makeFact('risk', [`region.${state}`, regions, stores]);
   });
   return [
-    ...unwell,
+    ...unhealthyPeerFacts,
     summed(details, ['listed.regions', details.length]),
     makeFact('unknown', ['listed.replicas']),
   ];
@@ -92,15 +93,15 @@ function withoutReplicas(details: readonly PartialRegionInfo[]): ConditionalList
 /** Returns a sentence for each thing that the analysis assumes because the pasted texts leave it out. */
 export function describeImportAssumptions(imported: ImportedCluster): Sentence[] {
   const stores = [...imported.stores.values()];
-  const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>
+  const isLacking = (what: 'leader' | 'roles' | 'health'): boolean =>
     imported.regions.some(({ lacks }) => lacks?.[what]);
-  const said = new Map(imported.assumed.map((sentence) => [sentence[0], sentence]));
-  if (imported.whole.has('store')) said.delete('assumed.scale-out');
+  const assumptionsById = new Map(imported.assumed.map((sentence) => [sentence[0], sentence]));
+  if (imported.whole.has('store')) assumptionsById.delete('assumed.scale-out');
   return withoutFalse<Sentence>([
-    ...said.values(),
+    ...assumptionsById.values(),
     stores.some(({ lacks }) => lacks?.id) && !imported.isInvented && ['assumed.numbers'],
     stores.some(({ lacks }) => lacks?.state) && !imported.isInvented && ['assumed.up'],
-    lacking('roles') && ['assumed.voters'],
-    (lacking('leader') || lacking('health')) && ['assumed.healthy', lacking('leader')],
+    isLacking('roles') && ['assumed.voters'],
+    (isLacking('leader') || isLacking('health')) && ['assumed.healthy', isLacking('leader')],
   ]);
 }

@@ -17,13 +17,13 @@ const LISTED_MAX = 6;
 
 /** Returns facts on what the placement rules ask for, and on whether the stores and Regions satisfy them. */
 export function placementFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
-  const doubt = missingRulesWarning(imported);
-  const isRead = imported.kinds.has('rules');
+  const rulesWarning = missingRulesWarning(imported);
+  const hasPastedRules = imported.kinds.has('rules');
   return [
-    doubt !== false && makeFact('unknown', ['rules.withheld'], [doubt]),
-    isRead && (imported.settings.usesRules ? asked(imported) : makeFact('note', ['rules.off'])),
-    ...(doubt === false && imported.hasRules && imported.whole.has('store') ? unmet(imported) : []),
-    ...(doubt === false ? misfits(imported) : []),
+    rulesWarning !== false && makeFact('unknown', ['rules.withheld'], [rulesWarning]),
+    hasPastedRules && (imported.settings.usesRules ? asked(imported) : makeFact('note', ['rules.off'])),
+    ...(rulesWarning === false && imported.hasRules && imported.whole.has('store') ? unmet(imported) : []),
+    ...(rulesWarning === false ? misfits(imported) : []),
     ...policies(imported),
     drAutoSyncFact(imported),
     limits(imported),
@@ -35,27 +35,27 @@ export function placementFacts(imported: ImportedCluster): ConditionalList<Clust
  * once.
  */
 function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): ClusterFact {
-  const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
-  const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
-  const alike = [...groupBy(inForce, ruleShapeKey).values()];
-  const overridden = rules.filter((rule) => pasted.has(rule)).length - inForce.length;
+  const pastedRules = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
+  const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pastedRules.has(rule));
+  const sameShapeRules = [...groupBy(inForce, ruleShapeKey).values()];
+  const overriddenCount = rules.filter((rule) => pastedRules.has(rule)).length - inForce.length;
   return makeFact(
     'note',
-    ['rules.read', inForce.length, overridden, hasRules],
+    ['rules.read', inForce.length, overriddenCount, hasRules],
     [
-      ...alike.slice(0, LISTED_MAX).map(([rule, ...others]) => describe(rule, others.length)),
-      alike.length > LISTED_MAX && ['more', alike.length - LISTED_MAX],
+      ...sameShapeRules.slice(0, LISTED_MAX).map(([rule, ...others]) => describe(rule, others.length)),
+      sameShapeRules.length > LISTED_MAX && ['more', sameShapeRules.length - LISTED_MAX],
     ],
   );
 }
 
 function describe(rule: PlacementRule, others: number): Sentence {
   const { count, role, constraints = [], isolationLevel = '', startKey = '', endKey = '' } = rule;
-  const where = constraints
+  const constraintsText = constraints
     .map(({ key, op, values = [] }) => `${key} ${op}${values.length === 0 ? '' : ` (${values.join(', ')})`}`)
     .join(', ');
-  const isEverywhere = startKey === '' && endKey === '';
-  return ['rules.asks', ruleName(rule), others, count, role, where, isolationLevel, isEverywhere];
+  const coversAllKeys = startKey === '' && endKey === '';
+  return ['rules.asks', ruleName(rule), others, count, role, constraintsText, isolationLevel, coversAllKeys];
 }
 
 /** Returns facts on rules for which there are too few stores, even if every store that is not leaving is alive. */
@@ -64,8 +64,8 @@ function unmet(imported: ImportedCluster): ClusterFact[] {
     .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
     .map(({ id }) => labelledStore(id, imported));
   return distinctPlacementRuleSets(imported).flatMap((rules) => {
-    const empty = placeRegion(rules, stores).filter(({ store }) => store === null);
-    return [...groupBy(empty, ({ rule }) => rule)].map(([rule, { length }]) =>
+    const unplacedReplicas = placeRegion(rules, stores).filter(({ store }) => store === null);
+    return [...groupBy(unplacedReplicas, ({ rule }) => rule)].map(([rule, { length }]) =>
       makeFact('risk', ['rules.unmet', ruleName(rule), rule.count, rule.count - length], [['rules.needs']]),
     );
   });
@@ -81,8 +81,8 @@ function misfits(imported: ImportedCluster): ConditionalList<ClusterFact> {
       !region.lacks?.leader &&
       hasMajority(region, imported);
     // If no rules were pasted, only a surplus replica is worth reporting.
-    const matters = imported.hasRules || replicaStoresOf(region).length > imported.settings.maxReplicas;
-    const fit = isSettled && matters ? fitOf(region) : null;
+    const needsFitCheck = imported.hasRules || replicaStoresOf(region).length > imported.settings.maxReplicas;
+    const fit = isSettled && needsFitCheck ? fitOf(region) : null;
     return fit === null
       ? []
       : [{ id: region.id, fit, broken: fit.fits.find((each) => !isRuleSatisfied(each)) }];
@@ -91,7 +91,9 @@ function misfits(imported: ImportedCluster): ConditionalList<ClusterFact> {
     fits.filter(({ broken }) => imported.hasRules && broken !== undefined),
     ({ broken }) => broken && `${ruleShapeKey(broken.rule)} ${broken.replicas.length < broken.rule.count}`,
   );
-  const extra = idsOf(fits.filter(({ fit, broken }) => broken === undefined && fit.orphans.length > 0));
+  const regionsWithOrphans = idsOf(
+    fits.filter(({ fit, broken }) => broken === undefined && fit.orphans.length > 0),
+  );
   const isKnown = imported.hasRules || imported.config.has('max-replicas') || imported.whole.has('region');
   return [
     ...[...byRule.values()].map((group) => {
@@ -102,11 +104,13 @@ function misfits(imported: ImportedCluster): ConditionalList<ClusterFact> {
       const says = replicas.length < rule.count ? 'rules.missing' : 'rules.role';
       return makeFact('risk', [says, regions, rule.count, rule.role], [['rules.repair']], { regions });
     }),
-    isKnown && extra.length > 0 && makeFact('note', ['rules.extra', extra], [], { regions: extra }),
+    isKnown &&
+      regionsWithOrphans.length > 0 &&
+      makeFact('note', ['rules.extra', regionsWithOrphans], [], { regions: regionsWithOrphans }),
     imported.hasRules &&
       imported.whole.has('region') &&
       fits.length === imported.regions.length &&
-      byRule.size + extra.length === 0 &&
+      byRule.size + regionsWithOrphans.length === 0 &&
       makeFact('fine', ['all.fit', fits.length]),
   ];
 }

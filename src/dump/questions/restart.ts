@@ -7,37 +7,37 @@ import type { ClusterFact, ConditionalList } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** TiKV's default cdc.incremental-scan-concurrency. `MIB_PER_S` is the default cdc.incremental-scan-speed-limit. */
-const SCANS = 6;
+const SCAN_CONCURRENCY = 6;
 const MIB_PER_S = 128;
 
 /** Returns facts on how long checkpoints stall after a store restarts, since each Region that the store leads is scanned again. */
 export function restartScanFacts(imported: ImportedCluster): ConditionalList<ClusterFact> {
   const scans = [...logLinesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
-    const ms = parseDurationMs(fields['takes']);
-    return ms === null ? [] : [{ id, ms }];
+    const tookMs = parseDurationMs(fields['takes']);
+    return tookMs === null ? [] : [{ id, ms: tookMs }];
   });
-  const slowest = maxBy(scans, ({ ms }) => ms);
+  const slowestScan = maxBy(scans, ({ ms }) => ms);
   const store = maxBy(
     filterByNonNullFields(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
     ({ leaders }) => leaders,
   );
   const regions = idsOf(scans);
   return [
-    slowest !== undefined &&
+    slowestScan !== undefined &&
       makeFact(
         'note',
-        ['restart.scanned', regions, slowest.ms],
-        [['restart.queue', SCANS], store === undefined && ['restart.total']],
+        ['restart.scanned', regions, slowestScan.ms],
+        [['restart.queue', SCAN_CONCURRENCY], store === undefined && ['restart.total']],
         { regions, symptom: 'scans' },
       ),
     store !== undefined &&
       scans.length + imported.changefeeds.length > 0 &&
       makeFact(
         'note',
-        ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCANS) * SECOND],
+        ['restart.rounds', store.id, store.leaders, Math.ceil(store.leaders / SCAN_CONCURRENCY) * SECOND],
         [
           lacksManyLeaders(imported) && ['pd.undercounted'],
-          slowest === undefined && ['restart.queue', SCANS],
+          slowestScan === undefined && ['restart.queue', SCAN_CONCURRENCY],
           store.leaderMib !== null && [
             'restart.bytes',
             store.leaderMib,

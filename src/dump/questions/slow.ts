@@ -8,16 +8,16 @@ import type { ClusterFact } from './fact.ts';
 /** The slow score from which PD considers a store slow. */
 export const SLOW_SCORE = 80;
 /** A store that needs longer than this per log entry is considered stalled: no healthy store does. */
-const STALLED_MS = 10;
+const STALL_THRESHOLD_MS = 10;
 
 /** Returns facts on stores that report being slow, by their slow score or in their log. */
 export function slowStoreFacts(imported: ImportedCluster): ClusterFact[] {
   const polls = logLinesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
-    const found = /store (\d+)\].* (\d+) entries/.exec(message);
-    const ms = parseDurationMs(fields['takes']);
-    return found === null || ms === null
+    const messageMatch = /store (\d+)\].* (\d+) entries/.exec(message);
+    const tookMs = parseDurationMs(fields['takes']);
+    return messageMatch === null || tookMs === null
       ? []
-      : [{ id: Number(found[1]), entries: Number(found[2]), ms, atMs }];
+      : [{ id: Number(messageMatch[1]), entries: Number(messageMatch[2]), ms: tookMs, atMs }];
   });
   return [
     ...maxByPerKey(
@@ -27,7 +27,7 @@ export function slowStoreFacts(imported: ImportedCluster): ClusterFact[] {
     ).map(({ id, entries, ms, atMs }) =>
       makeFact(
         'risk',
-        [ms > entries * STALLED_MS ? 'slow.stalled' : 'slow.busy', id, ms, entries],
+        [ms > entries * STALL_THRESHOLD_MS ? 'slow.stalled' : 'slow.busy', id, ms, entries],
         [['slow.everybody'], atMs !== null && ['slow.look', atMs]],
         { stores: [id], symptom: 'slow' },
       ),

@@ -8,7 +8,7 @@ export function topologyFileFacts(imported: ImportedCluster): ConditionalList<Cl
   const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;
   const { maxReplicas, locationLabels } = settings;
   const voters = regions[0]?.voters.length ?? 0;
-  const unlabelled = locationLabels.filter(
+  const unsetLabels = locationLabels.filter(
     (label) => label !== '' && tikv.every(({ labels }) => !labels.has(label)),
   );
   return [
@@ -19,6 +19,6 @@ export function topologyFileFacts(imported: ImportedCluster): ConditionalList<Cl
       zones.size > 1 &&
       !locationLabels.includes(zoneLabel) &&
       makeFact(tikv.length > maxReplicas ? 'risk' : 'note', ['layout.unused', zoneLabel]),
-    unlabelled.length > 0 && makeFact('note', ['layout.unlabelled', unlabelled.join(', ')]),
+    unsetLabels.length > 0 && makeFact('note', ['layout.unlabelled', unsetLabels.join(', ')]),
   ];
 }

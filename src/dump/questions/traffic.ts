@@ -19,32 +19,32 @@ export function trafficFacts(imported: ImportedCluster, usdPerGb: number): Condi
     const rates = imported.heat.filter(({ of, regions }) => of === 'write' && regions === null);
     return [rates.length > 0 && rates.every(({ bytes }) => bytes === 0) && noWrites];
   }
-  const written = imported.regions
+  const writtenRegions = imported.regions
     .filter((region) => region.written > 0 && region.leader !== 0)
     .sort((a, b) => b.written - a.written);
-  if (written.length === 0) return [noWrites];
-  const sent = new Map<string, number>();
-  for (const region of written) {
+  if (writtenRegions.length === 0) return [noWrites];
+  const sentBytesByZone = new Map<string, number>();
+  for (const region of writtenRegions) {
     const from = zoneOfStore(region.leader, imported);
     for (const store of replicaStoresOf(region)) {
       const to = zoneOfStore(store, imported);
       if (from !== to && from !== '' && to !== '' && !isStoreDead(store, imported))
-        addCount(sent, from, region.written);
+        addCount(sentBytesByZone, from, region.written);
     }
   }
-  const senders = [...sent].sort(([, a], [, b]) => b - a);
-  const crossing = sum(senders, ([, bytes]) => bytes);
+  const senders = [...sentBytesByZone].sort(([, a], [, b]) => b - a);
+  const crossZoneBytes = sum(senders, ([, bytes]) => bytes);
   return [
     makeFact(
       'note',
-      ['all.traffic', crossing, sum(written, (region) => region.written)],
+      ['all.traffic', crossZoneBytes, sum(writtenRegions, (region) => region.written)],
       [
-        ['traffic.price', (crossing / 1e9) * MINUTES_A_MONTH * usdPerGb, usdPerGb],
+        ['traffic.price', (crossZoneBytes / 1e9) * MINUTES_A_MONTH * usdPerGb, usdPerGb],
         ...senders.slice(0, SENDERS_MAX).map((sender): Sentence => ['traffic.from', ...sender]),
         ['traffic.logical'],
         lacksManyLeaders(imported) && ['pd.undercounted'],
       ],
-      { regions: idsOf(written), symptom: 'traffic' },
+      { regions: idsOf(writtenRegions), symptom: 'traffic' },
     ),
   ];
 }

@@ -27,10 +27,10 @@ const STANDS_ALONE = /^(?:pd\.|region\.check$|all\.healthy$|leaders\.schedulers$
  */
 function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedCluster): number[] {
   if (isInvented) return [];
-  const unlisted = whole.has('store')
+  const unlistedStores = whole.has('store')
     ? []
     : regions.flatMap(({ lacks, voters }) => (lacks?.health ? voters.filter((id) => !stores.has(id)) : []));
-  return sortedUnique([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
+  return sortedUnique([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlistedStores]);
 }
 
 /**
@@ -42,10 +42,10 @@ export function downgradeUnprovenFacts(
   topic: string,
   imported: ImportedCluster,
 ): ClusterFact[] {
-  const fields = RESTS_ON[topic];
-  if (fields === undefined || facts.every(({ state }) => state !== 'fine')) return facts;
+  const fieldPattern = RESTS_ON[topic];
+  if (fieldPattern === undefined || facts.every(({ state }) => state !== 'fine')) return facts;
   const unread = unique(imported.readings.flatMap(({ unreadFields }) => [...unreadFields])).filter((name) =>
-    fields.test(name),
+    fieldPattern.test(name),
   );
   const countsLiving = ['loss', 'leaders', 'plan'].includes(topic);
   const stores = countsLiving ? unknownStores(imported) : [];

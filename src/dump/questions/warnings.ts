@@ -10,26 +10,26 @@ import type { ClusterFact } from './fact.ts';
  */
 export function logWarningFacts({ readings }: ImportedCluster): ClusterFact[] {
   // The same log may have been pasted twice.
-  const all = maxByPerKey(
+  const allWarnings = maxByPerKey(
     readings.flatMap((reading) => [...reading.warnings.values()]),
     ({ isError, message, count, firstMs, lastMs }) => [isError, message, count, firstMs, lastMs].join(),
     () => 0,
   );
-  return [...groupBy(all, ({ isError, message }) => `${isError} ${message}`).values()]
+  return [...groupBy(allWarnings, ({ isError, message }) => `${isError} ${message}`).values()]
     .map((group) => ({ group, count: sum(group, ({ count }) => count) }))
     .sort((a, b) => b.count - a.count)
     .map(({ group, count }) => {
       const [{ isError, message }] = group;
-      const of = <T>(pick: (each: LogWarning) => Iterable<T>): T[] =>
+      const collect = <T>(pick: (each: LogWarning) => Iterable<T>): T[] =>
         unique(group.flatMap((each) => [...pick(each)]));
       const times = sortedUnique(
-        of(({ firstMs, lastMs }) => (firstMs === null ? [] : [firstMs, lastMs ?? firstMs])),
+        collect(({ firstMs, lastMs }) => (firstMs === null ? [] : [firstMs, lastMs ?? firstMs])),
       );
       const [regions, stores] = [
-        sortedUnique(of((each) => each.regions)),
-        sortedUnique(of((each) => each.stores)),
+        sortedUnique(collect((each) => each.regions)),
+        sortedUnique(collect((each) => each.stores)),
       ];
-      const [changefeeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
+      const [changefeeds, codes] = [collect((each) => each.changefeeds), collect((each) => each.codes)];
       return makeFact(
         isError ? 'risk' : 'note',
         ['log.count', count, isError, message],

@@ -21,10 +21,10 @@ export const cellFormatsOf = (names: Partial<Record<CellFormat, string>>): CellF
 /** Matches a key that was masked or shortened: by people, or by PD, which prints a question mark with redact-info-log. */
 export const MASKED_KEY = /^\?$|xxx|yyy|\*|\.{3}|…/i;
 /** Matches a size such as `446.8GiB`, `537 GB`, or a number of bytes. */
-const SIZE = /^(.*\d) *(?:([KMGTPE])(I)?)?(B)?$/i;
-const NUMERIC: readonly CellFormat[] = ['id', 'count', 'number', 'size'];
+const SIZE_PATTERN = /^(.*\d) *(?:([KMGTPE])(I)?)?(B)?$/i;
+const NUMERIC_FORMATS: readonly CellFormat[] = ['id', 'count', 'number', 'size'];
 /** The formats for which an empty cell is an error. In other formats, an empty cell only means that there is no value. */
-const NEEDED: readonly CellFormat[] = ['id', 'flag', 'state', 'peer-state'];
+const REQUIRED_FORMATS: readonly CellFormat[] = ['id', 'flag', 'state', 'peer-state'];
 const STATE = new RegExp(`^(?:${STORE_STATES.join('|')})$`, 'i');
 
 /**
@@ -61,9 +61,12 @@ export function parseTableCellsInPlace(
   for (const [i, row] of rows.entries())
     for (const [name, form] of forms) {
       const rawValue = row[name];
-      if (rawValue === undefined || ((rawValue === null || rawValue === '') && !NEEDED.includes(form)))
+      if (
+        rawValue === undefined ||
+        ((rawValue === null || rawValue === '') && !REQUIRED_FORMATS.includes(form))
+      )
         continue;
-      const { value, expected } = NUMERIC.includes(form)
+      const { value, expected } = NUMERIC_FORMATS.includes(form)
         ? figureOf(rawValue, form, notationOfRows)
         : outcome(wordOf(rawValue, form), form);
       if (expected !== undefined) reportBadCell(parsed, placeOf(row, i), name, expected, rawValue);
@@ -84,7 +87,7 @@ interface Outcome {
 
 const outcome = (value: Json | undefined, form: CellFormat): Outcome =>
   value === undefined ? { expected: form } : { value };
-const isWhole = (form: CellFormat): boolean => form === 'id' || form === 'count';
+const isIntegerFormat = (form: CellFormat): boolean => form === 'id' || form === 'count';
 
 function fits(value: number, form: CellFormat): boolean {
   if (form === 'id') return Number.isSafeInteger(value) && value >= 0;
@@ -93,7 +96,7 @@ function fits(value: number, form: CellFormat): boolean {
 
 /** Splits a cell into its digits and the bytes of its unit. `unit` is null if the cell has none. */
 function partsOf(text: string, form: CellFormat): { digits: string; unit: number | null } {
-  const [, digits = text, prefix, binary, bytes] = (form === 'size' ? SIZE.exec(text) : null) ?? [];
+  const [, digits = text, prefix, binary, bytes] = (form === 'size' ? SIZE_PATTERN.exec(text) : null) ?? [];
   if (prefix === undefined) return { digits, unit: bytes === undefined ? null : 1 };
   let unit = 1;
   for (let i = 'KMGTPE'.indexOf(prefix.toUpperCase()); i >= 0; i--) unit *= binary ? 1_024 : 1_000;
@@ -106,15 +109,15 @@ function figureOf(given: Json, form: CellFormat, notation: () => Notation): Outc
     return outcome(fits(parsedValue, form) ? parsedValue : undefined, form);
   const { digits, unit } = partsOf(asJsonText(given), form);
   const [dot, comma] = [parseLocalizedNumber(digits, '.'), parseLocalizedNumber(digits, ',')];
-  let read = dot ?? comma;
+  let parsedNumber = dot ?? comma;
   if (dot !== null && comma !== null && dot.value !== comma.value) {
     const mark = markFor(digits, form, unit !== null, notation());
     if (mark === null) return { expected: 'one-mark' };
-    read = mark === '.' ? dot : comma;
+    parsedNumber = mark === '.' ? dot : comma;
   }
-  if (read === null || !fits(read.value * (unit ?? 1), form)) return { expected: form };
-  const value = read.value * (unit ?? 1);
-  if (!read.isRounded) return { value };
+  if (parsedNumber === null || !fits(parsedNumber.value * (unit ?? 1), form)) return { expected: form };
+  const value = parsedNumber.value * (unit ?? 1);
+  if (!parsedNumber.isRounded) return { value };
   return form === 'id' ? { expected: 'all-digits' } : { value, expected: 'all-digits' };
 }
 
@@ -129,7 +132,7 @@ function markFor(digits: string, form: CellFormat, hasUnit: boolean, notation: N
     return numbers === ',' || (numbers === undefined && hasSemicolons) ? ',' : null;
   }
   if (numbers !== undefined) return numbers;
-  if (isWhole(form)) return hasDot ? ',' : '.';
+  if (isIntegerFormat(form)) return hasDot ? ',' : '.';
   return hasDot && !hasSemicolons ? '.' : null;
 }
 
@@ -140,11 +143,11 @@ function notationOf(rows: readonly JsonFields[], forms: CellFormats, hasSemicolo
   for (const row of rows)
     for (const [name, form] of forms) {
       const rawValue = row[name];
-      if (typeof rawValue !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(rawValue)) continue;
+      if (typeof rawValue !== 'string' || !NUMERIC_FORMATS.includes(form) || !/[.,]/.test(rawValue)) continue;
       const { digits, unit } = partsOf(rawValue.trim(), form);
       (unit === null ? ofNumbers : ofSizes).add(unambiguousDecimalMark(digits));
       // Counts are integers, so the dot in a count such as 7.912 separates thousands.
-      if (isWhole(form)) ofCounts.add(unambiguousDecimalMark(digits, Number.isInteger));
+      if (isIntegerFormat(form)) ofCounts.add(unambiguousDecimalMark(digits, Number.isInteger));
     }
   const commonMark = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
     marks.delete(null);
@@ -158,7 +161,7 @@ function notationOf(rows: readonly JsonFields[], forms: CellFormats, hasSemicolo
   };
 }
 
-const WORDS: Partial<Record<CellFormat, RegExp>> = {
+const PATTERNS_BY_FORMAT: Partial<Record<CellFormat, RegExp>> = {
   state: STATE,
   'peer-state': /^(?:normal|pending|down)$/i,
   time: /^\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)? ?(?:Z|[+-]\d\d:?\d\d(?: \w+)?)?$/,
@@ -179,7 +182,7 @@ function wordOf(given: Json, form: CellFormat): Json | undefined {
   // `SHOW TABLE REGIONS` prints decoded keys, which start with `t_`.
   if (form === 'key')
     return readKey(text) !== null || MASKED_KEY.test(text) || text.startsWith('t_') ? given : undefined;
-  return WORDS[form]?.test(text) ? given : undefined;
+  return PATTERNS_BY_FORMAT[form]?.test(text) ? given : undefined;
 }
 
 function labelsOf(given: Json): Json | undefined {

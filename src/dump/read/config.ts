@@ -3,7 +3,7 @@ import type { JsonFields } from './json.ts';
 import type { CellFormat, ParsedText } from './parsed-text.ts';
 
 /** The PD settings whose values are validated when they are read, by the format of those values. */
-const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
+const SETTING_FORMATS: readonly (readonly [CellFormat, RegExp])[] = [
   ['count', /^max-(?:replicas|merge-region-\w+|snapshot-count|pending-peer-count)$|-schedule-limit$/],
   ['number', /^(?:low-space|high-space|tolerant-size)-ratio$/],
   ['duration', /^(?:max-store-down-time|split-merge-interval)$/],
@@ -15,7 +15,7 @@ export function normalizePdSettings(config: Map<string, string>, parsed: ParsedT
   const row: JsonFields = {};
   const forms = new Map<string, CellFormat>();
   for (const [name, value] of config) {
-    const form = SETTINGS.find(([, names]) => names.test(name))?.[0];
+    const form = SETTING_FORMATS.find(([, names]) => names.test(name))?.[0];
     if (form === undefined) continue;
     forms.set(name, form);
     row[name] = value;

@@ -4,11 +4,11 @@ import type { JsonFields } from './json.ts';
 /** Reads the lines that grep selected from `pd-ctl store`: JSON members without the braces between them. */
 
 /** Matches the file name and line number that grep may print before a line. */
-const PREFIX = String.raw`^(?:[\w./-]+?[:-])?\s*`;
-export const JSON_MEMBER_LINE = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
+const GREP_PREFIX = String.raw`^(?:[\w./-]+?[:-])?\s*`;
+export const JSON_MEMBER_LINE = new RegExp(String.raw`${GREP_PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
 /** Matches a line that opens a JSON list or object, which a grep pattern such as `store` also selects. */
-export const JSON_OPENING_LINE = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*([[{])$`);
-const STRUCTURE = new RegExp(String.raw`${PREFIX}(?:"[\w-]+":\s*)?[[\]{}]+,?$`);
+export const JSON_OPENING_LINE = new RegExp(String.raw`${GREP_PREFIX}"([\w-]+)":\s*([[{])$`);
+const BRACKET_LINE = new RegExp(String.raw`${GREP_PREFIX}(?:"[\w-]+":\s*)?[[\]{}]+,?$`);
 /** How many lines are examined to recognise grep's output. The tail of a truncated JSON value looks the same until its first brace. */
 const LOOK_AHEAD = 40;
 
@@ -28,7 +28,7 @@ class Brackets {
   /** Records a line that opens or closes brackets. Returns false for any other line. */
   take(line: string): boolean {
     const [, name, bracket] = JSON_OPENING_LINE.exec(line) ?? [];
-    if (name === undefined && !STRUCTURE.test(line)) return false;
+    if (name === undefined && !BRACKET_LINE.test(line)) return false;
     this.beginsList = bracket === '[';
     this.hasBraces ||= !this.beginsList;
     if (name === undefined) this.opened.clear();

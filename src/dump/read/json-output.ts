@@ -21,7 +21,7 @@ export interface PastedJsonContext {
 }
 
 /** Matches the names of settings that identify a grep excerpt of `config show`. */
-const SETTING =
+const SETTING_PATTERN =
   /^(?:max-replicas|location-labels|isolation-level|max-store-down-time|max-merge-region-\w+|[a-z-]+-schedule-limit)$/;
 
 const CHECKPOINT_FIELDS = ['tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint-ts'];
@@ -55,13 +55,13 @@ export function readJsonOutput(value: Json | undefined, source: PastedJsonContex
 
 function isChangefeed(fields: JsonFields): boolean {
   // The short form is the output of `changefeed query -s`, up to release 6.1.
-  const isShort = 'tso' in fields && 'checkpoint' in fields;
-  return isShort || ['summary', 'checkpoint_tso', 'checkpoint_ts', 'info'].some((name) => name in fields);
+  const isSummary = 'tso' in fields && 'checkpoint' in fields;
+  return isSummary || ['summary', 'checkpoint_tso', 'checkpoint_ts', 'info'].some((name) => name in fields);
 }
 
 function isConfig(fields: JsonFields): boolean {
   return Object.keys(fields).some(
-    (name) => name === 'schedule' || name === 'replication' || SETTING.test(name),
+    (name) => name === 'schedule' || name === 'replication' || SETTING_PATTERN.test(name),
   );
 }
 
@@ -76,18 +76,18 @@ function readLeaderScheduler(fields: JsonFields, { parsed, command }: PastedJson
 function readList(list: Json[], source: PastedJsonContext): void {
   const { parsed, command } = source;
   const names = list.map(asJsonText).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
-  const isNone = list.length === 0 && source.isWhole(list);
-  if (names.length > 0 || (isNone && /scheduler(?: show|s)/.test(command))) {
+  const isEmptyList = list.length === 0 && source.isWhole(list);
+  if (names.length > 0 || (isEmptyList && /scheduler(?: show|s)/.test(command))) {
     parsed.kinds.add('scheduler');
-    const resting = /paused|disabled/.test(command);
-    if (source.isWhole(list) && !resting) parsed.whole.add('scheduler');
+    const listsInactive = /paused|disabled/.test(command);
+    if (source.isWhole(list) && !listsInactive) parsed.whole.add('scheduler');
     for (const name of names) {
-      (resting ? parsed.paused : parsed.schedulers).push(name);
+      (listsInactive ? parsed.paused : parsed.schedulers).push(name);
       const [, schedulerKind, store] = /^(evict|grant)-leader-scheduler-(\d+)$/.exec(name) ?? [];
-      if (schedulerKind !== undefined && !resting)
+      if (schedulerKind !== undefined && !listsInactive)
         (schedulerKind === 'evict' ? parsed.evicted : parsed.granted).push(Number(store));
     }
-  } else if (isNone) {
+  } else if (isEmptyList) {
     const kind = (['operator', 'changefeed'] as const).find((word) => command.includes(word));
     if (kind !== undefined) {
       parsed.kinds.add(kind);
@@ -136,11 +136,11 @@ function readConfig(fields: JsonFields, { parsed, isWhole }: PastedJsonContext):
 }
 
 function readSafePoints(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
-  const list = fields['service_gc_safe_points'];
+  const safePointList = fields['service_gc_safe_points'];
   parsed.kinds.add('service-gc-safepoint');
-  if (isWhole(list)) parsed.whole.add('service-gc-safepoint');
+  if (isWhole(safePointList)) parsed.whole.add('service-gc-safepoint');
   parsed.gcSafePoint = asJsonText(fields['gc_safe_point']);
-  for (const [i, point] of asJsonArray(list).map(asJsonFields).entries()) {
+  for (const [i, point] of asJsonArray(safePointList).map(asJsonFields).entries()) {
     parseTableCellsInPlace([point], SAFE_POINT_FORMS, () => ['entry', i + 1], parsed);
     const tso = asJsonText(point['safe_point']);
     const atMs = tso === '0' ? 0 : tsoPhysicalMs(tso);
@@ -156,29 +156,30 @@ function readSafePoints(fields: JsonFields, { parsed, isWhole }: PastedJsonConte
 
 /** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
 function readChangefeed(fields: JsonFields, { parsed, command }: PastedJsonContext): void {
-  const all = {
+  const allFields = {
     ...fields,
     ...asJsonFields(fields['summary']),
     ...asJsonFields(fields['info']),
     ...asJsonFields(fields['status']),
   };
   const timeIn = (...names: string[]): number | null => {
-    const name = names.find((each) => (all[each] ?? null) !== null) ?? '';
-    const tso = asJsonText(all[name]);
+    const name = names.find((each) => (allFields[each] ?? null) !== null) ?? '';
+    const tso = asJsonText(allFields[name]);
     // A timestamp of 0 is valid: the changefeed has not started.
     if (tsoPhysicalMs(tso) === null && !/^0?$/.test(tso))
-      reportBadCell(parsed, null, name, 'timestamp', all[name]);
+      reportBadCell(parsed, null, name, 'timestamp', allFields[name]);
     return tsoPhysicalMs(tso);
   };
   const checkpointMs = timeIn(...CHECKPOINT_FIELDS);
-  const hasNotBegun = CHECKPOINT_FIELDS.some((name) => asJsonText(all[name]) === '0');
+  const hasNotBegun = CHECKPOINT_FIELDS.some((name) => asJsonText(allFields[name]) === '0');
   if (checkpointMs === null && !hasNotBegun) return;
-  const id = asJsonText(all['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
-  const namespace = asJsonText(all['namespace']);
-  const error = asJsonFields(all['error'] ?? all['warning']);
+  const id =
+    asJsonText(allFields['id']) || (/\s(?:-c|--changefeed-id)[ =]["']?([\w-]+)/.exec(command)?.[1] ?? '?');
+  const namespace = asJsonText(allFields['namespace']);
+  const error = asJsonFields(allFields['error'] ?? allFields['warning']);
   const status = {
     id: namespace === '' || namespace === 'default' ? id : `${namespace}/${id}`,
-    state: asJsonText(all['state']) || '?',
+    state: asJsonText(allFields['state']) || '?',
     error: errorCode(error),
   };
   parsed.kinds.add('changefeed');
@@ -229,11 +230,11 @@ function readHeat(fields: JsonFields, { parsed, command, isWhole }: PastedJsonCo
     .map((each) => Object.entries(asJsonFields(each)))
     .find(({ length }) => length > 0);
   for (const [store, value] of stores ?? []) {
-    const each = asJsonFields(value);
-    if (!('statistics' in each) || !isWhole(value)) continue;
-    const hot = asJsonArray(each['statistics']).map(asJsonFields);
+    const storeStats = asJsonFields(value);
+    if (!('statistics' in storeStats) || !isWhole(value)) continue;
+    const hotRegions = asJsonArray(storeStats['statistics']).map(asJsonFields);
     parseTableCellsInPlace(
-      [each, ...hot],
+      [storeStats, ...hotRegions],
       HEAT_FORMS,
       () => ['store', asNonNegativeNumber(store) ?? 0],
       parsed,
@@ -243,14 +244,14 @@ function readHeat(fields: JsonFields, { parsed, command, isWhole }: PastedJsonCo
     parsed.heat.push({
       of:
         kinds.find((word) => command.includes(word)) ??
-        kinds[asNonNegativeNumber(hot[0]?.['kind']) ?? -1] ??
+        kinds[asNonNegativeNumber(hotRegions[0]?.['kind']) ?? -1] ??
         'flow',
       store: asNonNegativeNumber(store) ?? 0,
       bytes: Math.max(
-        asNonNegativeNumber(each['store_bytes']) ?? 0,
-        asNonNegativeNumber(each['total_flow_bytes']) ?? 0,
+        asNonNegativeNumber(storeStats['store_bytes']) ?? 0,
+        asNonNegativeNumber(storeStats['total_flow_bytes']) ?? 0,
       ),
-      regions: hot.map((one) => ({
+      regions: hotRegions.map((one) => ({
         id: asNonNegativeNumber(one['region_id']) ?? 0,
         bytes: asNonNegativeNumber(one['flow_bytes']) ?? 0,
       })),

@@ -67,7 +67,7 @@ export class JsonReader {
 
   private members(depth: number, headless: boolean): JsonFields {
     const fields: JsonFields = {};
-    const gaps = this.gaps;
+    const gapsBefore = this.gaps;
     while (this.goesOn('}')) {
       if (headless && this.text[this.offset] !== '"') {
         this.gaps++;
@@ -85,20 +85,20 @@ export class JsonReader {
       const value = this.value(depth + 1, depth === 0 && name === 'regions');
       if (name !== '__proto__') fields[name] = value;
     }
-    if (this.gaps > gaps) this.partial.add(fields);
+    if (this.gaps > gapsBefore) this.partial.add(fields);
     return fields;
   }
 
   private elements(depth: number, streams: boolean): Json[] {
     const list: Json[] = [];
-    const gaps = this.gaps;
+    const gapsBefore = this.gaps;
     while (this.goesOn(']')) {
       const value = this.value(depth + 1, false);
       if (value === undefined || !(this.isWhole(value) || (!streams && isUsefulWhenCut(value)))) continue;
       if (streams) this.onRegion(value);
       else list.push(value);
     }
-    if (this.gaps > gaps) this.partial.add(list);
+    if (this.gaps > gapsBefore) this.partial.add(list);
     return list;
   }
 
@@ -122,16 +122,16 @@ export class JsonReader {
   private string(): string | undefined {
     const { text, offset } = this;
     if (text.charCodeAt(offset) !== QUOTE) return this.stop();
-    let escaped = false;
+    let hasEscape = false;
     for (let i = offset + 1; i < text.length; i++) {
       const code = text.charCodeAt(i);
       if (code === LINE_FEED) break;
       if (code === QUOTE) {
         this.offset = i + 1;
-        return escaped ? unquote(text.slice(offset, i + 1)) : text.slice(offset + 1, i);
+        return hasEscape ? unquote(text.slice(offset, i + 1)) : text.slice(offset + 1, i);
       }
       if (code === BACKSLASH) {
-        escaped = true;
+        hasEscape = true;
         i++;
       }
     }

@@ -70,9 +70,9 @@ export function readKubernetes(
   if (groups.some(({ status }) => 'stores' in status)) return readStatus(groups, isWhole, parsed);
 
   // TiDB Operator gives a store those labels of its node that `location-labels` names (tidb-operator: pkg/manager/member/node.go).
-  const levels = (parsed.plannedConfig.get('location-labels') ?? '').toLowerCase().split(',');
-  const zoneLabel = levels.find((label) => ZONE_KEY.test(label)) ?? 'zone';
-  const hostLabel = levels.find((label) => HOST_KEY.test(label));
+  const labelLevels = (parsed.plannedConfig.get('location-labels') ?? '').toLowerCase().split(',');
+  const zoneLabel = labelLevels.find((label) => ZONE_KEY.test(label)) ?? 'zone';
+  const hostLabel = labelLevels.find((label) => HOST_KEY.test(label));
   const servers = groups.flatMap(({ name, role, spec }) => {
     const count = asNonNegativeNumber(spec['replicas']) ?? Infinity;
     if (count > PODS_MAX)
@@ -90,9 +90,14 @@ export function readKubernetes(
       return [serverAtAddress(role, pod, { labels }) ?? []].flat();
     }).flat();
   });
-  const has = (role: string): boolean => servers.some((server) => server.role === role);
-  const extent = isWhole && has('tikv') ? 'all' : 'part';
-  parsed.serverLists.push({ servers, extent, hasAllMembers: isWhole && has('pd'), isPlanned: true });
+  const hasRole = (role: string): boolean => servers.some((server) => server.role === role);
+  const completeness = isWhole && hasRole('tikv') ? 'all' : 'part';
+  parsed.serverLists.push({
+    servers,
+    extent: completeness,
+    hasAllMembers: isWhole && hasRole('pd'),
+    isPlanned: true,
+  });
   return true;
 }
 

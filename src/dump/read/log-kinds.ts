@@ -3,7 +3,7 @@ import { parseTimeMs, tsoPhysicalMs } from '../time.ts';
 /** The kinds of log line that the analysis of an imported cluster understands, and what their fields mean. */
 
 /** For each kind of log line: its name, a pattern for its message or error, and the fields that it must have. */
-const KNOWN = [
+const LOG_KIND_PATTERNS = [
   // Log lines of TiCDC's classic architecture (tiflow: cdc/kv/shared_client.go, cdc/puller/ddl_puller.go, cdc/scheduler/internal/v3).
   ['slow-table', /slow table/, 'checkpointts', 'resolvedts'],
   ['unscanned', /uninitialized slow region|initializes a region too slow/, 'regionid'],
@@ -47,39 +47,44 @@ const KNOWN = [
   ],
 ] as const;
 
-export type LogKind = (typeof KNOWN)[number][0];
+export type LogKind = (typeof LOG_KIND_PATTERNS)[number][0];
 
-const ANY = new RegExp(KNOWN.map(([, { source }]) => source.replace(/^\^/, '')).join('|'));
+const ANY_KNOWN_MESSAGE = new RegExp(
+  LOG_KIND_PATTERNS.map(([, { source }]) => source.replace(/^\^/, '')).join('|'),
+);
 
 /** A quick test for whether a log line may be of a known kind. Most lines are not, and their fields then need no parsing. */
-export const mayBeKnownLogLine = (line: string): boolean => ANY.test(line);
+export const mayBeKnownLogLine = (line: string): boolean => ANY_KNOWN_MESSAGE.test(line);
 
 export function logKindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
-  const [kind = null, , ...needs] = KNOWN.find(([, pattern]) => pattern.test(said)) ?? [];
-  const has = (name: string): boolean =>
+  const [kind = null, , ...needs] = LOG_KIND_PATTERNS.find(([, pattern]) => pattern.test(said)) ?? [];
+  const hasField = (name: string): boolean =>
     /(?:ts|safepoint)$/.test(name) ? tsoPhysicalMs(fields[name]) !== null : (fields[name] ?? '') !== '';
-  return needs.every(has) ? kind : null;
+  return needs.every(hasField) ? kind : null;
 }
 
 /** Normalizes the field names that differ between releases and components, and extracts the fields of a slow Region from their JSON. */
 export function normalizeLogFields(message: string, given: Record<string, string>): Record<string, string> {
   const { slowregion = '', region = '', namespace = given['keyspace'] } = given;
-  const inner = (name: string): string | undefined =>
+  const nestedField = (name: string): string | undefined =>
     new RegExp(`(?:${name})\\\\?": ?\\\\?"?([\\w:.+-]+)\\\\?["},]`).exec(slowregion)?.[1];
   const changefeed = (given['changefeed'] ?? given['changefeedid'])?.replace(/^default\//, '');
   const isQualified = changefeed?.includes('/') === true || (namespace ?? 'default') === 'default';
-  const created = parseTimeMs(inner('Created') ?? '');
-  const found = {
-    regionid: [given['regionid'], inner('RegionID'), region, /^\[region (\d+)\]/.exec(message)?.[1]].find(
-      (id) => /^[1-9]\d{0,14}$/.test(id ?? ''),
-    ),
+  const createdAtMs = parseTimeMs(nestedField('Created') ?? '');
+  const foundFields = {
+    regionid: [
+      given['regionid'],
+      nestedField('RegionID'),
+      region,
+      /^\[region (\d+)\]/.exec(message)?.[1],
+    ].find((id) => /^[1-9]\d{0,14}$/.test(id ?? '')),
     // Up to v7.5 a Region's resolved ts is called its checkpoint.
-    resolvedts: given['resolvedts'] ?? inner('ResolvedTs|CheckpointTs'),
-    createdms: created === null ? undefined : String(created),
+    resolvedts: given['resolvedts'] ?? nestedField('ResolvedTs|CheckpointTs'),
+    createdms: createdAtMs === null ? undefined : String(createdAtMs),
     subid: given['subid'] ?? given['subscriptionid'],
     tableid: given['tableid'] ?? /table(?:_id:|ID: )(\d+)/.exec(given['span'] ?? '')?.[1],
     changefeed: changefeed === undefined || isQualified ? changefeed : `${namespace}/${changefeed}`,
   };
-  const entries = Object.entries({ ...given, ...found });
+  const entries = Object.entries({ ...given, ...foundFields });
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== undefined));
 }

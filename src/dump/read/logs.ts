@@ -10,7 +10,7 @@ import { countWarning } from './warnings.ts';
  * Matches the time, level and source file of a line in the unified log format. grep or kubectl may add a prefix, and forums turn the file's
  * name into a link.
  */
-const HEAD =
+const LINE_HEADER =
   /\[(\d{4}\/\d\d\/\d\d [^\]]{8,30})\]\s\[\s?([A-Za-z]+)\]\s\[\[?[^\]]{0,200}(?:\](?:\([^)]*\)\]?)?(?:\s|$)|$)/;
 /** Patterns for the log formats whose message is the rest of the line: the one before the unified format, Rust's tracing, and Kubernetes. */
 const PLAIN_HEADS = [
@@ -18,16 +18,16 @@ const PLAIN_HEADS = [
   /(?<time>\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+ ?(?:Z|[+-][\d:]+)?)\]?\s+\[?(?<level>DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\]?:?\s+/,
   /^(?<level>[IWEF])\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /,
 ];
-const QUOTED = String.raw`"(?:[^"\\]|\\.)*`;
+const QUOTED_TEXT = String.raw`"(?:[^"\\]|\\.)*`;
 /**
  * Matches one `[name=value]` field of a log line. The last field may be truncated; its value is then kept only if quoted, because a number
  * may have lost digits.
  */
-const FIELD = new RegExp(
-  String.raw`\[(${QUOTED}"|[^[\]=]*)(?:=(${QUOTED}"|(?!${QUOTED}\\?$)[^\]]*))?\]|\[(?:([\w-]+)=)?(${QUOTED}"?)\\?$`,
+const LOG_FIELD = new RegExp(
+  String.raw`\[(${QUOTED_TEXT}"|[^[\]=]*)(?:=(${QUOTED_TEXT}"|(?!${QUOTED_TEXT}\\?$)[^\]]*))?\]|\[(?:([\w-]+)=)?(${QUOTED_TEXT}"?)\\?$`,
   'g',
 );
-const WRAPPED = /(?<=\.(?:go|rs):[^\]\n]{1,8}\])\r?\n(?=\[")|(?<=\])\r?\n(?=\[[\w-]+=)/g;
+const WRAPPED_LINE_BREAK = /(?<=\.(?:go|rs):[^\]\n]{1,8}\])\r?\n(?=\[")|(?<=\])\r?\n(?=\[[\w-]+=)/g;
 
 /**
  * Matches the columns of TiDB Dashboard's log search: a time and a server before the file's name, and no level. When copied, the columns
@@ -44,19 +44,19 @@ export function unwrapLogLines(pasted: string): string {
   const text = pasted.includes('(UTC')
     ? pasted.replaceAll(DASHBOARD_HEAD, '[$1/$2/$3 $4] [UNKNOWN] ')
     : pasted;
-  return HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
+  return LINE_HEADER.test(text) ? text.replaceAll(WRAPPED_LINE_BREAK, ' ') : text;
 }
 
 /** Adds a log line to the parse result. Returns false if the line is in no known log format. */
 export function readLogLine(line: string, parsed: ParsedText): boolean {
-  const head = HEAD.exec(line);
+  const head = LINE_HEADER.exec(line);
   if (head === null) return readPlainLine(line, parsed);
   const [, time = '', level = ''] = head;
   if ((level === 'INFO' || level === 'DEBUG') && !mayBeKnownLogLine(line)) {
     seen(time, parsed);
     return true;
   }
-  const [message, ...fields] = [...line.slice(head.index + head[0].length).matchAll(FIELD)].map(
+  const [message, ...fields] = [...line.slice(head.index + head[0].length).matchAll(LOG_FIELD)].map(
     ([, name = '', value = '', cutName, cut]): Field => {
       if (cut === undefined) return [unquote(name), unquote(value)];
       const text = unquote(/[^\\]"$/.test(cut) ? cut : `${cut}"`);
@@ -69,10 +69,10 @@ export function readLogLine(line: string, parsed: ParsedText): boolean {
 
 function readPlainLine(line: string, parsed: ParsedText): boolean {
   for (const pattern of PLAIN_HEADS) {
-    const head = pattern.exec(line);
-    if (head === null) continue;
-    const { time = '', after = '', level = after } = head.groups ?? {};
-    const afterHead = line.slice(head.index + head[0].length);
+    const headerMatch = pattern.exec(line);
+    if (headerMatch === null) continue;
+    const { time = '', after = '', level = after } = headerMatch.groups ?? {};
+    const afterHead = line.slice(headerMatch.index + headerMatch[0].length);
     take(time, level, afterHead, [['takes', /\[takes (\S+)\]/.exec(afterHead)?.[1] ?? '']], parsed);
     return true;
   }
@@ -134,9 +134,9 @@ function take(
       );
   } else if (kind === 'subscriptions') {
     // Turn each entry in the line's list of slowest subscriptions into a separate log line about a lagging table.
-    const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
+    const slowestTablePattern = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
     for (const entry of (fields['slowestinitializedsubscriptions'] ?? '').split('{')) {
-      const [, resolvedts, tableid] = slowest.exec(entry) ?? [];
+      const [, resolvedts, tableid] = slowestTablePattern.exec(entry) ?? [];
       const subid = /subID\\?":(\d+)/.exec(entry)?.[1] ?? '';
       if (resolvedts !== undefined && tableid !== undefined)
         parsed.logs.push({ kind: 'late-table', atMs, message, fields: { subid, tableid, resolvedts } });

@@ -6,12 +6,12 @@ export type DecimalMark = '.' | ',';
  * Returns the pattern of a number with this decimal mark and group separator. Groups have three digits, or in India two before the last
  * three.
  */
-const numeral = (mark: string, group: string): RegExp =>
+const numeralPattern = (mark: string, group: string): RegExp =>
   new RegExp(
     String.raw`^\+?(\d+|[1-9]\d{0,2}(?:[${group} '’]\d{3})+|[1-9]\d?(?:,\d\d)+,\d{3})(?:[${mark}](\d+))?(?:e([+-]?\d+))?$`,
     'i',
   );
-const NUMERALS = { '.': numeral('.', ','), ',': numeral(',', '.') };
+const NUMERALS = { '.': numeralPattern('.', ','), ',': numeralPattern(',', '.') };
 
 export interface ParsedNumber {
   readonly value: number;
@@ -33,8 +33,8 @@ export function unambiguousDecimalMark(
   fits: (value: number) => boolean = () => true,
 ): DecimalMark | null {
   const [dot, comma] = (['.', ','] as const).map((mark) => {
-    const read = parseLocalizedNumber(text, mark);
-    return read !== null && fits(read.value);
+    const parsedNumber = parseLocalizedNumber(text, mark);
+    return parsedNumber !== null && fits(parsedNumber.value);
   });
   if (dot === comma) return null;
   return dot ? '.' : ',';

@@ -42,8 +42,9 @@ function stepsOf(text: string): string[] {
   if (text.startsWith('0:{')) return [...text.matchAll(/:\{([^{}]*)\}/g)].map(([, step = '']) => step);
   const steps: string[] = [];
   for (const piece of text.split(BETWEEN_STEPS)) {
-    const belongs = /^(?:promote|demote)/.test(piece) && steps.at(-1)?.includes(' joint ') === true;
-    steps.push(belongs ? `${steps.pop()}, ${piece}` : piece);
+    const continuesJointStep =
+      /^(?:promote|demote)/.test(piece) && steps.at(-1)?.includes(' joint ') === true;
+    steps.push(continuesJointStep ? `${steps.pop()}, ${piece}` : piece);
   }
   return steps;
 }

@@ -244,12 +244,12 @@ export function reportParseProblem(parsed: ParsedText, problem: Sentence): void 
   if (!parsed.problems.some(([id]) => id === problem[0])) parsed.problems.push(problem);
 }
 
-const quoted = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
+const quoteValue = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
 
 /** Reports an entry that is skipped because of one invalid field. Only the first entry with the same `expected` is reported. */
 export function reportBadEntry(parsed: ParsedText, path: string, expected: string, got: unknown): null {
   if (!parsed.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
-    parsed.problems.push(['read.expected', parsed.name, path, expected, quoted(got)]);
+    parsed.problems.push(['read.expected', parsed.name, path, expected, quoteValue(got)]);
   return null;
 }
 
@@ -293,6 +293,6 @@ export function reportBadCell(
   const places = existingProblem?.[0] === 'read.cell' ? existingProblem[3] : [];
   if (index !== undefined) places.push(index);
   if (existingProblem === undefined)
-    parsed.problems.push(['read.cell', parsed.name, unit, places, field, form, quoted(got)]);
+    parsed.problems.push(['read.cell', parsed.name, unit, places, field, form, quoteValue(got)]);
   parsed.unreadFields.add(field);
 }

@@ -57,10 +57,10 @@ export function readPlacement(value: Json | undefined, source: PastedJsonContext
   const isList = Array.isArray(value) && isWhole(value);
   if (items.some((each) => isRule(each) || isBundle(each))) {
     parsed.kinds.add('rules');
-    const read = items.map((each, i) =>
+    const wasItemRead = items.map((each, i) =>
       isBundle(each) ? readBundle(each, parsed) : isWhole(each) && readRule(each, `rules.${i}`, parsed),
     );
-    if (isList && read.every(Boolean) && !SOME_RULES.test(command)) parsed.whole.add('rules');
+    if (isList && wasItemRead.every(Boolean) && !SOME_RULES.test(command)) parsed.whole.add('rules');
     return true;
   }
   if (items.some((each) => isGroup(each, command))) {
@@ -166,9 +166,11 @@ export function readPlacementPolicyLine(line: string, parsed: ParsedText): boole
     policies[policies.length - 1] = { ...last, state };
     return true;
   }
-  const stated = POLICY_STATEMENT.exec(line)?.[1];
+  const policyStatement = POLICY_STATEMENT.exec(line)?.[1];
   const target =
-    stated === undefined ? (POLICY_ROW.exec(line) ?? POLICY_FIELD.exec(line))?.[1] : `POLICY ${stated}`;
+    policyStatement === undefined
+      ? (POLICY_ROW.exec(line) ?? POLICY_FIELD.exec(line))?.[1]
+      : `POLICY ${policyStatement}`;
   if (target === undefined) return false;
   parsed.kinds.add('policies');
   policies.push({ target, state });

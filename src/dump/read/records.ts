@@ -107,14 +107,14 @@ export function readRecords(
   origin: PastedRecordsContext,
   parsed: ParsedText,
 ): boolean {
-  const placeOf = (row: JsonFields, i: number): CellLocation => {
+  const cellLocationOf = (row: JsonFields, i: number): CellLocation => {
     if (origin.lineOf !== undefined) return ['line', origin.lineOf(i)];
     const id = kind === 'stores' ? (row['store_id'] ?? row['id']) : (row['region_id'] ?? row['id']);
     return /^\d+$/.test(asJsonText(id))
       ? [kind === 'stores' ? 'store' : 'Region', Number(id)]
       : ['entry', i + 1];
   };
-  parseTableCellsInPlace(rows, FORMS[kind] ?? new Map(), placeOf, parsed, origin.hasSemicolons);
+  parseTableCellsInPlace(rows, FORMS[kind] ?? new Map(), cellLocationOf, parsed, origin.hasSemicolons);
   if (kind === 'stores') readStoreRows(rows, origin.extent, parsed);
   else if (kind === 'addresses') readAddresses(rows, origin.extent, parsed);
   else if (kind === 'peers') readPeers(rows, origin, parsed);
@@ -170,10 +170,10 @@ function readAddresses(rows: readonly JsonFields[], extent: ListCompleteness, pa
     (row, i) => readStore(storeJsonOfRow({ ...row, store_id: 0 }), `stores.${i}`, parsed) ?? [],
   );
   const servers = stores.flatMap((store) => serverAtAddress('tikv', store.address, store) ?? []);
-  const isPart = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
+  const isPartialList = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
   parsed.serverLists.push({
     servers,
-    extent: isPart ? 'part' : extent,
+    extent: isPartialList ? 'part' : extent,
     hasAllMembers: false,
     isPlanned: false,
   });
@@ -203,7 +203,7 @@ function detailOf(row: JsonFields): PartialRegionInfo {
   // `SHOW TABLE REGIONS` prints decoded keys, which no longer sort correctly, so they are ignored.
   const isRaw = from !== undefined && to !== undefined && !('scattering' in row);
   const [start, end] = isRaw ? [readKey(asJsonText(from)), readKey(asJsonText(to))] : [null, null];
-  const figures = {
+  const regionStats = {
     mib: row['approximate_size'] ?? row['size'],
     keys: row['approximate_keys'],
     written: row['written_bytes'],
@@ -218,7 +218,7 @@ function detailOf(row: JsonFields): PartialRegionInfo {
     ...(start === null || end === null ? {} : { start, end }),
     ...(table === '' ? {} : { table }),
     ...Object.fromEntries(
-      Object.entries(figures).flatMap(([name, value]) =>
+      Object.entries(regionStats).flatMap(([name, value]) =>
         asNonNegativeNumber(value) === null ? [] : [[name, Math.floor(asNonNegativeNumber(value) ?? 0)]],
       ),
     ),
@@ -237,7 +237,7 @@ function addRegions(regions: readonly Region[], extent: ListCompleteness, parsed
     (extent === 'all' ? parsed.whole : parsed.likelyWhole).add('region');
 }
 
-const BARE = {
+const REGION_DEFAULTS = {
   start: null,
   end: null,
   version: 0,
@@ -271,11 +271,11 @@ function flatRegion(row: JsonFields, parsed: ParsedText): Region | null {
     .find((each) => each !== undefined);
   const leader = asNonNegativeNumber(asJsonFields(rawLeader)['store_id'] ?? rawLeader) ?? 0;
   // A leader id that is not one of the Region's stores is a peer id, and cannot be used.
-  const isLed = rawLeader !== undefined && (leader === 0 || voters.includes(leader));
+  const hasValidLeader = rawLeader !== undefined && (leader === 0 || voters.includes(leader));
   return {
-    ...{ ...BARE, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
-    leader: isLed ? leader : fallbackLeader(detail.id, voters),
-    lacks: { leader: !isLed, roles: true, health: true },
+    ...{ ...REGION_DEFAULTS, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
+    leader: hasValidLeader ? leader : fallbackLeader(detail.id, voters),
+    lacks: { leader: !hasValidLeader, roles: true, health: true },
   };
 }
 
@@ -293,12 +293,15 @@ function readPeers(
   parsed: ParsedText,
 ): void {
   const [first = {}] = rows;
-  const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
-  if (odd !== undefined && !hasUnreadId(odd))
-    reportBadEntry(parsed, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
+  const invalidRow = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
+  if (invalidRow !== undefined && !hasUnreadId(invalidRow))
+    reportBadEntry(parsed, 'REGION_ID, STORE_ID', 'numbers', [
+      invalidRow['region_id'],
+      invalidRow['store_id'],
+    ]);
   // Drop each Region with an unreadable replica: without that replica, its majority would be computed wrongly.
-  const maimed = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
-  const validRows = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
+  const damagedRegionIds = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
+  const validRows = rows.filter((row) => regionIdOf(row) > 0 && !damagedRegionIds.has(regionIdOf(row)));
   if ('address' in first)
     readStores(
       maxByPerKey(validRows, storeOf, () => 0).map((row) => storeJsonOfRow({ ...row, status: undefined })),
@@ -308,12 +311,14 @@ function readPeers(
     maxByPerKey(regionRows, storeOf, () => 0),
   );
   const regions = groups.map(regionOfPeers);
-  const mayEndEarly = extent !== 'all' || odd !== undefined;
-  const runs = validRows.filter((row, i) => regionIdOf(row) !== regionIdOf(validRows[i - 1] ?? {})).length;
+  const mayEndEarly = extent !== 'all' || invalidRow !== undefined;
+  const regionRunCount = validRows.filter(
+    (row, i) => regionIdOf(row) !== regionIdOf(validRows[i - 1] ?? {}),
+  ).length;
   const isSplit =
     SPLITS_REGIONS.test(query) ||
     (query === '' && groups.length > 0 && groups.every(({ length }) => length === 1)) ||
-    (extent === 'part' && runs > groups.length && !/\bwhere\b/i.test(query));
+    (extent === 'part' && regionRunCount > groups.length && !/\bwhere\b/i.test(query));
   if (isSplit) {
     reportParseProblem(parsed, ['read.some-peers', parsed.name]);
     return addDetails(
@@ -325,47 +330,52 @@ function readPeers(
     );
   }
   // A list that is truncated, or has a LIMIT, may end in the middle of its last Region's rows.
-  const isShort = mayEndEarly && endsShort(groups);
-  if (isShort) reportParseProblem(parsed, ['read.last-region', parsed.name, regions.pop()?.id ?? 0]);
-  const sound = regions.filter(
+  const endsEarly = mayEndEarly && endsShort(groups);
+  if (endsEarly) reportParseProblem(parsed, ['read.last-region', parsed.name, regions.pop()?.id ?? 0]);
+  const intactRegions = regions.filter(
     ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_PER_REGION_MAX,
   );
-  addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, parsed);
+  addRegions(
+    intactRegions,
+    endsEarly || invalidRow !== undefined || intactRegions.length < regions.length ? 'part' : extent,
+    parsed,
+  );
 }
 
 /** True if the last Region in a table of peers has fewer replicas than each of the Regions just before it, which suggests truncation. */
 function endsShort(groups: readonly (readonly JsonFields[])[]): boolean {
-  const sizes = groups.slice(-20).map(({ length }) => length);
-  const last = sizes.pop() ?? 0;
-  return sizes.length > 0 && last < Math.min(...sizes);
+  const recentGroupSizes = groups.slice(-20).map(({ length }) => length);
+  const last = recentGroupSizes.pop() ?? 0;
+  return recentGroupSizes.length > 0 && last < Math.min(...recentGroupSizes);
 }
 
 function regionOfPeers(peers: readonly JsonFields[]): Region {
   const [first = {}] = peers;
   const detail = detailOf(first);
-  const having = (predicate: (peer: JsonFields) => boolean): number[] => peers.filter(predicate).map(storeOf);
+  const storesWhere = (predicate: (peer: JsonFields) => boolean): number[] =>
+    peers.filter(predicate).map(storeOf);
   const inState = (state: string): number[] =>
-    having(({ status }) => asJsonText(status).toUpperCase() === state);
-  const voters = having((peer) => peer['is_learner'] !== true);
-  const isUnread = (name: string): boolean => peers.some((peer) => peer[name] === undefined);
+    storesWhere(({ status }) => asJsonText(status).toUpperCase() === state);
+  const voters = storesWhere((peer) => peer['is_learner'] !== true);
+  const isFieldMissing = (name: string): boolean => peers.some((peer) => peer[name] === undefined);
   const missingParts = {
-    leader: isUnread('is_leader') && peers.every((peer) => peer['is_leader'] !== true),
-    roles: isUnread('is_learner'),
-    health: isUnread('status'),
+    leader: isFieldMissing('is_leader') && peers.every((peer) => peer['is_leader'] !== true),
+    roles: isFieldMissing('is_learner'),
+    health: isFieldMissing('status'),
   };
   return {
     ...{
-      ...BARE,
+      ...REGION_DEFAULTS,
       ...detail,
       voters,
       lacks: missingParts,
       down: inState('DOWN'),
       pending: inState('PENDING'),
     },
-    learners: having((peer) => peer['is_learner'] === true),
+    learners: storesWhere((peer) => peer['is_learner'] === true),
     leader: missingParts.leader
       ? fallbackLeader(detail.id, voters)
-      : (having((peer) => peer['is_leader'] === true)[0] ?? 0),
+      : (storesWhere((peer) => peer['is_leader'] === true)[0] ?? 0),
     downMs:
       peers.reduce((most, peer) => Math.max(most, asNonNegativeNumber(peer['down_seconds']) ?? 0), 0) *
       SECOND,

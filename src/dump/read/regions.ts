@@ -13,8 +13,8 @@ export const PEERS_PER_REGION_MAX = 64;
 const FORMS = cellFormatsOf({
   count: 'approximate_size approximate_keys written_bytes read_bytes version conf_ver down_seconds',
 });
-const COUNTS = [...FORMS.keys()];
-const NONE: readonly number[] = [];
+const NUMERIC_FIELDS = [...FORMS.keys()];
+const NO_STORES: readonly number[] = [];
 
 /** Reads one Region from PD's output, or from TiDB's list of a table's Regions. */
 export function readRegion(element: Json, path: string, parsed: ParsedText): void {
@@ -31,7 +31,7 @@ export function readRegion(element: Json, path: string, parsed: ParsedText): voi
 
 /** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `parseTableCellsInPlace`. */
 const hasPlainCounts = (fields: JsonFields): boolean =>
-  COUNTS.every((name) => {
+  NUMERIC_FIELDS.every((name) => {
     const count = fields[name] ?? 0;
     return typeof count === 'number' && count >= 0 && Number.isInteger(count);
   });
@@ -46,18 +46,26 @@ function regionOf(fields: JsonFields, path: string, parsed: ParsedText): Region 
   if (peers.length > PEERS_PER_REGION_MAX)
     return reportBadEntry(parsed, `${path}.peers`, `at most ${PEERS_PER_REGION_MAX}`, peers.length);
   const roles = peers.map(roleOf);
-  const odd = peers.findIndex((peer, i) => storeOf(peer) === 0 || !ROLES.includes(roles[i] ?? ''));
-  if (odd >= 0)
-    return reportBadEntry(parsed, `${path}.peers.${odd}`, 'a store_id and a known role', peers[odd]);
-  const having = (...wanted: string[]) => storesOf(peers.filter((_, i) => wanted.includes(roles[i] ?? '')));
-  const voters = having('voter', 'incomingvoter');
+  const invalidPeerIndex = peers.findIndex(
+    (peer, i) => storeOf(peer) === 0 || !ROLES.includes(roles[i] ?? ''),
+  );
+  if (invalidPeerIndex >= 0)
+    return reportBadEntry(
+      parsed,
+      `${path}.peers.${invalidPeerIndex}`,
+      'a store_id and a known role',
+      peers[invalidPeerIndex],
+    );
+  const storesWithRole = (...wanted: string[]) =>
+    storesOf(peers.filter((_, i) => wanted.includes(roles[i] ?? '')));
+  const voters = storesWithRole('voter', 'incomingvoter');
   if (voters.length === 0)
     return reportBadEntry(parsed, `${path}.peers`, 'at least one voter', fields['peers']);
   const down = asJsonArray(fields['down_peers']).map(asJsonFields);
   const epoch = asJsonFields(fields['epoch'] ?? fields['region_epoch']);
   const parts = [fields, epoch, ...down];
   if (!parts.every(hasPlainCounts)) parseTableCellsInPlace(parts, FORMS, () => ['Region', id], parsed);
-  const figure = (name: string): number => asNonNegativeNumber(fields[name]) ?? 0;
+  const numberField = (name: string): number => asNonNegativeNumber(fields[name]) ?? 0;
   // PD omits an unknown leader, but never the epoch. If both are missing, jq has selected only some fields.
   const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);
   return {
@@ -67,15 +75,18 @@ function regionOf(fields: JsonFields, path: string, parsed: ParsedText): Region 
     version: asNonNegativeNumber(epoch['version']) ?? 0,
     confVer: asNonNegativeNumber(epoch['conf_ver']) ?? 0,
     voters,
-    outgoing: having('incomingvoter', 'demotingvoter').length > 0 ? having('voter', 'demotingvoter') : NONE,
-    learners: having('learner', 'demotingvoter'),
+    outgoing:
+      storesWithRole('incomingvoter', 'demotingvoter').length > 0
+        ? storesWithRole('voter', 'demotingvoter')
+        : NO_STORES,
+    learners: storesWithRole('learner', 'demotingvoter'),
     ...healthOf(fields, { id, voters }, isExcerpt, parsed),
     downMs:
       down.reduce((most, each) => Math.max(most, asNonNegativeNumber(each['down_seconds']) ?? 0), 0) * SECOND,
-    mib: figure('approximate_size'),
-    keys: figure('approximate_keys'),
-    written: figure('written_bytes'),
-    read: figure('read_bytes'),
+    mib: numberField('approximate_size'),
+    keys: numberField('approximate_keys'),
+    written: numberField('written_bytes'),
+    read: numberField('read_bytes'),
   };
 }
 
@@ -95,7 +106,7 @@ function healthOf(
     return stores.filter(Boolean);
   };
   const down = storesIn('down_peers', (each) => asJsonFields(each)['peer'] ?? null);
-  const pending = storesIn('pending_peers', (each) => each);
+  const pendingStores = storesIn('pending_peers', (each) => each);
   const rawLeaderId = asJsonFields(fields['leader'])['store_id'];
   if (rawLeaderId !== undefined && asNonNegativeNumber(rawLeaderId) === null) {
     reportBadCell(parsed, ['Region', id], 'leader', 'id', rawLeaderId);
@@ -103,8 +114,8 @@ function healthOf(
   }
   const leader = missingParts.leader ? fallbackLeader(id, voters) : storeOf(fields['leader']);
   return missingParts.leader || missingParts.health
-    ? { leader, down, pending, lacks: missingParts }
-    : { leader, down, pending };
+    ? { leader, down, pending: pendingStores, lacks: missingParts }
+    : { leader, down, pending: pendingStores };
 }
 
 /** Returns a Region's start and end keys, each null if masked; empty if both are omitted. Returns null if a key is invalid. */
@@ -126,8 +137,9 @@ export const fallbackLeader = (id: number, voters: readonly number[]): number =>
   voters[id % voters.length] ?? 0;
 
 function roleOf(peer: JsonFields): string {
-  const isLearner = asJsonText(peer['is_learner']);
-  if (isLearner !== '' && isLearner !== 'false') return isLearner === 'true' ? 'learner' : '';
+  const learnerFlagText = asJsonText(peer['is_learner']);
+  if (learnerFlagText !== '' && learnerFlagText !== 'false')
+    return learnerFlagText === 'true' ? 'learner' : '';
   return (
     asJsonText(peer['role_name']).toLowerCase() || (ROLES[asNonNegativeNumber(peer['role'] ?? 0) ?? -1] ?? '')
   );
@@ -135,4 +147,4 @@ function roleOf(peer: JsonFields): string {
 
 const storeOf = (peer: Json | undefined): number => asNonNegativeNumber(asJsonFields(peer)['store_id']) ?? 0;
 const storesOf = (peers: readonly Json[]): readonly number[] =>
-  peers.length === 0 ? NONE : peers.map(storeOf);
+  peers.length === 0 ? NO_STORES : peers.map(storeOf);

@@ -44,15 +44,15 @@ interface Row {
  * Matches a row of `tiup cluster display`. Flags add columns and releases rename them, but the first three are fixed, and the status
  * follows the ports and the operating system.
  */
-const ROW =
+const INSTANCE_ROW =
   /^(\S+:\d+)\s+([a-z][\w-]*)(?: \(patched\))?\s+\S+\s+(?:\S+\s+)??(\d+(?:\/\d+)*)\s+(?:(?:linux|darwin)\/\S+\s+)?(Pending Offline|[A-Za-z][\w/|]*|-)(?:\s|$)/;
-const HEADER = /^ID\s+Role\s+Host\b/;
+const TABLE_HEADER = /^ID\s+Role\s+Host\b/;
 const VERSION = /^(?:Cluster|tidb|tikv) version:\s+(\S+)/i;
 /** Matches the other lines that tiup prints around its tables. */
-const AROUND =
+const SURROUNDING_LINE =
   /^(?:Cluster (?:type|kind|name)|(?:tidb|tikv) Cluster|Deploy user|SSH type|(?:Dashboard|Grafana) URLs?|TLS encryption|CA certificate|Client (?:private key|certificate)|Location labels|Nodes|Machine\s+Port\s+Store)\b|^-+(?:\s+-+)+$|can be pruned|tiup cluster prune/i;
 /** Matches a store's line in `display --labels`, which prints a line for a machine and then one for each of its stores. */
-const LABELLED = /^(\d+)\s+(\d+)\s+\w+\s+(\d+)\s+(\d+)\s+(\S+)\s+(\S+)\s+\{(.*)\}$/;
+const LABELLED_STORE_ROW = /^(\d+)\s+(\d+)\s+\w+\s+(\d+)\s+(\d+)\s+(\S+)\s+(\S+)\s+\{(.*)\}$/;
 
 export class TiupDisplayReader {
   private rows: Row[] = [];
@@ -70,16 +70,16 @@ export class TiupDisplayReader {
 
   /** Consumes a line of tiup's output. Returns false for any other line. */
   take(words: string, command: string, offset: number): boolean {
-    const [, address, role = '', ports = '', status = ''] = ROW.exec(words) ?? [];
+    const [, address, role = '', ports = '', status = ''] = INSTANCE_ROW.exec(words) ?? [];
     const total = /^Total nodes: *(\d+)/.exec(words)?.[1];
     const version = VERSION.exec(words)?.[1];
     if (address !== undefined) this.rows.push({ address, role, ports, status });
     else if (total !== undefined) this.end(command, Number(total));
     else if (version !== undefined) this.parsed.version = version;
-    else if (HEADER.test(words)) {
+    else if (TABLE_HEADER.test(words)) {
       this.end(command);
       this.hasHeader = true;
-    } else if (AROUND.test(words)) {
+    } else if (SURROUNDING_LINE.test(words)) {
       const labels = /^Location labels:(.*)/.exec(words)?.[1];
       if (labels !== undefined) this.parsed.config.set('location-labels', labels.trim());
       if (words.startsWith('Machine')) this.machine = '';
@@ -92,7 +92,8 @@ export class TiupDisplayReader {
 
   private labelled(words: string): boolean {
     if (this.machine === null) return false;
-    const [, port, id, leader_count, region_count, capacity, available, pairs] = LABELLED.exec(words) ?? [];
+    const [, port, id, leader_count, region_count, capacity, available, pairs] =
+      LABELLED_STORE_ROW.exec(words) ?? [];
     if (pairs === undefined) {
       this.machine = /^[\w.:-]+$/.test(words) ? words : null;
       return this.machine !== null;
@@ -116,21 +117,22 @@ export class TiupDisplayReader {
     this.hasHeader = false;
     this.hasGap = false;
     if (rows.length === 0) return;
-    const keeps = (role: string): boolean =>
+    const keepsRole = (role: string): boolean =>
       !hasGap &&
       !/\s(?:-N|--node)\b|\|\s*(?:head|tail)/.test(command) &&
       (/(?:grep|\s-R|--role)\b(.*)/.exec(command)?.[1] ?? role).includes(role);
-    const isCut = total !== null && total > rows.length && hasHeader;
-    if (isCut && !hasGap && !command.includes('|'))
+    const isTruncated = total !== null && total > rows.length && hasHeader;
+    if (isTruncated && !hasGap && !command.includes('|'))
       reportParseProblem(this.parsed, ['read.some-rows', this.parsed.name, rows.length, total]);
-    const isAll = total === rows.length;
-    const isLikely =
+    const hasAllRows = total === rows.length;
+    const isLikelyComplete =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
     // tiup sorts its rows by role, so if rows of other roles come before and after PD's, all PD members are listed.
     const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
-    const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
-    const extent = keeps('tikv') && !isCut ? extentOf(isAll, isLikely) : 'part';
-    addRows(rows, { extent, hasAllMembers }, (role) => isAll && keeps(role), this.parsed);
+    const hasAllMembers =
+      keepsRole('pd') && !isTruncated && (hasAllRows || isFramed || command.includes('grep'));
+    const extent = keepsRole('tikv') && !isTruncated ? extentOf(hasAllRows, isLikelyComplete) : 'part';
+    addRows(rows, { extent, hasAllMembers }, (role) => hasAllRows && keepsRole(role), this.parsed);
   }
 }
 
@@ -139,7 +141,7 @@ function extentOf(isAll: boolean, isLikely: boolean): ListCompleteness {
   return isLikely ? 'likely' : 'part';
 }
 
-const answers = (status: string): boolean => /^(?:up|healthy)\b/i.test(status);
+const isUpStatus = (status: string): boolean => /^(?:up|healthy)\b/i.test(status);
 
 function addRows(
   rows: readonly Row[],
@@ -151,8 +153,8 @@ function addRows(
   // tiup gets the stores' status from PD. If PD does not respond, tiup prints N/A or Down (tiup: pkg/cluster/spec/tikv.go).
   const isAsked =
     members.length === 0
-      ? rows.some(({ role, status }) => role === 'tikv' && answers(status))
-      : members.some(({ status }) => answers(status));
+      ? rows.some(({ role, status }) => role === 'tikv' && isUpStatus(status))
+      : members.some(({ status }) => isUpStatus(status));
   const instances = rows.map(({ address, role, ports, status }) => ({
     ...{ address, role, status, ports: ports.split('/'), isOfAll: hasAll(role) },
     state: isAsked || (role !== 'tikv' && role !== 'tiflash') ? stateIn(status) : null,
@@ -171,14 +173,14 @@ function stateIn(status: string): Store['state'] | null {
   if (/offline|leaving/i.test(status)) return 'Offline';
   if (/^tombstone/i.test(status)) return 'Tombstone';
   if (/^disconnected/i.test(status)) return 'Disconnected';
-  if (answers(status)) return 'Up';
+  if (isUpStatus(status)) return 'Up';
   return /^(?:down|err|unhealthy|inactive|failed|unreachable)/i.test(status) ? 'Down' : null;
 }
 
 /** Reads the JSON of `display --format json`, `member` or `health`. Returns false for any other value. */
 export function readServers(value: Json | undefined, isWhole: boolean, parsed: ParsedText): boolean {
   const { instances, cluster_meta: meta, members } = asJsonFields(value);
-  const extent = isWhole ? 'all' : 'part';
+  const completeness = isWhole ? 'all' : 'part';
   if (meta !== undefined && instances !== undefined) {
     parsed.version = asJsonText(asJsonFields(meta)['cluster_version']);
     const rows = asJsonArray(instances)
@@ -187,7 +189,7 @@ export function readServers(value: Json | undefined, isWhole: boolean, parsed: P
         ...{ address: asJsonText(id), role: asJsonText(role).replace(' (patched)', '') },
         ...{ ports: asJsonText(ports), status: asJsonText(status) },
       }));
-    addRows(rows, { extent, hasAllMembers: isWhole }, () => isWhole, parsed);
+    addRows(rows, { extent: completeness, hasAllMembers: isWhole }, () => isWhole, parsed);
     return true;
   }
   const servers = asJsonArray(members ?? value).flatMap(
@@ -205,11 +207,12 @@ export function pdMemberOf(
 ): ServerKnownByAddress | null {
   const address = asJsonText(asJsonArray(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
   if (address === '') return null;
-  const isRead = /^(?:true|false)$/.test(asJsonText(health));
-  if (!isRead && health !== undefined) reportBadCell(parsed, null, `${address}: health`, 'flag', health);
+  const hasHealthFlag = /^(?:true|false)$/.test(asJsonText(health));
+  if (!hasHealthFlag && health !== undefined)
+    reportBadCell(parsed, null, `${address}: health`, 'flag', health);
   return serverAtAddress(
     'pd',
     address,
-    isRead ? { state: asJsonText(health) === 'true' ? 'Up' : 'Down' } : {},
+    hasHealthFlag ? { state: asJsonText(health) === 'true' ? 'Up' : 'Down' } : {},
   );
 }

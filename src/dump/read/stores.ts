@@ -23,21 +23,26 @@ export const STORE_CELL_FORMATS = cellFormatsOf({
 
 /** Adds the elements of one `pd-ctl store` output to the parse result, and returns the stores that could be parsed. */
 export function readStores(elements: readonly Json[], parsed: ParsedText): readonly Store[] {
-  const read = elements.map(asJsonFields).flatMap((element, i) => {
+  const parsedStores = elements.map(asJsonFields).flatMap((element, i) => {
     const store = readStore(element, `stores.${i}.store`, parsed);
     // SQL prints times without a time zone. Compared with each other, they still show which store is silent.
-    const local = parseTimeMs(`${asJsonText(asJsonFields(element['status'])['last_heartbeat_ts'])}Z`);
-    return store === null ? [] : [{ store, ms: store.heartbeatMs ?? local }];
+    const localHeartbeatMs = parseTimeMs(
+      `${asJsonText(asJsonFields(element['status'])['last_heartbeat_ts'])}Z`,
+    );
+    return store === null ? [] : [{ store, ms: store.heartbeatMs ?? localHeartbeatMs }];
   });
-  const newest = maxBy(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
-  for (const { store, ms } of read) {
+  const newestHeartbeatMs = maxBy(parsedStores, ({ ms }) => ms ?? 0)?.ms ?? 0;
+  for (const { store, ms } of parsedStores) {
     // After PD restarts, older versions print no heartbeat time for a store that has sent none since (pd#712). Treat such a store as silent
     // only if it is Offline: every other state already shows whether it is.
-    const isUnheard = ms === null && newest > 0 && store.state === 'Offline';
-    parsed.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
+    const isUnheard = ms === null && newestHeartbeatMs > 0 && store.state === 'Offline';
+    parsed.stores.push({
+      ...store,
+      silentMs: isUnheard ? Infinity : newestHeartbeatMs - (ms ?? newestHeartbeatMs),
+    });
   }
   parsed.kinds.add('store');
-  return read.map(({ store }) => store);
+  return parsedStores.map(({ store }) => store);
 }
 
 /** Converts a row of `TIKV_STORE_STATUS`, or what jq or grep left of a store, to the shape of an element of pd-ctl's `store`. */
@@ -64,8 +69,8 @@ export function storeJsonOfRow(row: JsonFields): JsonFields {
 
 function stateOf({ state_name: name, state }: JsonFields): Store['state'] | undefined {
   // PD's numeric store state 0 can mean Up, Disconnected or Down, so it is treated as unknown.
-  const numbered = ['', 'Offline', 'Tombstone'][asNonNegativeNumber(state) ?? -1];
-  const stateName = asJsonText(name) || (numbered ?? asJsonText(state));
+  const stateFromNumber = ['', 'Offline', 'Tombstone'][asNonNegativeNumber(state) ?? -1];
+  const stateName = asJsonText(name) || (stateFromNumber ?? asJsonText(state));
   return STORE_STATES.find((each) => each.toLowerCase() === stateName.toLowerCase());
 }
 
@@ -94,7 +99,7 @@ export function readStore(element: JsonFields, path: string, parsed: ParsedText)
     'leader_weight' in status &&
     'region_weight' in status &&
     /^v?[0-3]\.|^$/.test(version);
-  const figure = (name: string): number | null =>
+  const numberField = (name: string): number | null =>
     asNonNegativeNumber(status[name]) ?? (omitsZeros && !(name in status) ? 0 : null);
   const labels = new Map(
     asJsonArray(store['labels'])
@@ -112,15 +117,15 @@ export function readStore(element: JsonFields, path: string, parsed: ParsedText)
       plausibleTimeOrNull(Number(asJsonText(store['last_heartbeat']).slice(0, -6))),
     uptimeMs: parseDurationMs(asJsonText(status['uptime'])),
     ...diskOf(status),
-    leaders: figure('leader_count'),
+    leaders: numberField('leader_count'),
     leaderWeight: asNonNegativeNumber(status['leader_weight']) ?? 1,
-    leaderScore: figure('leader_score'),
-    leaderMib: figure('leader_size'),
-    replicas: figure('region_count'),
-    replicaMib: figure('region_size'),
+    leaderScore: numberField('leader_score'),
+    leaderMib: numberField('leader_size'),
+    replicas: numberField('region_count'),
+    replicaMib: numberField('region_size'),
     regionWeight: asNonNegativeNumber(status['region_weight']),
-    regionScore: figure('region_score') ?? 0,
-    slowScore: figure('slow_score') ?? 0,
-    sendingSnapshots: figure('sending_snap_count') ?? 0,
+    regionScore: numberField('region_score') ?? 0,
+    slowScore: numberField('slow_score') ?? 0,
+    sendingSnapshots: numberField('sending_snap_count') ?? 0,
   };
 }

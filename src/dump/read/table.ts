@@ -23,8 +23,8 @@ const KEY_COLUMNS = ['store_id', 'region_id', 'address', 'instance', 'store_stat
 const BORDER = /^(?:\+[-=+]+|[┌├└╞╒╘][^\p{L}\d]+)$/u;
 const UNDERLINE = /^[-=|:+\s]{3,}$/;
 const FOOTER = /^\(?(\d+) rows?(?: in set|\))/;
-const RECORD = /^\*{3,}[ [\d.]+row[ \]]+\*{3,}$/;
-const FIELD = /^([\w.()* ]+?)\s*[:|](?: +(.*))?$/;
+const RECORD_HEADER = /^\*{3,}[ [\d.]+row[ \]]+\*{3,}$/;
+const FIELD_LINE = /^([\w.()* ]+?)\s*[:|](?: +(.*))?$/;
 export const OMITTED_ROWS_LINE = /^[|\s]*(?:\.{3,}|…+|。{3,})[|.\s]*$/;
 
 /** Normalizes a column's name: `p.STORE_ID`, `Store ID` and `storeId` all become `store_id`. */
@@ -43,11 +43,14 @@ const byBars: Split = (line) => line.trim().split(/[|│]/).slice(1, -1);
 const byBlanks: Split = (line) => line.match(/\[.*\]|[\d.,]+ [KMGTP]i?B|\d{4}-\d\d-\d\d \d\d:\S+|\S+/g) ?? [];
 
 function byDelimiter(delimiter: string): Split {
-  const cell = new RegExp(` *"((?:[^"]|"")*)" *(?=${delimiter}|$)|\\[\\{.*\\}\\]|[^${delimiter}]*`, 'y');
+  const cellPattern = new RegExp(
+    ` *"((?:[^"]|"")*)" *(?=${delimiter}|$)|\\[\\{.*\\}\\]|[^${delimiter}]*`,
+    'y',
+  );
   return (line) => {
     const cells: string[] = [];
-    for (cell.lastIndex = 0; cell.lastIndex <= line.length; cell.lastIndex++) {
-      const [rawCell = '', quoted] = cell.exec(line) ?? [];
+    for (cellPattern.lastIndex = 0; cellPattern.lastIndex <= line.length; cellPattern.lastIndex++) {
+      const [rawCell = '', quoted] = cellPattern.exec(line) ?? [];
       cells.push(quoted?.replaceAll('""', '"') ?? rawCell);
     }
     return cells;
@@ -85,13 +88,13 @@ export class TableReader {
   take(given: string, offset: number): boolean {
     // Strip a leading `--` or `>`: people keep query results in SQL comments, and quote them.
     const line = given.replace(/^\s*(?:--|>) (?=\s*(?:[|+*\d]|\w+:))/, '');
-    const words = line.trim();
-    if (this.table !== null && this.goesOn(this.table, line, words, offset)) return true;
+    const trimmedLine = line.trim();
+    if (this.table !== null && this.goesOn(this.table, line, trimmedLine, offset)) return true;
     this.end();
-    if (BORDER.test(words) || FOOTER.test(words)) return true;
-    if (RECORD.test(words)) return this.begin(offset, null, [], [{}]);
-    if (/^[|│]/.test(words)) return this.begin(offset, byBars, namesOf(byBars(line)), []);
-    if (!/store.?id|region.?id|address|instance|store_state/i.test(words)) return false;
+    if (BORDER.test(trimmedLine) || FOOTER.test(trimmedLine)) return true;
+    if (RECORD_HEADER.test(trimmedLine)) return this.begin(offset, null, [], [{}]);
+    if (/^[|│]/.test(trimmedLine)) return this.begin(offset, byBars, namesOf(byBars(line)), []);
+    if (!/store.?id|region.?id|address|instance|store_state/i.test(trimmedLine)) return false;
     for (const split of SPLITS) {
       const names = namesOf(split(line));
       if (isHeader(names, split)) return this.begin(offset, split, names, []);
@@ -148,14 +151,16 @@ export class TableReader {
 
   private takeRow(table: Table, split: Split, line: string, offset: number): boolean {
     const { columns } = table;
-    const words = line.trim();
+    const trimmedLine = line.trim();
     const cells = split(line);
-    const isData = split === byBars ? /^[|│]/.test(words) : /^["\s]*\d/.test(words) || cells.length > 1;
+    const isData =
+      split === byBars ? /^[|│]/.test(trimmedLine) : /^["\s]*\d/.test(trimmedLine) || cells.length > 1;
     // A line without a digit is taken as the header of the next table, unless it is directly below this table's header, where it holds
     // units or remarks.
     const isRemark =
       table.rows.length === 0 && cells.length === columns.length && !isHeader(namesOf(cells), split);
-    if (!isData || (!/\d/.test(words) && !isRemark && (table.isClosed || split !== byBars))) return false;
+    if (!isData || (!/\d/.test(trimmedLine) && !isRemark && (table.isClosed || split !== byBars)))
+      return false;
     if (cells.length === columns.length) {
       table.rows.push(Object.fromEntries(columns.map((name, i) => [name, valueOf(cells[i] ?? '')])));
       table.starts.push(offset);
@@ -164,7 +169,7 @@ export class TableReader {
     }
     const isRow =
       split === byBars ||
-      /^["\s]*\d/.test(words) ||
+      /^["\s]*\d/.test(trimmedLine) ||
       (split !== byBlanks && 2 * cells.length > columns.length);
     if (table.isClosed || !isRow) return false;
     if (table.gap < 0) table.uneven = { cells: cells.length, columns: columns.length };
@@ -175,8 +180,8 @@ export class TableReader {
 
 /** Consumes a line of `\G` output: a field, or the heading of the next record. Record 1 begins another table. */
 function takeField(table: Table, words: string): boolean {
-  if (RECORD.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
-  const [, name, value = ''] = FIELD.exec(words) ?? [];
+  if (RECORD_HEADER.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
+  const [, name, value = ''] = FIELD_LINE.exec(words) ?? [];
   const row = table.rows.at(-1);
   if (name !== undefined && row !== undefined) row[normalizeColumnName(name)] = valueOf(value);
   return name !== undefined;

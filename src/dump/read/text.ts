@@ -33,10 +33,10 @@ export const TEXT_BYTES_MAX = 256 * 1_048_576;
 /** The most characters examined in one line, more than any command or log line has. JSON is not read by lines, so it may be longer. */
 const LINE_MAX = 16_384;
 const JSON_BEGINS = /^[\s,]*(?=\{|\[\s*(?:$|["{\]])|"[\w-]+"\s*:)/;
-const COMMAND =
+const COMMAND_PATTERN =
   /(?:^|[\s/»>])(?:stores?|regions?|config|schedulers?|operators?|hot|hotspot|changefeeds?|service-gc-safepoint)(?:$|[\s/?"'])/;
 /** Matches terminal colour codes and zero-width characters. */
-const INVISIBLE = /\p{Cc}\[[\d;]*[mK]|[\u200b\ufeff]/gu;
+const INVISIBLE_CHARS = /\p{Cc}\[[\d;]*[mK]|[\u200b\ufeff]/gu;
 /** Matches the Unicode spaces that web pages and chat tools substitute for plain ones. */
 const OTHER_SPACES = /[\u00a0\u2002-\u200a\u202f\u3000]/g;
 const QUERY_BEGINS = /(?:^|[>$#] *|(?:-\w*e|--execute)[ =]*["'])(?:select|show)(?:\s|$)/i;
@@ -48,10 +48,10 @@ const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|grou
  */
 export function parsePastedText(name: string, pasted: string): ParsedText {
   const parsed = emptyParsedText(name);
-  const packing = binaryFormatOf(pasted);
-  if (packing !== undefined) return { ...parsed, problems: [['read.packed', name, packing]] };
+  const binaryFormat = binaryFormatOf(pasted);
+  if (binaryFormat !== undefined) return { ...parsed, problems: [['read.packed', name, binaryFormat]] };
   let text = pasted
-    .replaceAll(INVISIBLE, '')
+    .replaceAll(INVISIBLE_CHARS, '')
     .replaceAll(OTHER_SPACES, ' ')
     .replaceAll(/\r(?!\n)/g, '\n');
   // Forums turn all quotes into curly ones, even those around JSON names, or leave them HTML-escaped.
@@ -113,44 +113,47 @@ class Scanner {
 
   /** Reads the line or block at `at`. Returns the offset at which to continue, or null to continue with the next line. */
   private block(line: string, offset: number): number | null {
-    const words = line.trim();
-    const blanks = JSON_BEGINS.exec(line)?.[0].length;
-    const picked = this.grep(words, offset);
-    if (picked !== null) return picked;
+    const trimmedLine = line.trim();
+    const jsonIndent = JSON_BEGINS.exec(line)?.[0].length;
+    const grepEnd = this.grep(trimmedLine, offset);
+    if (grepEnd !== null) return grepEnd;
     // Parse the line as JSON, unless it is an element of a TOML list, which only looks like JSON.
-    if (blanks !== undefined && !(this.inUnread && this.unread.has('toml') && /^\s+|^\{.*=/.test(line))) {
+    if (jsonIndent !== undefined && !(this.inUnread && this.unread.has('toml') && /^\s+|^\{.*=/.test(line))) {
       this.tables.end();
-      return Math.max(offset + blanks + 1, this.json(offset + blanks));
+      return Math.max(offset + jsonIndent + 1, this.json(offset + jsonIndent));
     }
-    if (this.run !== null && OMITTED_ROWS_LINE.test(words)) this.run.hasGap = true;
+    if (this.run !== null && OMITTED_ROWS_LINE.test(trimmedLine)) this.run.hasGap = true;
     if (readLogLine(line.trimEnd(), this.parsed) || this.treeLine(line.trimEnd())) {
       if (this.command.includes('grep')) this.command = '';
       return null;
     }
-    if (readPlacementPolicyLine(words, this.parsed) || this.queryLine(words)) return null;
-    if (this.tables.take(line.replace(/\r$/, ''), offset) || this.display.take(words, this.command, offset))
+    if (readPlacementPolicyLine(trimmedLine, this.parsed) || this.queryLine(trimmedLine)) return null;
+    if (
+      this.tables.take(line.replace(/\r$/, ''), offset) ||
+      this.display.take(trimmedLine, this.command, offset)
+    )
       return null;
     if (YAML_FIRST_LINE.test(line.trimEnd())) return this.yaml(offset);
-    this.line(words, offset);
+    this.line(trimmedLine, offset);
     return null;
   }
 
   private line(words: string, offset: number): void {
     const { parsed, skipped } = this;
-    const unread = unsupportedKindOfLine(words);
+    const unsupportedKind = unsupportedKindOfLine(words);
     if (words.includes('(kind:')) readOperator(words, parsed);
     else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \(|jq: error)/.test(words))
       reportParseProblem(parsed, [
         /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
         parsed.name,
       ]);
-    else if (unread !== undefined) this.refuse(unread, offset);
+    else if (unsupportedKind !== undefined) this.refuse(unsupportedKind, offset);
     else {
       const isCommand = isCommandLine(words);
       parsed.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? parsed.version;
       // tiup echoes a command without the pipe that follows it, so do not let the echo replace the remembered command line.
       const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
-      if ((COMMAND.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
+      if ((COMMAND_PATTERN.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
         this.endLists();
         this.command = words;
       }
@@ -169,9 +172,9 @@ class Scanner {
 
   /** Consumes a line of a SQL statement, which may span several lines. Returns false for any other line. */
   private queryLine(words: string): boolean {
-    const isOpen = this.query !== '' && !/;|\\G/.test(this.query) && this.query.length < LINE_MAX;
+    const isQueryOpen = this.query !== '' && !/;|\\G/.test(this.query) && this.query.length < LINE_MAX;
     const listsColumns = /(?:select|,)$/i.test(this.query);
-    if (isOpen && (listsColumns || QUERY_GOES_ON.test(words))) this.query += ` ${words}`;
+    if (isQueryOpen && (listsColumns || QUERY_GOES_ON.test(words))) this.query += ` ${words}`;
     else if (QUERY_BEGINS.test(words) && !/^[|"]/.test(words)) {
       this.tables.end();
       this.query = words;
@@ -185,9 +188,12 @@ class Scanner {
     this.query = '';
     const kind = recordKindOf(rows[0] ?? {});
     const hasKnownHeader = recordKindOf(Object.fromEntries(columns.map((name) => [name, null]))) !== null;
-    const extent = gap >= 0 ? 'part' : sqlResultCompleteness(query, isClosed, rows.length);
+    const completeness = gap >= 0 ? 'part' : sqlResultCompleteness(query, isClosed, rows.length);
     const lineOf = starts.length === 0 ? undefined : (i: number) => this.lineAt(starts[i] ?? offset);
-    if (kind !== null && readRecords(kind, rows, { extent, query, lineOf, hasSemicolons }, parsed)) {
+    if (
+      kind !== null &&
+      readRecords(kind, rows, { extent: completeness, query, lineOf, hasSemicolons }, parsed)
+    ) {
       if (gap >= 0) this.cutAt(gap, uneven);
     } else if (hasKnownHeader && rows.length === 0) {
       if (gap >= 0) this.cutAt(gap, uneven);
@@ -214,23 +220,23 @@ class Scanner {
   }
 
   private grep(words: string, offset: number): number | null {
-    const isMember = JSON_MEMBER_LINE.test(words);
-    if (!isMember && !JSON_OPENING_LINE.test(words)) return null;
+    const isJsonMember = JSON_MEMBER_LINE.test(words);
+    if (!isJsonMember && !JSON_OPENING_LINE.test(words)) return null;
     // Only a line with a JSON member is known to be grep's output. Text that begins with a bracket may be valid JSON even below a grep
     // command, if grep kept the context lines.
-    const grepOutput = parseGrepOutput(this.text, offset, isMember && this.command.includes('grep'));
+    const grepOutput = parseGrepOutput(this.text, offset, isJsonMember && this.command.includes('grep'));
     if (grepOutput === null) return null;
     const kind = recordKindOf(grepOutput.rows.find((row) => recordKindOf(row) !== null) ?? {});
     if (kind === 'stores' || kind === 'addresses') {
       const isPicked = this.text.slice(offset, grepOutput.end).includes('\n--') || this.command === '';
       const isDamaged = /^\s*"/.test(this.text.slice(grepOutput.end, grepOutput.end + LINE_MAX));
-      const extent = isPicked || isDamaged ? 'part' : jqOrGrepOutputCompleteness(this.command);
+      const completeness = isPicked || isDamaged ? 'part' : jqOrGrepOutputCompleteness(this.command);
       readRecords(
         kind,
         grepOutput.rows.filter(
           (row) => (kind === 'stores' ? 'id' in row : 'address' in row) || recordKindOf(row) === kind,
         ),
-        { extent, query: '' },
+        { extent: completeness, query: '' },
         this.parsed,
       );
     } else {
@@ -246,7 +252,7 @@ class Scanner {
   /** Reads the JSON value at `at`, and returns the offset at which it ends. */
   private json(offset: number): number {
     const { parsed, command } = this;
-    const before = parsed.regions.length;
+    const regionCountBefore = parsed.regions.length;
     let index = 0;
     const reader = new JsonReader(this.text, offset, (element) =>
       readRegion(element, `regions.${index++}`, parsed),
@@ -263,7 +269,12 @@ class Scanner {
       readServers(value, isWhole(value), parsed) ||
       readKubernetes([asJsonFields(value)], isWhole(value), parsed) ||
       this.recognises(() =>
-        readJsonOutput(value, { parsed, command, regions: parsed.regions.length - before, isWhole }),
+        readJsonOutput(value, {
+          parsed,
+          command,
+          regions: parsed.regions.length - regionCountBefore,
+          isWhole,
+        }),
       );
     const isEmpty = Array.isArray(value) && value.length === 0;
     if (!isRead && !isEmpty && reader.gap < 0) {
@@ -319,12 +330,12 @@ class Scanner {
   /** Runs the parser `read`, and returns true if it recognises any content, even of a kind that occurred earlier in the pasted text. */
   private recognises(read: () => void): boolean {
     const { kinds } = this.parsed;
-    const before = [...kinds];
+    const kindsBefore = [...kinds];
     kinds.clear();
     read();
-    const isRead = kinds.size > 0;
-    for (const kind of before) kinds.add(kind);
-    return isRead;
+    const hasReadContent = kinds.size > 0;
+    for (const kind of kindsBefore) kinds.add(kind);
+    return hasReadContent;
   }
 
   /** Finishes any list in the pasted text that has no closing bracket, and so ends where the next command or output begins. */
@@ -334,8 +345,8 @@ class Scanner {
     this.run = null;
     if (run === null) return;
     const byQuery = sqlResultCompleteness(query, false, run.rows.length);
-    const extent = run.hasGap || byQuery === 'part' ? 'part' : jqOrGrepOutputCompleteness(run.command);
-    readRecords(run.kind, run.rows, { extent, query }, this.parsed);
+    const completeness = run.hasGap || byQuery === 'part' ? 'part' : jqOrGrepOutputCompleteness(run.command);
+    readRecords(run.kind, run.rows, { extent: completeness, query }, this.parsed);
   }
 
   /** Consumes a line of an await-tree: `Actor 7: …`, or an indented line that ends with its waiting time. Returns false for any other line. */
@@ -349,10 +360,14 @@ class Scanner {
       return true;
     }
     if (line.startsWith('>>') || line.startsWith('---')) this.inTree = false;
-    const waited = this.inTree ? / \[(?:!!! )?([\d.]+[mnuµμ]?s)\](?: +<== current)?$/.exec(line) : null;
-    if (waited === null) return false;
-    const name = line.slice(0, waited.index).trim();
-    actors.at(-1)?.spans.push({ indent: line.search(/\S/), name, ms: parseDurationMs(waited[1]) ?? 0 });
+    const waitTimeMatch = this.inTree
+      ? / \[(?:!!! )?([\d.]+[mnuµμ]?s)\](?: +<== current)?$/.exec(line)
+      : null;
+    if (waitTimeMatch === null) return false;
+    const name = line.slice(0, waitTimeMatch.index).trim();
+    actors
+      .at(-1)
+      ?.spans.push({ indent: line.search(/\S/), name, ms: parseDurationMs(waitTimeMatch[1]) ?? 0 });
     return true;
   }
 

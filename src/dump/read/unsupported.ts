@@ -16,7 +16,7 @@ export type UnsupportedText =
   | 'html'
   | 'scenario';
 
-const LINES: readonly (readonly [UnsupportedText, RegExp])[] = [
+const UNSUPPORTED_LINES: readonly (readonly [UnsupportedText, RegExp])[] = [
   ['sql-error', /^(?:ERROR \d{4}\b|Error Code: \d{4}|SQL Error \[\d{4}\])/],
   ['metrics', /^# (?:HELP|TYPE) \w+ |^[a-z]+_\w+(?:\{.*\})? [-+\d.e]+(?: \d+)?$/],
   ['inventory', /^\[\w+_servers\]$/],
@@ -29,7 +29,7 @@ const LINES: readonly (readonly [UnsupportedText, RegExp])[] = [
 ];
 
 export const unsupportedKindOfLine = (words: string): UnsupportedText | undefined =>
-  LINES.find(([, form]) => form.test(words))?.[0];
+  UNSUPPORTED_LINES.find(([, form]) => form.test(words))?.[0];
 
 export function unsupportedKindOfJson(value: Json | undefined, command: string): UnsupportedText {
   const fields = asJsonFields(value);
@@ -49,12 +49,13 @@ export function binaryFormatOf(text: string): 'gzip' | 'zip' | 'binary' | undefi
     : undefined;
 }
 
-const PROMPT = /^(?:»|>>?|[$%❯➜] |\S*(?:\[.*\]|[\w~/)\]])\s?[$#%>](?:\s|$)|MySQL \[.*\]>|PS \S+>)/;
-const TYPED =
+const SHELL_PROMPT = /^(?:»|>>?|[$%❯➜] |\S*(?:\[.*\]|[\w~/)\]])\s?[$#%>](?:\s|$)|MySQL \[.*\]>|PS \S+>)/;
+const TYPED_COMMAND =
   /^(?:sudo |watch )?(?:\S*\/)?(?:tiup|pd-ctl|tikv-ctl|cdc|curl|kubectl|mysql|cat|grep|jq|stores?|regions?|config|scheduler|operator|hot|member|health|service-gc-safepoint)(?:\s|$)/;
 /** Matches lines that carry no data: code fences, comments, horizontal rules, stray JSON punctuation, and the status messages of clients. */
-const FILLER =
+const FILLER_LINE =
   /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
 
-export const isCommandLine = (words: string): boolean => PROMPT.test(words) || TYPED.test(words);
-export const isLineWithoutData = (words: string): boolean => FILLER.test(words);
+export const isCommandLine = (words: string): boolean =>
+  SHELL_PROMPT.test(words) || TYPED_COMMAND.test(words);
+export const isLineWithoutData = (words: string): boolean => FILLER_LINE.test(words);

@@ -31,7 +31,7 @@ const MESSAGES_MAX = 1_000;
  * = Unavailable`.
  */
 const CODE = /\[([A-Za-z]+:(?:[\w-]+:)?(?:Err\w+|\d{4}))\]|\b(Error \d{4})\b|\bcode = (\w+)/g;
-const REGION = /\b[Rr]egion[ _]?(?:[Ii][Dd])?[:= ] ?(\d{1,15})\b/g;
+const REGION_ID_PATTERN = /\b[Rr]egion[ _]?(?:[Ii][Dd])?[:= ] ?(\d{1,15})\b/g;
 
 export function countWarning(
   { level, message, said, atMs, fields }: Line,
@@ -40,9 +40,9 @@ export function countWarning(
   const isError = /^[EFCP]/i.test(level);
   if (message === '' || (!isError && !/^W/i.test(level))) return;
   const plain = plainMessage(message);
-  const shown = into.size < MESSAGES_MAX || into.has(`${isError} ${plain}`) ? plain : '…';
-  const warning = into.get(`${isError} ${shown}`) ?? {
-    ...{ isError, message: shown, count: 0, firstMs: atMs, lastMs: atMs },
+  const shownMessage = into.size < MESSAGES_MAX || into.has(`${isError} ${plain}`) ? plain : '…';
+  const warning = into.get(`${isError} ${shownMessage}`) ?? {
+    ...{ isError, message: shownMessage, count: 0, firstMs: atMs, lastMs: atMs },
     ...{
       regions: new Set<number>(),
       stores: new Set<number>(),
@@ -50,7 +50,7 @@ export function countWarning(
       codes: new Set<string>(),
     },
   };
-  into.set(`${isError} ${shown}`, warning);
+  into.set(`${isError} ${shownMessage}`, warning);
   warning.count++;
   if (atMs !== null) {
     warning.firstMs = Math.min(atMs, warning.firstMs ?? atMs);
@@ -62,7 +62,9 @@ export function countWarning(
 /** Adds to a warning the Regions, stores, changefeeds and error codes that one log line names. */
 function addSubjects(warning: LogWarning, said: string, fields: Line['fields']): void {
   const { regionid, changefeed, errcode, storeid = '' } = fields;
-  for (const id of regionid === undefined ? [...said.matchAll(REGION)].map((found) => found[1]) : [regionid])
+  for (const id of regionid === undefined
+    ? [...said.matchAll(REGION_ID_PATTERN)].map((found) => found[1])
+    : [regionid])
     if (Number(id) > 0) warning.regions.add(Number(id));
   if (/^[1-9]\d{0,14}$/.test(storeid)) warning.stores.add(Number(storeid));
   if (changefeed !== undefined && changefeed !== '') warning.changefeeds.add(changefeed);
@@ -73,11 +75,13 @@ function addSubjects(warning: LogWarning, said: string, fields: Line['fields']):
 
 /** Normalizes a log message: replaces numbers and ids, which differ from line to line, and addresses, which may contain a password. */
 function plainMessage(message: string): string {
-  const plain = message
+  const normalizedMessage = message
     .slice(0, 4 * MESSAGE_MAX)
     .replaceAll(/\w+:\/\/\S+|\S+@\S+/g, '…')
     .replaceAll(/\b(?:0x)?\d[\da-f.:-]*(?![g-z]{3})|\b[\da-f-]{16,}\b/gi, 'N')
     .replaceAll(/\s+/g, ' ')
     .trim();
-  return plain.length > MESSAGE_MAX || plain === '' ? `${plain.slice(0, MESSAGE_MAX)}…` : plain;
+  return normalizedMessage.length > MESSAGE_MAX || normalizedMessage === ''
+    ? `${normalizedMessage.slice(0, MESSAGE_MAX)}…`
+    : normalizedMessage;
 }

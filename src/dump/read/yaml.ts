@@ -33,9 +33,10 @@ export function yamlEnd(text: string, offset: number): number {
   const indent = lines[0]?.search(/\S/) ?? 0;
   let end = offset;
   for (const line of lines) {
-    const words = line.trim();
-    const isDeeper = line.search(/\S/) > indent && !words.startsWith('```');
-    if (words !== '' && !words.startsWith('#') && !isDeeper && !YAML_LINE.test(words)) break;
+    const trimmedLine = line.trim();
+    const isDeeper = line.search(/\S/) > indent && !trimmedLine.startsWith('```');
+    if (trimmedLine !== '' && !trimmedLine.startsWith('#') && !isDeeper && !YAML_LINE.test(trimmedLine))
+      break;
     if (/^(?:Error|Warning|Cluster \w+): /.test(line)) break;
     end += line.length + 1;
   }
@@ -50,9 +51,9 @@ export function readYaml(
   yaml: string,
   parsed: ParsedText,
 ): { isRead: boolean; mistake: number | null; alias?: AliasFault | undefined } {
-  const indent = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
-  let text = yaml.replaceAll(indent, (mark) => '---'.padEnd(mark.length));
-  let mistake: number | null = null;
+  const separatorPattern = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
+  let text = yaml.replaceAll(separatorPattern, (mark) => '---'.padEnd(mark.length));
+  let errorPosition: number | null = null;
   let documents: readonly Document[] = [];
   try {
     // Keep all YAML values as strings: a label `01` is not the number 1.
@@ -61,17 +62,20 @@ export function readYaml(
     documents = parse();
     const [error] = documents.flatMap(({ errors }) => errors);
     if (error !== undefined) {
-      mistake = error.pos[0];
-      text = text.slice(0, text.lastIndexOf('\n', mistake) + 1);
+      errorPosition = error.pos[0];
+      text = text.slice(0, text.lastIndexOf('\n', errorPosition) + 1);
       documents = parse();
     }
     const values = documents.map((each) => asJsonFields(each.toJS({ maxAliasCount: ALIASES_MAX }) as Json));
-    const isWhole = mistake === null;
-    const topologies = values.filter((each) => readTopology(each, isWhole, parsed));
-    return { isRead: readKubernetes(values, isWhole, parsed) || topologies.length > 0, mistake };
+    const isFullyParsed = errorPosition === null;
+    const topologies = values.filter((each) => readTopology(each, isFullyParsed, parsed));
+    return {
+      isRead: readKubernetes(values, isFullyParsed, parsed) || topologies.length > 0,
+      mistake: errorPosition,
+    };
   } catch {
     // Converting the YAML to values throws only for a faulty alias or excessively deep nesting.
-    return { isRead: false, mistake: mistake ?? 0, alias: aliasFault(documents) };
+    return { isRead: false, mistake: errorPosition ?? 0, alias: aliasFault(documents) };
   }
 }
 
@@ -103,7 +107,7 @@ const ROLES = [
 /** Reads tiup's `topology.yaml`, the output of `show-config`, or `meta.yaml`, which nests the same under `topology`. */
 function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText): boolean {
   const file = { ...document, ...asJsonFields(document['topology']) };
-  const common = asJsonFields(file['server_configs']);
+  const serverConfigs = asJsonFields(file['server_configs']);
   const serversOf = (role: string): JsonFields[] =>
     asJsonArray(file[`${role}_servers`])
       .map(asJsonFields)
@@ -111,7 +115,7 @@ function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText
   const servers = ROLES.flatMap(([role, portName, defaultPort]) =>
     serversOf(role).flatMap((server) => {
       const config = settingsOf([
-        common[role === 'tiflash' ? 'tiflash-learner' : role],
+        serverConfigs[role === 'tiflash' ? 'tiflash-learner' : role],
         server['config'],
         server['learner_config'],
       ]);
@@ -126,7 +130,7 @@ function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText
       return serverAtAddress(role, address, { labels: new Map(labels) }) ?? [];
     }),
   );
-  const config = settingsOf([common['pd'], ...serversOf('pd').map((server) => server['config'])]);
+  const config = settingsOf([serverConfigs['pd'], ...serversOf('pd').map((server) => server['config'])]);
   if (servers.length === 0) return false;
   // A topology file without PD, or without TiKV, is not a whole cluster but an input for tiup's `scale-out`.
   const isCluster = isWhole && serversOf('pd').length > 0 && serversOf('tikv').length > 0;

@@ -4,7 +4,7 @@ import type { Ids } from './format.ts';
 import { pluralWithVerb, regionListWithHave, plural, regionList, storeList } from './grammar.ts';
 
 /** Formats a store's contents as `60 replicas (12 GiB) and 20 leaders`, leaving out the unknown values. */
-const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
+const formatHoldings = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
     replicas !== null && plural(replicas, 'replica') + (mib === null ? '' : ` (${formatMib(mib)})`),
     leaders !== null && plural(leaders, 'leader'),
@@ -43,7 +43,7 @@ export const clusterSentences = {
     'A leader reports a replica as down only after 10 min of silence. Regions without a leader report nothing.',
   'store.up': (count: number) => `Every store is Up (${count} checked).`,
   'store.state': (id: number, state: string, replicas: number | null, leaders: number | null) =>
-    `Store ${id} is ${state}.${(replicas ?? leaders) === null ? '' : ` PD counts ${held(replicas, null, leaders)} on it.`}`,
+    `Store ${id} is ${state}.${(replicas ?? leaders) === null ? '' : ` PD counts ${formatHoldings(replicas, null, leaders)} on it.`}`,
   'store.no-heartbeat': 'PD shows no heartbeat from it, though it does for other stores.',
   'store.silent': (ms: number) => `The silence has lasted ${formatDurationMs(ms)}.`,
   'store.replaced': (ms: number) =>
@@ -65,7 +65,7 @@ export const clusterSentences = {
   'offline.uncounted': (id: number) =>
     `Store ${id} is Offline. The text does not say how many replicas it still has: paste all of \`pd-ctl store\`.`,
   'offline.left': (id: number, replicas: number, mib: number | null, leaders: number | null) =>
-    `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go.`,
+    `Store ${id} is being emptied: ${formatHoldings(replicas, mib, leaders)} to go.`,
   'offline.keep-running': 'Keep it running until it is Tombstone.',
   'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
   'offline.sending': (count: number) => `It is sending ${plural(count, 'snapshot')}.`,

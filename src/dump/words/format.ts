@@ -16,12 +16,12 @@ export const formatDollars = (usd: number): string => `$${usd < 100 ? usd.toFixe
 export function formatDurationMs(ms: number): string {
   if (ms < SECOND) return `${Math.max(0, Math.round(ms))} ms`;
   if (ms < MINUTE) return `${formatOneDecimal(ms / SECOND)} s`;
-  const all = Math.round(ms / SECOND) * SECOND;
+  const roundedMs = Math.round(ms / SECOND) * SECOND;
   const parts = {
-    d: all / DAY,
-    h: (all % DAY) / HOUR,
-    min: (all % HOUR) / MINUTE,
-    s: (all % MINUTE) / SECOND,
+    d: roundedMs / DAY,
+    h: (roundedMs % DAY) / HOUR,
+    min: (roundedMs % HOUR) / MINUTE,
+    s: (roundedMs % MINUTE) / SECOND,
   };
   return Object.entries(parts)
     .filter(([, value]) => value >= 1)

@@ -3,10 +3,10 @@ import { formatNames, formatInteger, formatMib, formatIds } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, storeList } from './grammar.ts';
 
-const unread = (subject: string, advice: string) => (name: string, line: number) =>
+const unsupportedMessage = (subject: string, advice: string) => (name: string, line: number) =>
   `${name}: line ${line}: ${subject}, which is not read; ${advice}.`;
 
-const EXPECTED: Readonly<Record<CellFormat, string>> = {
+const EXPECTED_BY_FORMAT: Readonly<Record<CellFormat, string>> = {
   id: 'an id',
   count: 'a whole number',
   number: 'a number',
@@ -33,34 +33,40 @@ function places(unit: CellLocationKind, ids: Ids): string {
 export const inputSentences = {
   'topic.layout': 'The layout',
   'topic.listed': 'The Regions in the texts',
-  'unread.toml': unread(
+  'unread.toml': unsupportedMessage(
     'a configuration in TOML',
     'for PD’s settings run `pd-ctl config show`, for a changefeed `cdc cli changefeed query`',
   ),
-  'unread.metrics': unread('output of `/metrics`', 'run `pd-ctl store` instead'),
+  'unread.metrics': unsupportedMessage('output of `/metrics`', 'run `pd-ctl store` instead'),
   'unread.sql-error': (name: string, line: number) =>
     `${name}: line ${line}: an SQL error instead of rows; with the PROCESS privilege, run \`SELECT * FROM information_schema.TIKV_STORE_STATUS\`.`,
-  'unread.table': unread(
+  'unread.table': unsupportedMessage(
     'a table without a header of known columns',
     'run `SELECT * FROM information_schema.TIKV_STORE_STATUS` and copy it with its header',
   ),
-  'unread.kubectl': unread('a listing of kubectl', 'run `kubectl get tidbcluster NAME -o yaml` instead'),
-  'unread.captures': unread('a list of TiCDC captures', 'run `cdc cli changefeed list` instead'),
-  'unread.json': unread(
+  'unread.kubectl': unsupportedMessage(
+    'a listing of kubectl',
+    'run `kubectl get tidbcluster NAME -o yaml` instead',
+  ),
+  'unread.captures': unsupportedMessage('a list of TiCDC captures', 'run `cdc cli changefeed list` instead'),
+  'unread.json': unsupportedMessage(
     'JSON of an unknown kind',
     'for stores run `pd-ctl store`, for Regions `pd-ctl region`',
   ),
-  'unread.yaml': unread(
+  'unread.yaml': unsupportedMessage(
     'YAML that lists no PD or TiKV servers',
     'run `tiup cluster show-config NAME` instead',
   ),
-  'unread.excerpt': unread(
+  'unread.excerpt': unsupportedMessage(
     'output of jq or grep without the names or ids that it needs',
     'run the command again without the filter',
   ),
-  'unread.inventory': unread('an inventory of Ansible', 'run `pd-ctl store` instead'),
-  'unread.html': unread('a web page', 'run `pd-ctl store` instead'),
-  'unread.scenario': unread('a scenario', 'open it with `raftide run`, or drop it alone on the page'),
+  'unread.inventory': unsupportedMessage('an inventory of Ansible', 'run `pd-ctl store` instead'),
+  'unread.html': unsupportedMessage('a web page', 'run `pd-ctl store` instead'),
+  'unread.scenario': unsupportedMessage(
+    'a scenario',
+    'open it with `raftide run`, or drop it alone on the page',
+  ),
   'read.packed': (name: string, packing: 'gzip' | 'zip' | 'binary') =>
     packing === 'binary'
       ? `${name}: a binary file; paste the text of \`pd-ctl store\` instead.`
@@ -78,7 +84,7 @@ export const inputSentences = {
     form: CellFormat,
     got: string,
   ) =>
-    `${name}: ${places(unit, ids)}\`${field}\`: expected ${EXPECTED[form]}, got ${got}${ids.length > 1 ? ' in the first' : ''}.`,
+    `${name}: ${places(unit, ids)}\`${field}\`: expected ${EXPECTED_BY_FORMAT[form]}, got ${got}${ids.length > 1 ? ' in the first' : ''}.`,
   'read.some-rows': (name: string, read: number, count: number) =>
     `${name}: ${formatInteger(read)} of the ${plural(count, 'row')} that tiup counts are there.`,
   'read.no-anchor': (name: string, line: number, alias: string) =>

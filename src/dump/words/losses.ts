@@ -6,7 +6,7 @@ function outcome(least: number, most: number): string {
   if (least > 0) return 'all Regions stop';
   return most > 0 ? 'Regions may stop' : 'Regions keep their majority';
 }
-const anyOf = (count: number): string => (count === 1 ? 'one store dies' : 'two stores die');
+const storesDieText = (count: number): string => (count === 1 ? 'one store dies' : 'two stores die');
 
 /** English sentences on the loss of machines and PD's members, on losses when counts are unknown, and on single Regions. */
 export const lossSentences = {
@@ -14,17 +14,17 @@ export const lossSentences = {
   'loss.machine': (machine: string, ids: Ids, stop: number, isAll: boolean) =>
     `The machine ${machine} has ${storeList(ids)}. If it dies, ${isAll ? '' : 'at least '}${pluralWithVerb(stop, 'Region', 'stop')}.`,
   'loss.machine-bounds': (machine: string, ids: Ids, isSure: boolean, isAll: boolean) => {
-    const partly = isSure ? 'some Regions' : 'Regions may';
-    return `The machine ${machine} has ${storeList(ids)}. If it dies, ${isAll ? 'all Regions' : partly} stop.`;
+    const regionsPhrase = isSure ? 'some Regions' : 'Regions may';
+    return `The machine ${machine} has ${storeList(ids)}. If it dies, ${isAll ? 'all Regions' : regionsPhrase} stop.`;
   },
   'loss.host-label':
     'No label tells PD that they are one machine: give them the same `host`, and name it in `location-labels`.',
   'loss.any-bounds': (count: number, least: number, most: number, all: number) =>
     most === 0
-      ? `If ${anyOf(count)}, Regions keep their majority.`
-      : `If ${anyOf(count)}, ${least === most ? '' : `${formatInteger(least)} to `}${formatInteger(most)} of about ${plural(all, 'Region')} stop${least === all ? '' : ', taking the fullest'}.`,
+      ? `If ${storesDieText(count)}, Regions keep their majority.`
+      : `If ${storesDieText(count)}, ${least === most ? '' : `${formatInteger(least)} to `}${formatInteger(most)} of about ${plural(all, 'Region')} stop${least === all ? '' : ', taking the fullest'}.`,
   'loss.any-uncounted': (count: number, least: number, most: number) =>
-    `If ${anyOf(count)}, ${outcome(least, most)}.`,
+    `If ${storesDieText(count)}, ${outcome(least, most)}.`,
   'loss.zone-uncounted': (zone: string, least: number, most: number) =>
     `If ${zone} dies, ${outcome(least, most)}.`,
   'loss.stores-uncounted': (ids: Ids, least: number, most: number) =>

@@ -11,7 +11,7 @@ import { pluralWithVerb, regionListWithHave, plural, regionList, storeList } fro
 
 const sentenceCase = (words: string): string => words.replace(/^./, (first) => first.toUpperCase());
 
-const grows = (before: number, after: number, isBound: boolean): string =>
+const formatGrowth = (before: number, after: number, isBound: boolean): string =>
   `goes from ${formatPercent(before)} to ${isBound ? 'at most ' : ''}${formatPercent(after)}`;
 
 function demanded(key: string, op: string, values: string): string {
@@ -117,11 +117,11 @@ export const planSentences = {
   'plan.may-fill': (ids: Ids) =>
     `If all files on the disks are the stores’ own, no room is left on ${storeList(ids)}.`,
   'plan.fits': (id: number, before: number, after: number, isBound: boolean) =>
-    `They fit. The fullest disk that grows, on store ${id}, ${grows(before, after, isBound)}.`,
+    `They fit. The fullest disk that grows, on store ${id}, ${formatGrowth(before, after, isBound)}.`,
   'plan.fullest': (id: number, before: number, after: number, isBound: boolean) =>
-    `The fullest disk that grows, on store ${id}, ${grows(before, after, isBound)}.`,
+    `The fullest disk that grows, on store ${id}, ${formatGrowth(before, after, isBound)}.`,
   'plan.fills': (id: number, before: number, after: number, isBound: boolean) =>
-    `Store ${id} fills up: its disk ${grows(before, after, isBound)}.`,
+    `Store ${id} fills up: its disk ${formatGrowth(before, after, isBound)}.`,
   'plan.fill-too': (ids: Ids) => `So ${ids.length === 1 ? 'does' : 'do'} ${storeList(ids)}.`,
   'plan.few-replicas': (count: number) =>
     `PD does not call a store full while it has fewer than ${count} replicas and more than 8 GiB free.`,

@@ -9,8 +9,10 @@ export function whyRefusedInBdrMode(
   action: Action,
   { scenario }: ActionPreconditionState,
 ): RefusalStatement | null {
-  const pair = changefeedIds(scenario.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
-  return pair.size > 0 && disturbs(action, pair) ? ['no.in-bdr-mode'] : null;
+  const bdrChangefeedIds = changefeedIds(
+    scenario.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true),
+  );
+  return bdrChangefeedIds.size > 0 && disturbs(action, bdrChangefeedIds) ? ['no.in-bdr-mode'] : null;
 }
 
 function disturbs(action: Action, pair: ReadonlySet<string>): boolean {

@@ -82,9 +82,10 @@ function pause(changefeed: ChangefeedId): AdminOrderPlan {
 /** A resumed changefeed may fail again at once, so its state alone does not show that the resume took effect. */
 function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): AdminOrderPlan {
   const message = { ...setting(changefeed, 'normal'), ...(checkpoint === undefined ? {} : { checkpoint }) };
-  const runs = (world: World) => !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
+  const isRunning = (world: World) =>
+    !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
   return {
-    ...toOwner(message, runs),
+    ...toOwner(message, isRunning),
     hear(event) {
       if (event.kind !== 'changefeed.state-changed' || event.changefeed !== changefeed) return null;
       return event.state === 'failed' ? 'done' : null;
@@ -274,10 +275,10 @@ function tellOwner(message: ConsoleMessage, world: World): void {
 /** Returns the span that contains `key`, according to the owner. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World) {
   // Compare encoded keys, as the store does: t3_r10 comes after t3_r9.
-  const encoded = encodeRawKey(key);
+  const encodedKey = encodeRawKey(key);
   return changefeedRowAtOwner(changefeed, world)?.spans.find(
     ({ startWords, endWords }) =>
-      (startWords === '−∞' || encodeRawKey(startWords) <= encoded) &&
-      (endWords === '+∞' || encoded < encodeRawKey(endWords)),
+      (startWords === '−∞' || encodeRawKey(startWords) <= encodedKey) &&
+      (endWords === '+∞' || encodedKey < encodeRawKey(endWords)),
   );
 }

@@ -88,8 +88,8 @@ export const CHANGEFEED_HANDLERS = {
   },
   resumeChangefeed: {
     whyNot: ({ changefeed, overwriteCheckpointTs: from }, state) => {
-      const missing = whyNoChangefeed(changefeed, state);
-      if (missing !== null) return missing;
+      const refusal = whyNoChangefeed(changefeed, state);
+      if (refusal !== null) return refusal;
       if (!hasStopped(changefeed, state)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
       if (from !== 'now' && isFuture(from, state.world)) return ['no.future-checkpoint'];
@@ -113,8 +113,8 @@ export const CHANGEFEED_HANDLERS = {
   },
   updateChangefeed: {
     whyNot: ({ changefeed, sink, targetTs, filter }, state) => {
-      const missing = whyNoChangefeed(changefeed, state) ?? whyFilterIsRefused(changefeed, filter, state);
-      if (missing !== null) return missing;
+      const refusal = whyNoChangefeed(changefeed, state) ?? whyFilterIsRefused(changefeed, filter, state);
+      if (refusal !== null) return refusal;
       // Like TiCDC, refuse to update a changefeed unless it is stopped or failed: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, state)) return ['no.changefeed-stopped', changefeed];
       if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
@@ -139,8 +139,8 @@ export const CHANGEFEED_HANDLERS = {
   },
   splitSpans: {
     whyNot: ({ changefeed, by, key }, state) => {
-      const missing = whyNoChangefeed(changefeed, state);
-      if (missing !== null) return missing;
+      const refusal = whyNoChangefeed(changefeed, state);
+      if (refusal !== null) return refusal;
       const target = parseSinkUri(sinkOfChangefeed(changefeed, state.world));
       if (target.ok && sinkTraits(target.value).wholeTables) return ['no.whole-tables', changefeed];
       // The downstream cluster gets each transaction whole, so a table must stay in one span.
@@ -151,8 +151,8 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, ctx) => {
       const { world } = ctx;
-      const before = expectedChangefeedState(changefeed, ctx).info?.splitKeys ?? [];
-      const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
+      const previousSplitKeys = expectedChangefeedState(changefeed, ctx).info?.splitKeys ?? [];
+      const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...previousSplitKeys, key];
       ctx.give(['update', changefeed, { splitKeys }, 0]);
     },
   },
@@ -233,10 +233,12 @@ function whyNoChangefeed(
 
 /** Why `process` cannot be the capture that an action names; null if it can. */
 function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId): RefusalStatement | null {
-  const missing = whyNoCapture(world, changefeed);
-  if (missing !== null) return missing;
-  const all = captureProcesses(world, changefeed).map(({ id }) => id);
-  return all.includes(process) ? whyProcessIsNotUp(process, world) : ['no.capture', process, all.join(', ')];
+  const refusal = whyNoCapture(world, changefeed);
+  if (refusal !== null) return refusal;
+  const captureIds = captureProcesses(world, changefeed).map(({ id }) => id);
+  return captureIds.includes(process)
+    ? whyProcessIsNotUp(process, world)
+    : ['no.capture', process, captureIds.join(', ')];
 }
 
 /** Why a changefeed could not write to the sink URI `sink`; null if it could. */

@@ -28,8 +28,8 @@ export const FAULT_HANDLERS = {
       for (const param of kind.value.params) {
         const value = params.value[param.name];
         if (typeof value !== 'string') continue;
-        const missing = whyNoSubject(param.type, value, zones, world);
-        if (missing !== null) return missing;
+        const refusal = whyNoSubject(param.type, value, zones, world);
+        if (refusal !== null) return refusal;
       }
       const [effect] = kind.value.effects(params.value, { zones });
       return effect?.type === 'writes-refused' ? whyNoError(effect, world) : null;

@@ -31,18 +31,18 @@ function whyIdle(effect: FaultEffect, world: World): RefusalStatement | null {
   const { process, type } = effect;
   if (!world.hasProcess(process)) return null;
   const { kind } = world.process(process);
-  const all = [...world.allProcesses()];
+  const allProcesses = [...world.allProcesses()];
   if (type === 'lane-stalled' || type === 'disk-lies') {
-    const stores = all.filter((each) => each.kind === 'store').map(({ id }) => id);
+    const stores = allProcesses.filter((each) => each.kind === 'store').map(({ id }) => id);
     return kind === 'store' ? null : ['no.store-fault', process, stores.join(', ')];
   }
   if (type !== 'disk-slow' && type !== 'disk-stalled') return null;
   if (savesInEtcd(process, world)) return ['no.disk-of', process, ETCD];
-  const disks = all.filter(
+  const processesWithDisk = allProcesses.filter(
     (each) => serverTraitsOf(each.kind).diskless !== true && !savesInEtcd(each.id, world),
   );
   return serverTraitsOf(kind).diskless === true
-    ? ['no.disk-of', process, disks.map(({ id }) => id).join(', ')]
+    ? ['no.disk-of', process, processesWithDisk.map(({ id }) => id).join(', ')]
     : null;
 }
 

@@ -68,12 +68,19 @@ export class AdminOrderTracker {
   /** Adds an operator's request, and sends it unless an earlier request with the same `subject` is still open. Call inside `world.external`. */
   give(order: AdminOrder, source: AdminOrderOrigin, ctx: ActionContext): void {
     const { subject = null, replaces = false } = planOfAdminOrder(order);
-    const isRival = (each: PendingAdminOrder) => subject !== null && each.subject === subject;
-    if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
-    const rivalOrder = this.openNow.find(isRival);
-    const added: PendingAdminOrder = { order, subject, source, sentAt: null, nextAt: Infinity, heard: null };
-    this.openNow = [...this.openNow, added];
-    if (rivalOrder === undefined) this.send(added, ctx);
+    const hasSameSubject = (each: PendingAdminOrder) => subject !== null && each.subject === subject;
+    if (replaces) this.openNow = this.openNow.filter((each) => !hasSameSubject(each));
+    const rivalOrder = this.openNow.find(hasSameSubject);
+    const addedOrder: PendingAdminOrder = {
+      order,
+      subject,
+      source,
+      sentAt: null,
+      nextAt: Infinity,
+      heard: null,
+    };
+    this.openNow = [...this.openNow, addedOrder];
+    if (rivalOrder === undefined) this.send(addedOrder, ctx);
     // Check the earlier request about the same subject now, since it may have ended after its last check.
     else this.update(rivalOrder, { nextAt: ctx.world.now });
   }
@@ -83,13 +90,13 @@ export class AdminOrderTracker {
    * matches.
    */
   hear(event: TraceEvent, now: SimTime): boolean {
-    for (const open of this.openNow) {
+    for (const openOrder of this.openNow) {
       const reportedStatus =
-        open.sentAt === null || open.heard !== null
+        openOrder.sentAt === null || openOrder.heard !== null
           ? null
-          : (planOfAdminOrder(open.order).hear?.(event) ?? null);
+          : (planOfAdminOrder(openOrder.order).hear?.(event) ?? null);
       if (reportedStatus === null) continue;
-      this.update(open, { heard: reportedStatus, nextAt: now });
+      this.update(openOrder, { heard: reportedStatus, nextAt: now });
       return true;
     }
     return false;
@@ -122,7 +129,7 @@ export class AdminOrderTracker {
 
   /** Returns the operator's requests that failed or still wait. A request queued behind another reports that request's reason. */
   unfinished(state: ActionPreconditionState): UnfinishedAdminOrder[] {
-    const waiting = this.openNow.flatMap((open): UnfinishedAdminOrder[] => {
+    const unfinishedOrders = this.openNow.flatMap((open): UnfinishedAdminOrder[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, state);
       if (status === 'done')
@@ -138,7 +145,7 @@ export class AdminOrderTracker {
         },
       ];
     });
-    return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);
+    return [...this.failed, ...unfinishedOrders].sort((a, b) => a.at - b.at);
   }
 
   clone(): AdminOrderTracker {

@@ -92,19 +92,19 @@ function leave(store: StoreId, leaving: boolean): AdminOrderPlan {
 function operator(before: Region, step: Step | Order): AdminOrderPlan {
   const { id } = before;
   const message = buildPdAdminRequest(id, step);
-  const words = requested(id, step).join();
+  const requestKey = requested(id, step).join();
   return {
     send: ({ world }) => world.inject(pdLeader(world), message),
     hear(event) {
       if (event.kind !== 'pd.operator-finished' && event.kind !== 'pd.operator-cancelled') return null;
-      if (event.says.join() !== words) return null;
+      if (event.says.join() !== requestKey) return null;
       return event.kind === 'pd.operator-finished' ? 'done' : { fails: event.reason };
     },
     look({ scenario, world }, ageUs) {
-      const isKnown = (says: readonly unknown[]) => says.join() === words;
+      const isSameRequest = (says: readonly unknown[]) => says.join() === requestKey;
       const unavailableReason = whyPdIsUnavailable(world);
       if (hasHappened(before, step, world)) return 'done';
-      if (unavailableReason === null && pdOf(world).state.operators().some(isKnown))
+      if (unavailableReason === null && pdOf(world).state.operators().some(isSameRequest))
         return { waits: ['no.operator-end'] };
       // Although PD has lost the operator, keep waiting until it would time out: a store may still carry out the step that it was given.
       const mayHappen = ageUs < scenario.config.pd.operatorTimeoutUs;
@@ -117,9 +117,9 @@ function operator(before: Region, step: Step | Order): AdminOrderPlan {
 
 /** True if any store's replica shows the effect of `step`, whether or not PD has heard of it. */
 function hasHappened(before: Region, step: Step | Order, world: World): boolean {
-  const watched: RegionId = step.type === 'merge' ? step.target.id : before.id;
+  const watchedRegion: RegionId = step.type === 'merge' ? step.target.id : before.id;
   return upstreamStores(world).some(({ store }) => {
-    const replica = store.replica(watched);
+    const replica = store.replica(watchedRegion);
     if (replica === null || !replica.initialized) return false;
     if (step.type === 'transfer-leader') return replica.isLeader && store.storeId === step.toStore;
     return shows(replica.region, before, step);

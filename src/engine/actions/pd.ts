@@ -18,8 +18,8 @@ export const PD_HANDLERS = {
   },
   labelStore: {
     whyNot: ({ store, zone }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
       const label = pdOf(world).state.zoneOf(store);
       if (label === null) return ['no.store', store];
       return label === zone ? ['no.label-change', store, zone] : null;
@@ -28,10 +28,10 @@ export const PD_HANDLERS = {
   },
   pdScheduler: {
     whyNot: ({ name, state }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
-      const on = pdOf(world).state.schedulers().includes(name);
-      return on === (state === 'on') ? ['no.scheduler-change', name, state] : null;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
+      const isEnabled = pdOf(world).state.schedulers().includes(name);
+      return isEnabled === (state === 'on') ? ['no.scheduler-change', name, state] : null;
     },
     perform: ({ name, state }, { give }) => give(['scheduler', name, state === 'on']),
   },

@@ -14,13 +14,13 @@ export type AdminOrder = {
 }[keyof typeof PLANS];
 
 /** Caches the plan of each admin request, because the plan of a pending request is consulted for every trace record. */
-const made = new WeakMap<AdminOrder, AdminOrderPlan>();
+const planCache = new WeakMap<AdminOrder, AdminOrderPlan>();
 
 export function planOfAdminOrder(order: AdminOrder): AdminOrderPlan {
-  const known = made.get(order);
-  if (known !== undefined) return known;
+  const cachedPlan = planCache.get(order);
+  if (cachedPlan !== undefined) return cachedPlan;
   const [name, ...given] = order;
   const plan = (PLANS[name] as (...all: readonly unknown[]) => AdminOrderPlan)(...given);
-  made.set(order, plan);
+  planCache.set(order, plan);
   return plan;
 }

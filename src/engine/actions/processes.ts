@@ -30,8 +30,8 @@ export const PROCESS_HANDLERS = {
   },
   pause: {
     whyNot: ({ process }, { world }) => {
-      const missing = whyNoProcess(process, world);
-      if (missing !== null) return missing;
+      const refusal = whyNoProcess(process, world);
+      if (refusal !== null) return refusal;
       const health = healthOf(process, world);
       return health === 'up' ? null : ['no.process-already', process, health];
     },
@@ -67,8 +67,10 @@ function comingBack(
   { scenario, world, commandState }: ActionPreconditionState,
 ): readonly Process[] {
   // A recovery tool does not restart with the power: an operator has to start it.
-  const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
-  return commandState.lost ? down.filter((process) => !isLostInDisaster(process, scenario)) : down;
+  const downProcesses = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
+  return commandState.lost
+    ? downProcesses.filter((process) => !isLostInDisaster(process, scenario))
+    : downProcesses;
 }
 
 function healthOf(process: ProcessId, world: World): string {

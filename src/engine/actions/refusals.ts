@@ -17,9 +17,9 @@ export function whyPdIsUnavailable(world: World): RefusalStatement | null {
   const members = pdMembers(world);
   const leads = world.process(leader).health !== 'down' && pdOf(world, leader).leading;
   if (members.length > 1 && !leads) {
-    const running = members.filter((member) => whyProcessIsNotUp(member, world) === null).length;
-    const hasMajority = embeddedEtcd(world, leader) === null || running * 2 > members.length;
-    return hasMajority ? ['no.pd-leader'] : ['no.pd-majority', running, members.length];
+    const runningCount = members.filter((member) => whyProcessIsNotUp(member, world) === null).length;
+    const hasMajority = embeddedEtcd(world, leader) === null || runningCount * 2 > members.length;
+    return hasMajority ? ['no.pd-leader'] : ['no.pd-majority', runningCount, members.length];
   }
   return whyProcessIsNotUp(leader, world) ?? (leads ? null : ['no.pd-leader']);
 }
@@ -29,8 +29,8 @@ export function whyNoProcess(process: ProcessId, world: World): RefusalStatement
   const members = pdMembers(world);
   if (process === ETCD && embeddedEtcd(world, pdLeader(world)) !== null)
     return ['no.etcd-process', members.join(', ')];
-  const all = [...world.allProcesses()].map(({ id }) => id);
-  return ['no.process', process, all.join(', ')];
+  const processIds = [...world.allProcesses()].map(({ id }) => id);
+  return ['no.process', process, processIds.join(', ')];
 }
 
 export function whyNoCapture(world: World, changefeed?: ChangefeedId): RefusalStatement | null {

@@ -15,8 +15,8 @@ import { whyProcessIsNotUp, whyPdIsUnavailable } from './refusals.ts';
 export const REGION_HANDLERS = {
   splitRegion: {
     whyNot: ({ region: id, key }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
       const region = regionKnownToPd(id, world);
       if (region !== null && key !== undefined && !isInside(region, encodeRawKey(key)))
         return keyOutside(key, region);
@@ -27,16 +27,17 @@ export const REGION_HANDLERS = {
   },
   mergeRegion: {
     whyNot: ({ region, target }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
       if (regionKnownToPd(region, world) === null) return ['no.region', region];
-      const into = targetOf(region, target, world);
-      if (into === null) return target === undefined ? ['no.region-after', region] : ['no.region', target];
-      return whyPd(region, { type: 'merge', target: into }, world);
+      const targetRegion = targetOf(region, target, world);
+      if (targetRegion === null)
+        return target === undefined ? ['no.region-after', region] : ['no.region', target];
+      return whyPd(region, { type: 'merge', target: targetRegion }, world);
     },
     perform: ({ region, target }, ctx) => {
-      const into = must(targetOf(region, target, ctx.world), 'merge target');
-      ask(region, { type: 'merge', target: into }, ctx);
+      const targetRegion = must(targetOf(region, target, ctx.world), 'merge target');
+      ask(region, { type: 'merge', target: targetRegion }, ctx);
     },
     says: ({ region, target }, world) => [
       'do.merge-region',
@@ -46,8 +47,8 @@ export const REGION_HANDLERS = {
   },
   transferLeader: {
     whyNot: ({ region: id, store }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
       const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
       if (peerOnStore(region, store) === null) return ['no.peer', id, store];
@@ -81,10 +82,10 @@ function ask(id: RegionId, step: Step | Order, { world, give }: ActionContext): 
 export function defaultMergeTarget(id: RegionId, world: World): Region | null {
   const source = regionKnownToPd(id, world);
   if (source === null || source.endKey === '') return null;
-  const after = pdOf(world)
+  const rightNeighbour = pdOf(world)
     .state.regions()
     .find(({ region }) => region.startKey === source.endKey);
-  return after?.region ?? null;
+  return rightNeighbour?.region ?? null;
 }
 
 function targetOf(id: RegionId, target: RegionId | undefined, world: World): Region | null {
@@ -107,8 +108,8 @@ function whyChangePeers(
   target: StoreId | null,
   { world }: ActionPreconditionState,
 ): RefusalStatement | null {
-  const down = whyPdIsUnavailable(world);
-  if (down !== null) return down;
+  const pdRefusal = whyPdIsUnavailable(world);
+  if (pdRefusal !== null) return pdRefusal;
   const region = regionKnownToPd(id, world);
   if (region === null) return ['no.region', id];
   if (target !== null && peerOnStore(region, target) === null) {

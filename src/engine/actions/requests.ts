@@ -49,8 +49,11 @@ function request(
     send: ({ world }) => world.inject(process, message),
     hear: (event) => (isAnswer(event) ? 'done' : null),
     look({ world }) {
-      const asked = world.process(process);
-      if (incarnation !== null && (asked.health === 'down' || asked.incarnation !== incarnation))
+      const targetProcess = world.process(process);
+      if (
+        incarnation !== null &&
+        (targetProcess.health === 'down' || targetProcess.incarnation !== incarnation)
+      )
         return { fails: ['no.answer-before-crash', process] };
       return { waits: whyProcessIsNotUp(process, world) ?? ['no.answer-yet', process] };
     },

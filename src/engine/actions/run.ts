@@ -45,8 +45,8 @@ export const RUN_ACTION_HANDLERS = {
     whyNot: ({ region: id }, { world, commandState }) => {
       if (commandState.lost) return ['no.upstream-left'];
       if (commandState.recoveryCheck !== null) return ['no.recovery-demanded'];
-      const down = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const refusal = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyPdIsUnavailable(world);
+      if (refusal !== null) return refusal;
       const region = regionKnownToPd(id, world);
       if (region === null) return ['no.region', id];
       return prefixIn(region) === undefined ? ['no.raw-keys-in', id] : null;
@@ -100,8 +100,13 @@ function writingClients(world: World): Process[] {
 function continueWorkloadsForever(scenario: ScenarioDoc, world: World): void {
   const workloads = steadyWorkloadsOf(scenario);
   for (const { id, health } of clientProcesses(world)) {
-    const added = id === FIRST_CLIENT_ID ? fallbackWorkloadOf(scenario) : null;
-    const order: ClientContinue = { kind: 'client.continue', bytes: ADMIN_MESSAGE_BYTES, workloads, added };
+    const addedWorkload = id === FIRST_CLIENT_ID ? fallbackWorkloadOf(scenario) : null;
+    const order: ClientContinue = {
+      kind: 'client.continue',
+      bytes: ADMIN_MESSAGE_BYTES,
+      workloads,
+      added: addedWorkload,
+    };
     if (health === 'up') tell(id, order, world);
   }
 }

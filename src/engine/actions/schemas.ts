@@ -16,9 +16,9 @@ export const SCHEMA_HANDLERS = {
       return job.ok ? whyProcessIsNotUp(FIRST_CLIENT_ID, world) : job.error;
     },
     perform: (action, { commandState, give }) => {
-      const planned = planDdlJob(commandState.schema, action);
-      assert(planned.ok, 'a job that was not refused');
-      const job = planned.value;
+      const plannedJob = planDdlJob(commandState.schema, action);
+      assert(plannedJob.ok, 'a job that was not refused');
+      const job = plannedJob.value;
       commandState.schema = schemaAfterDdlJob(commandState.schema, job);
       const order: SubmitDdl = {
         kind: 'client.ddl',

@@ -27,11 +27,11 @@ export const STORE_HANDLERS = {
   addStore: {
     whyNot: ({ az: zone, labels, addressOf }, { scenario, world }) => {
       const zones = zoneIds(scenario, world);
-      const full = storeIds(world).length >= LIMITS.stores;
+      const isAtStoreLimit = storeIds(world).length >= LIMITS.stores;
       return (
         (zones.includes(zone) || zones.length < LIMITS.azs ? null : ['no.zones-left', LIMITS.azs]) ??
         (labels === undefined ? null : whyNoLabels(labels)) ??
-        (full ? ['no.store-ids-left', LIMITS.stores] : whyPdIsUnavailable(world)) ??
+        (isAtStoreLimit ? ['no.store-ids-left', LIMITS.stores] : whyPdIsUnavailable(world)) ??
         (addressOf === undefined ? null : whyNoAddress(addressOf, zone, world))
       );
     },
@@ -39,13 +39,13 @@ export const STORE_HANDLERS = {
       // The new store gets the compression ratio of the first store that declares a disk.
       const ratio = scenario.cluster.stores.find((each) => 'disk' in each)?.disk?.ratio ?? 1;
       const disk = capacityGib === undefined ? undefined : { capacityMib: capacityGib * 1_024, ratio };
-      const place = {
+      const placement = {
         zone,
         disk,
         labels: labelsWithCity(scenario.cluster, zone, parseLabels(labels ?? '') ?? undefined),
       };
       if (addressOf === undefined) {
-        joinStore(place, scenario, world);
+        joinStore(placement, scenario, world);
         return;
       }
       // Wipe the old store's disk, as `tiup cluster prune` does.
@@ -53,17 +53,17 @@ export const STORE_HANDLERS = {
       const oldProcess = storeProcess(addressOf);
       const first =
         [...world.allProcesses()].find(({ successor }) => successor === oldProcess)?.id ?? oldProcess;
-      handAddressOver(world, oldProcess, joinStore({ ...place, address: first }, scenario, world));
+      handAddressOver(world, oldProcess, joinStore({ ...placement, address: first }, scenario, world));
     },
   },
   evictLeader: {
     whyNot: ({ store, state }, { world }) => {
-      const down = whyPdIsUnavailable(world);
-      if (down !== null) return down;
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
       if (!storeIds(world).includes(store)) return ['no.store', store];
-      const evicted = pdOf(world).state.evicted().includes(store);
-      if (state === 'off') return evicted ? null : ['no.eviction', store];
-      return evicted ? ['no.eviction-twice', store] : null;
+      const isEvicted = pdOf(world).state.evicted().includes(store);
+      if (state === 'off') return isEvicted ? null : ['no.eviction', store];
+      return isEvicted ? ['no.eviction-twice', store] : null;
     },
     perform: ({ store, state }, { give }) => give(['evict', store, state !== 'off']),
   },

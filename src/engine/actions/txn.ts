@@ -121,10 +121,10 @@ function whyNotUpdate(
   const ranges = banksOf(clientOf(txn, state), state).map(
     ({ firstAccount: first = 0, accounts }) => [first, first + accounts - 1] as const,
   );
-  const missing = accountsOf(action).find((each) =>
+  const missingAccount = accountsOf(action).find((each) =>
     ranges.every(([first, last]) => each < first || each > last),
   );
-  return missing === undefined
+  return missingAccount === undefined
     ? null
-    : ['no.account', missing, ranges.map((range) => range.join('–')).join(', ')];
+    : ['no.account', missingAccount, ranges.map((range) => range.join('–')).join(', ')];
 }

@@ -134,8 +134,8 @@ export class AnalysisHistory implements RunChecker {
   /** Saves a snapshot of `RunAnalysis` if it has read enough trace records since the last snapshot. */
   maybeKeep(): void {
     const { copies, now } = this;
-    const newest = copies[copies.length - 1];
-    if (newest === undefined || now.length - newest.length < RECORDS_BETWEEN) return;
+    const newestCopy = copies[copies.length - 1];
+    if (newestCopy === undefined || now.length - newestCopy.length < RECORDS_BETWEEN) return;
     copies.push(now.clone());
     while (copies.length > maxAnalysisCopies(this.peers, now.length))
       copies.splice(
@@ -154,9 +154,9 @@ export class AnalysisHistory implements RunChecker {
   chronicleAt(run: Run, keyframes: Keyframes): RunAnalysis {
     const length = run.world.traceLength;
     if (this.now.length === length && this.now.sampledAt === run.sampledAt) return this.now;
-    let place = this.copies.length - 1;
-    while (place > 0 && !isBefore(this.copies[place] as RunAnalysis, run)) place--;
-    const analysis = (this.copies[place] as RunAnalysis).clone();
+    let copyIndex = this.copies.length - 1;
+    while (copyIndex > 0 && !isBefore(this.copies[copyIndex] as RunAnalysis, run)) copyIndex--;
+    const analysis = (this.copies[copyIndex] as RunAnalysis).clone();
     const { findings } = this;
     // If two state snapshots (keyframes) are at the same trace record, replay from the one before the next sample that the analysis needs.
     const samplesNextAt = analysis.sampledAt + SAMPLE_INTERVAL_US;

@@ -347,12 +347,12 @@ export class RunAnalysis {
       this.uncarried.set(write.ts, at);
       return;
     }
-    const since = this.uncarried.get(write.sourceTs);
-    if (since === undefined) return;
+    const uncarriedSince = this.uncarried.get(write.sourceTs);
+    if (uncarriedSince === undefined) return;
     this.uncarried.delete(write.sourceTs);
-    this.series.onCarried(at, at - since);
-    this.totals.cdc.add(at - since);
-    if (this.forPage) this.observations.carried.add(at, at - since);
+    this.series.onCarried(at, at - uncarriedSince);
+    this.totals.cdc.add(at - uncarriedSince);
+    if (this.forPage) this.observations.carried.add(at, at - uncarriedSince);
   }
 
   /**
@@ -360,12 +360,12 @@ export class RunAnalysis {
    * by a newer version of its key.
    */
   private forgetCarried(): void {
-    let passed: Ts | null = null;
+    let passedTs: Ts | null = null;
     for (const checkpoint of this.checkpoints.values())
-      if (passed === null || checkpoint < passed) passed = checkpoint;
-    if (passed === null) return;
+      if (passedTs === null || checkpoint < passedTs) passedTs = checkpoint;
+    if (passedTs === null) return;
     for (const ts of this.uncarried.keys()) {
-      if (ts > passed) return;
+      if (ts > passedTs) return;
       this.uncarried.delete(ts);
     }
   }

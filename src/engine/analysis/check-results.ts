@@ -32,7 +32,7 @@ export interface CheckResults {
   readonly counts: ImportedRegionCounts | null;
 }
 
-const NOTHING: Omit<CheckResults, 'checks'> = {
+const EMPTY_RESULTS: Omit<CheckResults, 'checks'> = {
   caveats: [],
   comparison: null,
   targets: [],
@@ -49,7 +49,7 @@ const NOTHING: Omit<CheckResults, 'checks'> = {
 };
 
 /** The check results of a run that has no checks. */
-export const NO_CHECK_RESULTS: CheckResults = { ...NOTHING, checks: [] };
+export const NO_CHECK_RESULTS: CheckResults = { ...EMPTY_RESULTS, checks: [] };
 
 interface RecordViolations {
   /** The index of the record that revealed the violations. */
@@ -93,9 +93,9 @@ export class CheckResultLog {
 
   /** Returns the violation events that were traced right after record `n` because of it. */
   violationEventsOf(n: number): readonly TraceEvent[] {
-    if (this.recordViolations.length === 0) return NONE;
+    if (this.recordViolations.length === 0) return NO_EVENTS;
     const entry = this.recordViolations[placeBefore(this.recordViolations, (each) => each.n <= n)];
-    return entry?.n === n ? entry.violations.map(violationEvent) : NONE;
+    return entry?.n === n ? entry.violations.map(violationEvent) : NO_EVENTS;
   }
 
   /** Returns the violations revealed by the first `length` records. */
@@ -113,7 +113,7 @@ export class CheckResultLog {
       evaluations: counts[i] ?? 0,
       violations: counts[titles.length + i] ?? 0,
     }));
-    return { checks, ...(this.stood[place]?.totals ?? NOTHING) };
+    return { checks, ...(this.stood[place]?.totals ?? EMPTY_RESULTS) };
   }
 
   /** Returns the latest check results noted at or before the time `at`. */
@@ -132,10 +132,10 @@ export class CheckResultLog {
 
   /** Discards all check results but the newest, for a run that never seeks back. */
   forgetOldResults(): void {
-    const newest = this.stood.length - 1;
-    const stood = this.stood[newest];
-    if (newest < 1 || stood === undefined) return;
-    const counts = this.counts.at(newest);
+    const newestIndex = this.stood.length - 1;
+    const stood = this.stood[newestIndex];
+    if (newestIndex < 1 || stood === undefined) return;
+    const counts = this.counts.at(newestIndex);
     this.keep(0);
     this.stood.push(stood);
     this.counts.push(counts);
@@ -160,4 +160,4 @@ function placeBefore<T>(list: readonly T[], isBefore: (element: T) => boolean): 
   return low - 1;
 }
 
-const NONE: readonly TraceEvent[] = [];
+const NO_EVENTS: readonly TraceEvent[] = [];

@@ -22,10 +22,10 @@ import type { MessageTexts } from '../../model/words/statement.ts';
 const VIOLATIONS_KEPT_MAX = 50;
 
 /** Bit flags for what a trace record made take effect: a write, or a step of a transaction. */
-const WRITE = 1;
+const WRITE_FLAG = 1;
 const TXN_STEP = 2;
 
-/** The checks that read one kind of record, indexed by a combination of the bits `WRITE` and `TXN_STEP`. */
+/** The checks that read one kind of record, indexed by a combination of the bits `WRITE_FLAG` and `TXN_STEP`. */
 type Readers = readonly (readonly Check[])[];
 
 /** What one check found after a user's action had voided the guarantee that it checks. */
@@ -73,7 +73,7 @@ export class CheckRunner {
     replicated.observe(record.event);
     forfeited.observe(record, replicated);
     lost.observe(record);
-    const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
+    const effects = (writes.tookEffect(record) ? WRITE_FLAG : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
     const observers = this.waiters.some(isWaiting) ? this.withWaiting(readers) : readers;
     for (const check of observers) check.observe(record, this.report);
@@ -86,10 +86,10 @@ export class CheckRunner {
 
   /** Returns the violations found since the last call. */
   takeUntraced(): readonly Violation[] {
-    if (this.untraced.length === 0) return NONE;
-    const untraced = this.untraced;
+    if (this.untraced.length === 0) return NO_VIOLATIONS;
+    const untracedViolations = this.untraced;
     this.untraced = [];
-    return untraced;
+    return untracedViolations;
   }
 
   get violations(): readonly Violation[] {
@@ -113,8 +113,8 @@ export class CheckRunner {
       ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
       ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
     }));
-    const measured = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
-    return [...this.shared.lost.caveats(), ...this.shared.abandoned.caveats(), ...measured, ...findings];
+    const checkCaveats = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
+    return [...this.shared.lost.caveats(), ...this.shared.abandoned.caveats(), ...checkCaveats, ...findings];
   }
 
   /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
@@ -131,10 +131,10 @@ export class CheckRunner {
 
   /** Returns one `TargetBacklog` for each changefeed that any check has information about. */
   arrivals(now: SimTime): readonly TargetBacklog[] {
-    const merged = new Map<ChangefeedId, TargetBacklog>();
+    const mergedBacklogs = new Map<ChangefeedId, TargetBacklog>();
     for (const arrival of this.checks.flatMap((check) => check.arrivals?.(now) ?? []))
-      merged.set(arrival.changefeed, { ...merged.get(arrival.changefeed), ...arrival });
-    return [...merged.values()];
+      mergedBacklogs.set(arrival.changefeed, { ...mergedBacklogs.get(arrival.changefeed), ...arrival });
+    return [...mergedBacklogs.values()];
   }
 
   /** The upstream tables; null if the document has no `cluster.tables`. */
@@ -185,9 +185,9 @@ export class CheckRunner {
   }
 
   clone(): CheckRunner {
-    const shared = this.shared.clone();
-    const checks = this.checks.map((check) => check.clone(shared));
-    const copy = new CheckRunner(shared, checks);
+    const sharedState = this.shared.clone();
+    const checks = this.checks.map((check) => check.clone(sharedState));
+    const copy = new CheckRunner(sharedState, checks);
     copy.isStrict = this.isStrict;
     copy.counts = this.counts.slice();
     copy.keptViolations = this.keptViolations;
@@ -214,14 +214,14 @@ export class CheckRunner {
 
   private onConsequence(finding: Violation, cause: CausingCommand): void {
     const { consequences } = this;
-    const place = consequences.findIndex(
+    const consequenceIndex = consequences.findIndex(
       (each) => each.first.check === finding.check && each.cause.command === cause.command,
     );
-    const knownConsequence = consequences[place];
+    const knownConsequence = consequences[consequenceIndex];
     this.consequences =
       knownConsequence === undefined
         ? [...consequences, { first: finding, cause, count: 1 }]
-        : consequences.with(place, { ...knownConsequence, count: knownConsequence.count + 1 });
+        : consequences.with(consequenceIndex, { ...knownConsequence, count: knownConsequence.count + 1 });
   }
 
   private readonly report = (violation: Violation): void => {
@@ -241,7 +241,7 @@ export class CheckRunner {
 
 const isWaiting = (check: Check): boolean => check.waits === true;
 
-const NONE: readonly Violation[] = [];
+const NO_VIOLATIONS: readonly Violation[] = [];
 
 export function violationEvent({ check, says, region, store }: Violation): TraceEvent {
   return { kind: 'check.violated', check, says, region, store };

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
 
 /** Appends are kept in blocks, so that a clone shares all but the newest one. */
-const BLOCK = 32;
+const BLOCK_SIZE = 32;
 /** The most blocks of appends kept per Region. A replica that is further behind counts as being at the oldest append kept. */
 const BLOCKS_MAX = 32;
 
@@ -36,13 +36,13 @@ export class CrossZoneLagMeter {
   }
 
   onAppended({ region, store, from, terms }: EventOf<'raft.appended'>, at: SimTime): void {
-    const led = this.led.get(region);
-    if (led?.leader !== store) return;
-    if (led.newest.length >= 2 * BLOCK) {
-      led.older = [led.newest, ...led.older].slice(0, BLOCKS_MAX - 1);
-      led.newest = [];
+    const ledRegion = this.led.get(region);
+    if (ledRegion?.leader !== store) return;
+    if (ledRegion.newest.length >= 2 * BLOCK_SIZE) {
+      ledRegion.older = [ledRegion.newest, ...ledRegion.older].slice(0, BLOCKS_MAX - 1);
+      ledRegion.newest = [];
     }
-    led.newest.push(from + terms.length - 1, at);
+    ledRegion.newest.push(from + terms.length - 1, at);
   }
 
   /**
@@ -50,10 +50,10 @@ export class CrossZoneLagMeter {
    * otherwise −1.
    */
   ageOnPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime): number {
-    const led = this.led.get(region);
+    const ledRegion = this.led.get(region);
     const zone = this.zones[store - 1];
-    if (led === undefined || zone === undefined || zone === this.zones[led.leader - 1]) return -1;
-    const since = sinceWhen(led, index);
+    if (ledRegion === undefined || zone === undefined || zone === this.zones[ledRegion.leader - 1]) return -1;
+    const since = sinceWhen(ledRegion, index);
     return since < 0 ? -1 : at - since;
   }
 }

@@ -9,7 +9,7 @@ import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
 /** The initial simulated time per column of the heat map. */
-const COLUMN_US = 250_000;
+const COLUMN_WIDTH_US = 250_000;
 /**
  * When the heat map reaches this many time columns, adjacent pairs are merged into columns twice as long, since no display has more pixels.
  * Must be even.
@@ -44,7 +44,7 @@ interface Known {
  * cluster's trace alone. Clones share all columns.
  */
 export class HeatMapRecorder {
-  private columnUs = COLUMN_US;
+  private columnUs = COLUMN_WIDTH_US;
   private columns: Column[] = [];
   private readonly regions = new Map<RegionId, Known>();
   private readonly writes = new Map<RegionId, number>();
@@ -90,10 +90,10 @@ export class HeatMapRecorder {
   window(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow {
     const first = Math.max(0, Math.floor(from / this.columnUs));
     const end = Math.min(this.columns.length, Math.ceil(to / this.columnUs));
-    const every = Math.max(1, Math.ceil((end - first) / columnsMax));
+    const stride = Math.max(1, Math.ceil((end - first) / columnsMax));
     const columns: Column[] = [];
-    for (let i = first; i < end; i += every) columns.push(merged(this.columns.slice(i, i + every)));
-    const columnUs = this.columnUs * every;
+    for (let i = first; i < end; i += stride) columns.push(merged(this.columns.slice(i, i + stride)));
+    const columnUs = this.columnUs * stride;
     return paint(columns, first * this.columnUs, columnUs, bandsOf(columns, bandsMax));
   }
 
@@ -142,13 +142,13 @@ export class HeatMapRecorder {
 
   /** Returns the Regions by start key. If two claim the same start key because a store lags, the newer version wins. */
   private rowsNow(lagMs: (ts: Ts) => number): Row[] {
-    const newest = new Map<string, { readonly id: RegionId; readonly known: Known }>();
+    const newestByStartKey = new Map<string, { readonly id: RegionId; readonly known: Known }>();
     for (const [id, known] of this.regions) {
-      const other = newest.get(known.startKey);
+      const other = newestByStartKey.get(known.startKey);
       if (other === undefined || other.known.version < known.version)
-        newest.set(known.startKey, { id, known });
+        newestByStartKey.set(known.startKey, { id, known });
     }
-    return [...newest.values()]
+    return [...newestByStartKey.values()]
       .sort((a, b) => (a.known.startKey < b.known.startKey ? -1 : 1))
       .map(({ id, known }) => ({
         region: id,
@@ -160,9 +160,9 @@ export class HeatMapRecorder {
   }
 
   private halve(): void {
-    const halves: Column[] = [];
-    for (let i = 0; i < this.columns.length; i += 2) halves.push(merged(this.columns.slice(i, i + 2)));
-    this.columns = halves;
+    const mergedColumns: Column[] = [];
+    for (let i = 0; i < this.columns.length; i += 2) mergedColumns.push(merged(this.columns.slice(i, i + 2)));
+    this.columns = mergedColumns;
     this.columnUs *= 2;
   }
 }
@@ -193,11 +193,11 @@ function merged(columns: readonly Column[]): Column {
 
 /** Returns the heat map's key boundaries: the Region start keys of all its columns, evenly thinned to at most `bandsMax`. */
 function bandsOf(columns: readonly Column[], bandsMax: number): string[] {
-  const all = new Set(['']);
-  for (const { rows } of columns) for (const { startKey } of rows) all.add(startKey);
-  const keys = [...all].sort(compareStrings);
-  const every = Math.ceil(keys.length / bandsMax);
-  return keys.filter((_, index) => index % every === 0);
+  const startKeySet = new Set(['']);
+  for (const { rows } of columns) for (const { startKey } of rows) startKeySet.add(startKey);
+  const keys = [...startKeySet].sort(compareStrings);
+  const keysPerBand = Math.ceil(keys.length / bandsMax);
+  return keys.filter((_, index) => index % keysPerBand === 0);
 }
 
 function paint(
@@ -206,24 +206,24 @@ function paint(
   columnUs: SimTime,
   startKeys: readonly string[],
 ): HeatMapWindow {
-  const bands = startKeys.length;
-  const size = columns.length * bands;
+  const bandCount = startKeys.length;
+  const size = columns.length * bandCount;
   const regions = new Int32Array(size);
   const leaders = new Int16Array(size);
   const writes = new Float32Array(size);
   const lags = new Float32Array(size).fill(-1);
   columns.forEach(({ rows }, column) => {
     let place = 0;
-    for (let band = 0; band < bands;) {
+    for (let band = 0; band < bandCount;) {
       const start = startKeys[band] ?? '';
       while (place + 1 < rows.length && (rows[place + 1]?.startKey ?? '') <= start) place++;
       const next = rows[place + 1]?.startKey;
       let end = band + 1;
-      while (end < bands && (next === undefined || (startKeys[end] ?? '') < next)) end++;
+      while (end < bandCount && (next === undefined || (startKeys[end] ?? '') < next)) end++;
       const row = rows[place];
       if (row !== undefined) {
         const perBand = (row.writes * US_PER_S) / columnUs / (end - band);
-        for (let cell = column * bands + band; cell < column * bands + end; cell++) {
+        for (let cell = column * bandCount + band; cell < column * bandCount + end; cell++) {
           regions[cell] = row.region;
           leaders[cell] = row.leader;
           writes[cell] = perBand;
@@ -237,7 +237,7 @@ function paint(
     from,
     columnUs,
     columns: columns.length,
-    bands,
+    bands: bandCount,
     startKeys,
     startWords: startKeys.map((key) => describeBoundary(key, 'start')),
     regions,

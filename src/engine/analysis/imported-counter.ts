@@ -45,7 +45,7 @@ export class ImportedRegionCounter {
     const { scenario, counts: before } = this;
     const { now } = world;
     const { regions, leaders } = survey(world);
-    const stopped = gaps
+    const stoppedRegions = gaps
       .flatMap((gap) => gap.regions.map((id) => ({ id, hasMajority: gap.cause !== 'no-majority' })))
       .sort((a, b) => a.id - b.id);
 
@@ -53,37 +53,41 @@ export class ImportedRegionCounter {
     const replicaCountOf = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
     const pd = pdOf(world).state;
     const hasPd = whyPdIsUnavailable(world) === null;
-    const leaving = !hasPd
+    const leavingStores = !hasPd
       ? before.leaving
       : storeIds(world)
           .filter((id) => (pd.storeStatus(id)?.state ?? 'Up') !== 'Up')
           .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: replicaCountOf(id) });
     const done =
       rehearsal === null
-        ? leaving.reduce((sum, { id, had }) => sum + Math.max(0, had - replicaCountOf(id)), 0)
+        ? leavingStores.reduce((sum, { id, had }) => sum + Math.max(0, had - replicaCountOf(id)), 0)
         : doneBy(rehearsal, scenario);
     const doneAt = done === before.done ? before.doneAt : now;
     const isWaiting =
-      rehearsal === null ? leaving.some(({ id }) => replicaCountOf(id) > 0) : rehearsal.state === 'stalled';
+      rehearsal === null
+        ? leavingStores.some(({ id }) => replicaCountOf(id) > 0)
+        : rehearsal.state === 'stalled';
     const isStuck = isWaiting && hasPd && now - doneAt >= TIMEOUT_US;
     let obstacle = isStuck ? before.obstacle : null;
     if (isStuck && now % US_PER_S === 0) obstacle = pd.obstacle(now);
 
-    const count = weigh(stopped, scenario);
+    const count = weigh(stoppedRegions, scenario);
     const outage = outageAfter(before.outage, count, now);
     const counts = {
       regions: weigh(regions, scenario),
       stores,
-      stopped,
+      stopped: stoppedRegions,
       outage,
-      leaving,
+      leaving: leavingStores,
       done,
       doneAt,
       obstacle,
     };
     // Reuse the previous object if the counts are unchanged, to save memory: every sample's counts are kept for seeking back.
     if (!isDeepEqual(before, counts))
-      this.counts = isDeepEqual(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
+      this.counts = isDeepEqual(before.stopped, stoppedRegions)
+        ? { ...counts, stopped: before.stopped }
+        : counts;
     const last = this.points.at(-1);
     if (last?.stopped !== count || last.done !== done) this.points.push({ at: now, stopped: count, done });
   }
@@ -92,14 +96,14 @@ export class ImportedRegionCounter {
   curve(max: number): readonly OutageProgressPoint[] {
     const { points } = this;
     if (points.length <= max) return points.slice();
-    const step = Math.ceil((2 * points.length) / Math.max(2, max));
-    const kept = points.slice(0, 1);
-    for (let i = 1; i < points.length; i += step) {
-      const group = points.slice(i, i + step);
+    const groupSize = Math.ceil((2 * points.length) / Math.max(2, max));
+    const keptPoints = points.slice(0, 1);
+    for (let i = 1; i < points.length; i += groupSize) {
+      const group = points.slice(i, i + groupSize);
       const peak = group.reduce((highest, point) => (point.stopped >= highest.stopped ? point : highest));
-      kept.push(...group.filter((point) => point === peak || point === group.at(-1)));
+      keptPoints.push(...group.filter((point) => point === peak || point === group.at(-1)));
     }
-    return kept;
+    return keptPoints;
   }
 }
 
@@ -124,9 +128,9 @@ function survey(world: World): { regions: Region[]; leaders: Map<RegionId, Store
     for (const { region, isLeader } of storeActor(process).replicas())
       if (isLeader) leaders.set(region.id, id);
   }
-  const all = regionsOf(world);
-  const isCurrent = regionExistsAmong(all);
-  const regions = [...all.values()].filter((region) => leaders.has(region.id) || isCurrent(region));
+  const allRegions = regionsOf(world);
+  const isCurrent = regionExistsAmong(allRegions);
+  const regions = [...allRegions.values()].filter((region) => leaders.has(region.id) || isCurrent(region));
   return { regions: regions.sort((a, b) => a.id - b.id), leaders };
 }
 

@@ -38,14 +38,14 @@ export function replicationReportOf(
     addCounts(agents, meter.actions);
     for (const [store, traffic] of meter.stores) {
       const to = zoneOf(store);
-      const crosses = from !== to;
+      const crossesZones = from !== to;
       for (const [leader, { entries, bytes }] of traffic.relayed) {
         sum.relayed += entries;
         // Count as saved the bytes that the leader would have sent across zones. Subtract those that the relaying follower sent across
         // instead, which happens if a store has a wrong zone label.
-        sum.savedBytes += (zoneOf(leader) === to ? 0 : bytes) - (crosses ? bytes : 0);
+        sum.savedBytes += (zoneOf(leader) === to ? 0 : bytes) - (crossesZones ? bytes : 0);
       }
-      if (crosses) {
+      if (crossesZones) {
         sum.copiesAcrossAz += traffic.copies;
         sum.payloadAcrossAzBytes += traffic.payload;
         addCounts(fallbacks, traffic.direct);

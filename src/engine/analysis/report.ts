@@ -31,7 +31,7 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
   const wrongTables = outcome.delivery.find(
     ({ target }) => target === DOWNSTREAM_CLUSTER_TARGET_ID,
   )?.wrongTables;
-  const equal =
+  const isEqual =
     comparison !== null &&
     comparison.missing + comparison.extra + comparison.stale === 0 &&
     wrongTables === undefined;
@@ -71,7 +71,7 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
             extra: comparison.extra,
             stale: comparison.stale,
             ...(wrongTables === undefined ? {} : { wrongTables }),
-            equal,
+            equal: isEqual,
           },
     traffic: traffic(world),
     replication: replicationReportOf(scenario, world, quantilesOf(totals.targetLag)),
@@ -97,8 +97,8 @@ function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['reh
 function lagsOf({ world, watch, schedule }: Run): Report['changefeeds'] {
   return [...schedule.changefeeds].map((id) => {
     const position = watch.positions.changefeeds.get(id);
-    const us = position === undefined ? -1 : tsLagUs(pdTimeUs(world), position.checkpoint);
-    return { id, checkpointLagMs: us < 0 ? null : us / US_PER_MS };
+    const checkpointLagUs = position === undefined ? -1 : tsLagUs(pdTimeUs(world), position.checkpoint);
+    return { id, checkpointLagMs: checkpointLagUs < 0 ? null : checkpointLagUs / US_PER_MS };
   });
 }
 

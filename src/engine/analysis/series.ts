@@ -72,24 +72,24 @@ export class MetricSeries {
   window(from: SimTime, to: SimTime, points: number): Omit<SeriesWindow, 'marks'> {
     const first = Math.max(0, Math.floor(from / this.bucketUs));
     const end = Math.min(this.buckets.length, Math.max(first, Math.ceil(to / this.bucketUs)));
-    const step = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
-    const length = Math.ceil((end - first) / step);
-    const starts = new Float64Array(length);
+    const bucketsPerPoint = Math.max(1, Math.ceil((end - first) / Math.max(1, points)));
+    const length = Math.ceil((end - first) / bucketsPerPoint);
+    const startTimes = new Float64Array(length);
     const values: Record<ChartLineId | ReadSeriesId, Float64Array> = emptyColumns(length);
-    const bucketUs = this.bucketUs * step;
+    const bucketUs = this.bucketUs * bucketsPerPoint;
     for (let i = 0; i < length; i++) {
-      const start = first + i * step;
-      starts[i] = start * this.bucketUs;
-      const merged =
-        step === 1
+      const start = first + i * bucketsPerPoint;
+      startTimes[i] = start * this.bucketUs;
+      const mergedBucket =
+        bucketsPerPoint === 1
           ? (this.buckets[start] as MetricsBucket)
-          : this.mergedFrom(start, Math.min(end, start + step));
-      fill(values, i, merged, bucketUs);
-      values['cross-zone-bytes'][i] = this.crossZoneBytesAt(Math.min(end, start + step) - 1);
-      for (const [id, us] of merged.peaks ?? [])
+          : this.mergedFrom(start, Math.min(end, start + bucketsPerPoint));
+      fill(values, i, mergedBucket, bucketUs);
+      values['cross-zone-bytes'][i] = this.crossZoneBytesAt(Math.min(end, start + bucketsPerPoint) - 1);
+      for (const [id, us] of mergedBucket.peaks ?? [])
         (values[id] ??= new Float64Array(length).fill(NaN))[i] = ms(us);
     }
-    return { bucketUs, t: starts, values };
+    return { bucketUs, t: startTimes, values };
   }
 
   clone(): MetricSeries {
@@ -106,14 +106,16 @@ export class MetricSeries {
     // Report no value for a bucket without writes: heartbeats continue after the last write, and their bytes would be divided among ever
     // fewer writes.
     if (this.buckets[index]?.writes === 0) return NaN;
-    const before = index - Math.ceil(US_PER_S / this.bucketUs);
-    return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;
+    const indexSecondAgo = index - Math.ceil(US_PER_S / this.bucketUs);
+    return (
+      bytesPerWrite(this.buckets[indexSecondAgo]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN
+    );
   }
 
   private mergedFrom(start: number, end: number): MetricsBucket {
-    const merged = new MetricsBucket();
-    for (let i = start; i < end; i++) merged.merge(this.buckets[i] as MetricsBucket);
-    return merged;
+    const mergedBucket = new MetricsBucket();
+    for (let i = start; i < end; i++) mergedBucket.merge(this.buckets[i] as MetricsBucket);
+    return mergedBucket;
   }
 
   private at(at: SimTime): MetricsBucket {
@@ -127,15 +129,15 @@ export class MetricSeries {
   }
 
   private coarsen(): void {
-    const merged: MetricsBucket[] = [];
+    const mergedBuckets: MetricsBucket[] = [];
     for (let i = 0; i < this.buckets.length; i += 2)
-      merged.push(this.mergedFrom(i, Math.min(i + 2, this.buckets.length)));
-    this.buckets = merged;
+      mergedBuckets.push(this.mergedFrom(i, Math.min(i + 2, this.buckets.length)));
+    this.buckets = mergedBuckets;
     this.bucketUs *= 2;
   }
 }
 
-const IDS: readonly SeriesId[] = [
+const SERIES_IDS: readonly SeriesId[] = [
   'write-p50',
   'write-p99',
   'oldest-waiting',
@@ -152,7 +154,7 @@ const IDS: readonly SeriesId[] = [
 
 function emptyColumns(length: number): Record<SeriesId, Float64Array> {
   const columns: Partial<Record<SeriesId, Float64Array>> = {};
-  for (const id of IDS) columns[id] = new Float64Array(length).fill(NaN);
+  for (const id of SERIES_IDS) columns[id] = new Float64Array(length).fill(NaN);
   return columns as Record<SeriesId, Float64Array>;
 }
 

@@ -58,17 +58,22 @@ export class SinkBacklogs {
     if (event.kind === 'sink.wrote' || event.kind === 'sink.discarded')
       this.backlogs.get(event.changefeed)?.waiting.delete(nameOf(event));
     if (event.kind !== 'changefeed.checkpoint') return;
-    const waiting = this.backlogs.get(event.changefeed)?.waiting;
-    for (const [name, ts] of waiting ?? []) if (ts <= event.checkpoint) waiting?.delete(name);
+    const waitingChanges = this.backlogs.get(event.changefeed)?.waiting;
+    for (const [name, ts] of waitingChanges ?? []) if (ts <= event.checkpoint) waitingChanges?.delete(name);
   }
 
   sample(run: Run): void {
     const { world, scenario } = run;
-    const before = this.backlogs;
+    const previousBacklogs = this.backlogs;
     this.backlogs = new Map();
     this.rows = [...changefeedLags(run)].map(([changefeed, { ts, ageUs }]) => {
       const backlog: Backlog = {
-        ...(before.get(changefeed) ?? { waiting: new Map(), added: 0, samples: [], latePeriods: [] }),
+        ...(previousBacklogs.get(changefeed) ?? {
+          waiting: new Map(),
+          added: 0,
+          samples: [],
+          latePeriods: [],
+        }),
         scope: scopeOf(changefeed, run),
       };
       this.backlogs.set(changefeed, backlog);
@@ -76,14 +81,14 @@ export class SinkBacklogs {
       const [first = now] = backlog.samples;
       backlog.samples = [...backlog.samples.slice(1 - TREND_SAMPLES), now];
       const limitUs = checkpointLagLimitUs(scenario, infoOfChangefeed(changefeed, world));
-      const isLate = ts !== TS_ZERO && ageUs > limitUs;
+      const exceedsAgeLimit = ts !== TS_ZERO && ageUs > limitUs;
       const last = backlog.latePeriods.at(-1);
-      if (isLate && last?.until !== null)
+      if (exceedsAgeLimit && last?.until !== null)
         backlog.latePeriods = [
           ...backlog.latePeriods.slice(1 - PERIODS_KEPT),
           { from: world.now, until: null },
         ];
-      else if (!isLate && last?.until === null)
+      else if (!exceedsAgeLimit && last?.until === null)
         backlog.latePeriods = [...backlog.latePeriods.slice(0, -1), { from: last.from, until: world.now }];
       const trend = trendOf(now.changes - first.changes, now.added - first.added);
       return { changefeed, changes: now.changes, trend, latePeriods: backlog.latePeriods };

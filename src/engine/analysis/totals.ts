@@ -44,15 +44,15 @@ export class RunTotals {
   /** Returns operations per second, not counting YCSB's load phase; null while the measured period is empty. */
   throughput(): Report['throughput'] {
     const { load } = this;
-    const us = this.endedAt - (load?.endedAt ?? this.beganAt);
-    if (this.beganAt < 0 || us <= 0) return null;
-    const gets = this.gets - (load?.gets ?? 0);
+    const durationUs = this.endedAt - (load?.endedAt ?? this.beganAt);
+    if (this.beganAt < 0 || durationUs <= 0) return null;
+    const getCount = this.gets - (load?.gets ?? 0);
     const writes = this.write.count - (load?.writes ?? 0);
-    const perS = (count: number): number => (count * US_PER_S) / us;
+    const perS = (count: number): number => (count * US_PER_S) / durationUs;
     return {
-      seconds: us / US_PER_S,
-      opsPerS: perS(gets + writes),
-      readsPerS: perS(gets),
+      seconds: durationUs / US_PER_S,
+      opsPerS: perS(getCount + writes),
+      readsPerS: perS(getCount),
       writesPerS: perS(writes),
     };
   }

@@ -108,9 +108,12 @@ export class TransactionMeter {
   }
 
   private onNamed({ txn: id, client, request }: EventOf<'txn.statement'>): void {
-    const unknown = { protocol: null, error: null, startTs: null, commitTs: null, endedAtMs: null };
+    const unknownOutcome = { protocol: null, error: null, startTs: null, commitTs: null, endedAtMs: null };
     this.hasAny = true;
-    this.named = [...this.named, { id, client, request, state: 'open', hasSentPrewrites: false, ...unknown }];
+    this.named = [
+      ...this.named,
+      { id, client, request, state: 'open', hasSentPrewrites: false, ...unknownOutcome },
+    ];
   }
 
   private change({ request }: { readonly request: number }, change: Partial<Named>): void {

@@ -91,21 +91,21 @@ export function reportedCaveats(
   caveats: readonly Caveat[],
   scenario: ScenarioDoc,
 ): Pick<Report, 'damage' | 'notJudged'> {
-  const worded = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
+  const toCaveatReport = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
     ...{ check, size, unit, keys },
     words: formatStatement(says, english),
   });
-  const typed = ({ cause }: Caveat): string | null => {
+  const causeCommandText = ({ cause }: Caveat): string | null => {
     const command = scenario.commands[cause?.command ?? -1];
     return command === undefined ? null : formatTimedCommand({ at: command.at, action: command });
   };
   return {
     damage: caveats
       .filter(({ kind }) => kind === 'damage')
-      .map((each) => ({ cause: typed(each), ...worded(each) })),
+      .map((each) => ({ cause: causeCommandText(each), ...toCaveatReport(each) })),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
-      .map((each) => ({ why: each.why ?? 'check', ...worded(each) })),
+      .map((each) => ({ why: each.why ?? 'check', ...toCaveatReport(each) })),
   };
 }
 
@@ -133,16 +133,16 @@ function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): s
 
 /** Returns one warning for all the outages, which describes the longest. */
 function outageWarning(outages: readonly Outage[], now: SimTime): string[] {
-  const lengthOf = ({ since, until }: Outage) => (until ?? now) - since;
-  const [longest] = outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  const durationOf = ({ since, until }: Outage) => (until ?? now) - since;
+  const [longest] = outages.toSorted((a, b) => durationOf(b) - durationOf(a));
   if (longest === undefined) return [];
   const { region, since, until, hasMajority } = longest;
-  const length = until === null ? 'ever after' : `for about ${formatDuration(lengthOf(longest))}`;
+  const length = until === null ? 'ever after' : `for about ${formatDuration(durationOf(longest))}`;
   const voters = hasMajority
     ? 'although most of its voters were running'
     : 'without a majority of its voters';
-  const others = outages.length > 1 ? ` (the longest of ${outages.length} such outages)` : '';
+  const otherOutagesNote = outages.length > 1 ? ` (the longest of ${outages.length} such outages)` : '';
   return [
-    `from ${formatTimeToMs(since)} on Region ${region} had no working leader ${length}, ${voters}${others}`,
+    `from ${formatTimeToMs(since)} on Region ${region} had no working leader ${length}, ${voters}${otherOutagesNote}`,
   ];
 }

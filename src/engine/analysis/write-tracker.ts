@@ -43,9 +43,10 @@ export class WriteTracker {
     const copy = new WriteTracker();
     for (const [id, entries] of this.regions) {
       // Copy each entry's list of writes, because it still grows while the request is being proposed.
-      const copied = new InFlightMap<number, Proposed>();
-      for (const [index, { term, writes }] of entries) copied.set(index, { term, writes: writes.slice() });
-      copy.regions.set(id, copied);
+      const copiedProposals = new InFlightMap<number, Proposed>();
+      for (const [index, { term, writes }] of entries)
+        copiedProposals.set(index, { term, writes: writes.slice() });
+      copy.regions.set(id, copiedProposals);
     }
     return copy;
   }
@@ -62,8 +63,8 @@ export class WriteTracker {
       ts: event.ts,
       sourceTs: event.sourceTs,
     };
-    const known = region.get(event.index);
-    if (known !== undefined && known.term === event.term) known.writes.push(write);
+    const knownProposal = region.get(event.index);
+    if (knownProposal !== undefined && knownProposal.term === event.term) knownProposal.writes.push(write);
     else {
       region.delete(event.index);
       region.set(event.index, { term: event.term, writes: [write] });

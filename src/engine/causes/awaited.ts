@@ -102,8 +102,8 @@ function ofCall(
   ctx: CauseSearchContext,
 ): MaybeObstacle {
   const region = ctx.regions(ctx.world.process(pd).cluster).find(key)?.region;
-  const waiting = store === null ? backoff(asker) : null;
-  if (region === undefined) return waiting;
+  const backoffObstacle = store === null ? backoff(asker) : null;
+  if (region === undefined) return backoffObstacle;
   // A read needs no disk, but waits for entries that are committed and not yet applied.
   const atLeader = (leader: ProcessId) =>
     isRead
@@ -115,12 +115,15 @@ function ofCall(
       ? ofReplicaRead(asker, store, leader, region, ctx)
       : requestObstacle(asker, store, region, ctx, atLeader);
   // A former leader rejects a write only once its storage worker reaches it.
-  const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, ctx);
-  const astray = withExpectedRecovery(
+  const queueObstacle = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, ctx);
+  const routingObstacle = withExpectedRecovery(
     'timeout',
-    worstObstacle(staleEpochObstacle(store, routed, ctx), queued),
+    worstObstacle(staleEpochObstacle(store, routed, ctx), queueObstacle),
   );
-  return prependCauseLink(['via.region', region.id], worstObstacle(obstacle, astray, waiting));
+  return prependCauseLink(
+    ['via.region', region.id],
+    worstObstacle(obstacle, routingObstacle, backoffObstacle),
+  );
 }
 
 function mayReadFollowers(client: ProcessId, { world }: CauseSearchContext): boolean {
@@ -145,12 +148,12 @@ function ofReplicaRead(
       roundTripObstacle(each, leader, ctx),
       applyObstacle(each, id, ctx),
     );
-  const best = mildestObstacle(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
-  if (store === null) return best;
+  const mildestOfReplicas = mildestObstacle(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
+  if (store === null) return mildestOfReplicas;
   const isBehind = appliedAt(store, id, ctx) < appliedAt(leader, id, ctx);
   return worstObstacle(
     withExpectedRecovery('timeout', ofReplica(store)),
-    best,
+    mildestOfReplicas,
     isBehind ? routineWorkObstacle(['cause.applying', store, id], [store]) : null,
   );
 }
@@ -176,12 +179,15 @@ function followLock(key: string, startTs: Ts, ctx: CauseSearchContext, locks: Ho
       isStore(process) && process.health !== 'down' ? storeActor(process).lockIfLeader(key) : null;
     if (leaderLock?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - ctx.ageUs(startTs));
-    const abandoned = createObstacle(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
+    const abandonedLock = createObstacle(['cause.lock-abandoned', key], [process.id], {
+      since,
+      end: 'lock-ttl',
+    });
     // Ending the transaction needs the Regions of both this lock and its primary.
     const regions = [encodeRawKey(key), leaderLock.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, ctx),
     );
-    const obstacle = worstObstacle(ofHolder(key, startTs, since, ctx, locks) ?? abandoned, ...regions);
+    const obstacle = worstObstacle(ofHolder(key, startTs, since, ctx, locks) ?? abandonedLock, ...regions);
     return prependCauseLink(
       ['via.lock', key, leaderLock.region, storeActor(process).storeId, since],
       obstacle,
@@ -218,18 +224,22 @@ function ofHolder(
     const awaitedReplies = client.awaitedByTransaction(startTs);
     if (awaitedReplies === null) continue;
     if (locks.includes(startTs)) return createObstacle(['cause.deadlock', key], [id], { end: 'timeout' });
-    const stuck =
+    const stuckObstacle =
       processObstacle(id, ctx) ??
       (locks.length < LOCKS_MAX
         ? awaitedRepliesObstacle(id, awaitedReplies, ctx, [...locks, startTs])
         : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
-    const expiring =
-      stuck !== null && waitNeedsUserAction(stuck) && stuck.end !== 'commit'
-        ? withExpectedRecovery('lock-ttl', stuck)
-        : stuck;
+    const expiryObstacle =
+      stuckObstacle !== null && waitNeedsUserAction(stuckObstacle) && stuckObstacle.end !== 'commit'
+        ? withExpectedRecovery('lock-ttl', stuckObstacle)
+        : stuckObstacle;
     const txn = client.transaction(startTs);
-    return worstObstacle(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
+    return worstObstacle(
+      expiryObstacle?.end === 'commit' ? expiryObstacle : null,
+      heldBy(txn, key, id, since),
+      expiryObstacle,
+    );
   }
   return null;
 }

@@ -35,21 +35,21 @@ export function findCdcOwnerOrObstacle(
   changefeed: ChangefeedId,
   ctx: CauseSearchContext,
 ): { readonly owner: ProcessId | null; readonly lost: MaybeObstacle } {
-  const none = (obstacle: MaybeObstacle) => ({ owner: null, lost: obstacle });
-  const all = captureProcesses(ctx.world, changefeed);
-  const absences = all.map(({ id }) => ofAbsence(id, ctx));
-  if (!absences.includes(null)) return none(allMembersObstacle(absences));
+  const noOwner = (obstacle: MaybeObstacle) => ({ owner: null, lost: obstacle });
+  const captures = captureProcesses(ctx.world, changefeed);
+  const absences = captures.map(({ id }) => ofAbsence(id, ctx));
+  if (!absences.includes(null)) return noOwner(allMembersObstacle(absences));
   // The downstream cluster has a capture and an etcd of its own.
-  const isUpstream = all[0]?.cluster === 'upstream';
+  const isUpstream = captures[0]?.cluster === 'upstream';
   const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(ctx)) : null;
-  if (blocksAllProgress(etcd)) return none(etcd);
-  const elected = isUpstream ? (etcdRow(ctx.world)?.owner ?? null) : null;
-  const lapsing = elected === null ? null : etcdSessionObstacle(elected, changefeed, ctx);
-  if (lapsing !== null) return none(prependCauseLink(['via.owner'], lapsing));
+  if (blocksAllProgress(etcd)) return noOwner(etcd);
+  const electedOwner = isUpstream ? (etcdRow(ctx.world)?.owner ?? null) : null;
+  const sessionObstacle = electedOwner === null ? null : etcdSessionObstacle(electedOwner, changefeed, ctx);
+  if (sessionObstacle !== null) return noOwner(prependCauseLink(['via.owner'], sessionObstacle));
   const owner = cdcOwner(ctx.world, changefeed);
   if (owner !== undefined && ofAbsence(owner, ctx) === null) return { owner, lost: null };
-  const candidates = elected === null ? all.map(({ id }) => id) : [processOfCapture(elected)];
-  return none(
+  const candidates = electedOwner === null ? captures.map(({ id }) => id) : [processOfCapture(electedOwner)];
+  return noOwner(
     prependCauseLink(
       ['via.owner'],
       mildestObstacle(candidates.map((id) => processObstacle(id, ctx) ?? ofCampaign(id, changefeed, ctx))),

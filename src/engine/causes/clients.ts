@@ -82,24 +82,25 @@ function stoppedRegions(ctx: CauseSearchContext): Waiting[] {
     service.outages.gaps.flatMap(({ regions, from }) => regions.map((id) => [id, from] as const)),
   );
   return [...ctx.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
-    const since = stoppedAt.get(region.id);
+    const stoppedSince = stoppedAt.get(region.id);
     const { leader, lost } = regionLeadership(region, ctx);
-    const obstacle = leader !== null && since !== undefined ? writeObstacle(leader, region, ctx) : lost;
+    const obstacle =
+      leader !== null && stoppedSince !== undefined ? writeObstacle(leader, region, ctx) : lost;
     // Require an obstacle that exists now, because the list of outages is only as recent as the last sample.
     return keepIfLateOrBlocking(
-      since !== undefined && (obstacle?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
+      stoppedSince !== undefined && (obstacle?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
       obstacle,
     ) === null
       ? []
-      : [[region.id, causeOfObstacle(obstacle, since ?? ctx.world.now)]];
+      : [[region.id, causeOfObstacle(obstacle, stoppedSince ?? ctx.world.now)]];
   });
 }
 
 function lateWrites(client: Process, ctx: CauseSearchContext): Waiting[] {
   const { world, run } = ctx;
-  const stopped = processObstacle(client.id, ctx);
-  if (stopped !== null)
-    return clientActor(client).hasWorkLeft ? [[null, causeOfObstacle(stopped, world.now)]] : [];
+  const clientObstacle = processObstacle(client.id, ctx);
+  if (clientObstacle !== null)
+    return clientActor(client).hasWorkLeft ? [[null, causeOfObstacle(clientObstacle, world.now)]] : [];
   return slowRequests(client, ctx).flatMap(({ request, since, found }): Waiting[] => {
     const isHindered =
       world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs) &&
@@ -144,8 +145,8 @@ export function slowRequests(client: Process, ctx: CauseSearchContext) {
 export function readClientWaitCause(reader: Process, ctx: CauseSearchContext): Cause | null {
   const { world, run } = ctx;
   const actor = readerActor(reader);
-  const stopped = processObstacle(reader.id, ctx);
-  if (stopped !== null) return actor.hasWorkLeft ? causeOfObstacle(stopped, world.now) : null;
+  const readerObstacle = processObstacle(reader.id, ctx);
+  if (readerObstacle !== null) return actor.hasWorkLeft ? causeOfObstacle(readerObstacle, world.now) : null;
   const slow = slowRequests(reader, ctx);
   const since = Math.min(
     slow[0]?.since ?? world.now,

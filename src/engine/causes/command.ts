@@ -72,9 +72,9 @@ function ofOwner(
 }
 
 function ofClient(client: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
-  const typed = () =>
+  const commandText = () =>
     slowRequests(ctx.world.process(client), ctx).filter(({ isOfWorkload }) => !isOfWorkload);
-  return processObstacle(client, ctx) ?? worstObstacle(...typed().map(({ found }) => found));
+  return processObstacle(client, ctx) ?? worstObstacle(...commandText().map(({ found }) => found));
 }
 
 /** Returns what delays a PD operator. PD sends each step to the Region's leader. */

@@ -25,20 +25,20 @@ export interface RaftLeadership {
 
 export function leadershipOf(group: RaftGroup, ctx: CauseSearchContext): RaftLeadership {
   const { voters, leader } = group;
-  const unheard =
+  const silenceObstacle =
     leader === null ? null : (processObstacle(leader, ctx) ?? quorumObstacle(group, leader, ctx));
-  if (leader !== null && !blocksAllProgress(unheard)) return { leader, candidates: [], lost: null };
+  if (leader !== null && !blocksAllProgress(silenceObstacle)) return { leader, candidates: [], lost: null };
   // A vote counts only once it is on disk.
   const disk = (voter: ProcessId) => diskObstacle(voter, ctx);
-  const running = voters.filter((voter) => processObstacle(voter, ctx) === null);
-  const campaigns = running.map((voter) =>
+  const runningVoters = voters.filter((voter) => processObstacle(voter, ctx) === null);
+  const campaignObstacles = runningVoters.map((voter) =>
     worstObstacle(quorumObstacle(group, voter, ctx, disk), disk(voter)),
   );
-  const candidates = running.filter((_, i) => !blocksAllProgress(campaigns[i] ?? null));
+  const candidates = runningVoters.filter((_, i) => !blocksAllProgress(campaignObstacles[i] ?? null));
   const [candidate] = candidates;
   if (candidate === undefined) {
     const electionObstacle =
-      mildestObstacle(campaigns) ??
+      mildestObstacle(campaignObstacles) ??
       majorityObstacle(voters, (voter) => processObstacle(voter, ctx), group.isMajority);
     return { leader: null, candidates, lost: electionObstacle };
   }
@@ -47,7 +47,11 @@ export function leadershipOf(group: RaftGroup, ctx: CauseSearchContext): RaftLea
     .map((voter) => roundTripObstacle(candidate, voter, ctx))
     .filter(blocksAllProgress)
     .sort((a, b) => (b?.since ?? 0) - (a?.since ?? 0));
-  return { leader: null, candidates, lost: unheard ?? voterObstacles[0] ?? mildestObstacle(campaigns) };
+  return {
+    leader: null,
+    candidates,
+    lost: silenceObstacle ?? voterObstacles[0] ?? mildestObstacle(campaignObstacles),
+  };
 }
 
 /** Returns what keeps `asker` from hearing from a majority. `also` returns any further obstacle to a voter's answer. */

@@ -19,7 +19,7 @@ import type { CauseSearchContext } from './search-context.ts';
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 
 /** Roughly how many times a request or a Raft round passes through a slow link or disk. It scales a fault's delay when causes are ranked. */
-const PASSES = 4;
+const DELAY_MULTIPLIER = 4;
 /**
  * Converts a message loss rate (in parts per million) to an equivalent delay in µs, for ranking causes. A loss breaks a connection and
  * causes a backoff, so 5 % loss counts as a second.
@@ -61,7 +61,7 @@ export function linkObstacle(from: ProcessId, to: ProcessId, ctx: CauseSearchCon
     )
       return null;
     if (effect.type === 'link-slow')
-      return [['cause.link-slow', from, to, effect.addUs], PASSES * effect.addUs];
+      return [['cause.link-slow', from, to, effect.addUs], DELAY_MULTIPLIER * effect.addUs];
     if (effect.type === 'link-lossy')
       return [['cause.link-lossy', from, to], LOSS_US_PER_PPM * effect.lossPpm];
     const says = ctx.run.schedule.faults.find(({ id }) => id === fault)?.says;
@@ -71,12 +71,12 @@ export function linkObstacle(from: ProcessId, to: ProcessId, ctx: CauseSearchCon
   if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
   const direction = sender.out.get(to);
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
-  const stop = (says: CauseStatement, end: WaitObstacle['end']) =>
+  const stopObstacle = (says: CauseStatement, end: WaitObstacle['end']) =>
     worstObstacle(broken, createObstacle(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
   if (isReconnecting(ctx.world, sender, receiver, direction))
-    return stop(['cause.reconnecting', from, to], 'retry');
+    return stopObstacle(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
-    return stop(['cause.connection', from, to], 'timeout');
+    return stopObstacle(['cause.connection', from, to], 'timeout');
   const isDelayed =
     direction.backlog.length > 0 || direction.lastDueAt - ctx.world.now > ctx.run.watch.thresholds.waitsUs;
   return broken ?? (isDelayed ? routineWorkObstacle(['cause.in-transit', from, to], [from, to]) : null);
@@ -87,7 +87,7 @@ export function diskObstacle(process: ProcessId, ctx: CauseSearchContext): Maybe
     if (effect.type === 'disk-stalled' && effect.process === process)
       return [['cause.disk-stalled', process], OBSTACLE_WEIGHT_US.stop];
     if (effect.type !== 'disk-slow' || effect.process !== process) return null;
-    return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
+    return [['cause.disk-slow', process, effect.addUs], DELAY_MULTIPLIER * effect.addUs];
   });
 }
 
@@ -104,9 +104,9 @@ export function workerObstacle(
   const obstacle = ofFaults([process], ctx, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
-      return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
-    const isMeant = effect.tag === undefined || effect.tag === workerTaskTagOfRegion(region);
-    return isMeant ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
+      return [['cause.disk-slow', process, effect.addUs], DELAY_MULTIPLIER * effect.addUs];
+    const appliesToRegion = effect.tag === undefined || effect.tag === workerTaskTagOfRegion(region);
+    return appliesToRegion ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
   });
   const disk = obstacle && diskObstacle(process, ctx);
   return disk?.fault === obstacle?.fault ? disk : obstacle;
@@ -146,7 +146,7 @@ function ofFaults(
   for (const { id, since, effects } of world.conditions.active)
     for (const effect of effects) {
       const [says, weightUs = 0] = judge(effect, id) ?? [];
-      if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
+      if (says !== undefined && weightUs >= DELAY_MULTIPLIER * SLOW_MIN_US)
         obstacle = worstObstacle(
           obstacle,
           createObstacle(says, who, {

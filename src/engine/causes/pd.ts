@@ -63,12 +63,16 @@ export function etcdWriteObstacle(
   const ownObstacle = etcdObstacle(ctx);
   const { leader } = etcdLeadership(ctx);
   if (leader === null) return ownObstacle;
-  const through = worstObstacle(
+  const pathObstacle = worstObstacle(
     roundTripObstacle(asker, member, ctx),
     roundTripObstacle(member, leader, ctx),
     diskObstacle(member, ctx),
   );
-  return worstObstacle(ownObstacle, etcdPathObstacle(asker, ctx), withExpectedRecovery('timeout', through));
+  return worstObstacle(
+    ownObstacle,
+    etcdPathObstacle(asker, ctx),
+    withExpectedRecovery('timeout', pathObstacle),
+  );
 }
 
 /** Returns what keeps `asker` from reaching any working member of etcd. */

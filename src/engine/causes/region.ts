@@ -60,7 +60,7 @@ export function requestObstacle(
   if (leader === null) return worstObstacle(lost, pathObstacle);
   const obstacle = worstObstacle(pathObstacle, atLeader(leader));
   if (store === null || store === leader) return obstacle;
-  const astray = withExpectedRecovery(
+  const routingObstacle = withExpectedRecovery(
     'timeout',
     worstObstacle(
       roundTripObstacle(asker, store, ctx),
@@ -71,7 +71,7 @@ export function requestObstacle(
   const isDeposed = storeActor(ctx.world.process(store)).replica(region.id)?.isLeader === true;
   return worstObstacle(
     obstacle,
-    astray,
+    routingObstacle,
     isDeposed ? createObstacle(['cause.former-leader', store, region.id], [store], { end: 'timeout' }) : null,
   );
 }
@@ -112,8 +112,9 @@ export function staleEpochObstacle(
   if (store === null) return null;
   const process = ctx.world.process(store);
   const localRegion = storeActor(process).replica(id)?.region;
-  const newest = ctx.regions(process.cluster).byId(id)?.region;
-  return localRegion === undefined || (newest !== undefined && sameEpoch(localRegion.epoch, newest.epoch))
+  const newestRegion = ctx.regions(process.cluster).byId(id)?.region;
+  return localRegion === undefined ||
+    (newestRegion !== undefined && sameEpoch(localRegion.epoch, newestRegion.epoch))
     ? null
     : applyObstacle(store, id, ctx);
 }
@@ -136,7 +137,7 @@ export function checkLeaderObstacle(
   region: Region,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const worker = (voter: ProcessId) =>
+  const workerObstacleOf = (voter: ProcessId) =>
     voter === leader
       ? null
       : worstObstacle(
@@ -145,7 +146,10 @@ export function checkLeaderObstacle(
         );
   return (
     staleEpochObstacle(leader, region.id, ctx) ??
-    prependCauseLink(['via.majority', region.id], quorumObstacle(groupOf(region, ctx), leader, ctx, worker))
+    prependCauseLink(
+      ['via.majority', region.id],
+      quorumObstacle(groupOf(region, ctx), leader, ctx, workerObstacleOf),
+    )
   );
 }
 
@@ -175,16 +179,16 @@ export function markIfEvictionWillUnblock(found: MaybeObstacle, ctx: CauseSearch
 
 function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {
   const voters = region.peers.filter(isVoter).map(({ storeId }) => storeProcess(storeId));
-  let best: { readonly voter: ProcessId; readonly term: number } | null = null;
+  let bestVoter: { readonly voter: ProcessId; readonly term: number } | null = null;
   for (const voter of voters) {
     const process = world.process(voter);
     const replica = process.health === 'down' ? null : storeActor(process).replica(region.id);
-    if (replica?.isLeader === true && replica.raft.term > (best?.term ?? -1))
-      best = { voter, term: replica.raft.term };
+    if (replica?.isLeader === true && replica.raft.term > (bestVoter?.term ?? -1))
+      bestVoter = { voter, term: replica.raft.term };
   }
   return {
     voters,
-    leader: best?.voter ?? null,
+    leader: bestVoter?.voter ?? null,
     isMajority: (some) => hasQuorum(region, ({ storeId }) => some.includes(storeProcess(storeId))),
   };
 }

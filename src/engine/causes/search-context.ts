@@ -27,8 +27,9 @@ export class CauseSearchContext {
     if (table !== undefined) return table;
     table = new RegionTable();
     this.tables.set(cluster, table);
-    const all = [...regionsOf(this.world, undefined, cluster).values()];
-    for (const region of all.sort((a, b) => (a.startKey < b.startKey ? -1 : 1))) table.upsert({ region });
+    const allRegions = [...regionsOf(this.world, undefined, cluster).values()];
+    for (const region of allRegions.sort((a, b) => (a.startKey < b.startKey ? -1 : 1)))
+      table.upsert({ region });
     return table;
   }
 
@@ -39,10 +40,10 @@ export class CauseSearchContext {
 
   /** Returns how far a timestamp is behind PD's clock, in µs; returns `otherwise` if that is unknown. */
   ageUs(ts: Ts, otherwise = 0): number {
-    const us = tsLagUs(
+    const lagUs = tsLagUs(
       this.once('pd time', () => pdTimeUs(this.world)),
       ts,
     );
-    return us < 0 ? otherwise : us;
+    return lagUs < 0 ? otherwise : lagUs;
   }
 }

@@ -14,13 +14,13 @@ export function statementObstacle(process: ProcessId, ctx: CauseSearchContext): 
   const cluster = streamingClustersOf(scenario, ctx.world).find(
     ({ spec }) => frontendProcessOf(spec.id) === process,
   );
-  const stopped = processObstacle(process, ctx);
-  const running = cluster?.frontend.running ?? null;
-  if (stopped !== null || cluster === undefined || running === null) return stopped;
+  const stopObstacle = processObstacle(process, ctx);
+  const runningStatement = cluster?.frontend.running ?? null;
+  if (stopObstacle !== null || cluster === undefined || runningStatement === null) return stopObstacle;
   const { id } = cluster.spec;
   const inTransit = (server: ProcessId) =>
     routineWorkObstacle(['cause.in-transit', process, server], [process, server]);
-  if (running.query !== null)
+  if (runningStatement.query !== null)
     return worstObstacle(
       roundTripObstacle(process, storageProcessOf(id), ctx),
       inTransit(storageProcessOf(id)),

@@ -58,20 +58,20 @@ export function scriptRunnerFor(
   scenario: ScenarioDoc,
   from = CLUSTER_STARTED_AT,
 ): (...script: TestScript) => CauseSearchContext {
-  let settled: Run | null = null;
+  let settledRun: Run | null = null;
   return (...script) => {
-    if (settled === null) {
-      const started = startRun(scenario, false);
-      if (!started.ok) throw new Error(started.error);
-      settled = started.value;
-      settled.advance(from, Infinity);
+    if (settledRun === null) {
+      const startResult = startRun(scenario, false);
+      if (!startResult.ok) throw new Error(startResult.error);
+      settledRun = startResult.value;
+      settledRun.advance(from, Infinity);
     }
     let at = from;
     const commands = script.flatMap((line) => {
       at += typeof line === 'number' ? line : US_PER_MS;
       return typeof line === 'number' ? [] : commandAt(at, line);
     });
-    const run = settled.clone();
+    const run = settledRun.clone();
     run.scenario = { ...scenario, commands: [...scenario.commands, ...commands] };
     run.advance(at, Infinity);
     assert(run.schedule.refusals.length === 0, `refused: ${JSON.stringify(run.schedule.refusals)}`);
@@ -97,8 +97,8 @@ export function overrideMethodResult<K extends string, R extends object | null>(
   method: K,
   changes: Partial<NonNullable<NoInfer<R>>>,
 ): void {
-  const original = object[method].bind(object);
-  object[method] = (...args) => ({ ...original(...args), ...changes });
+  const originalMethod = object[method].bind(object);
+  object[method] = (...args) => ({ ...originalMethod(...args), ...changes });
 }
 
 /** Formats a cause in one line, such as `leader 1 > down store-1 (election)`: its chain, its root, and what ends it. */

@@ -49,12 +49,12 @@ function untilMoved(
   { servers: { meta }, nodes, expiries }: ViewPosition,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const silent = found?.who.find(
+  const silentProcess = found?.who.find(
     (id) => nodes.includes(id) && blocksAllProgress(processObstacle(id, ctx) ?? linkObstacle(id, meta, ctx)),
   );
   if (
     found === null ||
-    silent === undefined ||
+    silentProcess === undefined ||
     !waitNeedsUserAction(found) ||
     processObstacle(meta, ctx) !== null
   )
@@ -63,7 +63,7 @@ function untilMoved(
   const hasCandidate = [...members.keys()].some(
     (node) => !blocksAllProgress(roundTripObstacle(meta, node, ctx)),
   );
-  return hasCandidate ? withExpectedRecovery('timeout', found, members.get(silent) ?? null) : found;
+  return hasCandidate ? withExpectedRecovery('timeout', found, members.get(silentProcess) ?? null) : found;
 }
 
 /** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
@@ -139,9 +139,9 @@ function ofSource(view: ViewPosition, ctx: CauseSearchContext): MaybeObstacle {
   } = view;
   if (ctx.run.schedule.lost) return createObstacle(['cause.disaster'], [], { end: 'recovery' });
   const { owner } = findCdcOwnerOrObstacle(changefeed, ctx);
-  const sending = worstObstacle(
+  const sendObstacle = worstObstacle(
     changefeedObstacle(changefeed, ctx),
     owner === null ? null : serverObstacle(owner, broker, ctx),
   );
-  return worstObstacle(prependCauseLink(['via.changefeed', changefeed], sending), ofPath(view, ctx));
+  return worstObstacle(prependCauseLink(['via.changefeed', changefeed], sendObstacle), ofPath(view, ctx));
 }

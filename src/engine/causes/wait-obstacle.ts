@@ -89,15 +89,24 @@ export function majorityObstacle<M>(
   obstacleOf: (member: M) => MaybeObstacle,
   isEnough: (some: readonly M[]) => boolean,
 ): MaybeObstacle {
-  const own = members.map(obstacleOf);
-  const obstacles = own.map((each) => withAlike(each, own));
-  const noWorseThan = (limit: MaybeObstacle) => members.filter((_, i) => !isHeavier(own[i] ?? null, limit));
-  const slowest = mildestObstacle(own.filter((each) => isEnough(noWorseThan(each))));
-  const found = withAlike(slowest, own);
-  if (found === null || !blocksAllProgress(found) || !waitNeedsUserAction(found)) return found;
-  if (!isEnough(members.filter((_, i) => !isSameFailure(found, obstacles[i] ?? null)))) return found;
-  const others = obstacles.flatMap((each, i) => (isHeavier(slowest, own[i] ?? null) ? [] : (each ?? [])));
-  return together(found, others);
+  const memberObstacles = members.map(obstacleOf);
+  const obstacles = memberObstacles.map((each) => withAlike(each, memberObstacles));
+  const noWorseThan = (limit: MaybeObstacle) =>
+    members.filter((_, i) => !isHeavier(memberObstacles[i] ?? null, limit));
+  const quorumObstacle = mildestObstacle(memberObstacles.filter((each) => isEnough(noWorseThan(each))));
+  const combinedObstacle = withAlike(quorumObstacle, memberObstacles);
+  if (
+    combinedObstacle === null ||
+    !blocksAllProgress(combinedObstacle) ||
+    !waitNeedsUserAction(combinedObstacle)
+  )
+    return combinedObstacle;
+  if (!isEnough(members.filter((_, i) => !isSameFailure(combinedObstacle, obstacles[i] ?? null))))
+    return combinedObstacle;
+  const otherObstacles = obstacles.flatMap((each, i) =>
+    isHeavier(quorumObstacle, memberObstacles[i] ?? null) ? [] : (each ?? []),
+  );
+  return together(combinedObstacle, otherObstacles);
 }
 
 /** Returns what blocks a group in which any one member would be enough, such as the captures; null unless every member has an obstacle. */
@@ -113,13 +122,13 @@ export function allMembersObstacle(obstacles: readonly MaybeObstacle[]): MaybeOb
 function withAlike(found: MaybeObstacle, all: readonly MaybeObstacle[]): MaybeObstacle {
   const kind = found?.says[0];
   if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
-  const alike = all.flatMap((each) => (each?.says[0] === kind ? [each] : []));
-  const who = [...new Set(alike.flatMap((each) => each.who))].sort();
+  const sameKindObstacles = all.flatMap((each) => (each?.says[0] === kind ? [each] : []));
+  const processIds = [...new Set(sameKindObstacles.flatMap((each) => each.who))].sort();
   return {
     ...found,
-    who,
-    says: [kind, who.join(', ')],
-    since: Math.max(...alike.map(({ since }) => since ?? 0)),
+    who: processIds,
+    says: [kind, processIds.join(', ')],
+    since: Math.max(...sameKindObstacles.map(({ since }) => since ?? 0)),
   };
 }
 
@@ -135,8 +144,8 @@ function together(main: WaitObstacle, all: readonly WaitObstacle[]): WaitObstacl
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0) || (a.says.join() < b.says.join() ? -1 : 1));
   const roots = [...new Map(failures.flatMap(rootCausesOf).map((says) => [says.join(), says])).values()];
   if (roots.length < 2) return main;
-  const who = [...new Set([main, ...failures].flatMap((each) => each.who))];
-  return { ...main, who, says: ['cause.several', roots] };
+  const processIds = [...new Set([main, ...failures].flatMap((each) => each.who))];
+  return { ...main, who: processIds, says: ['cause.several', roots] };
 }
 
 export function prependCauseLink(link: WaitChainLink, found: MaybeObstacle): MaybeObstacle {

@@ -27,8 +27,8 @@ interface Judged {
 }
 
 /** The longest part of a run that a disaster drill examines, and the longest that a recovery in the drill may take. */
-const SPAN_US = 120 * US_PER_S;
-const COPIES = 20;
+const DRILL_SPAN_MAX_US = 120 * US_PER_S;
+const RUN_COPY_COUNT = 20;
 const MISSING_MAX = 200;
 
 /**
@@ -51,7 +51,7 @@ export class DisasterDrill {
     /** When the scenario's own disaster or switchover comes; 0 without one. */
     private readonly ownAt: SimTime,
   ) {
-    this.untilUs = Math.min(Math.max(untilUs, ownAt), SPAN_US);
+    this.untilUs = Math.min(Math.max(untilUs, ownAt), DRILL_SPAN_MAX_US);
     this.watermarks = new LossEstimator(baselineRun.run.scenario);
     baselineRun.run.listener = ({ event }) => this.watermarks.observe(event);
     this.last = copyOf(baselineRun);
@@ -66,23 +66,23 @@ export class DisasterDrill {
     const baselineScenario = {
       ...scenario,
       commands: scenario.commands.filter(isCalm),
-      untilUs: scenario.untilUs + SPAN_US,
+      untilUs: scenario.untilUs + DRILL_SPAN_MAX_US,
       stopWhenDrained: false,
       stopOnViolation: false,
       beats: [],
     };
     const ownAt =
       scenario.commands.find((each) => each.do === 'disaster' || each.do === 'switchover')?.at ?? 0;
-    const started = startRun(baselineScenario, false);
-    return started.ok
+    const startResult = startRun(baselineScenario, false);
+    return startResult.ok
       ? ok(
           new DisasterDrill(
-            judged(started.value, new RunAnalysis(baselineScenario, false, checks)),
+            judged(startResult.value, new RunAnalysis(baselineScenario, false, checks)),
             scenario.untilUs,
             ownAt,
           ),
         )
-      : started;
+      : startResult;
   }
 
   /**
@@ -100,7 +100,7 @@ export class DisasterDrill {
       const next = now - (now % SAMPLE_INTERVAL_US) + SAMPLE_INTERVAL_US;
       run.advance(Math.min(this.untilUs, next, now < this.ownAt ? this.ownAt : Infinity), Infinity);
       this.forecasts.push(this.watermarks.at(run.world.now, analysis.losses));
-      if (run.world.now >= (this.copies.length * this.untilUs) / COPIES)
+      if (run.world.now >= (this.copies.length * this.untilUs) / RUN_COPY_COUNT)
         this.copies.push(copyOf(this.baselineRun));
       yield;
     }
@@ -109,30 +109,30 @@ export class DisasterDrill {
 
   *rehearse(at: SimTime, way: DrillRecoveryMethod, mode?: UndoMode): YieldingWork<DrillResult> {
     const { run, analysis } = yield* this.copyAt(at);
-    const observed: { refusal: DrillResult['refusal']; served: boolean } = {
+    const observations: { refusal: DrillResult['refusal']; served: boolean } = {
       refusal: null,
       served: way === 'nothing',
     };
     run.listener = ({ event }) => {
       if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
-        observed.refusal = event.reason;
-      if (event.kind === 'recovery.served') observed.served = true;
+        observations.refusal = event.reason;
+      if (event.kind === 'recovery.served') observations.served = true;
     };
-    observed.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
-    let recover: Action | null =
+    observations.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
+    let recoveryAction: Action | null =
       way === 'nothing' || way === 'switchover'
         ? null
         : { do: 'recover', way, ...(mode === undefined ? {} : { mode }) };
-    while (observed.refusal === null && run.world.now < at + SPAN_US) {
-      const reason = recover === null ? null : act(run, recover);
-      if (reason === null) recover = null;
-      else if (reason[0] !== 'no.recovery-while-written') observed.refusal = reason;
+    while (observations.refusal === null && run.world.now < at + DRILL_SPAN_MAX_US) {
+      const reason = recoveryAction === null ? null : act(run, recoveryAction);
+      if (reason === null) recoveryAction = null;
+      else if (reason[0] !== 'no.recovery-while-written') observations.refusal = reason;
       run.advance(run.world.now + SAMPLE_INTERVAL_US, Infinity);
-      if (observed.served) break;
+      if (observations.served) break;
       yield;
     }
     const { losses, judges } = analysis;
-    const { refusal } = observed;
+    const { refusal } = observations;
     return {
       ...{ way, refusal, commands: run.scenario.commands, violations: judges.total },
       report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,
@@ -142,8 +142,8 @@ export class DisasterDrill {
   }
 
   private *copyAt(at: SimTime): YieldingWork<Judged> {
-    const before = [...this.copies, this.last].filter(({ run }) => run.world.now <= at);
-    const copy = copyOf(before.reduce((a, b) => (a.run.world.now > b.run.world.now ? a : b)));
+    const earlierCopies = [...this.copies, this.last].filter(({ run }) => run.world.now <= at);
+    const copy = copyOf(earlierCopies.reduce((a, b) => (a.run.world.now > b.run.world.now ? a : b)));
     if (copy.run.world.now === at) return copy;
     while (copy.run.world.now < at && copy.run.state === 'running') {
       copy.run.advance(Math.min(at, copy.run.world.now + SAMPLE_INTERVAL_US), Infinity);

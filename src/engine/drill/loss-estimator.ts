@@ -60,19 +60,19 @@ export class LossEstimator {
 
   at(at: SimTime, { acked, recoverability }: DisasterLosses): DisasterForecast {
     const { marks, secondaryTs, spans } = this;
-    const asOf = (ts: Ts | null): DataLoss | null =>
+    const lossAsOf = (ts: Ts | null): DataLoss | null =>
       ts === TS_ZERO ? null : dataLossOf(acked.missing(ts), at, ts);
-    const back = asOf(marks.syncpoint);
+    const syncpointLoss = lossAsOf(marks.syncpoint);
     const [undo, flashback] = [
-      recoverability?.obstacles.undo === null ? back : null,
-      recoverability?.obstacles.flashback === null ? back : null,
+      recoverability?.obstacles.undo === null ? syncpointLoss : null,
+      recoverability?.obstacles.flashback === null ? syncpointLoss : null,
     ];
-    const pulled = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
+    const pulledTs = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
     return {
       at,
       secondaryTs,
-      marks: { ...marks, pulled, applied: acked.applied },
-      losses: { nothing: asOf(null), undo, flashback, redo: asOf(marks.durable), switchover: null },
+      marks: { ...marks, pulled: pulledTs, applied: acked.applied },
+      losses: { nothing: lossAsOf(null), undo, flashback, redo: lossAsOf(marks.durable), switchover: null },
     };
   }
 }

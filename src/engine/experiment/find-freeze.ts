@@ -9,10 +9,10 @@ import type { Run } from '../run/run.ts';
 export function findPrepareMergeTime(copy: Run, region: RegionId): SimTime | null {
   const { electionTicks, tickUs } = copy.scenario.config.raft;
   const end = copy.world.now + electionTicks * tickUs;
-  const found: SimTime[] = [];
+  const foundTimes: SimTime[] = [];
   copy.listener = ({ at, event }) => {
-    if (event.kind === 'region.merge-prepared' && event.region === region) found.push(at);
+    if (event.kind === 'region.merge-prepared' && event.region === region) foundTimes.push(at);
   };
-  while (found.length === 0 && copy.world.now < end) if (!copy.step()) break;
-  return found[0] ?? null;
+  while (foundTimes.length === 0 && copy.world.now < end) if (!copy.step()) break;
+  return foundTimes[0] ?? null;
 }

@@ -6,7 +6,7 @@ import { FIRST_CLIENT_ID } from '../servers/clients.ts';
 import { firstChangefeedOf, WriteStepTracker } from './write-steps.ts';
 
 /** The longest that a write is followed, since it may wait for a restart that never comes. */
-const FOLLOWED_US = 120 * US_PER_S;
+const FOLLOW_LIMIT_US = 120 * US_PER_S;
 
 /** Follows the write of a `put` or `delete` command through all its attempts, in the trace records passed to `note`. */
 export class UserWriteTracker {
@@ -72,9 +72,9 @@ export class UserWriteLookahead extends UserWriteTracker {
   advance(until: SimTime, itemsMax: number): boolean {
     const { run } = this;
     if (this.endedAt !== null || run.world.now >= until) return true;
-    const end = this.write.at + FOLLOWED_US;
-    const isThere = run.advance(Math.min(until, end), itemsMax) < itemsMax;
+    const end = this.write.at + FOLLOW_LIMIT_US;
+    const hasReachedTarget = run.advance(Math.min(until, end), itemsMax) < itemsMax;
     if (run.state !== 'running' || run.world.now >= end) this.endedAt ??= run.world.now;
-    return isThere;
+    return hasReachedTarget;
   }
 }

@@ -28,26 +28,44 @@ export function matchWritesAcrossRuns(
   ranges: readonly KeyRange[],
   { keys: testKeys, medianUs }: TestWriteSetup,
 ): Pick<RunPairComparison, 'retries' | 'twins' | 'testWrites'> {
-  const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
+  const writeIdOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
   const isNamed = ({ key }: WriteRow) =>
     testKeys.includes(key) || ranges.some((range) => rangeContains(range, encodeRawKey(key)));
-  const byName = new Map(others.filter(isNamed).map((write) => [nameOf(write), write]));
+  const byName = new Map(others.filter(isNamed).map((write) => [writeIdOf(write), write]));
   const retries: WriteLatencyInBothRuns[] = [];
-  const twins: WriteLatencyInBothRuns[] = [];
+  const matchedWrites: WriteLatencyInBothRuns[] = [];
   const testWrites: SlowedTestWrite[] = [];
   for (const write of writes) {
-    const twin = byName.get(nameOf(write));
-    if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
-    if ([write, twin].some((each) => hasWriteFailed(each) || each.attempts !== undefined)) continue;
-    const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
-    const usualUs = medianUs ?? both.withoutUs;
-    if (testKeys.includes(write.key) && both.withUs >= SLOWED_FACTOR * Math.max(usualUs, both.withoutUs))
-      testWrites.push({ ...both, key: write.key, isRetried: write.retries > 0, usualUs });
-    else (write.retries > 0 ? retries : twins).push(both);
+    const matchingWrite = byName.get(writeIdOf(write));
+    if (
+      write.until === null ||
+      matchingWrite === undefined ||
+      matchingWrite.until === null ||
+      matchingWrite.retries > 0
+    )
+      continue;
+    if ([write, matchingWrite].some((each) => hasWriteFailed(each) || each.attempts !== undefined)) continue;
+    const latencyPair = {
+      at: write.until,
+      withUs: write.until - write.at,
+      withoutUs: matchingWrite.until - matchingWrite.at,
+    };
+    const usualLatencyUs = medianUs ?? latencyPair.withoutUs;
+    if (
+      testKeys.includes(write.key) &&
+      latencyPair.withUs >= SLOWED_FACTOR * Math.max(usualLatencyUs, latencyPair.withoutUs)
+    )
+      testWrites.push({
+        ...latencyPair,
+        key: write.key,
+        isRetried: write.retries > 0,
+        usualUs: usualLatencyUs,
+      });
+    else (write.retries > 0 ? retries : matchedWrites).push(latencyPair);
   }
   return {
     retries: retries.sort((a, b) => b.withUs - a.withUs),
-    twins: twins.slice(0, TWINS_MAX),
+    twins: matchedWrites.slice(0, TWINS_MAX),
     testWrites,
   };
 }

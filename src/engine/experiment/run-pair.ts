@@ -39,15 +39,15 @@ export class WithAndWithoutRuns {
         ? null
         : journal.window(run, Math.max(0, from - USUAL_OVER_US), from - 1).figures.writeP50Ms;
     this.tests = { keys, medianUs: medianMs === null ? null : medianMs * US_PER_MS };
-    const ghost = run.clone();
+    const baselineRun = run.clone();
     // The copy of the run without the measured commands may finish its work sooner, but must keep running for the comparison.
-    ghost.scenario = {
+    baselineRun.scenario = {
       ...scenario,
       stopWhenDrained: false,
       commands: scenario.commands.filter((_, index) => !commands.includes(index)),
     };
     this.with = new RunBranch(run, journal, from, (record) => onRecord?.(record, 'with'));
-    this.without = new RunBranch(ghost, journal, from, (record) => onRecord?.(record, 'without'));
+    this.without = new RunBranch(baselineRun, journal, from, (record) => onRecord?.(record, 'without'));
     this.reached = from - 1;
   }
 
@@ -61,11 +61,11 @@ export class WithAndWithoutRuns {
    */
   advance(next: SimTime, itemsMax: number): boolean {
     if (!this.with.advance(next, itemsMax)) return false;
-    const goal = this.hasEnded ? this.with.run.world.now : next;
-    if (!this.without.advance(goal, itemsMax)) return false;
+    const targetAt = this.hasEnded ? this.with.run.world.now : next;
+    if (!this.without.advance(targetAt, itemsMax)) return false;
     this.with.sample();
     this.without.sample();
-    this.reached = goal;
+    this.reached = targetAt;
     return true;
   }
 
@@ -102,11 +102,11 @@ function withoutDelays(
 ): ExperimentFigures {
   const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;
   const delayMs = testWrites.reduce((sum, { withUs, withoutUs }) => sum + withUs - withoutUs, 0) / US_PER_MS;
-  const lowered = (meanMs: number | null, count: number) =>
+  const withoutTestDelay = (meanMs: number | null, count: number) =>
     meanMs === null ? null : meanMs - delayMs / Math.max(1, count);
   return {
     ...figures,
-    meanWriteMs: lowered(meanWriteMs, writes),
-    quickWriteMs: lowered(quickWriteMs, writes - waitedWrites),
+    meanWriteMs: withoutTestDelay(meanWriteMs, writes),
+    quickWriteMs: withoutTestDelay(quickWriteMs, writes - waitedWrites),
   };
 }

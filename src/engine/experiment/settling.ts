@@ -18,7 +18,7 @@ import type { Run } from '../run/run.ts';
 /** Lags that differ by no more than this count as equal: two healthy lags differ by up to one step of the checkpoint. */
 const SAME_LAG_US = 250_000;
 /** A lag that has come down must stay down for this long to count as caught up. */
-const CONFIRMED_US = 300_000;
+const CONFIRMATION_US = 300_000;
 
 type Compared = Pick<ExperimentFigures, 'lags' | 'readers' | 'withoutServiceMs'>;
 
@@ -33,16 +33,16 @@ export class CatchUpTracker {
    * commands, or the changefeeds have only just caught up.
    */
   compare(own: Compared, without: Compared, changefeeds: readonly ChangefeedId[], now: SimTime): boolean {
-    const excess = own.lags.map(({ id, us }) => ({
+    const excessLags = own.lags.map(({ id, us }) => ({
       id,
       us: us - (without.lags.find((other) => other.id === id)?.us ?? Infinity),
     }));
-    const isBehind = excess.some(({ id, us }) => changefeeds.includes(id) && us > SAME_LAG_US);
+    const isBehind = excessLags.some(({ id, us }) => changefeeds.includes(id) && us > SAME_LAG_US);
     if (isBehind || this.wasBehind) this.at = isBehind ? null : now;
     this.wasBehind = isBehind;
-    const isOlder = excess.some(({ us }) => us > LAG_DIFFERENCE_MIN_US);
+    const hasExcessLag = excessLags.some(({ us }) => us > LAG_DIFFERENCE_MIN_US);
     const hasGap = own.readers?.some(({ gapUs }) => gapUs > 0) === true;
-    return !(isBehind || isOlder || hasGap) && now - (this.at ?? -Infinity) >= CONFIRMED_US;
+    return !(isBehind || hasExcessLag || hasGap) && now - (this.at ?? -Infinity) >= CONFIRMATION_US;
   }
 }
 
@@ -54,17 +54,17 @@ export function isImprovementInconclusive(
   { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
   isWaiting: boolean,
 ): boolean {
-  const differs = (figure: Effect['figure'], subject: string | null) =>
+  const differsIn = (figure: Effect['figure'], subject: string | null) =>
     differences.some((each) => each.figure === figure && each.subject === subject);
   // Require a clear difference: repeated pairs of runs elect a leader sooner or later than this pair, so one near the threshold would not
   // repeat.
-  const isClear = differs('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
+  const isClear = differsIn('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
   if (isWaiting && !isClear) return true;
-  if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
+  if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differsIn('readGap', id)) === true) return true;
   return without.lags.some(
     ({ id, us }) =>
       us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_DIFFERENCE_MIN_US &&
-      !differs('lag', id),
+      !differsIn('lag', id),
   );
 }
 
@@ -75,8 +75,8 @@ export function isImprovementInconclusive(
 export function dependsOnCachedTimestamps(run: Run): boolean {
   const { config, workload } = run.scenario;
   if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
-  const lost = pdObstacle(new CauseSearchContext(run));
-  return lost !== null && blocksAllProgress(lost) && waitNeedsUserAction(lost);
+  const pdProblem = pdObstacle(new CauseSearchContext(run));
+  return pdProblem !== null && blocksAllProgress(pdProblem) && waitNeedsUserAction(pdProblem);
 }
 
 /** The minimum time for which the runs with and without these commands are compared. */

@@ -94,11 +94,11 @@ export class ProtocolStepLog {
   }
 
   private trackWork({ at, event }: TraceRecord, hasChangefeeds: boolean): void {
-    const isOwn = this.commandTimes.includes(at);
-    if (event.kind === 'pd.operator-created' && isOwn) this.operators.add(event.operator);
+    const isCommandTime = this.commandTimes.includes(at);
+    if (event.kind === 'pd.operator-created' && isCommandTime) this.operators.add(event.operator);
     if (event.kind === 'pd.operator-finished' || event.kind === 'pd.operator-cancelled')
       this.operators.delete(event.operator);
-    if (event.kind === 'ddl.submitted' && isOwn) this.jobs.add(event.version);
+    if (event.kind === 'ddl.submitted' && isCommandTime) this.jobs.add(event.version);
     if (event.kind === 'ddl.finished' || (event.kind === 'ddl.done' && !hasChangefeeds))
       this.jobs.delete(event.version);
   }

@@ -31,7 +31,7 @@ interface Open extends Carrier {
   steps?: Edn;
 }
 
-const FUNCTIONS = { get: 'read', put: 'write', delete: 'write', cas: 'cas' } as const;
+const JEPSEN_FUNCTIONS = { get: 'read', put: 'write', delete: 'write', cas: 'cas' } as const;
 
 /**
  * Records the clients' requests and answers, for external checkers that know nothing of the servers. The trace names no thread, and shows a
@@ -130,7 +130,7 @@ export class ClientHistory {
   }
 
   private onInvoked({ request, batch, op, key, value, expected }: EventOf<'client.invoked'>): void {
-    this.begin(request, batch ?? request, FUNCTIONS[op], [
+    this.begin(request, batch ?? request, JEPSEN_FUNCTIONS[op], [
       key,
       op === 'cas' ? [expected ?? null, value] : value,
     ]);
@@ -142,14 +142,15 @@ export class ClientHistory {
    */
   private onRetried({ request, error }: EventOf<'client.retried'>): void {
     if (!isUndetermined(error)) return;
-    for (const open of this.open.values()) {
-      const { operation: lost, slot } = open;
-      if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas') continue;
+    for (const openOperation of this.open.values()) {
+      const { operation: lost, slot } = openOperation;
+      if (openOperation.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas')
+        continue;
       lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
       // For a batch, keep the original invoke time: only one of its calls was lost, and another may have written this key already.
-      const invoked = 'items' in slot.spec ? lost.invoked : this.now();
-      open.operation = { ...lost, invoked, ending: null };
-      this.operations.push(open.operation);
+      const invokedAt = 'items' in slot.spec ? lost.invoked : this.now();
+      openOperation.operation = { ...lost, invoked: invokedAt, ending: null };
+      this.operations.push(openOperation.operation);
     }
   }
 
@@ -160,16 +161,16 @@ export class ClientHistory {
   }
 
   private onRead({ request }: EventOf<'txn.read' | 'txn.committing'>): void {
-    const open = must(this.open.get(request), 'a transaction');
-    const spec = open.slot.spec as TxnSpec;
-    const { values } = workOf(open.slot);
+    const openTxn = must(this.open.get(request), 'a transaction');
+    const spec = openTxn.slot.spec as TxnSpec;
+    const { values } = workOf(openTxn.slot);
     const writes = mutationsOf(spec, values, request);
     // A bank transaction's writes depend on its reads, so they are known only now.
-    const sets = spec.program.type === 'append' ? [] : writes;
-    const tail = sets.map(({ key, value }) => [ednKeyword('w'), key, readableValue(key, value)]);
-    open.operation.value = [...stepsOf(spec, request, null), ...tail];
-    open.steps = [...stepsOf(spec, request, values), ...tail];
-    if (writes.length === 0) this.end(request, { type: 'ok', value: open.steps });
+    const mutations = spec.program.type === 'append' ? [] : writes;
+    const writeOps = mutations.map(({ key, value }) => [ednKeyword('w'), key, readableValue(key, value)]);
+    openTxn.operation.value = [...stepsOf(spec, request, null), ...writeOps];
+    openTxn.steps = [...stepsOf(spec, request, values), ...writeOps];
+    if (writes.length === 0) this.end(request, { type: 'ok', value: openTxn.steps });
   }
 }
 

@@ -41,24 +41,24 @@ export function formatJepsenHistory(
   operations: readonly JepsenOperation[],
   end: JepsenHistoryTime,
 ): string[] {
-  const unanswered: OperationEnd = { ...end, type: 'info', error: ednKeyword('unanswered') };
+  const unansweredEnd: OperationEnd = { ...end, type: 'info', error: ednKeyword('unanswered') };
   const entries = operations
     .flatMap((operation) => [
       { operation, moment: operation.invoked, ending: null },
-      { operation, moment: operation.ending ?? unanswered, ending: operation.ending ?? unanswered },
+      { operation, moment: operation.ending ?? unansweredEnd, ending: operation.ending ?? unansweredEnd },
     ])
     .sort((a, b) => a.moment.order - b.moment.order);
-  const idle = new Map<string, number[]>();
-  const processOf = new Map<JepsenOperation, number>();
+  const idleProcesses = new Map<string, number[]>();
+  const processByOperation = new Map<JepsenOperation, number>();
   let processes = 0;
   return entries.map(({ operation, moment, ending }, index) => {
     const { who, f, ttlS } = operation;
     const thread = `${who.client} ${who.thread}`;
-    const free = idle.get(thread) ?? [];
-    idle.set(thread, free);
-    const process = processOf.get(operation) ?? free.pop() ?? processes++;
-    processOf.set(operation, process);
-    if (ending !== null && ending.type !== 'info') free.push(process);
+    const freeProcesses = idleProcesses.get(thread) ?? [];
+    idleProcesses.set(thread, freeProcesses);
+    const process = processByOperation.get(operation) ?? freeProcesses.pop() ?? processes++;
+    processByOperation.set(operation, process);
+    if (ending !== null && ending.type !== 'info') freeProcesses.push(process);
     const fields: Readonly<Record<string, Edn | undefined>> = {
       ...{
         index,
@@ -70,10 +70,10 @@ export function formatJepsenHistory(
       ...{ value: ending?.value ?? operation.value, error: ending?.error, ttl: ttlS },
       ...{ client: who.client, workload: who.workload },
     };
-    const given = Object.entries(fields).flatMap(([name, value]) =>
+    const fieldTexts = Object.entries(fields).flatMap(([name, value]) =>
       value === undefined ? [] : [`:${name} ${edn(value)}`],
     );
-    return `{${given.join(', ')}}`;
+    return `{${fieldTexts.join(', ')}}`;
   });
 }
 

@@ -3,8 +3,8 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ExportRecording, RecordedStep } from './recording.ts';
 
 /** The Perfetto thread ids of a process's fixed lanes. The lanes of its Regions follow them. */
-const LANES = { sent: 1, message: 2, timer: 3, disk: 4, work: 5, other: 6, seen: 7 } as const;
-const LANE_WORDS: Readonly<Record<keyof typeof LANES, string>> = {
+const LANE_IDS = { sent: 1, message: 2, timer: 3, disk: 4, work: 5, other: 6, seen: 7 } as const;
+const LANE_WORDS: Readonly<Record<keyof typeof LANE_IDS, string>> = {
   sent: 'messages out',
   message: 'messages in',
   timer: 'timers',
@@ -17,7 +17,7 @@ const REGION_LANES = 100;
 /** The spacing of process ids. Perfetto shows the id after the process's name, and treats a lane with the same id as the main thread. */
 const PID_STEP = 100_000;
 /** The width of a Perfetto slice. A step takes no simulated time, but a slice needs some width to be visible and to anchor an arrow. */
-const WIDTH_US = 1;
+const SLICE_WIDTH_US = 1;
 
 /**
  * Formats a recording as trace events for Perfetto and Chrome: lanes as threads of their process, steps as slices, records as instants on
@@ -76,7 +76,7 @@ class Writer {
     const pid = this.pid(by === '' ? 'the run' : by);
     const tid =
       region === 0
-        ? this.lane(pid, LANES.seen, LANE_WORDS.seen)
+        ? this.lane(pid, LANE_IDS.seen, LANE_WORDS.seen)
         : this.lane(pid, REGION_LANES + region, `Region ${region}`);
     this.push({
       ph: 'i',
@@ -99,20 +99,20 @@ class Writer {
 
   private slice(
     process: string,
-    lane: keyof typeof LANES,
+    lane: keyof typeof LANE_IDS,
     name: string,
     ts: number,
     args: Readonly<Record<string, unknown>>,
     flow: object,
   ): void {
     const pid = this.pid(process);
-    const tid = this.lane(pid, LANES[lane], LANE_WORDS[lane]);
-    this.push({ ph: 'X', name, cat: lane, ts, dur: WIDTH_US, pid, tid, args, ...flow });
+    const tid = this.lane(pid, LANE_IDS[lane], LANE_WORDS[lane]);
+    this.push({ ph: 'X', name, cat: lane, ts, dur: SLICE_WIDTH_US, pid, tid, args, ...flow });
   }
 
   private pid(process: string): number {
-    const known = this.pids.get(process);
-    if (known !== undefined) return known;
+    const knownPid = this.pids.get(process);
+    if (knownPid !== undefined) return knownPid;
     const pid = (this.pids.size + 1) * PID_STEP;
     this.pids.set(process, pid);
     this.push({ ph: 'M', name: 'process_name', pid, tid: 0, args: { name: process } });
@@ -120,9 +120,9 @@ class Writer {
   }
 
   private lane(pid: number, tid: number, name: string): number {
-    const lane = `${pid}/${tid}`;
-    if (!this.lanes.has(lane)) {
-      this.lanes.add(lane);
+    const laneKey = `${pid}/${tid}`;
+    if (!this.lanes.has(laneKey)) {
+      this.lanes.add(laneKey);
       this.push({ ph: 'M', name: 'thread_name', pid, tid, args: { name } });
       this.push({ ph: 'M', name: 'thread_sort_index', pid, tid, args: { sort_index: tid } });
     }

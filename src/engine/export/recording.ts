@@ -27,9 +27,9 @@ const STEPS_MAX = 400_000;
 
 /** Runs `scenario` to its end and records what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
 export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> {
-  const built = createEngine(scenario, { history: true });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(scenario, { history: true });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const byItem = new Map<number, TraceRecord[]>();
   const records: TraceRecord[] = [];
   engine.onRecord = (each) => void records.push(each);
@@ -39,11 +39,11 @@ export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> 
     const to = Math.min(scenario.untilUs, from + WINDOW_US);
     const { ended } = engine.advance(to);
     for (let at = from; at <= to;) {
-      const part = engine.spaceTime(at, to);
-      appendNew(steps, part.items, at, seen);
-      seen = Math.max(0, steps.length - part.items.length);
-      if (!part.cut || part.to <= at) break;
-      at = part.to;
+      const windowDiagram = engine.spaceTime(at, to);
+      appendNew(steps, windowDiagram.items, at, seen);
+      seen = Math.max(0, steps.length - windowDiagram.items.length);
+      if (!windowDiagram.cut || windowDiagram.to <= at) break;
+      at = windowDiagram.to;
     }
     if (steps.length > STEPS_MAX)
       return fail(
@@ -52,20 +52,20 @@ export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> 
     if (ended || to >= scenario.untilUs) break;
     from = to + 1;
   }
-  const known = new Set(steps.map((item) => item.seq));
-  const outside: TraceRecord[] = [];
+  const knownSeqs = new Set(steps.map((item) => item.seq));
+  const recordsWithoutStep: TraceRecord[] = [];
   for (const each of records) {
-    if (each.by === '' || !known.has(each.item)) {
-      outside.push(each);
+    if (each.by === '' || !knownSeqs.has(each.item)) {
+      recordsWithoutStep.push(each);
       continue;
     }
-    const list = byItem.get(each.item);
-    if (list === undefined) byItem.set(each.item, [each]);
-    else list.push(each);
+    const itemRecords = byItem.get(each.item);
+    if (itemRecords === undefined) byItem.set(each.item, [each]);
+    else itemRecords.push(each);
   }
   return ok({
     steps: steps.map((item) => ({ item, records: byItem.get(item.seq) ?? [] })),
-    outside,
+    outside: recordsWithoutStep,
     ok: engine.report().ok,
   });
 }

@@ -1,7 +1,7 @@
 /** Matches characters that are special in file names on some system, leading dots, and a final dot or blank, which Windows would drop. */
-const SPECIAL = /[\p{Cc}\\:*?"<>|]|^\.+|[. ]$/gu;
+const UNSAFE_CHARS = /[\p{Cc}\\:*?"<>|]|^\.+|[. ]$/gu;
 /** Matches the first letter of a name that Windows treats as a device, whatever its extension. */
-const DEVICE = /^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./i;
+const WINDOWS_DEVICE_NAME = /^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./i;
 
 /**
  * Makes a path relative and safe on every system, by percent-encoding unsafe characters. Buckets, prefixes and topics come from other
@@ -11,7 +11,7 @@ export function safePath(path: string): string {
   return path
     .split('/')
     .filter((name) => name !== '')
-    .map((name) => name.replaceAll(SPECIAL, escaped).replace(DEVICE, escaped))
+    .map((name) => name.replaceAll(UNSAFE_CHARS, escaped).replace(WINDOWS_DEVICE_NAME, escaped))
     .join('/');
 }
 

@@ -15,35 +15,36 @@ export function formatShivizLog(
   kinds: ReadonlySet<string> | null,
 ): readonly string[] {
   const lines: string[] = [SHIVIZ_REGEX, ''];
-  /** The current vector clock of each process (`hosts`), and the clock at the end of each step (`done`). */
-  const hosts = new Map<string, Map<string, number>>();
-  const done = new Map<number, ReadonlyMap<string, number>>();
+  /** The current vector clock of each process (`clocksByHost`), and the clock at the end of each step (`clocksByItem`). */
+  const clocksByHost = new Map<string, Map<string, number>>();
+  const clocksByItem = new Map<number, ReadonlyMap<string, number>>();
   for (const step of recording.steps) {
     const { item } = step;
-    const clock = hosts.get(item.process) ?? new Map<string, number>();
-    hosts.set(item.process, clock);
-    for (const [host, time] of done.get(item.cause) ?? []) {
-      if (host !== item.process) clock.set(host, Math.max(time, clock.get(host) ?? 0));
+    const vectorClock = clocksByHost.get(item.process) ?? new Map<string, number>();
+    clocksByHost.set(item.process, vectorClock);
+    for (const [host, time] of clocksByItem.get(item.cause) ?? []) {
+      if (host !== item.process) vectorClock.set(host, Math.max(time, vectorClock.get(host) ?? 0));
     }
     const words = wordsOf(step, kinds);
     if (words !== null) {
-      clock.set(item.process, (clock.get(item.process) ?? 0) + 1);
-      const own = clock.get(item.process) ?? 0;
-      const others = [...clock].filter(([host]) => host !== item.process);
-      const text = JSON.stringify(Object.fromEntries([[item.process, own], ...others]));
+      vectorClock.set(item.process, (vectorClock.get(item.process) ?? 0) + 1);
+      const ownCounter = vectorClock.get(item.process) ?? 0;
+      const otherCounters = [...vectorClock].filter(([host]) => host !== item.process);
+      const text = JSON.stringify(Object.fromEntries([[item.process, ownCounter], ...otherCounters]));
       lines.push(`${formatTimeToMs(item.at)} ${item.process} ${text} ${words}`);
     }
-    done.set(item.seq, new Map(clock));
+    clocksByItem.set(item.seq, new Map(vectorClock));
   }
   return lines;
 }
 
 /** Describes one handled queue item as a line of the ShiViz log; null if the item has nothing to show. */
 function wordsOf({ item, records }: RecordedStep, kinds: ReadonlySet<string> | null): string | null {
-  const shown = kinds === null ? records : records.filter((each) => kinds.has(each.event.kind));
-  const said = shown.map((each: TraceRecord) => describe(each.event).replaceAll(/\s+/g, ' '));
-  if (item.message === null || kinds !== null) return said.length === 0 ? null : said.join('; ');
+  const shownRecords = kinds === null ? records : records.filter((each) => kinds.has(each.event.kind));
+  const descriptions = shownRecords.map((each: TraceRecord) => describe(each.event).replaceAll(/\s+/g, ' '));
+  if (item.message === null || kinds !== null)
+    return descriptions.length === 0 ? null : descriptions.join('; ');
   const { label, from, dropped } = item.message;
-  if (dropped) return said.length === 0 ? null : said.join('; ');
-  return [`${label} from ${from}`, ...said].join('; ');
+  if (dropped) return descriptions.length === 0 ? null : descriptions.join('; ');
+  return [`${label} from ${from}`, ...descriptions].join('; ');
 }

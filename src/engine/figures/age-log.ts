@@ -116,18 +116,19 @@ export class CheckpointAgeLog {
     const points: LagPoint[] = [];
     for (let i = end; i >= 0 && (points.at(-1)?.at ?? Infinity) >= from; i--) {
       const { at, checkpoint } = steps[i] as Step;
-      const aged = steps[i - 1]?.checkpoint ?? checkpoint;
-      if (aged !== null) points.push({ at, us: lagAt(aged, at) });
+      const previousCheckpoint = steps[i - 1]?.checkpoint ?? checkpoint;
+      if (previousCheckpoint !== null) points.push({ at, us: lagAt(previousCheckpoint, at) });
     }
     return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
   }
 
   /** Returns the checkpoint's age just before each of its advances after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
   peaksAndPresent(from: SimTime, to: SimTime): LagPoint[] {
-    const steps = this.curve(from, to)?.points.flatMap(({ at }) => (at > from ? at - 1 : [])) ?? [];
-    return [...steps, to].flatMap((at) => {
-      const us = this.ageAt(at);
-      return us === null ? [] : { at, us };
+    const timesBeforeSteps =
+      this.curve(from, to)?.points.flatMap(({ at }) => (at > from ? at - 1 : [])) ?? [];
+    return [...timesBeforeSteps, to].flatMap((at) => {
+      const ageUs = this.ageAt(at);
+      return ageUs === null ? [] : { at, us: ageUs };
     });
   }
 
@@ -150,23 +151,23 @@ export class CheckpointAgeLog {
 
 /** Returns the current, worst and median lag over a time range, taking the largest lag among `logs` at each moment. */
 export function lagStatsOf(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagStats {
-  const sorted = worstLagSamples(logs, from, to)
+  const sortedLags = worstLagSamples(logs, from, to)
     .map(({ us }) => us)
     .sort((a, b) => a - b);
   return {
     presentUs: maxIgnoringNulls(logs.map((log) => log.ageAt(to))),
     worstUs: maxIgnoringNulls(logs.map((log) => log.worst(from, to))),
-    medianUs: sorted[Math.floor(sorted.length / 2)] ?? null,
+    medianUs: sortedLags[Math.floor(sortedLags.length / 2)] ?? null,
   };
 }
 
 /** Samples the worst lag among all `logs`: at the run's sampling interval, or at longer intervals over a long range. */
 export function worstLagSamples(logs: readonly CheckpointAgeLog[], from: SimTime, to: SimTime): LagPoint[] {
-  const everyUs = Math.max(SAMPLE_INTERVAL_US, Math.ceil((to - from) / SAMPLES_MAX));
+  const intervalUs = Math.max(SAMPLE_INTERVAL_US, Math.ceil((to - from) / SAMPLES_MAX));
   const samples: LagPoint[] = [];
-  for (let at = (Math.floor(from / everyUs) + 1) * everyUs; at <= to; at += everyUs) {
-    const us = maxIgnoringNulls(logs.map((log) => log.ageAt(at)));
-    if (us !== null) samples.push({ at, us });
+  for (let at = (Math.floor(from / intervalUs) + 1) * intervalUs; at <= to; at += intervalUs) {
+    const worstAgeUs = maxIgnoringNulls(logs.map((log) => log.ageAt(at)));
+    if (worstAgeUs !== null) samples.push({ at, us: worstAgeUs });
   }
   return samples;
 }

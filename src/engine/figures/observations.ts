@@ -1,7 +1,7 @@
 import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { SimTime } from '../../model/time.ts';
 
-const BLOCK = 1_024;
+const BLOCK_SIZE = 1_024;
 /**
  * How many of the newest blocks of samples keep their exact values (about 4 MB). An older block keeps only its quantile sketch, and is
  * counted in full by any time range that contains its last sample.
@@ -38,7 +38,7 @@ export class SketchedTimeSeries {
     const { moments, values } = this.newest;
     moments.push(at);
     values.push(value);
-    if (values.length < BLOCK) return;
+    if (values.length < BLOCK_SIZE) return;
     const sketch = new QuantileSketch();
     for (const each of values) sketch.add(each);
     this.blocks = [...this.blocks, { moments, values, from: moments[0] ?? at, to: at, sketch }].map(
@@ -50,25 +50,25 @@ export class SketchedTimeSeries {
 
   /** Returns the observations from `from` to `to`, both included. */
   between(from: SimTime, to: SimTime): SamplesInTimeRange {
-    const found = { sketch: new QuantileSketch(), from: Infinity, to: -Infinity };
+    const samplesInRange = { sketch: new QuantileSketch(), from: Infinity, to: -Infinity };
     const addEach = ({ moments, values }: Values) =>
       moments.forEach((at, i) => {
         if (at < from || at > to) return;
-        found.sketch.add(values[i] ?? 0);
-        found.from = Math.min(found.from, at);
-        found.to = at;
+        samplesInRange.sketch.add(values[i] ?? 0);
+        samplesInRange.from = Math.min(samplesInRange.from, at);
+        samplesInRange.to = at;
       });
     for (const block of this.blocks) {
       if (block.to < from || block.from > to) continue;
       if (block.to > to || (block.from < from && block.values.length > 0)) addEach(block);
       else {
-        found.sketch.merge(block.sketch);
-        found.from = Math.min(found.from, block.from);
-        found.to = block.to;
+        samplesInRange.sketch.merge(block.sketch);
+        samplesInRange.from = Math.min(samplesInRange.from, block.from);
+        samplesInRange.to = block.to;
       }
     }
     addEach(this.newest);
-    return found;
+    return samplesInRange;
   }
 
   /** False if an end of the time range lies inside an old block that has only its quantile sketch left, so that the result is approximate. */

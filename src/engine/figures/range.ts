@@ -11,10 +11,10 @@ export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange
   const to = Math.min(range.to, run.world.now);
   const from = Math.min(range.from, to);
   // A range includes all that the chart draws in it, so also a changefeed's start.
-  const stretch = measurementsInRange(recorded, from, to, meter.changefeeds);
+  const measurements = measurementsInRange(recorded, from, to, meter.changefeeds);
   const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } =
-    computeFigures(stretch);
-  const { answered, abortedAttempts, failed, waiting, latency } = stretch.writes;
+    computeFigures(measurements);
+  const { answered, abortedAttempts, failed, waiting, latency } = measurements.writes;
   const { reads, carried } = analysis.observations;
   const perSecond = (count: number) => (to > from ? (count * US_PER_S) / (to - from) : null);
   return {
@@ -29,14 +29,14 @@ export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange
     latencyCount: latency.count,
     writeP50Ms,
     writeP99Ms,
-    cdcCount: stretch.observed.cdc.count,
+    cdcCount: measurements.observed.cdc.count,
     cdcP99Ms,
     medianLagMs,
     worstLagMs,
     medianAtRiskMs,
-    worstAtRiskMs: msOf(stretch.observed.atRisk.worstUs),
+    worstAtRiskMs: msOf(measurements.observed.atRisk.worstUs),
     crossZoneBytes: trafficOf(recorded, from, to),
-    streams: streamSummariesOf(recorded, stretch, from, to).map(({ id, scope, views }) => {
+    streams: streamSummariesOf(recorded, measurements, from, to).map(({ id, scope, views }) => {
       const ages = views.map(({ worstUs }) => worstUs).sort((a, b) => a - b);
       return { id, scope, medianAgeMs: msOf(ages[(ages.length - 1) >> 1]), worstAgeMs: msOf(ages.at(-1)) };
     }),

@@ -68,21 +68,21 @@ function observedIn(
   const { beganAt, load } = analysis.totals;
   // Start counting 1 µs after YCSB's load phase, whose last answer may come at the very time at which the measured operations begin.
   const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
-  const answered = answers.between(countedFrom, to);
+  const answerSamples = answers.between(countedFrom, to);
   const recovery = run.checker?.checkResults(run).recovery ?? null;
-  const isPrepared = run.scenario.cluster.changefeeds.some(hasSyncpointsOrRedo);
+  const hasRecoveryPoints = run.scenario.cluster.changefeeds.some(hasSyncpointsOrRedo);
   return {
     operations: {
-      count: answered.sketch.count,
+      count: answerSamples.sketch.count,
       from: countedFrom,
-      to: answered.to,
+      to: answerSamples.to,
     },
     cdc: carried.between(from, to).sketch,
     replicaLag: replicated.between(from, to).sketch,
-    atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
+    atRisk: hasRecoveryPoints ? analysis.losses.atRisk(from, to) : lag,
     // With a redo log or syncpoints, report no data loss until a recovery begins. Before that, the count is what the downstream cluster
     // lacks, not what the recovery will lose.
-    loss: isPrepared && recovery !== null && !hasRecoveryUnderWayOrDone(recovery) ? null : recovery,
+    loss: hasRecoveryPoints && recovery !== null && !hasRecoveryUnderWayOrDone(recovery) ? null : recovery,
   };
 }
 
@@ -93,23 +93,28 @@ export function streamSummariesOf(
   to: SimTime,
 ): StreamSummary[] {
   return streamingClusterSummaries(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
-    const troubled = viewsAffectedByFaults(all, run.scenario.commands, to).map(({ name }) => name);
+    const affectedViews = viewsAffectedByFaults(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
       // A view's age counts only from when a query can first read it.
-      const worstUs = log?.worst(Math.max(from, log.startedAt), to) ?? null;
-      return worstUs === null
+      const worstAgeUs = log?.worst(Math.max(from, log.startedAt), to) ?? null;
+      return worstAgeUs === null
         ? []
-        : { name, worstUs, fellBehind: worstUs > usualAgeUs, isTroubled: troubled.includes(name) };
+        : {
+            name,
+            worstUs: worstAgeUs,
+            fellBehind: worstAgeUs > usualAgeUs,
+            isTroubled: affectedViews.includes(name),
+          };
     });
-    const isOwn = ({ stream }: { stream: string }) => stream === id;
-    const versions = meter.eventsOf('stream.published', 0, to).filter(isOwn);
-    const current = versions.filter((_, i) => (versions[i + 1]?.at ?? Infinity) > from);
-    const failedAt = meter.eventsOf('stream.restarting', from, to).find(isOwn)?.at ?? from;
+    const isOfStream = ({ stream }: { stream: string }) => stream === id;
+    const versions = meter.eventsOf('stream.published', 0, to).filter(isOfStream);
+    const versionsInRange = versions.filter((_, i) => (versions[i + 1]?.at ?? Infinity) > from);
+    const failedAt = meter.eventsOf('stream.restarting', from, to).find(isOfStream)?.at ?? from;
     const othersWorstUs = maxIgnoringNulls(
       views.map(({ worstUs, isTroubled }) => (isTroubled ? null : worstUs)),
     );
-    const logBytes = maxIgnoringNulls(current.map((version) => version.logBytes)) ?? 0;
+    const logBytes = maxIgnoringNulls(versionsInRange.map((version) => version.logBytes)) ?? 0;
     return {
       id,
       scope,
@@ -131,11 +136,11 @@ function peakOf(
   // Take the smaller of the median lag and the median peak as the normal lag: a long stall raises the median, but is only one peak. A
   // healthy lag is a sawtooth whose peaks reach up to twice its median.
   const logs = [...meter.measuredLags(from, to).values()];
-  const usualUs = Math.min(
+  const usualLagUs = Math.min(
     medianUs,
     maxIgnoringNulls(logs.map((log) => log.medianPeak(from, to))) ?? Infinity,
   );
-  if (worstUs <= 2 * usualUs + LAG_DIFFERENCE_MIN_US) return null;
+  if (worstUs <= 2 * usualLagUs + LAG_DIFFERENCE_MIN_US) return null;
   const samples = worstLagSamples(logs, from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
   // Ignore a peak that is only the wait for the first checkpoint, with which every run begins.

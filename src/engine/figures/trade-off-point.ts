@@ -14,8 +14,8 @@ import { attachMeter, RunMeter } from './meter.ts';
 /** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
 export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
   try {
-    const started = startRun(scenario, false);
-    return started.ok ? play(started.value) : crashedRunResults(started.error);
+    const startResult = startRun(scenario, false);
+    return startResult.ok ? play(startResult.value) : crashedRunResults(startResult.error);
   } catch (error) {
     return crashedRunResults(error);
   }

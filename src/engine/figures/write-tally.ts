@@ -44,24 +44,25 @@ export class WriteTally {
   /** Returns the write counts and latencies of a range, and when its first and last write were answered. `run` must be at `to` or later. */
   between(run: Run, from: SimTime, to: SimTime) {
     const quick = this.quick.between(from, to);
-    const ended = this.waits.filter((wait) => wait.to >= from && wait.to <= to);
-    const late = ended.filter(({ isAnswered }) => isAnswered);
-    const waiting = this.agesAt(to, run);
+    const endedWaits = this.waits.filter((wait) => wait.to >= from && wait.to <= to);
+    const answeredWaits = endedWaits.filter(({ isAnswered }) => isAnswered);
+    const pendingAgesUs = this.agesAt(to, run);
     const latency = quick.sketch.clone();
-    for (const us of [...ended.map((wait) => wait.to - wait.from), ...waiting]) latency.add(us);
+    for (const waitUs of [...endedWaits.map((wait) => wait.to - wait.from), ...pendingAgesUs])
+      latency.add(waitUs);
     const writes: RangeMeasurements['writes'] = {
       quick: quick.sketch,
       latency,
-      answered: quick.sketch.count + late.length,
+      answered: quick.sketch.count + answeredWaits.length,
       failed: this.failed.between(from, to).sketch.count,
-      waiting: waiting.length,
+      waiting: pendingAgesUs.length,
       retried: this.retried.between(from, to).sketch.count,
       abortedAttempts: this.aborted.between(from, to).sketch.count,
     };
     return {
       writes,
-      firstAnswerAt: Math.min(quick.from, late[0]?.to ?? to),
-      lastAnswerAt: Math.max(quick.to, late.at(-1)?.to ?? from),
+      firstAnswerAt: Math.min(quick.from, answeredWaits[0]?.to ?? to),
+      lastAnswerAt: Math.max(quick.to, answeredWaits.at(-1)?.to ?? from),
     };
   }
 

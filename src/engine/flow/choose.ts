@@ -53,7 +53,7 @@ export function chooseMessagesOfProcesses(
   return choice.parts.filter(({ kind }) => !/^pd\.(tso|scan-regions)/.test(kind));
 }
 
-const isAlien = ({ names }: MessagePart) => names === 'other-key' || names === 'other-region';
+const isUnrelated = ({ names }: MessagePart) => names === 'other-key' || names === 'other-region';
 const isReply = ({ kind }: MessagePart) => kind.endsWith('-response');
 const isReplyTo = (reply: MessagePart, request: MessagePart) =>
   reply.call !== undefined &&
@@ -133,7 +133,7 @@ class Choice {
     for (const effect of this.effects.get(seq) ?? []) {
       if (effect.sent === null && effect.timer === null) this.addEffects(effect.seq);
       for (const part of this.partsIn(effect)) {
-        if (part.names !== 'subject' && (isAlien(part) || isTick || part.isRoutine)) continue;
+        if (part.names !== 'subject' && (isUnrelated(part) || isTick || part.isRoutine)) continue;
         this.take(part);
         if (part.kind === 'cdc.events') this.addCauses(effect.seq);
       }
@@ -161,15 +161,15 @@ class Choice {
    * new owner's heartbeat. A message that appears within two periods of the command counts as not new.
    */
   addNewRoutines(process: ProcessId, to: SimTime): void {
-    const sent = this.all.filter(
+    const sentParts = this.all.filter(
       (part) =>
         part.from === process && part.to !== process && part.isRoutine && !part.isSilent && !isReply(part),
     );
-    for (const kind of new Set(sent.map((part) => part.kind))) {
-      const [first, ...later] = sent.filter((part) => part.kind === kind);
-      const second = later.find((part) => part.to === first?.to && part.at > first.at);
-      if (first === undefined || second === undefined) continue;
-      if (first.at > to || first.at - this.from <= 2 * (second.at - first.at)) continue;
+    for (const kind of new Set(sentParts.map((part) => part.kind))) {
+      const [first, ...later] = sentParts.filter((part) => part.kind === kind);
+      const secondPart = later.find((part) => part.to === first?.to && part.at > first.at);
+      if (first === undefined || secondPart === undefined) continue;
+      if (first.at > to || first.at - this.from <= 2 * (secondPart.at - first.at)) continue;
       for (const request of [first, ...later].filter(({ at }) => at === first.at)) {
         this.chosenParts.add(request);
         const reply = this.all.find(
@@ -212,7 +212,7 @@ class Choice {
    * instead if another one shows the same recovery.
    */
   settleErrors(): void {
-    const isScanned = ({ label }: MessagePart) => label === 'initialized';
+    const isScanDone = ({ label }: MessagePart) => label === 'initialized';
     for (const process of new Set(this.parts.filter(isError).map(({ to }) => to))) {
       const processParts = this.parts.filter(({ from, to }) => from === process || to === process);
       const error = processParts.findLast(isError);
@@ -221,11 +221,11 @@ class Choice {
         part.to === process &&
         part.at > error.at &&
         (error.kind === 'cdc.events'
-          ? isScanned(part) && part.names === 'subject'
+          ? isScanDone(part) && part.names === 'subject'
           : part.kind === error.kind && part.call === error.call && !isError(part));
       const recovery = this.all.find(isRecovery);
       if (recovery === undefined || processParts.some(isRecovery)) continue;
-      if (isScanned(recovery) && !processParts.some(isScanned) && this.parts.some(isScanned))
+      if (isScanDone(recovery) && !processParts.some(isScanDone) && this.parts.some(isScanDone))
         for (const part of processParts) this.chosenParts.delete(part);
       else this.chosenParts.add(recovery).add(this.requestOf(recovery) ?? recovery);
     }
@@ -239,10 +239,12 @@ class Choice {
     const appends = this.parts.filter(isAppend);
     for (const entry of new Set(appends.map(entryOf))) {
       const entryParts = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
-      const served = new Set(appends.filter((part) => entryOf(part) === entry).map((part) => part.to));
+      const servedProcesses = new Set(
+        appends.filter((part) => entryOf(part) === entry).map((part) => part.to),
+      );
       for (const copy of entryParts.filter((part) => isAppend(part) && part.outcome === 'arrives')) {
-        if (!served.has(copy.to)) this.chosenParts.add(copy);
-        served.add(copy.to);
+        if (!servedProcesses.has(copy.to)) this.chosenParts.add(copy);
+        servedProcesses.add(copy.to);
       }
       const ack = entryParts.find((part) => isAck(part) && !learners.includes(part.from));
       if (ack !== undefined) this.chosenParts.add(ack);
@@ -283,8 +285,8 @@ class Choice {
       // For a store's poll or a capture's tick, also follow the messages that arrived while its timer was pending, if they are about the
       // command's Regions, spans or key. They caused its work too.
       for (const part of this.relevant) {
-        const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
-        if (part.to === item.process && part.outcome === 'arrives' && isMeanwhile && reads(timer, part))
+        const isDueInBetween = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
+        if (part.to === item.process && part.outcome === 'arrives' && isDueInBetween && reads(timer, part))
           this.addCauses(part.item.seq);
       }
       // Stop following causes at a periodic timer, which only its own previous round caused, and at a client's think time.
@@ -293,12 +295,12 @@ class Choice {
     }
     if (item.sent === null) return true;
     const isWanted = (part: MessagePart) =>
-      isOwn ? part.names !== 'other-region' || part.raft === null : !isAlien(part);
-    const wanted = this.partsIn(item).filter(isWanted);
-    const [first] = wanted;
+      isOwn ? part.names !== 'other-region' || part.raft === null : !isUnrelated(part);
+    const wantedParts = this.partsIn(item).filter(isWanted);
+    const [first] = wantedParts;
     if (first === undefined) return false;
-    const notable = wanted.filter(({ isRoutine }) => !isRoutine);
-    for (const part of notable.length > 0 ? notable : [first]) this.take(part);
+    const notableParts = wantedParts.filter(({ isRoutine }) => !isRoutine);
+    for (const part of notableParts.length > 0 ? notableParts : [first]) this.take(part);
     // If the message is a reply, draw its request too, even if the chain of causes leads elsewhere.
     const request = this.requestOf(first);
     if (request !== undefined) this.addCauses(request.item.seq, true);
@@ -309,7 +311,7 @@ class Choice {
   private take(part: MessagePart): void {
     this.chosenParts.add(part);
     for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
-      if (sibling.label === part.label && sibling.to !== part.to && !isAlien(sibling))
+      if (sibling.label === part.label && sibling.to !== part.to && !isUnrelated(sibling))
         this.chosenParts.add(sibling);
   }
 

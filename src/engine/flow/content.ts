@@ -33,13 +33,13 @@ export type MessageSummarizer = (sent: Pick<Delivery, 'from' | 'to' | 'message'>
 export function messageSummarizer(spans: readonly string[] = []): MessageSummarizer {
   const requests = new Map<string, Message>();
   return ({ from, to, message }) => {
-    const call = [
+    const callKey = [
       message.kind.split('.')[0],
       ...['request', 'call', 'id'].flatMap((field) => valuesAtFieldPath(message, field)),
     ].join();
     if (message.kind.endsWith('response'))
-      return summarizeMessage(message, spans, requests.get(`${to} ${from} ${call}`));
-    requests.set(`${from} ${to} ${call}`, message);
+      return summarizeMessage(message, spans, requests.get(`${to} ${from} ${callKey}`));
+    requests.set(`${from} ${to} ${callKey}`, message);
     return summarizeMessage(message, spans);
   };
 }
@@ -98,8 +98,8 @@ function gistOf(message: Known, spans: readonly string[], request: Known | undef
     case 'ticdc.dispatch-table-response':
       return ['span', message.table.state];
     case 'ticdc.heartbeat-response': {
-      const own = message.tables.find(({ span }) => spans.includes(span));
-      return own === undefined ? [message.kind] : ['span', own.state];
+      const tableStatus = message.tables.find(({ span }) => spans.includes(span));
+      return tableStatus === undefined ? [message.kind] : ['span', tableStatus.state];
     }
     default:
       return [outcomeOfStoreReply(message, request) ?? message.kind];

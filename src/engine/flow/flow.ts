@@ -10,7 +10,7 @@ import type { MessageFlowRecording } from './recorder.ts';
 import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './scope.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
-const TAIL_US = 20_000;
+const RECORDING_TAIL_US = 20_000;
 /**
  * The most arrows for which a command's message diagram also traces events similar to each step. Beyond that it traces only each step's own
  * event.
@@ -19,13 +19,13 @@ const ARROWS_MAX = 32;
 /** A message that is sent more often than this between two steps is drawn once, with its count. */
 const REPEATS_MAX = 3;
 /** A timer counts as the trigger of an event only if it fired less than this long before. */
-const WOKEN_US = 5_000;
+const TIMER_TRIGGER_MAX_US = 5_000;
 
 const lastStepAt = ({ from, steps }: MessageFlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
 
 /** The time up to which messages must be recorded to draw a command's message diagram. */
 export function messageRecordingEndTime(spec: MessageFlowSpec): SimTime {
-  return Math.max(lastStepAt(spec), spec.testWrite?.endedAt ?? 0) + TAIL_US;
+  return Math.max(lastStepAt(spec), spec.testWrite?.endedAt ?? 0) + RECORDING_TAIL_US;
 }
 
 export function buildMessageFlow(spec: MessageFlowSpec, whole: MessageFlowRecording): MessageFlow {
@@ -91,12 +91,12 @@ function flowAlong(
     process: at === from ? processId : (own[i]?.by ?? ''),
   }));
 
-  const involved = [
+  const involvedProcesses = [
     processId,
     ...marks.map(({ process }) => process),
     ...arrows.flatMap((each) => [each.from, each.to]),
   ];
-  const isShown = (lane: string) => involved.some((process) => laneIds.get(process) === lane);
+  const isShown = (lane: string) => involvedProcesses.some((process) => laneIds.get(process) === lane);
   // Leader bars for Regions are shown only if Raft messages are drawn.
   const regions = parts.some(({ kind }) => kind === 'raft.batch') ? subject.regions : [];
   const lanes = [...new Set(laneIds.values())].filter(isShown).map((id) => ({
@@ -126,11 +126,11 @@ function folded(
   const keyOf = ({ at, from, to, label }: MessagePart) =>
     [steps.findLastIndex((step) => step.at <= at), laneIds.get(from), laneIds.get(to), label].join();
   // One batch may carry the same kind of message for several Regions; count it once.
-  const distinct = parts.filter(
+  const distinctParts = parts.filter(
     (part) => parts.find(({ item, label }) => item === part.item && label === part.label) === part,
   );
-  const keys = distinct.map(keyOf);
-  return distinct.flatMap((part, i) => {
+  const keys = distinctParts.map(keyOf);
+  return distinctParts.flatMap((part, i) => {
     const count = keys.filter((key) => key === keys[i]).length;
     if (count <= REPEATS_MAX) return [[part, 1] as const];
     return keys.indexOf(keyOf(part)) === i ? [[part, count] as const] : [];
@@ -145,7 +145,7 @@ function eventsIn({ items }: MessageFlowRecording): (at: SimTime, seq: number) =
   const bySeq = new Map(items.map((item) => [item.seq, item]));
   return (at, seq) => {
     let item = bySeq.get(seq);
-    while (item !== undefined && at - item.at < WOKEN_US) {
+    while (item !== undefined && at - item.at < TIMER_TRIGGER_MAX_US) {
       if (item.timer !== null && item.timer !== 'poll') return { at, timer: item.timer };
       item = bySeq.get(item.cause);
     }

@@ -44,9 +44,9 @@ export function processRolesOverTime(
   const store = before.stores.find((row) => row.process === process)?.id;
   // A process that the command adds has not been down before.
   const health = before.processes.find(({ id }) => id === process)?.health ?? 'up';
-  const held = before.captures.find((row) => row.process === process)?.spans ?? [];
+  const heldSpans = before.captures.find((row) => row.process === process)?.spans ?? [];
   const spans = new Map<string, SpanState>(
-    held
+    heldSpans
       .filter(({ span, tableState }) => subject.spans.includes(span) && tableState === 'Replicating')
       .map(({ span }) => [span, 'Replicating']),
   );
@@ -59,7 +59,7 @@ export function processRolesOverTime(
     isOwner: subject.spans.length > 0 && before.captures.some((row) => row.process === process && row.owner),
     spans: [...spans.values()],
   };
-  const after = (event: TraceEvent, isOwn: boolean): MessageFlowRole => {
+  const roleAfter = (event: TraceEvent, isOwn: boolean): MessageFlowRole => {
     if (event.kind === 'span.state-changed' && subject.spans.includes(event.span)) {
       const state = spanStateOn(process, event);
       if (state === 'Absent') spans.delete(event.span);
@@ -73,7 +73,7 @@ export function processRolesOverTime(
   };
   const roles = [{ ...role, at: from - 1, timer: '' }];
   for (const record of records) {
-    const next = record.at > to ? role : after(record.event, record.by === process);
+    const next = record.at > to ? role : roleAfter(record.event, record.by === process);
     if (isDeepEqual(next, role)) continue;
     role = next;
     if (roles.at(-1)?.at === record.at) roles.pop();
@@ -87,9 +87,10 @@ function spanStateOn(
   process: ProcessId,
   { to, primary, secondary }: Extract<TraceEvent, { kind: 'span.state-changed' }>,
 ): SpanState {
-  const isOn = (capture: CaptureId | null) => capture !== null && processOfCapture(capture) === process;
-  if (isOn(secondary ?? primary)) return to;
-  if (!isOn(primary)) return 'Absent';
+  const isOnProcess = (capture: CaptureId | null) =>
+    capture !== null && processOfCapture(capture) === process;
+  if (isOnProcess(secondary ?? primary)) return to;
+  if (!isOnProcess(primary)) return 'Absent';
   return to === 'Prepare' ? 'Replicating' : 'Removing';
 }
 

@@ -20,7 +20,7 @@ export function valuesAtFieldPath(value: unknown, ...path: readonly string[]): u
     : [];
 }
 
-const PATHS = {
+const ENTITY_FIELD_PATHS = {
   regions: ['region', 'region.id', 'newRegion', 'source', 'target', 'regions', 'regions.id', 'infos.region'],
   spans: ['span', 'span.id', 'table.span', 'tables.span'],
   keys: ['key', 'pairs.key', 'rows.key'],
@@ -32,8 +32,8 @@ export function entitiesNamedIn(thing: object): NamedEntities {
   // Ignore the keys in an initial scan's rows: such a message is about the subscription, not about those keys.
   const isScan = valuesAtFieldPath(thing, 'initialized').includes(true);
   return {
-    regions: read(PATHS.regions).filter((id) => typeof id === 'number'),
-    spans: read(PATHS.spans).filter((id) => typeof id === 'string'),
-    keys: isScan ? [] : read(PATHS.keys).filter((key) => typeof key === 'string'),
+    regions: read(ENTITY_FIELD_PATHS.regions).filter((id) => typeof id === 'number'),
+    spans: read(ENTITY_FIELD_PATHS.spans).filter((id) => typeof id === 'string'),
+    keys: isScan ? [] : read(ENTITY_FIELD_PATHS.keys).filter((key) => typeof key === 'string'),
   };
 }

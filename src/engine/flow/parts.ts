@@ -10,14 +10,14 @@ import type { RecordedQueueItem } from './recorder.ts';
 import type { MessageFlowScope } from './scope.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
-const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
+const SILENT_LABELS = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
 /**
  * Matches the kinds of periodic message. A command's message diagram draws only a few of these, such as one that the command waited for, or
  * the first from a new sender.
  */
-const ROUTINE =
+const ROUTINE_LABELS =
   /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
-const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
+const WORKLOAD_LABELS = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 
 /** A message, or one message of a Raft batch, with the properties that decide whether a command's message diagram draws it. */
 export interface MessagePart extends Pick<
@@ -56,21 +56,21 @@ export function messagePartsOf(
     raft: MessagePart['raft'],
   ): MessagePart => {
     const label = [content.what, ...content.of].join(' ');
-    const isSilent = raft !== null && SILENT.test(label);
-    const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
+    const isSilent = raft !== null && SILENT_LABELS.test(label);
+    const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD_LABELS.test(label));
     // Treat the log entries and CDC rows of a workload's transactions as being about other keys, although they name only their Region.
     const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAtFieldPath(message, field));
     const dueAt = outcome === 'waits' ? delivery.dueAt : item.at;
     return {
       ...{ item, kind, from, to, at, dueAt, outcome, family, content, label, call, raft, names, isSilent },
-      isRoutine: isSilent || ROUTINE.test(kind),
+      isRoutine: isSilent || ROUTINE_LABELS.test(kind),
     };
   };
   if (kind === 'etcd.raft') {
     const raft = { group: 0, message: (message as EtcdRaft).message };
-    const isOwn = subject.isPd && raft.message.type.includes('Vote');
-    return [partOf(summarize(delivery), isOwn ? 'subject' : 'nothing', raft)];
+    const isPdVote = subject.isPd && raft.message.type.includes('Vote');
+    return [partOf(summarize(delivery), isPdVote ? 'subject' : 'nothing', raft)];
   }
   const batch = raftBatchOf(message);
   if (batch === null) return [partOf(summarize(delivery), relation(entitiesNamedIn(message), subject), null)];

@@ -21,13 +21,13 @@ export function traceRecordOfEachStep(
 ): (TraceRecord | null)[] {
   const key = keyOf(action);
   return steps.map(({ at, record }) => {
-    const then = at === from ? [] : records.filter((each) => each.at === at);
+    const recordsAtTime = at === from ? [] : records.filter((each) => each.at === at);
     // Some steps of a command, such as "caught up", have only a time and no trace record. For those, pick a record of that time.
     return (
-      then.find(({ n }) => n === record) ??
-      then.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
-      then.find(({ event }) => action.do === 'recover' && event.kind.startsWith('recovery.')) ??
-      then.at(-1) ??
+      recordsAtTime.find(({ n }) => n === record) ??
+      recordsAtTime.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
+      recordsAtTime.find(({ event }) => action.do === 'recover' && event.kind.startsWith('recovery.')) ??
+      recordsAtTime.at(-1) ??
       null
     );
   });
@@ -43,20 +43,20 @@ export function recordsSimilarToSteps(
   records: readonly TraceRecord[],
 ): TraceRecord[] {
   const { regions } = messageFlowScopeOf(action, own, []);
-  const isAbout = ({ event }: TraceRecord) =>
+  const isAboutSubject = ({ event }: TraceRecord) =>
     entitiesNamedIn(action).regions.length === 0 ||
     entitiesNamedIn(event).regions.some((id) => regions.includes(id));
-  const sortOf = ({ event }: TraceRecord) => [event.kind, ...valuesAtFieldPath(event, 'role')].join();
+  const categoryOf = ({ event }: TraceRecord) => [event.kind, ...valuesAtFieldPath(event, 'role')].join();
   return own.flatMap((record, i) => {
     if (record === null || record.n !== steps[i]?.record) return [];
-    const since = steps[i - 1]?.at ?? from;
+    const previousStepAt = steps[i - 1]?.at ?? from;
     return records.filter(
       (other) =>
-        since < other.at &&
+        previousStepAt < other.at &&
         other.at <= record.at &&
         other.event.kind === record.event.kind &&
-        sortOf(other) === sortOf(record) &&
-        isAbout(other),
+        categoryOf(other) === categoryOf(record) &&
+        isAboutSubject(other),
     );
   });
 }

@@ -24,10 +24,10 @@ export function* rulesNeededToPrevent(
   prevents: (rules: readonly string[]) => TimeSlicedTask<boolean>,
 ): TimeSlicedTask<readonly string[]> {
   if (rules.length < 2 || !(yield* prevents(rules))) return [];
-  let needed = rules;
+  let neededRules = rules;
   for (const id of rules.toReversed()) {
-    const others = needed.filter((each) => each !== id);
-    if (others.length > 1 && (yield* prevents(others))) needed = others;
+    const otherRules = neededRules.filter((each) => each !== id);
+    if (otherRules.length > 1 && (yield* prevents(otherRules))) neededRules = otherRules;
   }
-  return needed;
+  return neededRules;
 }

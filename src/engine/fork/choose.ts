@@ -39,33 +39,33 @@ export function chooseExplainingEvents(
   concerns: RuleEventKinds,
   areFaultsNeeded: boolean,
 ): ExplainingEvents {
-  const past = recordsBeforeViolation(broken.records, origin);
+  const pastRecords = recordsBeforeViolation(broken.records, origin);
   const finders = evidenceFindersOf(origin.says);
   const evidence = (finders.length > 0 ? finders : [violatingWriteFinder(origin.says)]).flatMap((finder) =>
-    finder(past),
+    finder(pastRecords),
   );
   const relevance = eventRelevanceScorer(evidence, step?.by ?? '');
-  const isElsewhere = unrelatedEventPredicate(evidence, past);
+  const isUnrelated = unrelatedEventPredicate(evidence, pastRecords);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;
-  const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
-  const before = past.filter((record) => !isAfter(record)).reverse();
-  const after = past.filter(isAfter);
+  const isAfterStep = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
+  const recordsBeforeStep = pastRecords.filter((record) => !isAfterStep(record)).reverse();
+  const after = pastRecords.filter(isAfterStep);
 
-  const chosen = new Set<ExplainingRecord>();
+  const chosenRecords = new Set<ExplainingRecord>();
   const add = (record: ExplainingRecord | undefined) => {
-    const cards = [...chosen].filter((each) => !isOfStep(each)).length + Number(step !== null);
-    if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
+    const cardCount = [...chosenRecords].filter((each) => !isOfStep(each)).length + Number(step !== null);
+    if (record !== undefined && (isOfStep(record) || cardCount < CARDS_MAX)) chosenRecords.add(record);
   };
   /** Returns the most relevant record of these kinds. `records` is ordered nearest first, so the nearest wins a tie. */
-  const best = (records: readonly TraceRecord[], kinds: readonly ExplanationEventKind[]) => {
+  const bestRecordOf = (records: readonly TraceRecord[], kinds: readonly ExplanationEventKind[]) => {
     const score = (record: ExplainingRecord) =>
       relevance(record) + (isOfStep(record) ? DECISIVE_STEP_SCORE_BONUS : 0);
     return records
       .filter((record): record is ExplainingRecord =>
         (kinds as readonly string[]).includes(record.event.kind),
       )
-      .filter((record) => !chosen.has(record) && isNotableEvent(record))
-      .filter((record) => isOfStep(record) || !isElsewhere(record))
+      .filter((record) => !chosenRecords.has(record) && isNotableEvent(record))
+      .filter((record) => isOfStep(record) || !isUnrelated(record))
       .reduce<ExplainingRecord | undefined>(
         (a, b) => (a === undefined || score(b) > score(a) ? b : a),
         undefined,
@@ -73,26 +73,28 @@ export function chooseExplainingEvents(
   };
 
   evidence.forEach(add);
-  for (const kind of concerns.before ?? []) add(best(before, [kind]));
-  for (const kind of concerns.after ?? []) add(best(step === null ? before : after, [kind]));
+  for (const kind of concerns.before ?? []) add(bestRecordOf(recordsBeforeStep, [kind]));
+  for (const kind of concerns.after ?? [])
+    add(bestRecordOf(step === null ? recordsBeforeStep : after, [kind]));
   // Choose only one of several simultaneous faults of a kind, since the explanation shows them together.
   const isNew = (record: TraceRecord) =>
-    ![...chosen].some(({ at, event }) => at === record.at && event.kind === record.event.kind);
-  const commanded = new Set(
-    past.flatMap(({ item, event }) => (event.kind === 'command.applied' ? item : [])),
+    ![...chosenRecords].some(({ at, event }) => at === record.at && event.kind === record.event.kind);
+  const commandItems = new Set(
+    pastRecords.flatMap(({ item, event }) => (event.kind === 'command.applied' ? item : [])),
   );
-  const needed = past.filter(({ item }) => areFaultsNeeded && commanded.has(item)).reverse();
-  for (let i = 0; i < CARDS_MAX; i++) add(best(needed.filter(isNew), FAULT_EVENT_KINDS));
+  const neededRecords = pastRecords.filter(({ item }) => areFaultsNeeded && commandItems.has(item)).reverse();
+  for (let i = 0; i < CARDS_MAX; i++) add(bestRecordOf(neededRecords.filter(isNew), FAULT_EVENT_KINDS));
 
-  const rest = saved.records.filter(({ n }) => n >= (step?.n ?? Infinity));
-  const own = rest.filter(({ by }) => by === step?.by);
-  const instead = [
-    concerns.instead && (best(own, [concerns.instead]) ?? best(rest, [concerns.instead])),
-    sameRead(evidence, rest),
+  const recordsFromStep = saved.records.filter(({ n }) => n >= (step?.n ?? Infinity));
+  const actorRecords = recordsFromStep.filter(({ by }) => by === step?.by);
+  const alternativeRecords = [
+    concerns.instead &&
+      (bestRecordOf(actorRecords, [concerns.instead]) ?? bestRecordOf(recordsFromStep, [concerns.instead])),
+    sameRead(evidence, recordsFromStep),
   ];
   const inOrder = (records: Iterable<ExplainingRecord | undefined>) =>
     [...records].filter((record) => record !== undefined).sort((a, b) => a.n - b.n);
-  return { history: inOrder(chosen), instead: inOrder(instead) };
+  return { history: inOrder(chosenRecords), instead: inOrder(alternativeRecords) };
 }
 
 /** Returns the trace records that precede a violation. */
@@ -111,12 +113,12 @@ function sameRead(
   evidence: readonly ExplainingRecord[],
   records: readonly TraceRecord[],
 ): ExplainingRecord | undefined {
-  const read = recordsOfKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
+  const readAck = recordsOfKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
   return recordsOfKind(records, 'client.acked').find(
     ({ event }) =>
       event.op === 'get' &&
-      event.request === read?.request &&
-      event.key === read.key &&
-      event.value !== read.value,
+      event.request === readAck?.request &&
+      event.key === readAck.key &&
+      event.value !== readAck.value,
   );
 }

@@ -7,7 +7,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { recordsOfKind } from './evidence-finders.ts';
 
 /** The kinds of events that a command produces directly, at the time of the command. */
-const DIRECT: readonly TraceKind[] = [
+const DIRECT_EFFECT_KINDS: readonly TraceKind[] = [
   'fault.began',
   'process.crashed',
   'process.paused',
@@ -29,8 +29,8 @@ export function withoutUnneededFaults(
 ): TraceRecord[] {
   const commandOf = commandsBehind(records, commands);
   return records.filter((record) => {
-    const place = commandOf(record);
-    return place === undefined || kept.includes(place);
+    const commandIndex = commandOf(record);
+    return commandIndex === undefined || kept.includes(commandIndex);
   });
 }
 
@@ -41,11 +41,11 @@ export function commandsNotInExplanation(
   commands: readonly ScenarioCommand[],
   kept: readonly number[],
 ): number[] {
-  const shown = new Set<unknown>(cards.flatMap((card) => card.events));
-  const drawn = records.filter(({ event }) => shown.has(event));
+  const shownEvents = new Set<unknown>(cards.flatMap((card) => card.events));
+  const shownRecords = records.filter(({ event }) => shownEvents.has(event));
   const onCards = [
-    ...drawn.map(commandsBehind(records, commands)),
-    ...ddlCommandIndexesOf(drawn, records, commands),
+    ...shownRecords.map(commandsBehind(records, commands)),
+    ...ddlCommandIndexesOf(shownRecords, records, commands),
   ];
   const hasResultOnCard = (command: ScenarioCommand | undefined) =>
     command !== undefined &&
@@ -64,13 +64,13 @@ export function ddlCommandIndexesOf(
   commands: readonly ScenarioCommand[],
 ): number[] {
   return recordsOfKind(some, 'ddl.done').flatMap(({ n, event: { verb, table } }) => {
-    const earlier = recordsOfKind(records, 'ddl.done').filter(
+    const earlierDdls = recordsOfKind(records, 'ddl.done').filter(
       (each) => each.n < n && each.event.verb === verb && each.event.table === table,
     );
-    const alike = commands.flatMap((each, i) =>
+    const similarIndexes = commands.flatMap((each, i) =>
       isDeepEqual(actionStatement(each), ['do.ddl', verb, table]) ? i : [],
     );
-    return alike[earlier.length] ?? [];
+    return similarIndexes[earlierDdls.length] ?? [];
   });
 }
 
@@ -95,21 +95,21 @@ function isResultOf(command: ScenarioCommand, event: ExplanationEvent, at: SimTi
 
 /** Returns a function that gives the index of the command that directly produced a record, or undefined. */
 function commandsBehind(records: readonly TraceRecord[], commands: readonly ScenarioCommand[]) {
-  const places = new Map(
+  const commandIndexes = new Map(
     records.flatMap(({ item, event }) =>
       event.kind === 'command.applied' ? [[item, Number(event.id.slice(1)) - 1] as const] : [],
     ),
   );
   return ({ at, item, event }: TraceRecord): number | undefined => {
-    if (!DIRECT.includes(event.kind)) return undefined;
+    if (!DIRECT_EFFECT_KINDS.includes(event.kind)) return undefined;
     // A process starts in a queue item of its own, so a restart command is matched by time and process.
-    const restart = commands.findIndex(
+    const restartIndex = commands.findIndex(
       (each) =>
         each.at === at &&
         each.do === 'restart' &&
         event.kind === 'process.started' &&
         each.process === event.process,
     );
-    return places.get(item) ?? (restart < 0 ? undefined : restart);
+    return commandIndexes.get(item) ?? (restartIndex < 0 ? undefined : restartIndex);
   };
 }

@@ -56,16 +56,16 @@ export const invertedTsWritesFinder =
       ({ event }) => event.cluster === 'upstream' && event.key === key,
     );
     let [highest] = writes;
-    let pair = writes.slice(-2);
+    let lastTwoWrites = writes.slice(-2);
     for (const write of writes) {
       if (highest !== undefined && write.event.ts < highest.event.ts)
-        pair = [
+        lastTwoWrites = [
           highest,
           ...writes.slice(writes.indexOf(highest) + 1, writes.indexOf(write) + 1).slice(-count),
         ];
       else highest = write;
     }
-    return pair;
+    return lastTwoWrites;
   };
 
 export const lastReadFinder = (key: string): EvidenceFinder =>
@@ -106,8 +106,8 @@ export const downstreamOverwriteFinders = (key: string, ts: Ts): readonly Eviden
 export const finderWithFallback =
   (wanted: readonly EvidenceFinder[], others: readonly EvidenceFinder[]): EvidenceFinder =>
   (past) => {
-    const found = wanted.flatMap((finder) => finder(past));
-    return found.length > 0 ? found : others.flatMap((finder) => finder(past));
+    const evidence = wanted.flatMap((finder) => finder(past));
+    return evidence.length > 0 ? evidence : others.flatMap((finder) => finder(past));
   };
 
 /** Finds a resolved ts that had already passed a raw write's timestamp when the write was proposed. */
@@ -150,8 +150,10 @@ export const sinkWriteFinders = (key: string, ts: Ts): readonly EvidenceFinder[]
 export const findOutOfOrderDdl: EvidenceFinder = (past) => {
   const jobs = recordsOfKind(past, 'ddl.done');
   for (const job of jobs) {
-    const higher = jobs.find(({ event }) => event.ts < job.event.ts && event.version > job.event.version);
-    if (higher !== undefined) return [higher, job];
+    const outOfOrderJob = jobs.find(
+      ({ event }) => event.ts < job.event.ts && event.version > job.event.version,
+    );
+    if (outOfOrderJob !== undefined) return [outOfOrderJob, job];
   }
   return [];
 };

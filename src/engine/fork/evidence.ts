@@ -25,7 +25,7 @@ import {
   type EvidenceFinder,
 } from './evidence-finders.ts';
 
-const WITNESSES: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
+const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
   violationCase(['tso-monotonic.granted-again'], (says) => {
     const [, pd, to, from, before, last] = says;
     return [
@@ -220,8 +220,8 @@ const WITNESSES: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
     const [name, key, ts] = says[6];
     if (name === 'difference.extra') return lastDownstreamWriteFinder(key);
     // A batch may write a key twice with one timestamp, so the first write is shown too.
-    const earlier = firstEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts);
-    return [earlier, ...upstreamWriteFinders(key, ts), ...lastDownstreamWriteFinder(key)];
+    const proposalFinder = firstEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts);
+    return [proposalFinder, ...upstreamWriteFinders(key, ts), ...lastDownstreamWriteFinder(key)];
   }),
   violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (says) => {
     const [, , key, ts, , , jobTs] = says;
@@ -471,5 +471,5 @@ const WITNESSES: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
 
 /** Returns the lookups for the events that together prove a violation; empty for a kind of violation that has none. */
 export function evidenceFindersOf(says: ViolationStatement): readonly EvidenceFinder[] {
-  return matchViolation(WITNESSES, says) ?? [];
+  return matchViolation(EVIDENCE_FINDERS, says) ?? [];
 }

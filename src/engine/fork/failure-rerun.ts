@@ -26,7 +26,7 @@ export function createFailureRerun({ commands }: ScenarioDoc, violation: TimedVi
   const isViolation = (candidate: TimedViolation) => isSameFailure(candidate, violation, commands);
   return function* (scenario, share) {
     const until = violation.at + VIOLATION_GRACE_US;
-    const moments = [
+    const keyframeTimes = [
       ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
     ];
     const keyAt = (moment: number) => keyOf(scenario.commands, moment);
@@ -34,15 +34,15 @@ export function createFailureRerun({ commands }: ScenarioDoc, violation: TimedVi
     const [newest] = validKeyframes.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
     const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, violation);
     const { world } = trial.run;
-    const before = world.handled;
+    const handledBefore = world.handled;
     const hasFailed = () => trial.violations.some(isViolation);
-    for (const moment of moments.filter((each) => each > world.now)) {
+    for (const moment of keyframeTimes.filter((each) => each > world.now)) {
       yield* advanceRuleTrial(trial, moment, hasFailed, share);
       if (world.now === moment && !hasFailed() && keyframes.size < KEYFRAMES_MAX)
         keyframes.set(keyAt(moment), trial.fork(Infinity));
     }
     yield* advanceRuleTrial(trial, until, hasFailed, share);
-    return { fails: hasFailed(), events: world.handled - before };
+    return { fails: hasFailed(), events: world.handled - handledBefore };
   };
 }
 

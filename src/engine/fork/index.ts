@@ -35,20 +35,20 @@ export function* buildForkExplanation({
   violation,
   violations,
 }: ViolationToExplain): TimeSlicedTask<ForkExplanation> {
-  const origin = rootViolationOf(violation, violations);
+  const rootViolation = rootViolationOf(violation, violations);
   const search =
     rule === null
-      ? recordRunUntilViolation(scenario, origin)
-      : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, violation), origin);
+      ? recordRunUntilViolation(scenario, rootViolation)
+      : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(rootViolation, violation), rootViolation);
   const fullSearch = yield* withProgressRange([0, 0.5], search);
-  const past = recordsBeforeViolation(fullSearch.broken.records, origin);
-  const evidence = evidenceFindersOf(origin.says).flatMap((finder) => finder(past));
-  const witnessed = ddlCommandIndexesOf(evidence, past, scenario.commands);
+  const pastRecords = recordsBeforeViolation(fullSearch.broken.records, rootViolation);
+  const evidence = evidenceFindersOf(rootViolation.says).flatMap((finder) => finder(pastRecords));
+  const evidenceDdlIndexes = ddlCommandIndexesOf(evidence, pastRecords, scenario.commands);
   const minimiseTask = minimiseFailingCommands(
     scenario,
-    origin,
-    witnessed,
-    createFailureRerun(scenario, origin),
+    rootViolation,
+    evidenceDdlIndexes,
+    createFailureRerun(scenario, rootViolation),
   );
   const { kept, isProved } = yield* withProgressRange([0.5, 1], minimiseTask);
   const records = withoutUnneededFaults(fullSearch.broken.records, scenario.commands, kept);
@@ -58,7 +58,7 @@ export function* buildForkExplanation({
   };
   const explanation = buildExplanationCards(
     searchResult,
-    chooseExplainingEvents(searchResult, origin, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved),
+    chooseExplainingEvents(searchResult, rootViolation, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved),
   );
   const neededCommands = {
     all: kept,
@@ -68,8 +68,8 @@ export function* buildForkExplanation({
   return {
     ...explanation,
     needs: neededCommands,
-    history: buildRaceDiagram(fullSearch, explanation, origin),
-    origin,
+    history: buildRaceDiagram(fullSearch, explanation, rootViolation),
+    origin: rootViolation,
     ending: searchResult.ending,
   };
 }

@@ -28,21 +28,21 @@ export function* minimiseFailingCommands(
   retry: FailureRerun,
 ): TimeSlicedTask<MinimalFailingCommands> {
   const { at, check, says } = violation;
-  const places = scenario.commands.flatMap((each, i) =>
+  const commandIndexes = scenario.commands.flatMap((each, i) =>
     each.at <= at && !isContinueRunCommand(each) ? i : [],
   );
-  const endingCommands = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
+  const endingCommands = faultEndingCommands(scenario.commands).filter((_, i) => commandIndexes.includes(i));
   // Never leave out `continueRun`, without which the load differs, or commands after the violation, without which the run may end too
   // early. Postpone the latter until after the rerun, so that none can stand in for a command that is left out.
-  const fixed = scenario.commands
-    .filter((_, i) => !places.includes(i))
+  const fixedCommands = scenario.commands
+    .filter((_, i) => !commandIndexes.includes(i))
     .map((each) =>
       isContinueRunCommand(each) || endingCommands.includes(each)
         ? each
         : { ...each, at: Math.max(each.at, at + VIOLATION_GRACE_US + 1) },
     );
   const finding = { check, says, words: '', at, seenAt: at };
-  const commands = scenario.commands.filter((_, i) => places.includes(i));
+  const commands = scenario.commands.filter((_, i) => commandIndexes.includes(i));
   const shrinker = new Shrinker(
     { scenario: { ...scenario, commands }, finding, linkFingerprint: NO_PRINT },
     { goal: { on: 'violation' }, control: null },
@@ -51,7 +51,10 @@ export function* minimiseFailingCommands(
   for (const jobs of shrinker.dropCommands())
     for (const [i, job] of jobs.entries()) {
       remainingShare *= 0.85;
-      const fullScenario = { ...scenario, commands: sortCommands([...fixed, ...job.scenario.commands]) };
+      const fullScenario = {
+        ...scenario,
+        commands: sortCommands([...fixedCommands, ...job.scenario.commands]),
+      };
       const isAlike = scenario.commands.every(
         (each, place) => !witnessed.includes(place) || fullScenario.commands.includes(each),
       );
@@ -61,5 +64,8 @@ export function* minimiseFailingCommands(
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
       if (!shrinker.hear({ ...answer, linkFingerprint: NO_PRINT, events, refused: [] }, i)) break;
     }
-  return { kept: shrinker.best.kept.flatMap((i) => places[i] ?? []), isProved: !shrinker.isExhausted };
+  return {
+    kept: shrinker.best.kept.flatMap((i) => commandIndexes[i] ?? []),
+    isProved: !shrinker.isExhausted,
+  };
 }

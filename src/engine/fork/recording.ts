@@ -93,10 +93,11 @@ export class RuleTrialRecording {
     place: Pick<LeaseChange, 'at' | 'by' | 'item'>,
     now: ReadonlyMap<RegionId, SimTime>,
   ): void {
-    const before = this.leased.get(place.by);
-    for (const region of new Set([...(before?.keys() ?? []), ...now.keys()])) {
-      const until = now.get(region) ?? 0;
-      if (until !== before?.get(region)) this.leases.push({ ...place, region, until });
+    const previousLeases = this.leased.get(place.by);
+    for (const region of new Set([...(previousLeases?.keys() ?? []), ...now.keys()])) {
+      const leaseEndsAt = now.get(region) ?? 0;
+      if (leaseEndsAt !== previousLeases?.get(region))
+        this.leases.push({ ...place, region, until: leaseEndsAt });
     }
     this.leased.set(place.by, now);
   }

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ExplainingRecord } from './evidence-finders.ts';
 
 /** The fields that relate two events, with their weights: a shared transaction or key counts more than a shared Region. */
-const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
+const FIELD_WEIGHTS: readonly (readonly [weight: number, ...fields: string[]])[] = [
   [16, 'startTs', 'lockTs'],
   [8, 'key', 'keys'],
   [8, 'ts', 'sourceTs'],
@@ -13,8 +13,8 @@ const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
   [2, 'span', 'table', 'view', 'views'],
 ];
 
-const KEYS = ['key', 'keys'];
-const STAMPS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
+const KEY_FIELDS = ['key', 'keys'];
+const TIMESTAMP_FIELDS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
 const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 
 /**
@@ -27,7 +27,7 @@ export const DECISIVE_STEP_SCORE_BONUS = 7;
  * Events that hand a role over: changes of leadership, and merges. When these are ranked for a violation's explanation, the newest matters
  * on any process, so the process that checked the disabled rule gets no bonus.
  */
-const HANDOVERS: readonly string[] = [
+const HANDOVER_KINDS: readonly string[] = [
   'raft.role-changed',
   'pd.elected',
   'owner.elected',
@@ -59,21 +59,22 @@ export function eventRelevanceScorer(
   evidence: readonly ExplainingRecord[],
   actor: ProcessId,
 ): (record: ExplainingRecord) => number {
-  const harmed = TIES.map(([weight, ...fields]) => {
+  const weightedEvidence = FIELD_WEIGHTS.map(([weight, ...fields]) => {
     // Use only fields with a single value: an event about many keys or Regions does not tell which of them the violation is about.
-    const named = evidence
+    const evidenceValues = evidence
       .flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])))
       .filter(({ length }) => length === 1);
-    return { weight, fields, values: new Set(named.flat()) };
+    return { weight, fields, values: new Set(evidenceValues.flat()) };
   });
   const stores = evidence.map(({ by }) => by).filter((by) => by.startsWith('store-'));
   return (record) => {
     if (record.event.kind === 'fault.began')
       return Number(processesAffectedBy(record).some((end) => end === actor || stores.includes(end)));
-    const isActors = !HANDOVERS.includes(record.event.kind) && processesAffectedBy(record).includes(actor);
-    return harmed
+    const affectsActor =
+      !HANDOVER_KINDS.includes(record.event.kind) && processesAffectedBy(record).includes(actor);
+    return weightedEvidence
       .filter(({ fields, values }) => valuesOf(record.event, fields).some((value) => values.has(value)))
-      .reduce((sum, { weight }) => sum + weight, Number(isActors));
+      .reduce((sum, { weight }) => sum + weight, Number(affectsActor));
   };
 }
 
@@ -82,22 +83,27 @@ export function unrelatedEventPredicate(
   evidence: readonly ExplainingRecord[],
   past: readonly TraceRecord[],
 ): (record: ExplainingRecord) => boolean {
-  const harmed = (fields: readonly string[]) => {
-    const lists = evidence.flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])));
-    return new Set(lists.filter(({ length }) => length === 1).flat());
+  const evidenceValuesOf = (fields: readonly string[]) => {
+    const valueLists = evidence.flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])));
+    return new Set(valueLists.filter(({ length }) => length === 1).flat());
   };
-  const [keys, stamps, regions] = [harmed(KEYS), harmed(STAMPS), harmed(REGIONS)];
+  const [keys, stamps, regions] = [
+    evidenceValuesOf(KEY_FIELDS),
+    evidenceValuesOf(TIMESTAMP_FIELDS),
+    evidenceValuesOf(REGIONS),
+  ];
   // A split or a merge may have moved the key between Regions, so both Regions count as related.
   for (const { event } of past.toReversed()) {
-    const both = event.kind.startsWith('region.') ? valuesOf(event, REGIONS) : [];
-    if (both.some((region) => regions.has(region))) for (const region of both) regions.add(region);
+    const eventRegions = event.kind.startsWith('region.') ? valuesOf(event, REGIONS) : [];
+    if (eventRegions.some((region) => regions.has(region)))
+      for (const region of eventRegions) regions.add(region);
   }
   const differs = (values: readonly unknown[], own: ReadonlySet<unknown>) =>
     values.length > 0 && own.size > 0 && !values.some((value) => own.has(value));
   return ({ event }) =>
-    !valuesOf(event, STAMPS).some((value) => stamps.has(value)) &&
-    !valuesOf(event, KEYS).some((value) => keys.has(value)) &&
-    (differs(valuesOf(event, KEYS), keys) || differs(valuesOf(event, REGIONS), regions));
+    !valuesOf(event, TIMESTAMP_FIELDS).some((value) => stamps.has(value)) &&
+    !valuesOf(event, KEY_FIELDS).some((value) => keys.has(value)) &&
+    (differs(valuesOf(event, KEY_FIELDS), keys) || differs(valuesOf(event, REGIONS), regions));
 }
 
 /**

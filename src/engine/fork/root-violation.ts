@@ -20,8 +20,12 @@ export function rootViolationOf(
 ): TimedViolation {
   const first = violations.find(({ check }) => check === violation.check) ?? violation;
   if (!OF_TOTALS.some((start) => violation.says[0].startsWith(start))) return first;
-  const earlier = violations.filter(({ at, says }) => at <= first.at && evidenceFindersOf(says).length > 0);
-  return earlier.find(({ check }) => check === 'checkpoint-soundness') ?? earlier[0] ?? first;
+  const earlierViolations = violations.filter(
+    ({ at, says }) => at <= first.at && evidenceFindersOf(says).length > 0,
+  );
+  return (
+    earlierViolations.find(({ check }) => check === 'checkpoint-soundness') ?? earlierViolations[0] ?? first
+  );
 }
 
 /**

@@ -18,32 +18,50 @@ export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<
   const violations = yield* firstViolationOrDamage(scenario);
   const [first] = violations;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
-  const off = suspectDisabledRules(scenario.rules, first.check);
-  const tried = off.slice(0, CANDIDATES_MAX);
-  const untried = off.length - tried.length;
+  const disabledRules = suspectDisabledRules(scenario.rules, first.check);
+  const candidateRules = disabledRules.slice(0, CANDIDATES_MAX);
+  const untriedCount = disabledRules.length - candidateRules.length;
   const hasIt = (found: readonly TimedViolation[]) =>
     found.some(({ check, at }) => check === first.check && at <= first.at + VIOLATION_GRACE_US);
   const failure = { first, forfeited: violations.filter(({ isForfeited }) => isForfeited) };
-  for (const [i, rule] of tried.entries()) {
-    const remaining = yield* firstViolations(
+  for (const [i, rule] of candidateRules.entries()) {
+    const remainingViolations = yield* firstViolations(
       RunWithRuleSwitch.of(scenario, rule, true, first),
       hasIt,
-      (i + 1) / (tried.length + 1),
+      (i + 1) / (candidateRules.length + 1),
     );
-    if (!hasIt(remaining)) return { ...failure, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
+    if (!hasIt(remainingViolations))
+      return {
+        ...failure,
+        rule,
+        remaining: remainingViolations,
+        tried: candidateRules.slice(0, i + 1),
+        untried: 0,
+      };
   }
-  const jointRules = yield* rulesNeededToPrevent(tried, function* (ids) {
+  const jointRules = yield* rulesNeededToPrevent(candidateRules, function* (ids) {
     const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
     const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false, first);
-    return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
+    return !hasIt(yield* firstViolations(trial, hasIt, candidateRules.length / (candidateRules.length + 1)));
   });
-  return { ...failure, rule: null, remaining: [], tried, untried, together: jointRules };
+  return {
+    ...failure,
+    rule: null,
+    remaining: [],
+    tried: candidateRules,
+    untried: untriedCount,
+    together: jointRules,
+  };
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
 export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): TimeSlicedTask<PreventingRuleResult> {
-  const remaining = yield* firstViolations(RunWithRuleSwitch.of(scenario, rule, true, {}), () => false, 0);
-  return { first: null, rule, remaining, tried: [rule], untried: 0 };
+  const remainingViolations = yield* firstViolations(
+    RunWithRuleSwitch.of(scenario, rule, true, {}),
+    () => false,
+    0,
+  );
+  return { first: null, rule, remaining: remainingViolations, tried: [rule], untried: 0 };
 }
 
 /**
@@ -54,9 +72,13 @@ function* firstViolationOrDamage(scenario: ScenarioDoc): TimeSlicedTask<TimedVio
   const trial = RunWithRuleSwitch.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
   if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
-  const forfeited = { isForfeited: true };
-  const damage = yield* firstViolations(RunWithRuleSwitch.of(scenario, '', false, forfeited), () => false, 0);
-  return damage.map((each) => ({ ...each, ...forfeited }));
+  const forfeitedFilter = { isForfeited: true };
+  const forfeitedViolations = yield* firstViolations(
+    RunWithRuleSwitch.of(scenario, '', false, forfeitedFilter),
+    () => false,
+    0,
+  );
+  return forfeitedViolations.map((each) => ({ ...each, ...forfeitedFilter }));
 }
 
 /** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */

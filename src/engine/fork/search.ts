@@ -20,7 +20,7 @@ export interface DecisiveStepSearchResult {
 }
 
 const PORTION_ITEMS = 256;
-const KEYFRAMES = 12;
+const KEYFRAME_COUNT = 12;
 
 /**
  * Advances a rerun up to a time, or until `isDone` holds. The rerun also ends if a server's assertion fails, which a disabled protocol rule
@@ -47,9 +47,9 @@ export function* recordRunUntilViolation(
 ): TimeSlicedTask<DecisiveStepSearchResult> {
   const { at: violationAt, check } = violation;
   const trial = RunWithRuleSwitch.of(scenario, '', false, violation);
-  const broken = new RuleTrialRecording(trial, violationAt, isLeaseCheck(check));
+  const ruleOffRecording = new RuleTrialRecording(trial, violationAt, isLeaseCheck(check));
   while (!trial.advance(violationAt, PORTION_ITEMS)) yield trial.run.world.now / violationAt;
-  return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
+  return { broken: ruleOffRecording, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
 
 /**
@@ -66,14 +66,14 @@ export function* findStepWhereRuleMatters(
   const violationAt = origin.at;
   const first = RunWithRuleSwitch.of(scenario, rule, false, origin);
   const probesLeases = checks.some(isLeaseCheck);
-  const broken = new RuleTrialRecording(first, violationAt, probesLeases);
+  const ruleOffRecording = new RuleTrialRecording(first, violationAt, probesLeases);
   const keyframes: RunWithRuleSwitch[] = [];
-  for (let part = 1; part <= KEYFRAMES; part++) {
+  for (let part = 1; part <= KEYFRAME_COUNT; part++) {
     // Drop the last snapshot if no process has checked the protocol rule since it was taken, because no rerun would start from it.
-    if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
+    if ((keyframes.at(-1)?.steps ?? 0) > (ruleOffRecording.consultations.at(-1)?.step ?? -1)) keyframes.pop();
     keyframes.push(first.fork(Infinity));
-    while (!first.advance(Math.floor((violationAt * part) / KEYFRAMES), PORTION_ITEMS))
-      yield (0.4 * part) / KEYFRAMES;
+    while (!first.advance(Math.floor((violationAt * part) / KEYFRAME_COUNT), PORTION_ITEMS))
+      yield (0.4 * part) / KEYFRAME_COUNT;
   }
 
   let remainingShare = 0.6;
@@ -103,13 +103,13 @@ export function* findStepWhereRuleMatters(
     step: RuleFlagRead,
   ): TimeSlicedTask<Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
-    const laterFlagReads = broken.consultations.filter(
+    const laterFlagReads = ruleOffRecording.consultations.filter(
       (each) => each.step > step.step && isOfStore(each, store),
     );
     if (laterFlagReads.length === 0 || isOfStore(step, store)) return null;
-    const without = forkAt({ ...step, step: step.step + 1 });
-    yield* isSaved(without, Infinity);
-    if (!isOfStore(step, without.culprit(checks))) return null;
+    const forkAfterStep = forkAt({ ...step, step: step.step + 1 });
+    yield* isSaved(forkAfterStep, Infinity);
+    if (!isOfStore(step, forkAfterStep.culprit(checks))) return null;
     const storeFlagRead =
       laterFlagReads[
         yield* gallopToLastPassing(laterFlagReads, (each) =>
@@ -118,12 +118,12 @@ export function* findStepWhereRuleMatters(
       ];
     if (storeFlagRead === undefined) return null;
     const trial = forkAt(storeFlagRead);
-    const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
+    const ruleOnRecording = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
     yield* isSaved(trial, violationAt + VIOLATION_GRACE_US, store);
-    return { step: storeFlagRead, saved };
+    return { step: storeFlagRead, saved: ruleOnRecording };
   }
 
-  let candidates = broken.consultations;
+  let candidates = ruleOffRecording.consultations;
   let putOff: Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null = null;
   // First search with short reruns, which nearly always find the step at which the rule matters. If switching the rule on there only delays
   // the violation, search the earlier steps with full runs.
@@ -132,23 +132,23 @@ export function* findStepWhereRuleMatters(
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
+    const ruleOnRecording = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
       const culpritStep = yield* stepOfCulprit(step);
       return culpritStep === null
-        ? { broken, step, saved, ending: endingOf(trial) }
-        : { broken, ...culpritStep, ending: 'later' };
+        ? { broken: ruleOffRecording, step, saved: ruleOnRecording, ending: endingOf(trial) }
+        : { broken: ruleOffRecording, ...culpritStep, ending: 'later' };
     }
-    putOff ??= { step, saved };
+    putOff ??= { step, saved: ruleOnRecording };
     candidates = candidates.slice(0, index);
   }
-  const always = RunWithRuleSwitch.of(scenario, rule, true, origin);
-  const saved = new RuleTrialRecording(always, 0);
-  const failed = { broken, step: null, saved, ending: 'harmed' } as const;
-  if (!(yield* isSaved(always, violationAt + VIOLATION_GRACE_US))) return failed;
-  if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
+  const alwaysOnRun = RunWithRuleSwitch.of(scenario, rule, true, origin);
+  const saved = new RuleTrialRecording(alwaysOnRun, 0);
+  const failedSearch = { broken: ruleOffRecording, step: null, saved, ending: 'harmed' } as const;
+  if (!(yield* isSaved(alwaysOnRun, violationAt + VIOLATION_GRACE_US))) return failedSearch;
+  if (yield* isSaved(alwaysOnRun, Infinity)) return { ...failedSearch, ending: endingOf(alwaysOnRun) };
   // With the rule on, the same check still fails later, for another reason such as a second disabled rule.
-  return { ...failed, ...putOff, ending: 'later' };
+  return { ...failedSearch, ...putOff, ending: 'later' };
 }
 
 const isOfStore = ({ by }: RuleFlagRead, store: StoreId) => by.endsWith(`store-${store}`);

@@ -63,7 +63,7 @@ export function fakeSearchResult(
   const record = trace.records.find((each) => each.event === event);
   const step =
     record === undefined ? null : { step: 0, at: record.at, by: record.by, item: record.item, n: record.n };
-  const later = parseTestTrace(saved).records.map((each) => ({
+  const laterRecords = parseTestTrace(saved).records.map((each) => ({
     ...each,
     n: each.n + (step?.n ?? 0),
     item: -1,
@@ -72,7 +72,7 @@ export function fakeSearchResult(
     ...trace,
     broken: { records: [...trace.records], items: queueItemMap(items), leases: [] },
     step,
-    saved: { records: later, leases: [] },
+    saved: { records: laterRecords, leases: [] },
     ending: 'clean',
   };
 }

@@ -72,13 +72,13 @@ export class RunWithRuleSwitch {
     isOn: boolean,
     { isForfeited = false }: CountedViolationFilter,
   ): RunWithRuleSwitch {
-    const live = new Switch(rule, isOn);
-    const rules: RunRules = { ...scenario.rules, switch: live };
-    const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
-    assert(started.ok, 'a run that has failed can be built');
-    const judges = createCheckRunner(scenario);
-    judges.isStrict = isForfeited;
-    return new RunWithRuleSwitch(started.value, judges, live, isOn ? 0 : Infinity, 0);
+    const ruleSwitch = new Switch(rule, isOn);
+    const rules: RunRules = { ...scenario.rules, switch: ruleSwitch };
+    const startResult = startRun({ ...scenario, rules, stopOnViolation: false }, false);
+    assert(startResult.ok, 'a run that has failed can be built');
+    const checkRunner = createCheckRunner(scenario);
+    checkRunner.isStrict = isForfeited;
+    return new RunWithRuleSwitch(startResult.value, checkRunner, ruleSwitch, isOn ? 0 : Infinity, 0);
   }
 
   /** Returns a copy of this run in which the switched protocol rule is on from the simulation step `onFrom`. */

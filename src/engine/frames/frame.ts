@@ -63,12 +63,12 @@ export function frameOf(run: Run): Frame {
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
   const regions = regionRows(stores, changefeeds, run);
-  const sent = watch.rates.replication();
-  const relayed = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
-  const present = new CauseSearchContext(run);
+  const replicationRates = watch.rates.replication();
+  const relayedRegion = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
+  const causeContext = new CauseSearchContext(run);
 
-  const { outcome, caveats } = outcomeOf(run, checkResults, present);
-  const waiting = new Map(
+  const { outcome, caveats } = outcomeOf(run, checkResults, causeContext);
+  const waitCauses = new Map(
     outcome.delivery.flatMap(({ id, kind, cause }) =>
       kind === 'changefeed' && cause !== null ? [[id, cause] as const] : [],
     ),
@@ -84,16 +84,18 @@ export function frameOf(run: Run): Frame {
     stores: stores.map((shown) => storeRow(shown, world)),
     peers: allPeerRows(stores, regions),
     regions:
-      waiting.size === 0 ? regions : markLateRegions(regions, (row) => causeOver(row, waiting, run), present),
+      waitCauses.size === 0
+        ? regions
+        : markLateRegions(regions, (row) => causeOver(row, waitCauses, run), causeContext),
     ...inFlightMessageRows(world),
     backlogs: connectionBacklogRows(world),
     pd: pdRows(world),
-    pdCause: pdOutageCause(present),
+    pdCause: pdOutageCause(causeContext),
     etcd: etcdRow(world),
-    captures: markLateCaptures(captureRows(world), waiting, present),
+    captures: markLateCaptures(captureRows(world), waitCauses, causeContext),
     targets: sinkTargetRows(run, checkResults.targets),
     tables: sqlTablesRowOf(run, checkResults),
-    changefeeds: markLateChangefeeds(changefeeds, waiting, present),
+    changefeeds: markLateChangefeeds(changefeeds, waitCauses, causeContext),
     streams:
       scenario.cluster.streaming === undefined
         ? []
@@ -101,7 +103,7 @@ export function frameOf(run: Run): Frame {
     workloads: clientActors(world).flatMap((client) => client.status()),
     load: loadOf(run),
     sinkBacklogs: checkResults.backlogs,
-    reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, present) : null,
+    reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, causeContext) : null,
     transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
     downstream:
       checkResults.comparison === null ? null : { ...checkResults.comparison, drained: watch.rest.drained },
@@ -124,12 +126,12 @@ export function frameOf(run: Run): Frame {
       ...world.conditions.link('', link.from, '', link.to),
     })),
     replication:
-      sent === null
+      replicationRates === null
         ? null
         : {
-            copies: sent.copies,
-            usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario),
-            ...(relayed && { relaying: followerRelayRowOf(world, relayed) }),
+            copies: replicationRates.copies,
+            usdPerMonth: usdPerMonth(replicationRates.acrossZonesPerS, scenario),
+            ...(relayedRegion && { relaying: followerRelayRowOf(world, relayedRegion) }),
           },
   };
 }
@@ -209,16 +211,16 @@ function allPeerRows(stores: readonly ShownStore[], regions: readonly RegionRow[
   const rows = { upstream: new Map<RegionId, RegionRow>(), recovery: new Map<RegionId, RegionRow>() };
   for (const row of regions) rows[row.cluster].set(row.id, row);
   return stores.flatMap((shown) => {
-    const owns = new Map<RegionId, PeerRow['own']>();
+    const ownRanges = new Map<RegionId, PeerRow['own']>();
     for (const { region } of shown.status.regions) {
       const { id, startKey, endKey, epoch } = region;
       const row = rows[shown.status.store.cluster].get(id);
       if (row?.version !== epoch.version || row.startKey !== startKey || row.endKey !== endKey)
-        owns.set(id, { startKey, endKey, version: epoch.version });
+        ownRanges.set(id, { startKey, endKey, version: epoch.version });
     }
-    if (owns.size === 0) return peerRows(shown);
+    if (ownRanges.size === 0) return peerRows(shown);
     return peerRows(shown).map((peer) => {
-      const ownRange = owns.get(peer.region);
+      const ownRange = ownRanges.get(peer.region);
       return ownRange === undefined ? peer : { ...peer, own: ownRange };
     });
   });
@@ -255,9 +257,9 @@ function regionRows(
   const rows: RegionRow[] = [];
   for (const cluster of ['upstream', 'recovery'] as const) {
     const clusterStores = stores.filter(({ status }) => status.store.cluster === cluster);
-    const running = clusterStores.filter(({ health }) => health !== 'down');
+    const runningStores = clusterStores.filter(({ health }) => health !== 'down');
     const table = new RegionTable<Best>();
-    const sourceStores = running.length > 0 ? running : clusterStores;
+    const sourceStores = runningStores.length > 0 ? runningStores : clusterStores;
     const bests = bestOf(sourceStores);
     for (const best of bests) table.upsert(best);
     // Put back Regions that the table dropped because their leader has not applied its split yet, and so overlaps the new Region. The
@@ -301,8 +303,11 @@ function beats(led: LedRegion, leader: StoreId, known: Best): boolean {
   if ((leader !== 0) !== (known.leader !== 0)) return leader !== 0;
   if (leader !== 0) return led.term > known.led.term;
   const { epoch } = led.region;
-  const other = known.region.epoch;
-  return epoch.version > other.version || (epoch.version === other.version && epoch.confVer > other.confVer);
+  const otherEpoch = known.region.epoch;
+  return (
+    epoch.version > otherEpoch.version ||
+    (epoch.version === otherEpoch.version && epoch.confVer > otherEpoch.confVer)
+  );
 }
 
 function regionRow(
@@ -311,8 +316,8 @@ function regionRow(
   changefeeds: readonly ChangefeedRow[],
   run: Run,
 ): RegionRow {
-  const isLed = leader !== 0;
-  const resolvedTs = isLed ? led.resolvedTs : TS_ZERO;
+  const hasLeader = leader !== 0;
+  const resolvedTs = hasLeader ? led.resolvedTs : TS_ZERO;
   const checkpointTs = checkpointOver(region, changefeeds, run);
   const publishedTs = run.watch.published.of(region.id);
   // If the checkpoint has passed the Region's resolved ts, its keys are no longer captured, as with a dropped table.
@@ -333,9 +338,9 @@ function regionRow(
     resolvedTs,
     ...(isCaptured && publishedTs > resolvedTs && { publishedTs }),
     checkpointTs,
-    inFlight: isLed ? led.inFlight : [],
-    inFlightTotal: isLed ? led.inFlightTotal : 0,
-    heldBy: isLed ? led.heldBy : ['held.no-leader'],
+    inFlight: hasLeader ? led.inFlight : [],
+    inFlightTotal: hasLeader ? led.inFlightTotal : 0,
+    heldBy: hasLeader ? led.heldBy : ['held.no-leader'],
     hasTwoKeys: led.hasTwoKeys,
     keys: led.keys,
     bytes: led.bytes,
@@ -390,18 +395,19 @@ function processRows({ world, scenario, schedule }: Run): ProcessRow[] {
 export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
   const pdNowUs = world.now + world.wallOffsetUs(world.process(pdLeader(world)));
   const lag = (ts: Ts): number | null => {
-    const us = tsLagUs(pdNowUs, ts);
-    return us < 0 ? null : us;
+    const lagUs = tsLagUs(pdNowUs, ts);
+    return lagUs < 0 ? null : lagUs;
   };
   return capturesByCluster(world).flatMap((cluster, i): ChangefeedRow[] => {
-    let owned: CaptureStatus['changefeeds'] = null;
+    let ownedChangefeeds: CaptureStatus['changefeeds'] = null;
     for (const process of cluster) {
-      if (process.health !== 'down') owned = captureActor(process).status().changefeeds ?? owned;
+      if (process.health !== 'down')
+        ownedChangefeeds = captureActor(process).status().changefeeds ?? ownedChangefeeds;
     }
-    owned ??= [...watch.positions.changefeeds]
+    ownedChangefeeds ??= [...watch.positions.changefeeds]
       .filter(([id]) => captureProcesses(world, id)[0] === cluster[0])
       .map(([id, position]) => ownerless(id, position));
-    return owned.map((row) => ({
+    return ownedChangefeeds.map((row) => ({
       ...row,
       ...(i === 0 ? {} : { copiesBack: true }),
       checkpointLagUs: lag(row.checkpointTs),

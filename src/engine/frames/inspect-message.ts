@@ -20,16 +20,18 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {
     const { message, region, epoch, fromPeer, fromStore, toPeer } = item;
-    const group = untranslatedText(`Region ${region}: ${tikvRaftNameOf(message.type) || raftLabel(message)}`);
+    const groupTitle = untranslatedText(
+      `Region ${region}: ${tikvRaftNameOf(message.type) || raftLabel(message)}`,
+    );
     facts.push(
-      inspectorFact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
-      inspectorFact(group, 'to', `peer ${toPeer}`, 'peer'),
-      inspectorFact(group, 'senderEpoch', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
-      ...fields(message).map(([name, value, term]) => inspectorFact(group, name, value, term)),
+      inspectorFact(groupTitle, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
+      inspectorFact(groupTitle, 'to', `peer ${toPeer}`, 'peer'),
+      inspectorFact(groupTitle, 'senderEpoch', `${epoch.confVer}.${epoch.version}`, 'RegionEpoch'),
+      ...fields(message).map(([name, value, term]) => inspectorFact(groupTitle, name, value, term)),
     );
   }
-  const more = batch.items.length - SHOWN_MAX;
-  if (more > 0) facts.push(inspectorFact('batch', 'moreMessages', more));
+  const hiddenCount = batch.items.length - SHOWN_MAX;
+  if (hiddenCount > 0) facts.push(inspectorFact('batch', 'moreMessages', hiddenCount));
   return facts;
 }
 

@@ -29,7 +29,7 @@ import { pdOf } from '../servers/pd.ts';
 import { buildOfferedAction } from './offer.ts';
 
 /** How many log entries the inspector shows side by side, which is what fits its panel. */
-const COLUMNS = 24;
+const LOG_ENTRIES_SHOWN = 24;
 
 interface Detail {
   readonly store: StoreId;
@@ -141,11 +141,11 @@ function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
             return store === undefined ? `peer ${id}` : `store ${store}`;
           })
           .join(', ');
-  const joint = config.outgoing.length > 0;
+  const isJoint = config.outgoing.length > 0;
   const facts = [
-    inspectorFact('members', joint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
+    inspectorFact('members', isJoint ? 'votersToCome' : 'voters', names(config.incoming), 'joint consensus'),
   ];
-  if (joint) {
+  if (isJoint) {
     facts.push(
       inspectorFact('members', 'votersUntilThen', names(config.outgoing), 'joint consensus'),
       inspectorFact('members', 'toAgree', inspectorLabel('bothMajorities'), 'joint consensus'),
@@ -330,21 +330,21 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   ];
   const rows = pdOf(run.world).state.regions();
   const index = rows.findIndex(({ region }) => region.id === id);
-  const before = rows[index - 1]?.region;
-  const after = defaultMergeTarget(id, run.world);
-  if (after !== null)
+  const leftNeighbour = rows[index - 1]?.region;
+  const mergeTarget = defaultMergeTarget(id, run.world);
+  if (mergeTarget !== null)
     actions.push(
       buildOfferedAction(
-        `merge into Region ${after.id}, the next one`,
-        { do: 'mergeRegion', region: id, target: after.id },
+        `merge into Region ${mergeTarget.id}, the next one`,
+        { do: 'mergeRegion', region: id, target: mergeTarget.id },
         run,
       ),
     );
-  if (index > 0 && before !== undefined) {
+  if (index > 0 && leftNeighbour !== undefined) {
     actions.push(
       buildOfferedAction(
-        `merge into Region ${before.id}, the one before`,
-        { do: 'mergeRegion', region: id, target: before.id },
+        `merge into Region ${leftNeighbour.id}, the one before`,
+        { do: 'mergeRegion', region: id, target: leftNeighbour.id },
         run,
       ),
     );
@@ -364,8 +364,8 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
       buildOfferedAction(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run),
     );
     for (const from of row.stores) {
-      const words = `move the replica on store ${from} to store ${to}`;
-      actions.push(buildOfferedAction(words, { do: 'movePeer', region: id, from, to }, run));
+      const label = `move the replica on store ${from} to store ${to}`;
+      actions.push(buildOfferedAction(label, { do: 'movePeer', region: id, from, to }, run));
     }
   }
   for (const store of row.stores)
@@ -394,7 +394,7 @@ function detailsOf(row: RegionRow, run: Run): Detail[] {
 function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMatrix | null {
   if (details.length === 0) return null;
   const last = Math.max(...details.map(({ peer }) => peer.status.lastIndex));
-  const first = Math.max(1, last - COLUMNS + 1);
+  const first = Math.max(1, last - LOG_ENTRIES_SHOWN + 1);
   const leader = details.find(({ store }) => store === row.leader);
   const rows = details.map(({ store, process, peer }): LogMatrixRow => {
     const detail = storeActor(process).detail(row.id, first, last - first + 1, run.world.now) ?? peer;

@@ -36,8 +36,8 @@ export function cdcRowFacts(
       ]),
     );
   for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row, catalogue));
-  const more = Math.max(0, rows.length - SHOWN_MAX) + Math.max(0, txns.length - SHOWN_MAX);
-  if (more > 0) facts.push(inspectorFact('rows', 'moreRows', more));
+  const hiddenCount = Math.max(0, rows.length - SHOWN_MAX) + Math.max(0, txns.length - SHOWN_MAX);
+  if (hiddenCount > 0) facts.push(inspectorFact('rows', 'moreRows', hiddenCount));
   return facts;
 }
 
@@ -45,20 +45,20 @@ function txnFacts(
   { phase, key, value, oldValue, startTs, commitTs }: CdcTxnRow,
   catalogue: Catalogue,
 ): InspectionFact[] {
-  const group: Statement = ['inspect.phase-of', phase, key];
-  const facts = [inspectorFact(group, 'startTs', formatTs(startTs), 'start ts')];
+  const groupTitle: Statement = ['inspect.phase-of', phase, key];
+  const facts = [inspectorFact(groupTitle, 'startTs', formatTs(startTs), 'start ts')];
   if (phase === 'rollback') return facts;
-  if (phase !== 'prewrite') facts.push(inspectorFact(group, 'commitTs', formatTs(commitTs), 'start ts'));
+  if (phase !== 'prewrite') facts.push(inspectorFact(groupTitle, 'commitTs', formatTs(commitTs), 'start ts'));
   if (phase === 'commit') return facts;
   facts.push(
-    inspectorFact(group, 'value', valueWords(key, value)),
+    inspectorFact(groupTitle, 'value', valueWords(key, value)),
     inspectorFact(
-      group,
+      groupTitle,
       'oldValue',
       oldValue === null ? inspectorLabel('noOldValue') : valueWords(key, oldValue),
     ),
     // A prewrite's lock has no commit ts yet. Its row will be decoded with the newest schema at its commit, so use the newest now.
-    ...mountingFacts(group, key, value, phase === 'prewrite' ? TS_MAX : commitTs - 1, catalogue),
+    ...mountingFacts(groupTitle, key, value, phase === 'prewrite' ? TS_MAX : commitTs - 1, catalogue),
   );
   return facts;
 }
@@ -81,25 +81,25 @@ function mountingFacts(
   const table = tableAt(catalogue, id, ts);
   if (table === null)
     return [bytes, inspectorFact(group, 'schema', ['inspect.no-schema', last.name, id], 'mounter')];
-  const since = table.changedTs === undefined ? null : formatTs(table.changedTs);
-  const stored = storedColumns(value);
+  const changedTsText = table.changedTs === undefined ? null : formatTs(table.changedTs);
+  const storedCells = storedColumns(value);
   const cells = decodeRow(table, value);
   return [
     bytes,
-    inspectorFact(group, 'schema', ['inspect.schema', table.name, id, since], 'mounter'),
+    inspectorFact(group, 'schema', ['inspect.schema', table.name, id, changedTsText], 'mounter'),
     ...table.columns.map((column, i) => {
       const cell = String(cells[i] ?? 'NULL');
       return inspectorFact(
         group,
         ['inspect.column', column.name],
-        stored.has(column.id) ? cell : ['inspect.default', cell],
+        storedCells.has(column.id) ? cell : ['inspect.default', cell],
       );
     }),
   ];
 }
 
 function valueWords(key: string, value: string | null): TextOrStatement {
-  const words = readableValue(key, value);
-  if (words === null) return inspectorLabel('deleted');
-  return words.length > VALUE_CHARS_MAX ? `${words.slice(0, VALUE_CHARS_MAX)}…` : words;
+  const valueText = readableValue(key, value);
+  if (valueText === null) return inspectorLabel('deleted');
+  return valueText.length > VALUE_CHARS_MAX ? `${valueText.slice(0, VALUE_CHARS_MAX)}…` : valueText;
 }

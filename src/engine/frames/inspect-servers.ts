@@ -14,14 +14,14 @@ import { frameOf, sqlTablesRowOf } from './frame.ts';
 import { inspectorFact, inspectorLabel, untranslatedText, yesOrNo } from './inspection.ts';
 import { isReadClient } from '../../model/reads.ts';
 
-const TOTALS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
+const TOTAL_FIELDS = ['issued', 'acked', 'failed', 'unknown', 'inFlight'] as const;
 
 export function clientFacts(process: Process, run: Run): InspectionFact[] {
   const client = clientActor(process);
   const totals = client.totals();
   return [
     ...(isReadClient(process.id) ? readerFacts(process, run) : []),
-    ...TOTALS.map((name) => inspectorFact('operations', name, totals[name])),
+    ...TOTAL_FIELDS.map((name) => inspectorFact('operations', name, totals[name])),
     ...client.status().map(({ id, says }) => inspectorFact('workloads', untranslatedText(id), says)),
   ];
 }
@@ -136,17 +136,19 @@ export function captureFacts(process: Process, run: Run): InspectionFact[] {
   ];
   const catalogue = sqlTablesRowOf(run)?.catalogue;
   for (const span of capture.spans) {
-    const group = untranslatedText(`${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`);
+    const groupTitle = untranslatedText(
+      `${span.changefeed} ${nameOfSpan(catalogue, span.span) ?? span.span}`,
+    );
     facts.push(
-      inspectorFact(group, 'state', span.tableState, 'replication set'),
+      inspectorFact(groupTitle, 'state', span.tableState, 'replication set'),
       inspectorFact(
-        group,
+        groupTitle,
         'regionsInitialized',
         ['inspect.part-of', span.regionsInitialized, span.regions],
         'INITIALIZED',
       ),
-      inspectorFact(group, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
-      inspectorFact(group, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
+      inspectorFact(groupTitle, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
+      inspectorFact(groupTitle, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
     );
   }
   return facts;

@@ -18,9 +18,9 @@ export function brokerFacts(process: Process): InspectionFact[] {
   for (const [topic, logs] of brokerActor(process).status())
     for (const [partition, log] of logs.entries()) {
       const from = Math.max(0, log.length - SHOWN_MAX);
-      const group = untranslatedText(`${topic}, partition ${partition}`);
+      const groupTitle = untranslatedText(`${topic}, partition ${partition}`);
       log.slice(from).forEach(({ key, value }, i) => {
-        facts.push(inspectorFact(group, untranslatedText(`offset ${from + i}`), printable(key + value)));
+        facts.push(inspectorFact(groupTitle, untranslatedText(`offset ${from + i}`), printable(key + value)));
       });
     }
   return facts;

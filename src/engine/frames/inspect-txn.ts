@@ -11,25 +11,25 @@ import { buildOfferedAction } from './offer.ts';
 /** Inspects a transaction by its name or start ts. One of a workload is known only while it is open or has locks. */
 export function inspectTxn(id: string, named: readonly NamedTxnReport[], run: Run): Inspection | null {
   const { open, locks, waits } = transactionsForFrame(run.world);
-  const own = open.find((each) => txnHasId(each, id));
-  const known = named.find((each) => each.id === id || String(each.startTs) === id);
+  const openTxn = open.find((each) => txnHasId(each, id));
+  const namedTxn = named.find((each) => each.id === id || String(each.startTs) === id);
   const startTs =
-    own?.startTs ?? known?.startTs ?? locks.find((each) => String(each.startTs) === id)?.startTs;
+    openTxn?.startTs ?? namedTxn?.startTs ?? locks.find((each) => String(each.startTs) === id)?.startTs;
   if (startTs === undefined) return null;
-  const held = locks.filter((lock) => lock.startTs === startTs);
-  const isAbandoned = own === undefined && held.length > 0 && known?.state !== 'committed';
-  const state = ['inspect.txn-state', isAbandoned ? 'abandoned' : (known?.state ?? 'open')] as const;
+  const heldLocks = locks.filter((lock) => lock.startTs === startTs);
+  const isAbandoned = openTxn === undefined && heldLocks.length > 0 && namedTxn?.state !== 'committed';
+  const state = ['inspect.txn-state', isAbandoned ? 'abandoned' : (namedTxn?.state ?? 'open')] as const;
   const titleOf = (ts: Ts): string => named.find((each) => each.startTs === ts)?.id ?? formatTs(ts);
-  const commitTs = known?.commitTs ?? null;
+  const commitTs = namedTxn?.commitTs ?? null;
   return {
     ref: `txn:${id}`,
     title: `Transaction ${titleOf(startTs)}`,
     subtitle: state,
     facts: [
-      inspectorFact('transaction', 'client', own?.client ?? inspectorLabel('none')),
+      inspectorFact('transaction', 'client', openTxn?.client ?? inspectorLabel('none')),
       inspectorFact('transaction', 'startTs', formatTs(startTs)),
       ...(commitTs === null ? [] : [inspectorFact('transaction', 'commitTs', formatTs(commitTs))]),
-      ...held.map(({ firstKey, lastKey, count, kind, store }) =>
+      ...heldLocks.map(({ firstKey, lastKey, count, kind, store }) =>
         inspectorFact('locks', untranslatedText(count === 1 ? firstKey : `${firstKey} … ${lastKey}`), [
           'inspect.txn-lock',
           count,
@@ -44,7 +44,7 @@ export function inspectTxn(id: string, named: readonly NamedTxnReport[], run: Ru
         ),
     ],
     log: null,
-    actions: endActions(own, run),
+    actions: endActions(openTxn, run),
   };
 }
 

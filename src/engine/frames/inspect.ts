@@ -32,9 +32,9 @@ import { R_GC_SAFEPOINT } from '../../systems/ticdc/index.ts';
 
 /** Returns the inspector's details of one entity; null if it does not exist, or no longer does. */
 export function inspect(ref: EntityRef, run: Run): Inspection | null {
-  const colon = ref.indexOf(':');
-  const kind = ref.slice(0, colon);
-  const name = ref.slice(colon + 1);
+  const colonIndex = ref.indexOf(':');
+  const kind = ref.slice(0, colonIndex);
+  const name = ref.slice(colonIndex + 1);
   switch (kind) {
     case 'region':
       return inspectRegion(Number(name), run);
@@ -152,7 +152,7 @@ function inspectTable(name: string, run: Run): Inspection | null {
   if (!table) return null;
   const { id, columns, indexes = [], changedTs } = table;
   const names = columns.map((column) => column.name);
-  const downstream = sinkTargetRows(run, []).flatMap(({ process, tables: targetTables = [] }) =>
+  const downstreamFacts = sinkTargetRows(run, []).flatMap(({ process, tables: targetTables = [] }) =>
     targetTables.flatMap((each) =>
       each.name === name ? tableDefinitionFacts(untranslatedText(process), each) : [],
     ),
@@ -168,7 +168,7 @@ function inspectTable(name: string, run: Run): Inspection | null {
         indexes,
         rows: tables.rows[id] ?? 0,
       }),
-      ...downstream,
+      ...downstreamFacts,
     ],
     log: null,
     actions: [],

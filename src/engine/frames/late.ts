@@ -33,17 +33,17 @@ export function markLateRegions(
   coveringCause: (row: RegionRow) => Cause | null,
   ctx: CauseSearchContext,
 ): RegionRow[] {
-  const lateUs = regionLagLimitUs(ctx.run.scenario);
-  let explained = 0;
+  const lagLimitUs = regionLagLimitUs(ctx.run.scenario);
+  let explainedCount = 0;
   return rows.map((row) => {
     const isSubscribed = physicalMs(row.resolvedTs) > 0;
-    if (row.cluster !== 'upstream' || (isSubscribed && ctx.ageUs(row.resolvedTs) <= lateUs)) return row;
-    const covering = coveringCause(row);
-    if (covering === null) return row;
-    const region = explained++ < CAUSES_MAX ? ctx.regions('upstream').byId(row.id)?.region : undefined;
+    if (row.cluster !== 'upstream' || (isSubscribed && ctx.ageUs(row.resolvedTs) <= lagLimitUs)) return row;
+    const inheritedCause = coveringCause(row);
+    if (inheritedCause === null) return row;
+    const region = explainedCount++ < CAUSES_MAX ? ctx.regions('upstream').byId(row.id)?.region : undefined;
     if (region === undefined) return { ...row, isLate: true };
     const { leader, lost } = regionLeadership(region, ctx);
-    if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
+    if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: inheritedCause };
     const obstacle = leader === null ? lost : resolvedTsObstacle(leader, region, ctx);
     return {
       ...row,
@@ -81,7 +81,7 @@ export function markLateCaptures(
   waiting: ReadonlyMap<ChangefeedId, Cause>,
   ctx: CauseSearchContext,
 ): CaptureRow[] {
-  const lateUs = spanLagLimitUs(ctx.run.scenario);
+  const lagLimitUs = spanLagLimitUs(ctx.run.scenario);
   return rows.map((row) => ({
     ...row,
     spans: row.spans.map((span) => {
@@ -89,7 +89,7 @@ export function markLateCaptures(
       const isCheckpointLate = ctx.ageUs(span.checkpointTs) > changefeedLagLimitUs(span.changefeed, ctx);
       return marked(
         isCheckpointLate ? { ...span, isCheckpointLate } : span,
-        ctx.ageUs(span.resolvedTs) > lateUs,
+        ctx.ageUs(span.resolvedTs) > lagLimitUs,
       );
     }),
   }));

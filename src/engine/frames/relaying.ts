@@ -6,13 +6,13 @@ import { storeActor, storeOf, storeProcess } from '../servers/stores.ts';
 
 /** What the leader of one Region, and the followers that relay its entries within their zones (agents), are doing now. */
 export function followerRelayRowOf(world: World, { id, leader, stores }: RegionRow): FollowerRelayRow {
-  const idOf = (process: string) => storeActor(world.process(process)).storeId;
+  const storeIdOf = (process: string) => storeActor(world.process(process)).storeId;
   const messages = world
     .flights()
     .flatMap(({ from, to, message }) =>
       (message.kind === 'raft.batch' ? (message as RaftBatch).items : [])
-        .filter((item) => item.region === id && isRelayed(item, idOf(from)))
-        .map((item) => ({ from: idOf(from), to: idOf(to), ...contentOf(item) })),
+        .filter((item) => item.region === id && isRelayed(item, storeIdOf(from)))
+        .map((item) => ({ from: storeIdOf(from), to: storeIdOf(to), ...contentOf(item) })),
     );
   const reads = stores.flatMap((store) => {
     const read = world.process(storeProcess(store)).lanes.get('log-read')?.first()?.work as

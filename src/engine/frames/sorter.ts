@@ -82,7 +82,7 @@ export function sorterViewOf(
     streams.findIndex((stream) => rangeContains(stream, encodeRawKey(change.key)));
   const changes = changesOf(table, trace);
   // Hide a proposed write if its Region's resolved ts has passed it and the capture never received it: such a write was never committed.
-  const above = byCommit(
+  const aboveWatermark = byCommit(
     changes
       .filter(
         (each) =>
@@ -94,9 +94,10 @@ export function sorterViewOf(
           (each.state !== 'coming' || each.ts > (streams[streamOf(each)]?.resolved ?? TS_ZERO)),
       ),
   );
-  const ready = changes.filter(({ ts, state }) => ts <= watermark && state === 'waiting').length;
+  const readyCount = changes.filter(({ ts, state }) => ts <= watermark && state === 'waiting').length;
   const [by] = table.status(at).heldBy;
-  const held = ready > 0 && by !== undefined && HOLDS_ROWS.test(by[0]) ? { rows: ready, by } : null;
+  const heldRows =
+    readyCount > 0 && by !== undefined && HOLDS_ROWS.test(by[0]) ? { rows: readyCount, by } : null;
   const isSql = /^(mysql|tidb)/.test(table.sinkUri);
   const catalogue = sqlTablesRowOf(run)?.catalogue;
   // Strip the key from the displayed value, since a workload's values begin with their key.
@@ -110,14 +111,14 @@ export function sorterViewOf(
     watermark,
     depth: table.sorterDepth,
     streams,
-    lines: above.slice(0, LINES_MAX).map(([ts, rows]) => ({
+    lines: aboveWatermark.slice(0, LINES_MAX).map(([ts, rows]) => ({
       ts,
       isTxn: rows.every((row) => isRecordKey(row.key)),
       rows: rowsOf(rows, streamOf),
     })),
-    linesTotal: above.length,
-    held,
-    sent: sentOf(changes, table, held !== null, textOf),
+    linesTotal: aboveWatermark.length,
+    held: heldRows,
+    sent: sentOf(changes, table, heldRows !== null, textOf),
     isSql,
   };
 }
@@ -148,11 +149,11 @@ function changesOf(table: Table, { records, matched, oldestKept }: TraceWindow):
   for (const { event } of records) {
     if (!('key' in event && 'ts' in event) || !rangeContains(table.span, event.key)) continue;
     const { key, ts } = event;
-    const known = changes.get(`${ts} ${key}`);
+    const knownChange = changes.get(`${ts} ${key}`);
     if (event.kind === 'sink.wrote') {
-      if (known !== undefined && event.changefeed === table.changefeed)
-        changes.set(`${ts} ${key}`, { ...known, state: 'written' });
-    } else if (known === undefined && 'sourceTs' in event && event.cluster === 'upstream') {
+      if (knownChange !== undefined && event.changefeed === table.changefeed)
+        changes.set(`${ts} ${key}`, { ...knownChange, state: 'written' });
+    } else if (knownChange === undefined && 'sourceTs' in event && event.cluster === 'upstream') {
       changes.set(`${ts} ${key}`, {
         key,
         ts,
@@ -193,15 +194,15 @@ function rowsOf(changes: readonly Change[], streamOf: (change: Change) => number
   for (const change of changes) {
     const { key, state, value, oldValue = null } = change;
     if (state === 'written') continue;
-    const group = changes.length > ROWS_MAX ? `${streamOf(change)} ${state}` : key;
+    const groupKey = changes.length > ROWS_MAX ? `${streamOf(change)} ${state}` : key;
     const [known, after, before] = [
-      rows.get(group),
+      rows.get(groupKey),
       parseAccountBalance(value),
       parseAccountBalance(oldValue),
     ];
     const amount = after === null || before === null ? null : after - before;
     rows.set(
-      group,
+      groupKey,
       known === undefined
         ? { key, state, count: 1, amount }
         : { ...known, count: known.count + 1, amount: null },

@@ -31,7 +31,7 @@ export interface MessageDisplayOptions {
 }
 
 /** The kinds of record that get a mark on a process's line in the space-time diagram: the turning points, not every step. */
-const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
+const NOTABLE_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'process.started',
   'process.crashed',
   'process.paused',
@@ -85,17 +85,17 @@ export function buildSpaceTimeDiagram(
   const items: SpaceTimeItem[] = [];
   const notes: SpaceTimeNote[] = [];
   run.listener = (record) => {
-    if (NOTABLE.has(record.event.kind)) notes.push(noteOf(record));
+    if (NOTABLE_KINDS.has(record.event.kind)) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
-  const note = (item: EventQueueItem, forecast: DeliveryForecast) =>
+  const recordItem = (item: EventQueueItem, forecast: DeliveryForecast) =>
     items.push(itemOf(item, run.world, forecast, view));
-  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNextQueueItem(run, note));
-  const cut = items.length >= SPACETIME_ITEMS_MAX;
+  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNextQueueItem(run, recordItem));
+  const isTruncated = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
   return {
     from,
-    to: cut ? world.now : to,
+    to: isTruncated ? world.now : to,
     items,
     pending: [
       ...world
@@ -105,7 +105,7 @@ export function buildSpaceTimeDiagram(
       ...world.flights().map((flight) => messageOf(flight, world, world.forecast(flight), view)),
     ],
     notes,
-    cut,
+    cut: isTruncated,
   };
 }
 
@@ -131,18 +131,18 @@ function itemOf(
   view: MessageDisplayOptions,
 ): SpaceTimeItem {
   const { seq, cause } = item;
-  const common = { seq, cause, at: world.now, process: item.to };
+  const commonFields = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
-    return { ...common, type: 'message', label: '', message: messageOf(item, world, forecast, view) };
+    return { ...commonFields, type: 'message', label: '', message: messageOf(item, world, forecast, view) };
   switch (item.type) {
     case 'timer':
-      return { ...common, type: 'timer', label: item.timer?.kind ?? '', message: null };
+      return { ...commonFields, type: 'timer', label: item.timer?.kind ?? '', message: null };
     case 'disk':
-      return { ...common, type: 'disk', label: '', message: null };
+      return { ...commonFields, type: 'disk', label: '', message: null };
     case 'lane':
-      return { ...common, type: 'work', label: item.name, message: null };
+      return { ...commonFields, type: 'work', label: item.name, message: null };
     default:
-      return { ...common, type: 'other', label: item.type, message: null };
+      return { ...commonFields, type: 'other', label: item.type, message: null };
   }
 }
 

@@ -25,15 +25,15 @@ export function pendingTimersAndQuorums(
   const { world } = run;
   const stores = [...world.allProcesses()].filter(isStore);
   const actors = new Map<StoreId, StoreActor>(stores.map(storeActor).map((actor) => [actor.storeId, actor]));
-  const running = stores.filter(({ health }) => health !== 'down');
+  const runningStores = stores.filter(({ health }) => health !== 'down');
   return {
     timers: [
-      ...running.flatMap((store) => storeActor(store).timers(world.now)),
+      ...runningStores.flatMap((store) => storeActor(store).timers(world.now)),
       ...sessionTimers(world),
       ...downTimers(world, stores),
-      ...lockTimers(run, regions, running),
+      ...lockTimers(run, regions, runningStores),
     ],
-    rounds: running.flatMap((store) => storeActor(store).rounds(actors, world.now)),
+    rounds: runningStores.flatMap((store) => storeActor(store).rounds(actors, world.now)),
   };
 }
 
@@ -43,20 +43,27 @@ export function pendingTimersAndQuorums(
  */
 function sessionTimers(world: World): TimerRow[] {
   const etcd = etcdLeases(world);
-  const newest = new Map<ProcessId, Lease>(etcd.leases.map((lease) => [lease.owner, lease]));
+  const leasesByOwner = new Map<ProcessId, Lease>(etcd.leases.map((lease) => [lease.owner, lease]));
   const rows: TimerRow[] = [];
-  for (const [of, { id, ttlUs, expiresAtUs }] of newest) {
-    const ends = new Map<ProcessId, number>();
-    if (etcd.counter !== null) ends.set(etcd.counter, expiresAtUs);
+  for (const [of, { id, ttlUs, expiresAtUs }] of leasesByOwner) {
+    const leaseEndTimes = new Map<ProcessId, number>();
+    if (etcd.counter !== null) leaseEndTimes.set(etcd.counter, expiresAtUs);
     // If one process leads both PD and etcd, show its own deadline as the lease holder instead of etcd's, because its own ends first.
     const ownUs = ownEndUs(world, of, id);
-    if (ownUs !== null) ends.set(of, ownUs);
+    if (ownUs !== null) leaseEndTimes.set(of, ownUs);
     // Holders renew their lease after a third of the TTL.
-    const lateUs = world.now + (ttlUs * 2) / 3 - LONG_WAIT_US;
-    if ([...ends.values()].every((endUs) => endUs >= lateUs)) continue;
-    for (const [owner, endUs] of ends) {
-      const leftUs = Math.max(0, endUs - world.now);
-      rows.push({ what: 'session', owner, of, region: 0, leftUs, fullUs: Math.max(ttlUs, leftUs) });
+    const healthyEndMinUs = world.now + (ttlUs * 2) / 3 - LONG_WAIT_US;
+    if ([...leaseEndTimes.values()].every((endUs) => endUs >= healthyEndMinUs)) continue;
+    for (const [owner, endUs] of leaseEndTimes) {
+      const remainingUs = Math.max(0, endUs - world.now);
+      rows.push({
+        what: 'session',
+        owner,
+        of,
+        region: 0,
+        leftUs: remainingUs,
+        fullUs: Math.max(ttlUs, remainingUs),
+      });
     }
   }
   return rows;
@@ -87,25 +94,26 @@ function lockTimers(
   regions: readonly RegionRow[],
   stores: readonly Process[],
 ): TimerRow[] {
-  const awaited = new Map<string, Ts>(watch.blocked.map(({ key, lockTs }) => [key, lockTs]));
+  const awaitedLocks = new Map<string, Ts>(watch.blocked.map(({ key, lockTs }) => [key, lockTs]));
   for (const { heldBy } of regions)
-    if (heldBy?.[0] === 'held.transaction-lock' && awaited.size < 32) awaited.set(heldBy[2], heldBy[1]);
-  const find = (key: string, startTs: Ts) => {
+    if (heldBy?.[0] === 'held.transaction-lock' && awaitedLocks.size < 32)
+      awaitedLocks.set(heldBy[2], heldBy[1]);
+  const findLock = (key: string, startTs: Ts) => {
     for (const store of stores) {
-      const led = storeActor(store).lockIfLeader(key);
-      if (led?.lock.startTs === startTs) return { owner: store.id, ...led };
+      const leaderLock = storeActor(store).lockIfLeader(key);
+      if (leaderLock?.lock.startTs === startTs) return { owner: store.id, ...leaderLock };
     }
     return null;
   };
   const rows: TimerRow[] = [];
-  for (const [of, startTs] of awaited) {
+  for (const [of, startTs] of awaitedLocks) {
     const ageUs = Math.floor(pdTimeUs(world)) - physicalMs(startTs) * US_PER_MS;
-    const found = ageUs < LONG_WAIT_US ? null : find(of, startTs);
-    if (found === null) continue;
-    const { owner, region, lock } = found;
+    const foundLock = ageUs < LONG_WAIT_US ? null : findLock(of, startTs);
+    if (foundLock === null) continue;
+    const { owner, region, lock } = foundLock;
     // Use the TTL of the primary lock, the only one that a live client extends.
-    const fullUs = (find(decodeRawKey(lock.primary), startTs)?.lock ?? lock).ttlMs * US_PER_MS;
-    rows.push({ what: 'lock', owner, of, region, leftUs: Math.max(0, fullUs - ageUs), fullUs });
+    const lockTtlUs = (findLock(decodeRawKey(lock.primary), startTs)?.lock ?? lock).ttlMs * US_PER_MS;
+    rows.push({ what: 'lock', owner, of, region, leftUs: Math.max(0, lockTtlUs - ageUs), fullUs: lockTtlUs });
   }
   return rows;
 }

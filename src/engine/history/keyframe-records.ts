@@ -17,7 +17,7 @@ const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
  * its field names, in order of creation.
  */
 export const DEDUPLICATED_OBJECT_FIELDS: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
-const ENTRY = 0;
+const ENTRY_KIND = 0;
 const ROW_OF_CHANGES = 1;
 /** The placeholder Raft term of a stored CDC row, which has no term. It is never read. */
 const NO_TERM = -1;
@@ -30,7 +30,7 @@ const UNPACKED_MAX = 16;
  */
 const AT_HAND = 8_192;
 /** The number of consecutive compressed blocks that form a group. All but the first are stored as deltas from the first. */
-const ROW = 16;
+const BLOCKS_PER_GROUP = 16;
 const NO_STARTS = new Uint32Array(0);
 
 /** The packed log entries and rows that were added between two keyframes. */
@@ -78,16 +78,16 @@ export class KeyframeRecordPool implements RecordStorage {
 
   add(record: object, kind: number): number {
     this.pendingRecords.push(must(this.codec, 'codec').writeRecord(record));
-    this.freshTerms.push(kind === ENTRY ? (record as Entry).term : NO_TERM);
+    this.freshTerms.push(kind === ENTRY_KIND ? (record as Entry).term : NO_TERM);
     return this.count++;
   }
 
   get(id: number, kind: number): KeptEntry | KeptRow {
-    const place = id % AT_HAND;
-    const cachedRecord = this.atHand[place];
+    const cacheSlot = id % AT_HAND;
+    const cachedRecord = this.atHand[cacheSlot];
     if (cachedRecord?.id === id) return cachedRecord;
-    const record = kind === ENTRY ? new KeptEntry(this, id) : new KeptRow(this, id);
-    this.atHand[place] = record;
+    const record = kind === ENTRY_KIND ? new KeptEntry(this, id) : new KeptRow(this, id);
+    this.atHand[cacheSlot] = record;
     return record;
   }
 
@@ -110,21 +110,27 @@ export class KeyframeRecordPool implements RecordStorage {
     for (const { length } of pendingRecords) out.varint(length);
     for (const bytes of pendingRecords) out.append(bytes, 0, bytes.length);
     const { length } = this.blocks;
-    const base = length % ROW === 0 ? null : (this.blocks[length - (length % ROW)] as Block);
-    const packed = this.packer.pack(oneSection(out.take()), this.sectionsOf(base));
+    const baseBlock =
+      length % BLOCKS_PER_GROUP === 0 ? null : (this.blocks[length - (length % BLOCKS_PER_GROUP)] as Block);
+    const packedDelta = this.packer.pack(oneSection(out.take()), this.sectionsOf(baseBlock));
     const terms = inFewBytes(this.freshTerms);
-    this.blocks.push({ first: this.count - pendingRecords.length, base, packed, terms });
-    this.packedBytes += packed.bytes.length + (typeof terms === 'number' ? 0 : terms.byteLength);
+    this.blocks.push({
+      first: this.count - pendingRecords.length,
+      base: baseBlock,
+      packed: packedDelta,
+      terms,
+    });
+    this.packedBytes += packedDelta.bytes.length + (typeof terms === 'number' ? 0 : terms.byteLength);
     this.pendingRecords = [];
     this.freshTerms = [];
   }
 
   read(id: number): object {
     const block = this.blockOf(id);
-    const unpacked = this.unpack(block);
-    const { starts } = unpacked;
+    const unpackedBlock = this.unpack(block);
+    const { starts } = unpackedBlock;
     return must(this.codec, 'codec').readRecord(
-      unpacked.block.bytes,
+      unpackedBlock.block.bytes,
       must(starts[id - block.first], 'record'),
     );
   }
@@ -155,9 +161,9 @@ export class KeyframeRecordPool implements RecordStorage {
     const base = this.sectionsOf(block.base);
     const { room, starts: old } = this.giveUpOldest() ?? { room: new ScratchBuffer(), starts: NO_STARTS };
     const records = unpackDelta(block.packed, base, room);
-    const unpacked = { room, block: records, starts: startsIn(records.bytes, old) };
-    this.unpacked.set(block, unpacked);
-    return unpacked;
+    const unpackedBlock = { room, block: records, starts: startsIn(records.bytes, old) };
+    this.unpacked.set(block, unpackedBlock);
+    return unpackedBlock;
   }
 
   /** If the cache of unpacked blocks is full, removes the oldest and returns it, so that its buffers can be reused. */
@@ -175,14 +181,14 @@ export class KeyframeRecordPool implements RecordStorage {
 function startsIn(block: Uint8Array, starts: Uint32Array): Uint32Array {
   const reader = new ByteReader(block);
   const count = reader.varint();
-  const places = count <= starts.length ? starts : new Uint32Array(count * 2);
+  const offsets = count <= starts.length ? starts : new Uint32Array(count * 2);
   let offset = 0;
   for (let i = 0; i < count; i++) {
-    places[i] = offset;
+    offsets[i] = offset;
     offset += reader.varint();
   }
-  for (let i = 0; i < count; i++) places[i] = (places[i] as number) + reader.offset;
-  return places;
+  for (let i = 0; i < count; i++) offsets[i] = (offsets[i] as number) + reader.offset;
+  return offsets;
 }
 
 /** A log entry or row of a keyframe, whose contents are unpacked on first access. */
@@ -204,7 +210,7 @@ abstract class Kept<T extends object = object> {
 
 class KeptEntry extends Kept<Entry> implements Entry {
   get kind(): number {
-    return ENTRY;
+    return ENTRY_KIND;
   }
 
   get term(): number {

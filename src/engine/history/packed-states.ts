@@ -59,10 +59,10 @@ export class DeltaCompressedStates<About> {
     const { newest } = this;
     const place = newest === null ? 0 : (newest.place + 1) % GROUP_SIZE;
     const base = newest === null ? null : baseFor(place, newest);
-    const packed = this.packer.pack(unpacked, this.unpack(base));
-    const state = { about, base, packed, place };
+    const packedDelta = this.packer.pack(unpacked, this.unpack(base));
+    const state = { about, base, packed: packedDelta, place };
     this.compressedStates.push(state);
-    this.packedBytes += packed.bytes.length;
+    this.packedBytes += packedDelta.bytes.length;
     this.unpacked = { of: state, state: unpacked };
   }
 
@@ -108,9 +108,9 @@ export class DeltaCompressedStates<About> {
     const unpackedState = wholes.get(state) ?? unpackDelta(state.packed, NO_SECTIONS, new ScratchBuffer());
     wholes.delete(state);
     wholes.set(state, unpackedState);
-    for (const oldest of wholes.keys()) {
+    for (const oldestState of wholes.keys()) {
       if (wholes.size <= this.wholesMax) break;
-      wholes.delete(oldest);
+      wholes.delete(oldestState);
     }
     return unpackedState;
   }
@@ -121,7 +121,7 @@ function baseFor<About>(place: number, newest: CompressedState<About>): Compress
   if (place === 0) return null;
   // The lowest set bit of the index `place` is the distance back to the state that serves as its delta base.
   const basePlace = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
-  let base = newest;
-  while (base.place > basePlace && base.base !== null) base = base.base;
-  return base;
+  let baseState = newest;
+  while (baseState.place > basePlace && baseState.base !== null) baseState = baseState.base;
+  return baseState;
 }

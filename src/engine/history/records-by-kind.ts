@@ -42,7 +42,7 @@ export class RecordsByKind {
     const { since } = filter;
     if (since !== undefined && this.oldestKept > 0 && (this.records[0]?.at ?? since) >= since) return null;
     const text = filter.text.trim().toLowerCase();
-    const found = this.records.filter(
+    const matchingRecords = this.records.filter(
       (record) =>
         record.n < endOrdinal &&
         record.at <= filter.before &&
@@ -53,8 +53,8 @@ export class RecordsByKind {
         (text === '' || eventHasText(record.event, text, filter.describe)),
     );
     return {
-      records: filter.limit > 0 ? found.slice(-filter.limit) : [],
-      matched: found.length,
+      records: filter.limit > 0 ? matchingRecords.slice(-filter.limit) : [],
+      matched: matchingRecords.length,
       oldestKept: since === undefined ? this.oldestKept : 0,
     };
   }

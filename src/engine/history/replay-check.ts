@@ -2,9 +2,9 @@ import { AssertionError } from '../../base/assert.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
-const PAGE = 65_536;
+const PAGE_SIZE = 65_536;
 /** This many trace records share one byte of the fingerprint. */
-const RECORDS = 8;
+const RECORDS_PER_GROUP = 8;
 
 /**
  * Checks on every seek that the run is deterministic. It keeps one byte of the running fingerprint for every few trace records, and
@@ -25,16 +25,16 @@ export class ReplayCheck {
    */
   note(record: TraceRecord, word: number): boolean {
     const { n } = record;
-    const place = Math.floor(n / RECORDS);
-    const isLast = n % RECORDS === RECORDS - 1;
-    const page = this.pages[Math.floor(place / PAGE)] ?? this.addPage();
+    const groupIndex = Math.floor(n / RECORDS_PER_GROUP);
+    const isLastInGroup = n % RECORDS_PER_GROUP === RECORDS_PER_GROUP - 1;
+    const page = this.pages[Math.floor(groupIndex / PAGE_SIZE)] ?? this.addPage();
     if (n < this.count) {
-      if (!isLast || page[place % PAGE] === (word & 0xff)) return false;
-      const what = `record ${n} or one shortly before it, at ${formatTimeToMs(record.at)} (${record.event.kind}: ${JSON.stringify(record.event).slice(0, 200)})`;
-      throw new AssertionError(`replay differs from the recorded run at ${what}`);
+      if (!isLastInGroup || page[groupIndex % PAGE_SIZE] === (word & 0xff)) return false;
+      const recordText = `record ${n} or one shortly before it, at ${formatTimeToMs(record.at)} (${record.event.kind}: ${JSON.stringify(record.event).slice(0, 200)})`;
+      throw new AssertionError(`replay differs from the recorded run at ${recordText}`);
     }
     if (n !== this.count) throw new AssertionError(`record ${n} follows record ${this.count - 1}`);
-    if (isLast) page[place % PAGE] = word;
+    if (isLastInGroup) page[groupIndex % PAGE_SIZE] = word;
     this.count++;
     return true;
   }
@@ -45,7 +45,7 @@ export class ReplayCheck {
   }
 
   private addPage(): Uint8Array {
-    const page = new Uint8Array(PAGE);
+    const page = new Uint8Array(PAGE_SIZE);
     this.pages.push(page);
     return page;
   }

@@ -5,7 +5,7 @@ import type { ReplayCheck } from './replay-check.ts';
 import type { Run, RunChecker } from '../run/run.ts';
 
 /** The number of keyframes between two self-tests. A self-test takes about as long as one keyframe. */
-const EVERY = 64;
+const SELF_TEST_INTERVAL = 64;
 
 /**
  * Tests seeking while the run advances: now and then it restores the second newest keyframe and replays from there, as a seek would. A
@@ -20,7 +20,7 @@ export class ReplaySelfTest {
   private keyframeCount = 0;
 
   /** `every` is the number of keyframes between two self-tests. */
-  constructor(private readonly every = EVERY) {}
+  constructor(private readonly every = SELF_TEST_INTERVAL) {}
 
   /**
    * Call after a state snapshot (keyframe) of the run `now` was saved. Every `every`th call tests that a replay from the previous keyframe
@@ -33,9 +33,9 @@ export class ReplaySelfTest {
     run.scenario = now.scenario;
     run.checker = memory;
     run.listener = (record) => {
-      const isNew = replayCheck.note(record, run.world.fingerprint.short);
+      const isNewRecord = replayCheck.note(record, run.world.fingerprint.short);
       assert(
-        !isNew,
+        !isNewRecord,
         `a replay went on to record ${record.n} at ${formatTimeToMs(record.at)}, which nothing has recorded`,
       );
     };

@@ -4,18 +4,18 @@
  * most seeks go back only a little. `spacing` is the gap wanted at the newest end.
  */
 export function snapshotIndexToDrop(places: readonly number[], spacing: number): number {
-  const newest = places[places.length - 1] ?? 0;
-  let found = 1;
-  let least = Infinity;
+  const newestPosition = places[places.length - 1] ?? 0;
+  let bestIndex = 1;
+  let lowestScore = Infinity;
   for (let i = 1; i + 1 < places.length; i++) {
-    const before = places[i - 1] as number;
-    const after = places[i + 1] as number;
-    const gap = after - before;
-    const score = (gap * gap) / (newest - before + spacing);
-    if (score < least) {
-      least = score;
-      found = i;
+    const previousPosition = places[i - 1] as number;
+    const nextPosition = places[i + 1] as number;
+    const gap = nextPosition - previousPosition;
+    const score = (gap * gap) / (newestPosition - previousPosition + spacing);
+    if (score < lowestScore) {
+      lowestScore = score;
+      bestIndex = i;
     }
   }
-  return found;
+  return bestIndex;
 }

@@ -63,7 +63,7 @@ export class TraceStore {
     const newestFirst: TraceRecord[] = [];
     const kinds = filter.kinds === null ? null : new Set(filter.kinds);
     const text = filter.text.trim().toLowerCase();
-    let matched = 0;
+    let matchCount = 0;
     for (let n = Math.min(this.end, endOrdinal, this.endAt(filter.before)) - 1; n >= this.first; n--) {
       const record = this.ring[this.slotOf(n)] as TraceRecord;
       if (record.at < (filter.since ?? 0)) break;
@@ -71,14 +71,14 @@ export class TraceStore {
       if (filter.region !== null && !concernsRegion(record.event, filter.region)) continue;
       if (filter.process !== null && !involvesProcess(record, filter.process)) continue;
       if (text === '' && newestFirst.length >= filter.limit) {
-        matched++;
+        matchCount++;
         continue;
       }
       if (text !== '' && !eventHasText(record.event, text, filter.describe)) continue;
-      matched++;
+      matchCount++;
       if (newestFirst.length < filter.limit) newestFirst.push(record);
     }
-    return { records: newestFirst.reverse(), matched, oldestKept: this.oldestKeptSince(filter) };
+    return { records: newestFirst.reverse(), matched: matchCount, oldestKept: this.oldestKeptSince(filter) };
   }
 
   /** Returns the sequence number of the oldest stored trace record; 0 if all dropped records are older than the filter's `since`. */

@@ -130,9 +130,9 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
   );
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
-  const paths = new RareEventCounter(scenario, true);
-  engine.onRecord = ({ event }) => paths.observe(event);
-  const marks = trackFirstCoverageHits(engine);
+  const rareEvents = new RareEventCounter(scenario, true);
+  engine.onRecord = ({ event }) => rareEvents.observe(event);
+  const coverageHits = trackFirstCoverageHits(engine);
   const finding = findingOf(engine, job);
   const link =
     finding === null
@@ -146,7 +146,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
       events: engine.events + link.events,
       refused: refusedCommandIndexes(engine),
     },
-    ...{ actions: actionCounts(engine), paths: paths.tally, marks: [...marks.values()] },
+    ...{ actions: actionCounts(engine), paths: rareEvents.tally, marks: [...coverageHits.values()] },
     isJudged: finding !== null || !(engine.state === 'full' || engine.isCheckingRecovery),
   });
 }

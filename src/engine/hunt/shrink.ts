@@ -15,10 +15,10 @@ export function shrinkFailingScenario(
   failure: TrialFailure,
   checks?: readonly string[],
 ): ShrinkResult {
-  const judged = { goal: { on: 'violation' }, checks, control: null } as const;
-  const first = runFailureSearchJob({ ...judged, scenario, nemesis: false });
+  const searchCriteria = { goal: { on: 'violation' }, checks, control: null } as const;
+  const first = runFailureSearchJob({ ...searchCriteria, scenario, nemesis: false });
   if (!first.ok || first.value.finding?.check !== failure.id) return { scenario, failure, tries: 1 };
-  const shrinker = new Shrinker({ ...first.value, finding: first.value.finding }, judged);
+  const shrinker = new Shrinker({ ...first.value, finding: first.value.finding }, searchCriteria);
   for (const jobs of shrinker.steps())
     for (const [i, job] of jobs.entries()) {
       const answer = runFailureSearchJob(job);

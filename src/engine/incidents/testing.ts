@@ -81,15 +81,15 @@ export function replayIncident(incident: Incident) {
     throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
 
   /** Returns the events of one kind between two times in seconds, each with its own time as `s`. */
-  const all = <K extends TraceKind>(kind: K, from = 0, to = Infinity) =>
+  const eventsOfKind = <K extends TraceKind>(kind: K, from = 0, to = Infinity) =>
     records
       .filter(({ at, event }) => event.kind === kind && at >= from * US_PER_S && at < to * US_PER_S)
       .map(({ at, event }) => ({ ...(event as EventOf<K>), s: at / US_PER_S }));
   const first = <K extends TraceKind>(kind: K, from = 0) =>
-    must(all(kind, from)[0], `${kind} after ${from} s`);
+    must(eventsOfKind(kind, from)[0], `${kind} after ${from} s`);
   const leaders = (from: number, to = Infinity) =>
-    all('raft.role-changed', from, to).filter(({ role }) => role === 'leader');
-  return { engine, report: engine.report(), all, first, leaders };
+    eventsOfKind('raft.role-changed', from, to).filter(({ role }) => role === 'leader');
+  return { engine, report: engine.report(), all: eventsOfKind, first, leaders };
 }
 
 function valueOf<T>(result: Result<T>): T {

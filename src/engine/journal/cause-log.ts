@@ -71,8 +71,8 @@ export class WaitCauseTrack {
       rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
     const blocksSince = blocksUntilUserActs(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
-    const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...samePeriod, to: now };
-    this.causePeriods.push(...ongoingPeriods.filter((each) => each !== samePeriod), hold);
+    const waitPeriod = { says, chain, from, isFailure, blocksSince, blocksUntil, ...samePeriod, to: now };
+    this.causePeriods.push(...ongoingPeriods.filter((each) => each !== samePeriod), waitPeriod);
   }
 
   /** Learns the normal lag from the peaks since the previous sample. `stepUs` is the normal time from one peak to the next. */
@@ -102,8 +102,8 @@ export class WaitCauseTrack {
     const { duePeak } = this;
     if (!this.knowsUsual(at)) return duePeak !== null && duePeak.at <= at ? duePeak.us : this.boundUs;
     const count = lastIndexWhere(this.calmPeaks, (peak) => peak.at <= at) + 1;
-    const newest = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
-    return must(newest.sort((a, b) => a.us - b.us)[(newest.length - 1) >> 1], 'calm peak').us;
+    const recentPeaks = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
+    return must(recentPeaks.sort((a, b) => a.us - b.us)[(recentPeaks.length - 1) >> 1], 'calm peak').us;
   }
 
   /** Returns the periods of causes that overlap a time range, clipped to that range. */
@@ -163,11 +163,11 @@ export class WaitCauseLog {
     for (const [id, { ageUs }] of changefeedLags(run)) {
       const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
       const excessUs = ageUs - track.usualUs(now);
-      const isRaised = excessUs > JITTER_US;
+      const isLagElevated = excessUs > JITTER_US;
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
-      const obstacle = isRaised || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
-      if (obstacle !== null && (isRaised || blocksAllProgress(obstacle)))
+      const obstacle = isLagElevated || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
+      if (obstacle !== null && (isLagElevated || blocksAllProgress(obstacle)))
         noteLag(track, causeOfObstacle(obstacle, 0), excessUs);
       if (log !== undefined)
         track.notePeaks(

@@ -15,37 +15,37 @@ type Said = Pick<DisruptionCause, 'says'>;
  * A lag peak is a spike if it exceeds the normal lag by `us`, and by the fraction `share`. Without a failure or a slow view as its cause,
  * it needs twice that.
  */
-const SPIKE = { us: 150_000, share: 1 / 8 };
+const SPIKE_THRESHOLD = { us: 150_000, share: 1 / 8 };
 /**
  * The lag allowed at a changefeed's start. Its first checkpoints also wait for elections and for a scan, for up to about this long on any
  * timers.
  */
-const START_US = 2_200_000;
+const STARTUP_LAG_MAX_US = 2_200_000;
 /**
  * Two thresholds for naming the causes of an outage or lag spike. A second failure is named if it lasted this fraction of the first one's
  * time. A recovery step is named as the sole cause if it explains this fraction of the lag's rise.
  */
-const SHARE = 1 / 4;
+const CAUSE_SHARE_MIN = 1 / 4;
 /** The start of a lag spike is searched for at most this many peaks back, since a lasting fault can keep a spike going for an hour. */
 const EARLIER_PEAKS_MAX = 100;
 
 /** Returns the periods in which writes, or a read client, were kept waiting. A period that began before `from` is returned whole. */
 export function outagesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Disruption[] {
   const outages: { from: SimTime; to: SimTime; holds: WaitCausePeriod[] }[] = [];
-  for (const hold of track.between(0, to).sort((a, b) => a.from - b.from)) {
+  for (const waitPeriod of track.between(0, to).sort((a, b) => a.from - b.from)) {
     const last = outages.at(-1);
-    if (last === undefined || hold.from > last.to + SAMPLE_INTERVAL_US)
-      outages.push({ ...hold, holds: [hold] });
-    else Object.assign(last, { to: Math.max(last.to, hold.to), holds: [...last.holds, hold] });
+    if (last === undefined || waitPeriod.from > last.to + SAMPLE_INTERVAL_US)
+      outages.push({ ...waitPeriod, holds: [waitPeriod] });
+    else Object.assign(last, { to: Math.max(last.to, waitPeriod.to), holds: [...last.holds, waitPeriod] });
   }
   return outages.flatMap((outage) => {
     if (outage.to <= from) return [];
-    const firsts = outage.holds.filter(
+    const firstPeriods = outage.holds.filter(
       (hold, i, all) => all.findIndex((each) => haveSameRoot(each, hold)) === i,
     );
-    const causes = firsts.map(({ says, chain, from: since, isFailure }) => {
-      const us = totalDurationOf(outage.holds.filter((each) => haveSameRoot(each, { says })));
-      return { says, chain, from: since, us, isFailure };
+    const causes = firstPeriods.map(({ says, chain, from: since, isFailure }) => {
+      const durationUs = totalDurationOf(outage.holds.filter((each) => haveSameRoot(each, { says })));
+      return { says, chain, from: since, us: durationUs, isFailure };
     });
     return {
       of: track.of,
@@ -83,32 +83,32 @@ export function lagSpikesOf(
     const last = isOpen ? spikes.at(-1) : undefined;
     isOpen = main !== undefined && (main.isFailure || isRaisedBy(main, peak, height, isOpen));
     if (main === undefined || !isOpen) continue;
-    const begins = Math.min(...causes.map((cause) => cause.from));
+    const beginsAt = Math.min(...causes.map((cause) => cause.from));
     if (last === undefined || (main.isFailure && !last.causes.some((each) => haveSameRoot(each, main)))) {
-      spikes.push({ of: track.of, id: track.id, from: begins, to: peak.at, peak, causes });
+      spikes.push({ of: track.of, id: track.id, from: beginsAt, to: peak.at, peak, causes });
       continue;
     }
     // Keep the lag spike's earlier causes: the oldest pending change may now be younger than the failure, but the failure still caused the
     // backlog.
-    const merged = [
+    const mergedCauses = [
       ...causes,
       ...last.causes.filter((old) => !causes.some((each) => haveSameRoot(each, old))),
     ];
-    const since = (cause: DisruptionCause) =>
+    const startTimeOf = (cause: DisruptionCause) =>
       last.causes.find((old) => haveSameRoot(old, cause))?.from ?? cause.from;
-    const higher = peak.us > last.peak.us && {
+    const higherPeak = peak.us > last.peak.us && {
       peak,
-      causes: mainOf(merged.map((each) => ({ ...each, from: since(each) }))),
+      causes: mainOf(mergedCauses.map((each) => ({ ...each, from: startTimeOf(each) }))),
     };
-    spikes[spikes.length - 1] = { ...last, to: peak.at, ...higher };
+    spikes[spikes.length - 1] = { ...last, to: peak.at, ...higherPeak };
   }
   return spikes.filter((spike) => spike.to > from);
 }
 
 /** Returns how far a lag peak exceeds the normal lag, as a multiple of the threshold for a spike. Above 1 the peak counts as abnormal. */
 function heightOf(track: WaitCauseTrack, peak: LagPoint): number {
-  const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? START_US : 0);
-  return (peak.us - usualUs) / Math.max(SPIKE.us, SPIKE.share * usualUs);
+  const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? STARTUP_LAG_MAX_US : 0);
+  return (peak.us - usualUs) / Math.max(SPIKE_THRESHOLD.us, SPIKE_THRESHOLD.share * usualUs);
 }
 
 /**
@@ -121,7 +121,10 @@ function isRaisedBy(
   height: number,
   isWithin: boolean,
 ): boolean {
-  return (height > 2 || says[0] === 'cause.view-slow') && (isWithin || us > SHARE * (peak.us - peak.usualUs));
+  return (
+    (height > 2 || says[0] === 'cause.view-slow') &&
+    (isWithin || us > CAUSE_SHARE_MIN * (peak.us - peak.usualUs))
+  );
 }
 
 /** Returns when the lag was last normal before `from`: the time just before the earliest of the consecutive higher-than-normal peaks. */
@@ -148,19 +151,19 @@ function causesAt(track: WaitCauseTrack, { at, us: lagUs }: LagPoint): Disruptio
     if (first === null || first === undefined || isOrdinary(first)) return [];
     if (isCovered(first, causePeriods)) return [];
     const { says, chain, from, isFailure } = first;
-    const us = totalDurationOf(bars);
-    return { says, chain, from, us, isFailure: isFailure && us >= SAMPLE_INTERVAL_US };
+    const durationUs = totalDurationOf(bars);
+    return { says, chain, from, us: durationUs, isFailure: isFailure && durationUs >= SAMPLE_INTERVAL_US };
   });
 }
 
 /** True if another cause blocked all progress anyway for as long as the cause of `first` lasted. */
 function isCovered(first: WaitCausePeriod, holds: readonly WaitCausePeriod[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
-  const before = holds[holds.indexOf(first) - 1];
+  const previousPeriod = holds[holds.indexOf(first) - 1];
   if (
-    before !== undefined &&
-    before.blocksUntil > must(holds[end], 'last hold').to &&
-    !isAmong(before, first)
+    previousPeriod !== undefined &&
+    previousPeriod.blocksUntil > must(holds[end], 'last hold').to &&
+    !isAmong(previousPeriod, first)
   )
     return first.isFailure;
   return holds.slice(end + 1).some(({ blocksSince }) => blocksSince < first.from);
@@ -175,11 +178,12 @@ function mainOf(causes: readonly DisruptionCause[], earliest?: DisruptionCause):
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,
   );
   if (first === undefined) return [];
-  const second = rest.find(
+  const secondCause = rest.find(
     (each) =>
-      (each === earliest || each.us > (each.isFailure ? SHARE : 1) * first.us) && !isAmong(each, first),
+      (each === earliest || each.us > (each.isFailure ? CAUSE_SHARE_MIN : 1) * first.us) &&
+      !isAmong(each, first),
   );
-  return second === undefined ? [first] : [first, second];
+  return secondCause === undefined ? [first] : [first, secondCause];
 }
 
 /**

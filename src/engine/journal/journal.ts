@@ -22,7 +22,7 @@ import { slowestWritesCurve } from './slowest.ts';
 const WRITES_SHOWN = 500;
 const WAITERS_SHOWN = 150;
 /** The chart's line of the slowest writes has a point every `everyUs`, and in a zoomed chart at least `points` points. */
-const SLOWEST = { everyUs: 250_000, points: 4 };
+const SLOWEST_SAMPLING = { everyUs: 250_000, points: 4 };
 /** How many of the newest rows copied to a target are kept: from this many to twice as many. The page draws each only briefly. */
 const COPIES_KEPT = 4_000;
 const COPIES_SHOWN = 12;
@@ -99,12 +99,12 @@ export class WriteAndLagJournal {
   slowestWrite(from: SimTime, to: SimTime): WriteId | null {
     const counts = (write: WriteRow) =>
       (write.until !== null && !hasWriteFailed(write)) || latencyOf(write, to) > this.waitsUs;
-    const long = this.meter.writes
+    const slowWrites = this.meter.writes
       .waitsBetween(from, to)
       .map((wait) => ({ request: wait.request, at: wait.from, until: wait.to }));
     const [slowest] = [
       ...this.writes.between(from, to).filter(counts),
-      ...long.filter((write) => latencyOf(write, to) > this.waitsUs),
+      ...slowWrites.filter((write) => latencyOf(write, to) > this.waitsUs),
     ].sort((a, b) => latencyOf(b, to) - latencyOf(a, to));
     return slowest === undefined ? null : { request: slowest.request, at: slowest.at };
   }
@@ -123,14 +123,14 @@ export class WriteAndLagJournal {
   /** Returns the breakdown of a lag by cause; null if the changefeed or view did not exist at that time. */
   lagWaterfall({ id, at }: LagSampleRef): LagWaterfall | null {
     for (const track of this.causes.tracks) {
-      const us = track.id === id ? (this.lagOf(track)?.ageAt(at) ?? null) : null;
-      if (us !== null)
+      const lagUs = track.id === id ? (this.lagOf(track)?.ageAt(at) ?? null) : null;
+      if (lagUs !== null)
         return {
           id,
           at,
           of: track.of === 'view' ? 'view' : 'changefeed',
-          us,
-          rows: lagBreakdownRows(track, at, us),
+          us: lagUs,
+          rows: lagBreakdownRows(track, at, lagUs),
         };
     }
     return null;
@@ -151,7 +151,7 @@ export class WriteAndLagJournal {
     const writes = this.writes.between(from, to);
     // The length of the chart's visible range. Only the page passes a `shownFrom` later than `from`; other callers draw no chart.
     const shownUs = shownFrom > from ? to - shownFrom : Infinity;
-    const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
+    const copyCount = this.copies.findLastIndex(({ at }) => at <= to) + 1;
     return {
       to,
       waitsUs: this.waitsUs,
@@ -160,11 +160,11 @@ export class WriteAndLagJournal {
       figures: { writeP50Ms, failedWrites },
       slowest: slowestWritesCurve(
         writes.filter((write) => !hasWriteFailed(write) || latencyOf(write, to) > this.waitsUs),
-        SLOWEST.everyUs / strideFor(SLOWEST.points * SLOWEST.everyUs, shownUs),
+        SLOWEST_SAMPLING.everyUs / strideFor(SLOWEST_SAMPLING.points * SLOWEST_SAMPLING.everyUs, shownUs),
       ),
       lags: this.meter.curves(from, to),
       costs: this.costs(shownFrom, to),
-      copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
+      copies: this.copies.slice(Math.max(0, copyCount - COPIES_SHOWN), copyCount),
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
       ...(this.reads && { readers: this.reads.between(from, to) }),
     };
@@ -189,12 +189,12 @@ function sampleOf(
   const waits = (write: WriteRow): boolean => latencyOf(write, now) > waitsUs;
   const isShown = ({ until }: WriteRow) => (until ?? now) >= shownFrom;
   const everyWaiter = strideFor(writes.filter(waits).length, WAITERS_SHOWN);
-  const every = strideFor(writes.length, WRITES_SHOWN);
+  const baseStride = strideFor(writes.length, WRITES_SHOWN);
   // Sample the writes in the chart's visible range more densely: a zoomed chart has room for more of them.
-  const everyShown = Math.min(every, strideFor(2 * writes.filter(isShown).length, WRITES_SHOWN));
+  const everyShown = Math.min(baseStride, strideFor(2 * writes.filter(isShown).length, WRITES_SHOWN));
   const strideOf = (write: WriteRow) => {
     if (waits(write)) return everyWaiter;
-    return isShown(write) ? everyShown : every;
+    return isShown(write) ? everyShown : baseStride;
   };
   // Sample by a hash of each write's start, not by its index, so that a write stays in the sample while the window slides.
   return {

@@ -29,10 +29,11 @@ export class RecentRaftBatches {
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
     this.forecasts[slot] = forecast;
-    let refused: readonly RegionRaftMessage[] = SHARED_EMPTY_LIST;
+    let refusedMessages: readonly RegionRaftMessage[] = SHARED_EMPTY_LIST;
     for (const item of (delivery.message as RaftBatch).items)
-      if (isRaftMessageRejected(item, delivery.to, world)) refused = appendedTo(refused, item);
-    this.refused[slot] = refused;
+      if (isRaftMessageRejected(item, delivery.to, world))
+        refusedMessages = appendedTo(refusedMessages, item);
+    this.refused[slot] = refusedMessages;
   }
 
   clear(): void {
@@ -69,8 +70,8 @@ export class RecentRaftBatches {
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
-      const marks = messageDeliveryFlags(this.forecasts[i % BATCHES_KEPT] as DeliveryForecast);
-      const refused = new Set(this.refused[i % BATCHES_KEPT]);
+      const deliveryFlags = messageDeliveryFlags(this.forecasts[i % BATCHES_KEPT] as DeliveryForecast);
+      const refusedMessages = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;
         const count = countByRegion.get(region) ?? 0;
@@ -84,8 +85,8 @@ export class RecentRaftBatches {
           label: raftLabel(raft),
           sentAt,
           dueAt,
-          ...marks,
-          ...(refused.has(item) && { refused: true }),
+          ...deliveryFlags,
+          ...(refusedMessages.has(item) && { refused: true }),
         });
       }
     }

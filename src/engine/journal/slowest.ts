@@ -14,22 +14,22 @@ export function slowestWritesCurve(
   writes: readonly Pick<WriteRow, 'at' | 'until'>[],
   bucketUs: number,
 ): LagPoint[] {
-  const ended = writes
+  const endedWrites = writes
     .flatMap(({ at, until }) => (until === null ? [] : { at: until, us: until - at }))
     .sort((a, b) => a.at - b.at);
-  const slowest = new Map<number, LagPoint & { readonly index: number }>();
-  for (const [index, point] of ended.entries()) {
+  const slowestPoints = new Map<number, LagPoint & { readonly index: number }>();
+  for (const [index, point] of endedWrites.entries()) {
     const bucket = Math.floor(point.at / bucketUs);
-    if (point.us > (slowest.get(bucket)?.us ?? -1)) slowest.set(bucket, { ...point, index });
+    if (point.us > (slowestPoints.get(bucket)?.us ?? -1)) slowestPoints.set(bucket, { ...point, index });
   }
-  return [...slowest.values()].flatMap(({ index, ...peak }, i, peaks) => {
+  return [...slowestPoints.values()].flatMap(({ index, ...peak }, i, peaks) => {
     const next = peaks[i + 1];
     if (next === undefined) return peak;
-    const between = ended.slice(index + 1, next.index);
-    const isLone = (point: LagPoint) => between.every(({ us }) => LONE_PEAK * us < point.us);
-    const feet = between.filter(
-      (_, j) => (j === 0 && isLone(peak)) || (j === between.length - 1 && isLone(next)),
+    const pointsBetween = endedWrites.slice(index + 1, next.index);
+    const isLonePeak = (point: LagPoint) => pointsBetween.every(({ us }) => LONE_PEAK * us < point.us);
+    const peakBasePoints = pointsBetween.filter(
+      (_, j) => (j === 0 && isLonePeak(peak)) || (j === pointsBetween.length - 1 && isLonePeak(next)),
     );
-    return [peak, ...feet];
+    return [peak, ...peakBasePoints];
   });
 }

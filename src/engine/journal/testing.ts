@@ -34,8 +34,8 @@ export function fakeTraceRecord(
 
 /** A Raft message of term 1 that carries nothing but `fields`. */
 export function raftMessageOf(type: RaftMessage['type'], fields: object = {}): RaftMessage {
-  const empty = { term: 1, index: 0, commit: 0, entries: [], snapshot: null, reject: false };
-  return stub<RaftMessage>({ type, ...empty, ...fields });
+  const emptyMessage = { term: 1, index: 0, commit: 0, entries: [], snapshot: null, reject: false };
+  return stub<RaftMessage>({ type, ...emptyMessage, ...fields });
 }
 
 /** Builds Raft batch `seq`, which is sent at `seq` × 10 µs along a route such as `store-1>store-2`, and takes 5 µs. */
@@ -70,7 +70,7 @@ export type FakeWaitCausePeriod = readonly [
 export type CheckpointStep = readonly [at: number, age: number];
 
 const [BOUND_US, STEP_US] = [4_000 * US_PER_MS, 1_000 * US_PER_MS];
-const BIRTH: CheckpointStep = [100, 100];
+const FIRST_CHECKPOINT: CheckpointStep = [100, 100];
 
 /** Checkpoint steps with which the lag peaks at 1.5 s every second. That is known as the normal lag from 3 s on. */
 export const HEALTHY_CHECKPOINT_STEPS = [1_000, 2_000, 3_000, 4_000].map((at): CheckpointStep => [at, 500]);
@@ -84,7 +84,7 @@ export function fakeLagHistory(
   const [track, log] = [new WaitCauseTrack('view', 'v'), new CheckpointAgeLog()];
   for (let at = 100; at <= untilMs; at += 100) {
     const [previous, now] = [(at - 100) * US_PER_MS, at * US_PER_MS];
-    const step = [BIRTH, ...steps].find(([when]) => when === at);
+    const step = [FIRST_CHECKPOINT, ...steps].find(([when]) => when === at);
     if (step !== undefined) log.note(now, { ts: at as Ts, ageUs: step[1] * US_PER_MS });
     for (const [from, to, says, more] of holds)
       if (from < at && at <= to) track.note(fakeWaitCause(from, says, more), previous, now, previous);

@@ -113,8 +113,8 @@ export class WriteLog {
     for (const { request, at, op, key, stamp, until, outcome, retries, restarts } of this.entries) {
       if (at > to) break;
       if (until !== null && until < from) continue;
-      const isOver = until !== null && until <= to;
-      const ending = isOver ? outcome : null;
+      const hasEnded = until !== null && until <= to;
+      const resultKind = hasEnded ? outcome : null;
       const attempts = restarts.length === 0 ? 1 : 1 + restarts.filter((each) => each.at <= to).length;
       rows.push({
         request,
@@ -122,8 +122,8 @@ export class WriteLog {
         op,
         key,
         ts: tsAt(stamp, to),
-        until: isOver ? until : null,
-        ...(ending === 'aborted' ? { outcome: 'failed', isAborted: true } : { outcome: ending }),
+        until: hasEnded ? until : null,
+        ...(resultKind === 'aborted' ? { outcome: 'failed', isAborted: true } : { outcome: resultKind }),
         retries: retries.length === 0 ? 0 : retries.filter((retry) => retry.at <= to).length,
         ...(attempts > 1 && { attempts }),
       });

@@ -60,10 +60,11 @@ export class AckedWrites {
 
   /** The time by which every Region had accepted a write after `from`; null if some Region has not. */
   allServedAfter(from: SimTime): SimTime | null {
-    const waiting = new Set([0, ...this.splitKeys.map((_, i) => i + 1)]);
+    const waitingRanges = new Set([0, ...this.splitKeys.map((_, i) => i + 1)]);
     return (
-      this.writes.find(({ at, region }) => at > from && waiting.delete(region) && waiting.size === 0)?.at ??
-      null
+      this.writes.find(
+        ({ at, region }) => at > from && waitingRanges.delete(region) && waitingRanges.size === 0,
+      )?.at ?? null
     );
   }
 

@@ -20,10 +20,10 @@ import { createEngine } from '../engine.ts';
 import { AckedWrites } from './acked-writes.ts';
 
 /** A failure counts as needing an operator if, at the end of the run, some Region has accepted no write for this long. */
-const STOPPED_US = 20 * US_PER_S;
+const NEEDS_OPERATOR_AFTER_US = 20 * US_PER_S;
 const SETTLED_US = 10 * US_PER_S;
-/** How long an operator's remedy may take (`STEP_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
-const STEP_US = 60 * US_PER_S;
+/** How long an operator's remedy may take (`REMEDY_TIMEOUT_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
+const REMEDY_TIMEOUT_US = 60 * US_PER_S;
 const AFTER_STEP_US = 5 * US_PER_S;
 
 /**
@@ -34,20 +34,23 @@ export function simulateLayoutFailure(
   job: LayoutJob,
   failure: LayoutFailure,
 ): Result<{ run: FailureRunResult; outcome: Outcome }> {
-  const built = createEngine(scenarioWithLoad(job, failure.from, LAYOUT_OBSERVED_UNTIL + STEP_US), {
-    history: false,
-  });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(
+    scenarioWithLoad(job, failure.from, LAYOUT_OBSERVED_UNTIL + REMEDY_TIMEOUT_US),
+    {
+      history: false,
+    },
+  );
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const writes = new AckedWrites(engine.doc);
   engine.onRecord = (record) => writes.note(record);
   engine.expectCommands(true);
   engine.advance(LAYOUT_FAILURE_AT);
   for (const action of failureActionsOf(job.layout, failure, engine.frame())) {
-    const done = engine.act(action);
+    const actionResult = engine.act(action);
     // Killing an empty zone is refused, but the zone counts as lost all the same.
-    if (!done.ok && action.do !== 'killAz')
-      return fail(`${formatAction(action)}: ${formatStatement(done.error, english)}`);
+    if (!actionResult.ok && action.do !== 'killAz')
+      return fail(`${formatAction(action)}: ${formatStatement(actionResult.error, english)}`);
   }
   engine.advance(LAYOUT_OBSERVED_UNTIL);
   const frame = engine.frame();
@@ -55,17 +58,17 @@ export function simulateLayoutFailure(
   // An operator is also needed if PD has lost its majority, even while writes succeed: cached timestamps can keep a light RawKV load going
   // for longer than the run is observed.
   const needsPerson =
-    writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
+    writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;
   const regions = regionCount(job.layout);
   const stoppedRegions =
     remedy === null
       ? regionsWithGap(outcome, regions)
-      : regions - writes.regionsServedAfter(LAYOUT_OBSERVED_UNTIL - STOPPED_US);
-  const answered = writes.count;
+      : regions - writes.regionsServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US);
+  const answeredCount = writes.count;
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
-  const worst = outcome.delivery.find(isDeliveryStuck) ?? outcome.delivery[0];
+  const worstDelivery = outcome.delivery.find(isDeliveryStuck) ?? outcome.delivery[0];
   const run: FailureRunResult = {
     is: 'failure',
     commands: engine.doc.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
@@ -81,15 +84,15 @@ export function simulateLayoutFailure(
     slowestMsBefore: writes.slowestMs(LAYOUT_FAILURE_AT / 2, LAYOUT_FAILURE_AT),
     slowestMsAfter:
       remedy === null ? writes.slowestMs(LAYOUT_OBSERVED_UNTIL - SETTLED_US, LAYOUT_OBSERVED_UNTIL) : null,
-    lostWrites: remedy === 'start-over' ? answered : lostWrites(end.outcome, frame, step),
+    lostWrites: remedy === 'start-over' ? answeredCount : lostWrites(end.outcome, frame, step),
     lostMs: end.recovery === null ? null : Math.round(end.recovery.rpoMs),
     step,
     standby:
-      worst === undefined
+      worstDelivery === undefined
         ? null
         : {
-            state: worst.state,
-            peakLagMs: Math.round(Math.max(latency.checkpointLag?.maxMs ?? 0, worst.lagMs ?? 0)),
+            state: worstDelivery.state,
+            peakLagMs: Math.round(Math.max(latency.checkpointLag?.maxMs ?? 0, worstDelivery.lagMs ?? 0)),
           },
     ...leadersIn(frame),
     curve: writes.curve(LAYOUT_OBSERVED_UNTIL),
@@ -130,18 +133,21 @@ function hasMajorities(frame: Frame): boolean {
  * members.
  */
 function hasPdMajority({ processes }: Frame): boolean {
-  const own = (kind: string) => processes.filter((each) => each.kind === kind && each.cluster === 'upstream');
-  const running = (kind: string) => own(kind).filter(({ health }) => health === 'up').length;
-  const needsEtcd = own('etcd').length > 0 && own('pd').length > 1;
-  return needsEtcd ? running('etcd') > 0 && running('pd') > 0 : 2 * running('pd') > own('pd').length;
+  const upstreamOfKind = (kind: string) =>
+    processes.filter((each) => each.kind === kind && each.cluster === 'upstream');
+  const countRunning = (kind: string) => upstreamOfKind(kind).filter(({ health }) => health === 'up').length;
+  const needsEtcd = upstreamOfKind('etcd').length > 0 && upstreamOfKind('pd').length > 1;
+  return needsEtcd
+    ? countRunning('etcd') > 0 && countRunning('pd') > 0
+    : 2 * countRunning('pd') > upstreamOfKind('pd').length;
 }
 
 /** Returns the action that carries out a remedy; null if there is none. The model cannot rebuild PD, nor switch clusters without a redo log. */
 function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | null {
   if (remedy === 'switch') return { do: 'recover', way: 'redo' };
   if (remedy !== 'remove-failed-stores') return null;
-  const failed = stores.filter(({ cluster, health }) => cluster === 'upstream' && health === 'down');
-  return { do: 'removeFailedStores', stores: failed.map(({ id }) => id).join() };
+  const failedStores = stores.filter(({ cluster, health }) => cluster === 'upstream' && health === 'down');
+  return { do: 'removeFailedStores', stores: failedStores.map(({ id }) => id).join() };
 }
 
 function playStep(engine: Engine, action: Action | null, writes: AckedWrites): FailureRunResult['step'] {
@@ -154,7 +160,7 @@ function playStep(engine: Engine, action: Action | null, writes: AckedWrites): F
   };
   while (!engine.ended && servedAt() === null) engine.advance(engine.at + US_PER_S);
   const at = servedAt();
-  engine.advance(Math.min(engine.at + AFTER_STEP_US, LAYOUT_OBSERVED_UNTIL + STEP_US));
+  engine.advance(Math.min(engine.at + AFTER_STEP_US, LAYOUT_OBSERVED_UNTIL + REMEDY_TIMEOUT_US));
   return {
     commands: [formatAction(action)],
     writesAfterMs: at === null ? null : Math.round((at - LAYOUT_OBSERVED_UNTIL) / US_PER_MS),
@@ -168,12 +174,12 @@ function lostWrites({ service }: Outcome, frame: Frame, step: FailureRunResult['
 }
 
 function leadersIn({ pd, processes, stores }: Frame): Pick<FailureRunResult, 'pdZone' | 'leaderZones'> {
-  const leads = (process: string) =>
+  const isLeader = (process: string) =>
     pd.some((row) => row.process === process && row.leader && row.cluster === 'upstream');
-  const leading = stores.filter(({ cluster, leaders }) => cluster === 'upstream' && leaders > 0);
+  const leaderStores = stores.filter(({ cluster, leaders }) => cluster === 'upstream' && leaders > 0);
   return {
-    pdZone: processes.find(({ id, health }) => health === 'up' && leads(id))?.az ?? null,
-    leaderZones: [...new Set(leading.map(({ az }) => az))],
+    pdZone: processes.find(({ id, health }) => health === 'up' && isLeader(id))?.az ?? null,
+    leaderZones: [...new Set(leaderStores.map(({ az }) => az))],
   };
 }
 
@@ -184,12 +190,13 @@ function regionsWithGap({ service: { gaps } }: Outcome, all: number): number {
 
 /** Returns the gaps in service, with overlapping gaps merged. */
 function gapsOf({ service }: Outcome): FailureRunResult['gaps'] {
-  const joined: [number, number | null][] = [];
+  const mergedIntervals: [number, number | null][] = [];
   for (const { fromMs, untilMs } of service.gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const until = untilMs === null ? null : Math.round(untilMs);
-    const last = joined.at(-1);
-    if (last === undefined || fromMs > (last[1] ?? Infinity)) joined.push([Math.round(fromMs), until]);
+    const last = mergedIntervals.at(-1);
+    if (last === undefined || fromMs > (last[1] ?? Infinity))
+      mergedIntervals.push([Math.round(fromMs), until]);
     else last[1] = last[1] === null || until === null ? null : Math.max(last[1], until);
   }
-  return joined;
+  return mergedIntervals;
 }

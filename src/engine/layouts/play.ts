@@ -28,15 +28,15 @@ export function simulateLayoutJob(job: LayoutJob): LayoutJobResult {
  * accounts.
  */
 function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
-  const built = createEngine(scenarioWithLoad(job, zone, 2 * LAYOUT_FAILURE_AT), { history: false });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(scenarioWithLoad(job, zone, 2 * LAYOUT_FAILURE_AT), { history: false });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   engine.advance(LAYOUT_FAILURE_AT);
-  const before = engine.report();
+  const reportBefore = engine.report();
   const writes = new AckedWrites(engine.doc);
   engine.onRecord = (record) => writes.note(record);
   engine.advance(2 * LAYOUT_FAILURE_AT);
-  const after = engine.report();
+  const reportAfter = engine.report();
   const cities = citiesOf(job.layout);
   const cityOf = (id: ZoneId) => cities.find(({ zones }) => zones.includes(id))?.id ?? id;
   const perWrite = (placeOf: (id: ZoneId) => string) => {
@@ -45,28 +45,28 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
         (sum, link) => (placeOf(link.from) === placeOf(link.to) ? sum : sum + link.bytes),
         0,
       );
-    return writes.count === 0 ? null : Math.round((bytes(after) - bytes(before)) / writes.count);
+    return writes.count === 0 ? null : Math.round((bytes(reportAfter) - bytes(reportBefore)) / writes.count);
   };
   const run: HealthyRunResult = {
     is: 'rest',
-    violated: after.outcome.safety.violated,
+    violated: reportAfter.outcome.safety.violated,
     writeMs: writes.medianMs(LAYOUT_FAILURE_AT, Infinity),
     crossZoneBytesPerWrite: perWrite((id) => id),
     crossCityBytesPerWrite: perWrite(cityOf),
   };
-  return ok({ run, outcome: after.outcome });
+  return ok({ run, outcome: reportAfter.outcome });
 }
 
 function playReads(job: LayoutJob): LayoutJobResult {
   const scenario = readsScenario(job);
-  const built = createEngine(scenario, { history: false });
-  if (!built.ok) return built;
-  built.value.advance(scenario.untilUs);
-  const { reads, outcome } = built.value.report();
+  const engineResult = createEngine(scenario, { history: false });
+  if (!engineResult.ok) return engineResult;
+  engineResult.value.advance(scenario.untilUs);
+  const { reads, outcome } = engineResult.value.report();
   const reader = (id: string) => reads?.find((each) => each.id === id);
   const medianMs = (id: string) => {
-    const ms = reader(id)?.latency?.p50Ms;
-    return ms === undefined ? null : Math.round(10 * ms) / 10;
+    const medianLatencyMs = reader(id)?.latency?.p50Ms;
+    return medianLatencyMs === undefined ? null : Math.round(10 * medianLatencyMs) / 10;
   };
   const cities = citiesOf(job.layout).flatMap(({ id }, i) =>
     reader(`leader-${i}`) === undefined

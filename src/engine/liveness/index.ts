@@ -116,8 +116,10 @@ function whyNotRecovered({ probes: [probe] }: PendingRecoveryCheck, run: Run): V
   if (isIdleApartFromCommands(run)) {
     const [unequal] = schedule.lost ? [] : regionsWithUnequalReplicas(world);
     if (unequal === undefined) return leakIn(run);
-    const unhealed = unhealedIn(run);
-    return unhealed === undefined ? ['replicas-differ.region', unequal] : ['not-drained.unhealed', unhealed];
+    const unhealedId = unhealedIn(run);
+    return unhealedId === undefined
+      ? ['replicas-differ.region', unequal]
+      : ['not-drained.unhealed', unhealedId];
   }
   const unhealed = unhealedIn(run);
   if (unhealed !== undefined) return ['not-drained.unhealed', unhealed];

@@ -28,18 +28,18 @@ export function regionProbes(
   mayWrite: boolean,
 ): LivenessProbe[] {
   const probe = (op: LivenessProbe['op'], key: string): LivenessProbe => ({ region: region.id, key, op });
-  const holds = (key: string): boolean => rangeContains(region, encodeRawKey(key));
+  const isInRegion = (key: string): boolean => rangeContains(region, encodeRawKey(key));
   const first = region.startKey === '' ? '' : decodeRawKey(region.startKey);
   const hasRawKeys = !isTableKey(region.startKey);
   // No workload has a key that ends in `!`.
-  const own = `${first}!`;
+  const probeKey = `${first}!`;
   if (
     mayWrite &&
     hasRawKeys &&
-    holds(own) &&
+    isInRegion(probeKey) &&
     (workload.some(writesRawKeys) || cluster.changefeeds.length === 0)
   )
-    return [probe('put', own), probe('get', own)];
+    return [probe('put', probeKey), probe('get', probeKey)];
   const account = workload
     .flatMap((spec) =>
       spec.kind === 'bank' && runsOnUpstreamCluster(spec)
@@ -48,9 +48,9 @@ export function regionProbes(
           )
         : [],
     )
-    .find(holds);
+    .find(isInRegion);
   if (mayWrite && account !== undefined) return [probe('rewrite', account)];
-  return [probe(hasRawKeys ? 'get' : 'read', first === '' ? own : first)];
+  return [probe(hasRawKeys ? 'get' : 'read', first === '' ? probeKey : first)];
 }
 
 /** Returns a read of each of `keys` in the Region. Otherwise data lost after the workload's last read would go unnoticed. */

@@ -107,10 +107,11 @@ export const ALERT_RULES: readonly AlertRule[] = [
     forS: 60,
     summary: 'tikv cdc min resolved ts no change for 1m',
     reads: (window) => {
-      const resolved = instancesWithSome('tikv_cdc_region_resolve_status', window);
-      const captured = instancesWithSome('tikv_cdc_captured_region_total', window);
+      const resolvingInstances = instancesWithSome('tikv_cdc_region_resolve_status', window);
+      const capturingInstances = instancesWithSome('tikv_cdc_captured_region_total', window);
       return over('tikv_cdc_min_resolved_ts', window, changes).filter(
-        ({ labels: { instance } }) => resolved.includes(instance) && captured.includes(instance),
+        ({ labels: { instance } }) =>
+          resolvingInstances.includes(instance) && capturingInstances.includes(instance),
       );
     },
     comparison: '<',

@@ -60,28 +60,29 @@ export class AlertEvaluator {
   }
 
   private evaluate(now: number, at: SimTime): void {
-    const since = new Map<string, number>();
+    const activeSince = new Map<string, number>();
     const rows: AlertRow[] = [];
     this.gauges = ALERT_RULES.map((rule) => {
       const { alert, expr, forS, summary, comparison, threshold } = rule;
       const readings = rule.reads(this.window);
-      let longest: { readonly value: number; readonly heldS: number } | null = null;
+      let longestHeld: { readonly value: number; readonly heldS: number } | null = null;
       for (const { labels, value } of readings) {
         if (!alertConditionHolds(rule, value)) continue;
         const series = labelsText(labels);
         const id = `${alert}${series}`;
         const begun = this.since.get(id) ?? now;
-        since.set(id, begun);
-        if (longest === null || now - begun > longest.heldS) longest = { value, heldS: now - begun };
+        activeSince.set(id, begun);
+        if (longestHeld === null || now - begun > longestHeld.heldS)
+          longestHeld = { value, heldS: now - begun };
         if (now - begun < forS) continue;
-        const known = this.rows.find((row) => row.id === id);
-        rows.push(known ?? { id, alert, expr, forS, summary, series, since: at });
+        const knownAlert = this.rows.find((row) => row.id === id);
+        rows.push(knownAlert ?? { id, alert, expr, forS, summary, series, since: at });
       }
       const values = readings.map(({ value }) => value);
-      const nearest = values.length === 0 ? null : (comparison === '<' ? Math.min : Math.max)(...values);
-      return { alert, expr, comparison, threshold, forS, value: nearest, heldS: null, ...longest };
+      const extremeValue = values.length === 0 ? null : (comparison === '<' ? Math.min : Math.max)(...values);
+      return { alert, expr, comparison, threshold, forS, value: extremeValue, heldS: null, ...longestHeld };
     });
-    this.since = since;
+    this.since = activeSince;
     this.rows = rows;
     for (const row of rows)
       if (this.fired.every(({ alert }) => alert !== row.alert)) this.fired = [...this.fired, row];

@@ -13,7 +13,7 @@ import { isStore, storeActor } from '../servers/stores.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
 
 /** The numeric code of each changefeed state (tiflow: cdc/model/changefeed.go, `ToInt`). */
-const STATUS: Readonly<Record<string, number>> = {
+const STATUS_CODES: Readonly<Record<string, number>> = {
   ...{ normal: 0, pending: 1, failed: 2, stopped: 3, finished: 4, removed: 5, warning: 6 },
 };
 
@@ -51,11 +51,11 @@ export class MetricsCollector {
 
   /** Adds the time since the last call to the current owner's total. Call at each sample. */
   sample(world: World): void {
-    const passedUs = world.now - this.sampledAt;
+    const elapsedUs = world.now - this.sampledAt;
     this.sampledAt = world.now;
     for (const process of capturesByCluster(world).flat()) {
       if (process.health !== 'up' || !captureActor(process).isOwner) continue;
-      this.owned.set(process.id, (this.owned.get(process.id) ?? 0) + passedUs);
+      this.owned.set(process.id, (this.owned.get(process.id) ?? 0) + elapsedUs);
     }
   }
 
@@ -83,10 +83,12 @@ export class MetricsCollector {
   private ofCapture(instance: ProcessId, world: World, now: Ts): Sample[] {
     const actor = captureActor(world.process(instance));
     const { capture, changefeeds } = actor.status();
-    const owned = (this.owned.get(instance) ?? 0) / US_PER_S;
-    const samples: Sample[] = [{ name: 'ticdc_owner_ownership_counter', labels: { instance }, value: owned }];
+    const ownerSeconds = (this.owned.get(instance) ?? 0) / US_PER_S;
+    const samples: Sample[] = [
+      { name: 'ticdc_owner_ownership_counter', labels: { instance }, value: ownerSeconds },
+    ];
     if (this.hasRawKeys)
-      samples.push({ name: 'tikv_cdc_owner_ownership_counter', labels: { instance }, value: owned });
+      samples.push({ name: 'tikv_cdc_owner_ownership_counter', labels: { instance }, value: ownerSeconds });
     const seriesOf = (changefeed: ChangefeedId) => {
       const sink = parseSinkUri(actor.changefeed(changefeed)?.sink ?? DEFAULT_SINK);
       const kind = sink.ok ? sink.value.kind : 'blackhole';
@@ -103,7 +105,7 @@ export class MetricsCollector {
     };
     for (const row of changefeeds ?? []) {
       const { id, checkpointTs, resolvedTs, state, spans } = row;
-      const status = STATUS[state];
+      const status = STATUS_CODES[state];
       // Skip a changefeed that is still being created, which the owner does not know yet.
       if (status === undefined) continue;
       const { add, addRaw } = seriesOf(id);
@@ -120,29 +122,29 @@ export class MetricsCollector {
         addRaw(`tikv_cdc_owner_${mark}_ts`, wallMs(ts));
         addRaw(`tikv_cdc_owner_${mark}_ts_lag`, lagS(now, ts));
       }
-      const slowest = spans.map((span) => span.checkpointTs).reduce(minTs, now);
-      if (spans.length > 0) add('ticdc_scheduler_slow_table_checkpoint_ts', wallMs(slowest));
+      const oldestCheckpointTs = spans.map((span) => span.checkpointTs).reduce(minTs, now);
+      if (spans.length > 0) add('ticdc_scheduler_slow_table_checkpoint_ts', wallMs(oldestCheckpointTs));
     }
     for (const changefeed of new Set(capture.spans.map((span) => span.changefeed))) {
       const spans = capture.spans.filter((span) => span.changefeed === changefeed);
       const { add, addRaw, type, rawType } = seriesOf(changefeed);
-      const here = { capture: instance };
+      const captureLabels = { capture: instance };
       add('ticdc_processor_num_of_tables', spans.length);
-      addRaw('tikv_cdc_processor_num_of_keyspans', spans.length, here);
+      addRaw('tikv_cdc_processor_num_of_keyspans', spans.length, captureLabels);
       // The error counters stay 0: an error that ends a processor or sink deletes its series before a scrape can read it (tiflow:
       // cdc/processor/processor.go, `Close`).
       add('ticdc_processor_exit_with_error_count', 0);
-      addRaw('tikv_cdc_processor_exit_with_error_count', 0, here);
+      addRaw('tikv_cdc_processor_exit_with_error_count', 0, captureLabels);
       add('ticdc_sink_execution_error', 0, { type });
-      addRaw('tikv_cdc_sink_execution_error', 0, { ...here, type: rawType });
+      addRaw('tikv_cdc_sink_execution_error', 0, { ...captureLabels, type: rawType });
       const rows = this.rowsSent.get(`${instance} ${changefeed}`) ?? 0;
       add('ticdc_sink_batch_row_count_sum', rows, { type });
-      addRaw('tikv_cdc_sink_txn_batch_size_sum', rows, { ...here, type: rawType });
-      for (const mark of ['checkpoint', 'resolved'] as const) {
-        const ts = spans.map((span) => span[`${mark}Ts`]).reduce(minTs);
+      addRaw('tikv_cdc_sink_txn_batch_size_sum', rows, { ...captureLabels, type: rawType });
+      for (const watermark of ['checkpoint', 'resolved'] as const) {
+        const ts = spans.map((span) => span[`${watermark}Ts`]).reduce(minTs);
         if (ts <= 1) continue;
-        addRaw(`tikv_cdc_processor_${mark}_ts`, wallMs(ts), here);
-        addRaw(`tikv_cdc_processor_${mark}_ts_lag`, lagS(now, ts), here);
+        addRaw(`tikv_cdc_processor_${watermark}_ts`, wallMs(ts), captureLabels);
+        addRaw(`tikv_cdc_processor_${watermark}_ts_lag`, lagS(now, ts), captureLabels);
       }
     }
     return samples;
@@ -151,22 +153,23 @@ export class MetricsCollector {
 
 function ofStore(instance: ProcessId, world: World): Sample[] {
   const { regions, proposed } = storeActor(world.process(instance)).status(world.now);
-  const captured = regions.filter(({ leader, subscribed }) => leader && subscribed);
-  const resolved = captured.filter(({ resolvedTs }) => resolvedTs > TS_ZERO);
+  const capturedRegions = regions.filter(({ leader, subscribed }) => leader && subscribed);
+  const resolvedRegions = capturedRegions.filter(({ resolvedTs }) => resolvedTs > TS_ZERO);
   const samples: Sample[] = [
-    { name: 'tikv_cdc_captured_region_total', labels: { instance }, value: captured.length },
+    { name: 'tikv_cdc_captured_region_total', labels: { instance }, value: capturedRegions.length },
     { name: 'raftide_before_propose_seconds_sum', labels: { instance }, value: proposed.waitedUs / US_PER_S },
     { name: 'raftide_before_propose_seconds_count', labels: { instance }, value: proposed.writes },
-    ...Object.entries({ resolved: resolved.length, unresolved: captured.length - resolved.length }).map(
-      ([status, value]): Sample => ({
-        name: 'tikv_cdc_region_resolve_status',
-        labels: { instance, status },
-        value,
-      }),
-    ),
+    ...Object.entries({
+      resolved: resolvedRegions.length,
+      unresolved: capturedRegions.length - resolvedRegions.length,
+    }).map(([status, value]): Sample => ({
+      name: 'tikv_cdc_region_resolve_status',
+      labels: { instance, status },
+      value,
+    })),
   ];
   let min: Ts | null = null;
-  for (const { resolvedTs } of resolved) if (min === null || resolvedTs < min) min = resolvedTs;
+  for (const { resolvedTs } of resolvedRegions) if (min === null || resolvedTs < min) min = resolvedTs;
   if (min !== null)
     samples.push({ name: 'tikv_cdc_min_resolved_ts', labels: { instance }, value: wallMs(min) });
   return samples;

@@ -10,7 +10,7 @@ export interface MetricFamily {
  * The metrics of TiCDC, TiKV and PD, by name (tiflow: cdc/owner/metrics.go, cdc/processor/metrics.go, cdc/sink/metrics/; tikv:
  * components/cdc/src/metrics.rs).
  */
-const COMMON = {
+const COMMON_FAMILIES = {
   pd_cluster_tso: { type: 'gauge', help: 'The time that PD has given out, ms.' },
   ticdc_owner_ownership_counter: {
     ...{ type: 'counter', seconds: true },
@@ -54,13 +54,13 @@ const COMMON = {
  * cdc/cdc/processor/metrics.go, cdc/cdc/sink/metrics.go).
  */
 export const METRIC_FAMILIES = {
-  ...COMMON,
-  tikv_cdc_owner_ownership_counter: COMMON.ticdc_owner_ownership_counter,
-  tikv_cdc_owner_status: COMMON.ticdc_owner_status,
-  tikv_cdc_owner_checkpoint_ts: COMMON.ticdc_owner_checkpoint_ts,
-  tikv_cdc_owner_checkpoint_ts_lag: COMMON.ticdc_owner_checkpoint_ts_lag,
-  tikv_cdc_owner_resolved_ts: COMMON.ticdc_owner_resolved_ts,
-  tikv_cdc_owner_resolved_ts_lag: COMMON.ticdc_owner_resolved_ts_lag,
+  ...COMMON_FAMILIES,
+  tikv_cdc_owner_ownership_counter: COMMON_FAMILIES.ticdc_owner_ownership_counter,
+  tikv_cdc_owner_status: COMMON_FAMILIES.ticdc_owner_status,
+  tikv_cdc_owner_checkpoint_ts: COMMON_FAMILIES.ticdc_owner_checkpoint_ts,
+  tikv_cdc_owner_checkpoint_ts_lag: COMMON_FAMILIES.ticdc_owner_checkpoint_ts_lag,
+  tikv_cdc_owner_resolved_ts: COMMON_FAMILIES.ticdc_owner_resolved_ts,
+  tikv_cdc_owner_resolved_ts_lag: COMMON_FAMILIES.ticdc_owner_resolved_ts_lag,
   tikv_cdc_processor_checkpoint_ts: {
     type: 'gauge',
     help: 'Checkpoint ts of the spans on this capture, ms.',
@@ -68,10 +68,10 @@ export const METRIC_FAMILIES = {
   tikv_cdc_processor_checkpoint_ts_lag: { type: 'gauge', seconds: true, help: 'Its lag in seconds.' },
   tikv_cdc_processor_resolved_ts: { type: 'gauge', help: 'Resolved ts of the spans on this capture, ms.' },
   tikv_cdc_processor_resolved_ts_lag: { type: 'gauge', seconds: true, help: 'Its lag in seconds.' },
-  tikv_cdc_processor_num_of_keyspans: COMMON.ticdc_processor_num_of_tables,
-  tikv_cdc_processor_exit_with_error_count: COMMON.ticdc_processor_exit_with_error_count,
-  tikv_cdc_sink_execution_error: COMMON.ticdc_sink_execution_error,
-  tikv_cdc_sink_txn_batch_size_sum: COMMON.ticdc_sink_batch_row_count_sum,
+  tikv_cdc_processor_num_of_keyspans: COMMON_FAMILIES.ticdc_processor_num_of_tables,
+  tikv_cdc_processor_exit_with_error_count: COMMON_FAMILIES.ticdc_processor_exit_with_error_count,
+  tikv_cdc_sink_execution_error: COMMON_FAMILIES.ticdc_sink_execution_error,
+  tikv_cdc_sink_txn_batch_size_sum: COMMON_FAMILIES.ticdc_sink_batch_row_count_sum,
   // These metrics exist only in Raftide, hence the prefix.
   raftide_before_propose_seconds_sum: {
     type: 'counter',

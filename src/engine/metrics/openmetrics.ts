@@ -29,8 +29,8 @@ function seriesOf(name: FamilyName, scrapes: readonly Scrape[], dated: boolean):
       const labels = labelsText(sample.labels);
       const values = series.get(labels) ?? [];
       series.set(labels, values);
-      const when = dated ? ` ${toUnixMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
-      values.push(`${name}${labels} ${sample.value}${when}`);
+      const timestampSuffix = dated ? ` ${toUnixMs(Math.floor(at / US_PER_MS)) / 1_000}` : '';
+      values.push(`${name}${labels} ${sample.value}${timestampSuffix}`);
     }
   return series;
 }

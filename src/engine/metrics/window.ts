@@ -49,8 +49,8 @@ export class ScrapeWindow {
   /** Returns each series' points of the last `seconds`, like PromQL's `name[60s]`. */
   last(name: FamilyName, seconds: number): readonly Series[] {
     return [...(this.series.get(name)?.values() ?? [])].flatMap(({ labels, points }) => {
-      const inside = points.filter(({ at }) => this.now - at <= seconds);
-      return inside.length === 0 ? [] : [{ labels, points: inside }];
+      const pointsInWindow = points.filter(({ at }) => this.now - at <= seconds);
+      return pointsInWindow.length === 0 ? [] : [{ labels, points: pointsInWindow }];
     });
   }
 
@@ -82,18 +82,19 @@ function rateOf(points: readonly Point[], now: number, seconds: number): number 
   let increase = last.value - first.value;
   // Handle counter resets: a restarted server counts from 0.
   points.forEach(({ value }, i) => {
-    const before = points[i - 1]?.value ?? 0;
-    if (value < before) increase += before;
+    const previousValue = points[i - 1]?.value ?? 0;
+    if (value < previousValue) increase += previousValue;
   });
-  const covered = last.at - first.at;
-  const step = covered / (points.length - 1);
+  const sampledSeconds = last.at - first.at;
+  const sampleInterval = sampledSeconds / (points.length - 1);
   let toStart = first.at - (now - seconds);
-  if (increase > 0 && first.value >= 0) toStart = Math.min(toStart, covered * (first.value / increase));
+  if (increase > 0 && first.value >= 0)
+    toStart = Math.min(toStart, sampledSeconds * (first.value / increase));
   const toEnd = now - last.at;
-  const extrapolationThreshold = step * 1.1;
-  const reach =
-    covered +
-    (toStart < extrapolationThreshold ? toStart : step / 2) +
-    (toEnd < extrapolationThreshold ? toEnd : step / 2);
-  return increase * (reach / covered / seconds);
+  const extrapolationThreshold = sampleInterval * 1.1;
+  const extrapolatedSeconds =
+    sampledSeconds +
+    (toStart < extrapolationThreshold ? toStart : sampleInterval / 2) +
+    (toEnd < extrapolationThreshold ? toEnd : sampleInterval / 2);
+  return increase * (extrapolatedSeconds / sampledSeconds / seconds);
 }

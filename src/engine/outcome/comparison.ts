@@ -74,17 +74,17 @@ export class PairedRunComparison {
     const [a, b] = this.runs;
     const from = firstDivergenceOf(a.scenario, b.scenario);
     if (from > this.until) return [];
-    const shared = from > 0 ? attachMeter(new RunMeter(a), a) : null;
+    const sharedMeter = from > 0 ? attachMeter(new RunMeter(a), a) : null;
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
     const waitsUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
     let remainingEffects: readonly Effect[] = [];
     for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || remainingEffects.length > 0); pair++) {
-      const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
+      const otherRun = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
       const differences = metricDifferencesOf(
-        yield* this.measure(a.clone(), pair, shared),
-        yield* this.measure(other, pair, shared),
+        yield* this.measure(a.clone(), pair, sharedMeter),
+        yield* this.measure(otherRun, pair, sharedMeter),
         waitsUs,
       );
       remainingEffects = pair === 0 ? differences : reproducedDifferences(remainingEffects, differences);

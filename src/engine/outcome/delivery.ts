@@ -31,7 +31,7 @@ export interface SinkTargetCheckResults {
   readonly caveats: readonly Caveat[];
 }
 
-const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
+const NO_STALL = { sinceMs: null, why: null, restarts: 0 } as const;
 
 /** Returns the state, lag and missing changes of every changefeed requested so far, and then of every materialized view. */
 export function changefeedAndViewStates(
@@ -42,12 +42,12 @@ export function changefeedAndViewStates(
   const changefeeds = [...run.schedule.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
     const lag = changefeedLagUs(run, id);
-    const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
+    const isStarting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const { wrongTables = [], overtaken } = arrival ?? {};
     // Judge the changefeed's state by the oldest change that its target lacks, because an incremental scan can move the checkpoint while
     // the target gets nothing.
-    const overtakenUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
-    const waitUs = Math.max(lag ?? 0, overtakenUs);
+    const overtakenLagUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
+    const waitUs = Math.max(lag ?? 0, overtakenLagUs);
     const cause = lag === null ? null : changefeedLagCause(id, waitUs, ctx);
     const missingCount = arrival?.lacking ?? null;
     return {
@@ -57,7 +57,7 @@ export function changefeedAndViewStates(
         ...conditionOf(run, id, waitUs, cause),
         cause,
         lagMs: inMs(lag),
-        starting,
+        starting: isStarting,
       },
       // Changes after a finished changefeed's target ts do not count as missing.
       lacking: missingCount !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : missingCount,
@@ -100,8 +100,8 @@ export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
     const ageUs = world.now - (schedule.askedAt.get(id) ?? 0);
     return typeof startTs === 'number' ? Math.max(ageUs, tsLagUs(pdTimeUs(world), startTs)) : ageUs;
   }
-  const us = tsLagUs(pdTimeUs(world), position.checkpoint);
-  return us < 0 ? world.now - position.movedAt : us;
+  const checkpointLagUs = tsLagUs(pdTimeUs(world), position.checkpoint);
+  return checkpointLagUs < 0 ? world.now - position.movedAt : checkpointLagUs;
 }
 
 /** True if a changefeed that has not ended has no checkpoint yet, or its checkpoint has not moved for clearly longer than normal. */
@@ -123,12 +123,16 @@ function conditionOf(
   id: ChangefeedId,
   waitUs: number,
   cause: Cause | null,
-): Pick<Delivery, 'state' | keyof typeof UNTROUBLED> {
+): Pick<Delivery, 'state' | keyof typeof NO_STALL> {
   const end = endOf(run, id);
-  if (end !== null) return { state: end, ...UNTROUBLED };
+  if (end !== null) return { state: end, ...NO_STALL };
   const { changefeeds, conditions } = run.watch.positions;
   const position = changefeeds.get(id);
-  const isLate = isOverdue(run, waitUs, position === undefined ? 0 : usualCheckpointPeriodUs(position));
+  const isWaitOverdue = isOverdue(
+    run,
+    waitUs,
+    position === undefined ? 0 : usualCheckpointPeriodUs(position),
+  );
   const condition = conditions.get(id);
   if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
     const { state, reason, error, since, restarts } = condition;
@@ -137,9 +141,9 @@ function conditionOf(
     if (state !== 'failed') return { state: 'stopped', ...stall, why: reason };
     return { state, ...stall, why: error === null ? reason : ['delivery.gave-up', reason, error] };
   }
-  if (cause === null || !isLate || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
-    return { state: 'following', ...UNTROUBLED };
-  return { state: 'behind', ...UNTROUBLED, why: cause.says };
+  if (cause === null || !isWaitOverdue || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
+    return { state: 'following', ...NO_STALL };
+  return { state: 'behind', ...NO_STALL, why: cause.says };
 }
 
 function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
@@ -157,7 +161,7 @@ function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
 }
 
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
-  const concerns = ({ says }: Caveat): boolean => {
+  const concernsChangefeed = ({ says }: Caveat): boolean => {
     if (says[0] === 'damage.left-behind') return target === DOWNSTREAM_CLUSTER_TARGET_ID;
     if (
       says[0] === 'damage.skipped' ||
@@ -168,7 +172,7 @@ function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly 
       return says[1] === id;
     return target !== null && isUpstreamWriteLoss(says);
   };
-  return sizeOf(caveats.filter(concerns));
+  return sizeOf(caveats.filter(concernsChangefeed));
 }
 
 /** The number of acknowledged writes that are missing from the cluster that now serves the application. */
@@ -200,18 +204,20 @@ function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): De
     id,
     kind: 'view',
     state: 'following',
-    ...{ ...UNTROUBLED, lagMs: inMs(lag), starting: ageUs === null },
+    ...{ ...NO_STALL, lagMs: inMs(lag), starting: ageUs === null },
     ...{ lacking: null, wrong: 0, lost: 0, target: null },
   };
-  const halted = (state: 'failed' | 'stopped', reason: DeliveryReason): Delivery => ({
+  const haltedDelivery = (state: 'failed' | 'stopped', reason: DeliveryReason): Delivery => ({
     ...entry,
     state,
     why: reason,
     cause: stoppedViewCause(reason, run.world.now - lag),
   });
-  if (view.isTruncated) return halted('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
-  if (endOf(run, changefeed) === 'removed') return halted('stopped', ['delivery.source-removed', changefeed]);
-  if (!view.canReadSource) return halted('stopped', ['delivery.source-unreadable', changefeed]);
+  if (view.isTruncated)
+    return haltedDelivery('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
+  if (endOf(run, changefeed) === 'removed')
+    return haltedDelivery('stopped', ['delivery.source-removed', changefeed]);
+  if (!view.canReadSource) return haltedDelivery('stopped', ['delivery.source-unreadable', changefeed]);
   const cause = viewLagCause(view, ctx);
   const isBehind = cause !== null && isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
   return isBehind ? { ...entry, state: 'behind', why: cause.says, cause } : { ...entry, cause };

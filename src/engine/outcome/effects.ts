@@ -30,27 +30,31 @@ const TWINS_SHARE = 0.8;
 
 /** Returns the metrics in which two runs differ by more than their thresholds, the most serious first. */
 export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsUs: number): Effect[] {
-  const waitsMs = (WAITS_MIN * waitsUs) / US_PER_MS;
-  const service = [
-    ...differing('withoutService', a.withoutServiceMs, b.withoutServiceMs, waitsMs, SERVICE_SHARE),
+  const waitThresholdMs = (WAITS_MIN * waitsUs) / US_PER_MS;
+  const serviceEffects = [
+    ...differing('withoutService', a.withoutServiceMs, b.withoutServiceMs, waitThresholdMs, SERVICE_SHARE),
     ...differing('failedWrites', a.failedWrites, b.failedWrites, 0, SERVICE_SHARE),
   ];
   const differsInSlowWrites =
-    (service.length === 0 || [a, b].some(isAlwaysSlow)) &&
-    differ(a.waitingMs, b.waitingMs, waitsMs, SERVICE_SHARE);
-  const differsInService = service.length > 0 || differsInSlowWrites;
+    (serviceEffects.length === 0 || [a, b].some(isAlwaysSlow)) &&
+    differ(a.waitingMs, b.waitingMs, waitThresholdMs, SERVICE_SHARE);
+  const differsInService = serviceEffects.length > 0 || differsInSlowWrites;
   const readers = readClientDifferences(a.readers, b.readers);
-  const found = [
-    ...service,
+  const foundEffects = [
+    ...serviceEffects,
     ...readers.lacks,
     ...restartDifferences(a, b),
     ...lagDifferences(a, b),
-    ...latencyDifferences(a, b, differsInSlowWrites, service.length > 0),
+    ...latencyDifferences(a, b, differsInSlowWrites, serviceEffects.length > 0),
   ];
   // Do not compare traffic if the runs differ in availability: heartbeats continue while writes wait, so an outage would look like more
   // bytes per write. A change in the read clients' traffic is reported separately.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
-  return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
+  return [
+    ...foundEffects,
+    ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)),
+    ...readers.costs,
+  ];
 }
 
 /**
@@ -74,13 +78,13 @@ function differing(
 function lagDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.lags
     .flatMap((own): Effect | [] => {
-      const other = a.lags.find(({ id }) => id === own.id) ?? own;
-      if (!differ(other.worstUs, own.worstUs, LAG_DIFFERENCE_MIN_US, 0)) return [];
-      const isAfterStart = own.isAfterStart ?? other.isAfterStart;
+      const otherLag = a.lags.find(({ id }) => id === own.id) ?? own;
+      if (!differ(otherLag.worstUs, own.worstUs, LAG_DIFFERENCE_MIN_US, 0)) return [];
+      const isAfterStart = own.isAfterStart ?? otherLag.isAfterStart;
       return {
         figure: 'lag',
         subject: own.id,
-        a: other.worstUs / US_PER_MS,
+        a: otherLag.worstUs / US_PER_MS,
         b: own.worstUs / US_PER_MS,
         ...(isAfterStart && { isAfterStart }),
       };
@@ -98,18 +102,21 @@ function latencyDifferences(
   differsInSlowWrites: boolean,
   differsInOutage: boolean,
 ): Effect[] {
-  const of = (mean: 'meanWriteMs' | 'quickWriteMs', failuresMax: number) =>
+  const latencyEffectsOf = (mean: 'meanWriteMs' | 'quickWriteMs', failuresMax: number) =>
     differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE).filter(
       (effect) => Math.sign(effect.b - effect.a) * (a.failedWrites - b.failedWrites) <= failuresMax,
     );
-  const ofAll = of('meanWriteMs', 0);
-  const usual = of('quickWriteMs', FEW_FAILURES_SHARE * Math.min(a.writes, b.writes));
+  const ofAll = latencyEffectsOf('meanWriteMs', 0);
+  const quickWriteEffects = latencyEffectsOf(
+    'quickWriteMs',
+    FEW_FAILURES_SHARE * Math.min(a.writes, b.writes),
+  );
   // An unfair queue serves a few writes sooner and the rest much later. Unless an outage explains the slow ones, they count.
   const isReversed =
-    !differsInOutage && ofAll.some((all) => usual.some((few) => few.b > few.a !== all.b > all.a));
+    !differsInOutage && ofAll.some((all) => quickWriteEffects.some((few) => few.b > few.a !== all.b > all.a));
   if (ofAll.length > 0 && (differsInSlowWrites || isReversed)) return ofAll;
   const leavesOut = a.waitedWrites + b.waitedWrites > 0;
-  return usual.map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
+  return quickWriteEffects.map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
 /**
@@ -128,8 +135,8 @@ export function withFailedWritesDifference(
 
 function restartDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.restarts.flatMap(({ id, views }): Effect[] => {
-    const other = a.restarts.find((each) => each.id === id)?.views ?? views;
-    return other === views ? [] : [{ figure: 'viewsRestarted', subject: id, a: other, b: views }];
+    const otherViews = a.restarts.find((each) => each.id === id)?.views ?? views;
+    return otherViews === views ? [] : [{ figure: 'viewsRestarted', subject: id, a: otherViews, b: views }];
   });
 }
 
@@ -165,9 +172,14 @@ export function reproducedDifferences(differences: readonly Effect[], others: re
  */
 export function latencyShiftOf(subject: string, twins: readonly WriteLatencyInBothRuns[]): Effect[] {
   const [a, b] = meansOf(twins);
-  const agrees = (without: number, withIt: number) => Math.sign(withIt - without) === Math.sign(b - a);
-  const agreeing = twins.filter(({ withUs, withoutUs }) => agrees(withoutUs, withUs)).length;
-  if (twins.length < TWINS_MIN || Math.abs(b - a) < LATENCY_MIN_US || agreeing < TWINS_SHARE * twins.length)
+  const hasSameDirection = (without: number, withIt: number) =>
+    Math.sign(withIt - without) === Math.sign(b - a);
+  const agreeingCount = twins.filter(({ withUs, withoutUs }) => hasSameDirection(withoutUs, withUs)).length;
+  if (
+    twins.length < TWINS_MIN ||
+    Math.abs(b - a) < LATENCY_MIN_US ||
+    agreeingCount < TWINS_SHARE * twins.length
+  )
     return [];
   return [{ figure: 'latency', subject, a: a / US_PER_MS, b: b / US_PER_MS }];
 }
@@ -189,12 +201,12 @@ export function checkResultDifferences(a: CheckTotals, b: CheckTotals): Effect[]
   const violationsIn = ({ checks }: CheckTotals, check: string) =>
     checks.find(({ id }) => id === check)?.violations ?? 0;
   const ids = new Set([...a.checks, ...b.checks].map(({ id }) => id));
-  const all = [...ids].map((id): Effect => ({
+  const allEffects = [...ids].map((id): Effect => ({
     figure: 'violation',
     subject: id,
     a: violationsIn(a, id),
     b: violationsIn(b, id),
   }));
-  all.push({ figure: 'lost', subject: null, a: a.lost, b: b.lost });
-  return all.filter((effect) => effect.a !== effect.b);
+  allEffects.push({ figure: 'lost', subject: null, a: a.lost, b: b.lost });
+  return allEffects.filter((effect) => effect.a !== effect.b);
 }

@@ -65,9 +65,9 @@ export class ServiceGapLog {
 
   /** Returns the ended gaps in service together with the `open` ones, sorted by their starts. */
   list(open: readonly UnavailabilityInterval[], now: SimTime): Gap[] {
-    const all = this.closed.slice();
-    for (const gap of open) mergeInto(all, gap, now);
-    return all.sort((a, b) => a.from - b.from).map(gapOf);
+    const allGaps = this.closed.slice();
+    for (const gap of open) mergeInto(allGaps, gap, now);
+    return allGaps.sort((a, b) => a.from - b.from).map(gapOf);
   }
 
   clone(): ServiceGapLog {
@@ -81,24 +81,26 @@ export class ServiceGapLog {
 
 /** Adds `gap`, which must end last, and merges into it the similar gaps that overlap it. */
 function mergeInto(gaps: UnavailabilityInterval[], gap: UnavailabilityInterval, now: SimTime): void {
-  let merged = gap;
+  let mergedGap = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
-    const other = gaps[i] as UnavailabilityInterval;
-    if ((other.until ?? Infinity) < merged.from) break;
-    if (!areAlike(other, merged)) continue;
+    const otherGap = gaps[i] as UnavailabilityInterval;
+    if ((otherGap.until ?? Infinity) < mergedGap.from) break;
+    if (!areAlike(otherGap, mergedGap)) continue;
     gaps.splice(i, 1);
-    const { startKey, endKey } = coveringRange(other, merged);
-    merged = {
-      ...merged,
+    const { startKey, endKey } = coveringRange(otherGap, mergedGap);
+    mergedGap = {
+      ...mergedGap,
       startKey,
       endKey,
-      regions: [...new Set([...other.regions, ...merged.regions])].sort((a, b) => a - b),
-      from: Math.min(other.from, merged.from),
+      regions: [...new Set([...otherGap.regions, ...mergedGap.regions])].sort((a, b) => a - b),
+      from: Math.min(otherGap.from, mergedGap.from),
       cause:
-        other.cause === 'wait' ? gapCauseOf(other.from, other.until ?? now, now, merged.cause) : merged.cause,
+        otherGap.cause === 'wait'
+          ? gapCauseOf(otherGap.from, otherGap.until ?? now, now, mergedGap.cause)
+          : mergedGap.cause,
     };
   }
-  gaps.push(merged);
+  gaps.push(mergedGap);
 }
 
 /**

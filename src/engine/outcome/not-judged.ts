@@ -6,7 +6,7 @@ import type { CheckResults } from '../analysis/check-results.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 
-const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
+const RECOVERY_ACTIONS: readonly string[] = ['recover', 'switchover', 'restore'];
 
 export const NOT_IDLE_CAVEAT = ofRun('rest', ['unjudged.rest']);
 
@@ -17,11 +17,11 @@ export const NOT_IDLE_CAVEAT = ofRun('rest', ['unjudged.rest']);
 export function caveatsOf(run: Run, checkResults: CheckResults, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
   // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.
-  const stuck = hasEnded
+  const stuckDeliveries = hasEnded
     ? delivery.filter((each) => each.kind === 'changefeed' && isDeliveryStuck(each))
     : [];
   const ofChecks = checkResults.caveats.filter(
-    ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
+    ({ unfinishedBy }) => unfinishedBy === undefined || stuckDeliveries.some(({ id }) => id === unfinishedBy),
   );
   const isIdle = run.world.now === 0 || checkResults.checks.every(({ evaluations }) => evaluations === 0);
   return [
@@ -29,7 +29,7 @@ export function caveatsOf(run: Run, checkResults: CheckResults, delivery: readon
     ...unfinishedRecovery(run, checkResults),
     ...(isIdle ? [ofRun('idle', ['unjudged.idle'])] : []),
     ...ofChecks,
-    ...stuck.flatMap(uncompared),
+    ...stuckDeliveries.flatMap(uncompared),
     ...(run.state === 'ended' && hasYetToDrain(run) ? [NOT_IDLE_CAVEAT] : []),
   ];
 }
@@ -67,10 +67,10 @@ function whyNotRecovered(
 ): CaveatStatement | null {
   const isAtWork = isRecovering(schedule.failover, world);
   if (checkResults.gaveUp !== null && !isAtWork) return ['unjudged.gave-up', checkResults.gaveUp];
-  const refused = schedule.refusals.findLast(({ action }) => RECOVERIES.includes(action.do));
+  const refusedRecovery = schedule.refusals.findLast(({ action }) => RECOVERY_ACTIONS.includes(action.do));
   const hasRecovered = (checkResults.recovery?.rtoMs ?? null) !== null;
-  if (refused !== undefined && !hasRecovered && !isAtWork)
-    return ['unjudged.refused', refused.action.do, refused.reason];
+  if (refusedRecovery !== undefined && !hasRecovered && !isAtWork)
+    return ['unjudged.refused', refusedRecovery.action.do, refusedRecovery.reason];
   if (state === 'running' || state === 'violated') return null;
   if (isAtWork) return ['unjudged.recovering'];
   if (checkResults.isRecoveringUnsafely) return ['unjudged.unsafe-recovery'];

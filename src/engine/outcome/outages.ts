@@ -38,7 +38,7 @@ interface Stop {
  * How many times per election timeout the Regions are checked while all is well. While a Region has no leader, they are checked at every
  * sample.
  */
-const LOOKS = 5;
+const CHECKS_PER_ELECTION = 5;
 const OUTAGES_MAX = 2_000;
 /** If more Regions than this stop and recover together, they are reported as one gap in service even if other Regions lie between them. */
 const APART_MAX = 8;
@@ -64,15 +64,15 @@ export class RegionOutageTracker {
   sample(world: World): readonly UnavailabilityInterval[] {
     const { now } = world;
     if (now < this.nextLookAt) return [];
-    const before = this.stops;
+    const previousStops = this.stops;
     const stops = this.look(world);
     const isUrgent = [...stops.values()].some(({ hasLeader }) => !hasLeader);
-    this.nextLookAt = isUrgent ? now : now + Math.floor(this.electionUs / LOOKS);
-    if (stops.size + before.size === 0) return [];
+    this.nextLookAt = isUrgent ? now : now + Math.floor(this.electionUs / CHECKS_PER_ELECTION);
+    if (stops.size + previousStops.size === 0) return [];
     this.stops = stops;
     this.gaps = gapsOf([...stops.values()]);
-    this.noteOutages(before, now);
-    return gapsOf([...before.values()].filter(({ region }) => !stops.has(region.id)));
+    this.noteOutages(previousStops, now);
+    return gapsOf([...previousStops.values()].filter(({ region }) => !stops.has(region.id)));
   }
 
   /** Closes all open gaps and returns them. Call when the upstream Regions are no longer used. */
@@ -88,10 +88,10 @@ export class RegionOutageTracker {
   }
 
   private look(world: World): Map<RegionId, Stop> {
-    const working = this.working(world);
+    const workingRegions = this.working(world);
     const stops = new Map<RegionId, Stop>();
     let isCurrent: ((region: Region) => boolean) | undefined;
-    for (const region of regionsOf(world, working).values()) {
+    for (const region of regionsOf(world, workingRegions).values()) {
       const hasLeader = this.applied.get(region.id) !== undefined;
       const knownStop = this.stops.get(region.id);
       // Verify that a Region which was unavailable at the last check still exists: it can recover and be merged away between two checks.
@@ -106,39 +106,40 @@ export class RegionOutageTracker {
 
   /** The Regions that have a running majority, and whose leader has applied its whole log, or more than at the last check. */
   private working(world: World): IdArray<true> {
-    const working = new IdArray<true>();
-    const before = this.applied;
+    const workingRegions = new IdArray<true>();
+    const previousApplied = this.applied;
     this.applied = new IdArray();
     for (const { store, isUp } of upstreamStores(world)) {
       if (!isUp) continue;
       for (const { isLeader, region, appliedIndex, raft } of store.replicas()) {
         if (!isLeader) continue;
         this.applied.set(region.id, Math.max(appliedIndex, this.applied.get(region.id) ?? 0));
-        if (appliedIndex > (before.get(region.id) ?? 0) || appliedIndex === raft.lastIndex)
-          working.set(region.id, true);
+        if (appliedIndex > (previousApplied.get(region.id) ?? 0) || appliedIndex === raft.lastIndex)
+          workingRegions.set(region.id, true);
       }
     }
     // A leader that has just lost its majority still looks healthy, so check the majorities if any store is not up.
-    if (upstreamStores(world).every(({ isUp }) => isUp)) return working;
-    const checked = new IdArray<true>();
+    if (upstreamStores(world).every(({ isUp }) => isUp)) return workingRegions;
+    const checkedRegions = new IdArray<true>();
     for (const region of regionsOf(world).values())
-      if (working.get(region.id) === true && hasQuorum(region, (peer) => runs(peer, world)))
-        checked.set(region.id, true);
-    return checked;
+      if (workingRegions.get(region.id) === true && hasQuorum(region, (peer) => runs(peer, world)))
+        checkedRegions.set(region.id, true);
+    return checkedRegions;
   }
 
   private stopOf(region: Region, hasLeader: boolean, known: Stop | undefined, world: World): Stop {
     const { now } = world;
     const { electionUs } = this;
     const hasMajority = hasQuorum(region, (peer) => runs(peer, world));
-    const isAble = hasLeader && hasMajority;
-    const since = known === undefined || (known.isDoubtful && !isAble) ? now : known.since;
-    const isWhole = region.peers.filter(isVoter).every((peer) => runs(peer, world));
+    const canServe = hasLeader && hasMajority;
+    const since = known === undefined || (known.isDoubtful && !canServe) ? now : known.since;
+    const areAllVotersUp = region.peers.filter(isVoter).every((peer) => runs(peer, world));
     // Followers notice a dead leader within two election timeouts.
-    const isOutage = known?.isOutage === true || now - since >= (isWhole ? electionUs : 2 * electionUs);
-    const stop = { region, since, hasLeader, isOutage, isDoubtful: known === undefined && isAble };
+    const isOutage =
+      known?.isOutage === true || now - since >= (areAllVotersUp ? electionUs : 2 * electionUs);
+    const stop = { region, since, hasLeader, isOutage, isDoubtful: known === undefined && canServe };
     if (!hasMajority) return { ...stop, cause: 'no-majority' };
-    const isFirstElection = isWhole && now <= electionUs;
+    const isFirstElection = areAllVotersUp && now <= electionUs;
     const isLeaderless = !hasLeader && known?.hasLeader === false && !isFirstElection;
     const isCertain = isLeaderless || isOutage || (known?.cause ?? null) !== null;
     return { ...stop, cause: isCertain ? 'no-leader' : null };
@@ -148,14 +149,14 @@ export class RegionOutageTracker {
     const isOver = ({ region, until }: Outage) => until === null && !this.stops.has(region);
     if (this.all.some(isOver))
       this.all = this.all.map((each) => (isOver(each) ? { ...each, until: now } : each));
-    const pending = [...this.stops.values()]
+    const pendingOutages = [...this.stops.values()]
       .filter(({ region, isOutage }) => isOutage && before.get(region.id)?.isOutage !== true)
       .slice(0, OUTAGES_MAX - this.all.length)
       .map(({ region, since, cause }) => ({
         ...{ region: region.id, since, until: null },
         ...{ hasMajority: cause !== 'no-majority', noticedAt: now },
       }));
-    if (pending.length > 0) this.all = [...this.all, ...pending];
+    if (pendingOutages.length > 0) this.all = [...this.all, ...pendingOutages];
   }
 }
 
@@ -191,6 +192,6 @@ function gapsOf(stops: readonly Stop[]): UnavailabilityInterval[] {
 }
 
 function joined(gaps: readonly UnavailabilityInterval[]): UnavailabilityInterval {
-  const hull = gaps.reduce((all, gap) => ({ ...all, ...coveringRange(all, gap) }));
-  return { ...hull, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
+  const coveringGap = gaps.reduce((all, gap) => ({ ...all, ...coveringRange(all, gap) }));
+  return { ...coveringGap, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
 }

@@ -18,7 +18,7 @@ import { changefeedAndViewStates, lostChangeCount, lostWriteCount } from './deli
 import { caveatsOf } from './not-judged.ts';
 
 /** An operator's request that takes longer than this is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
-const LATE_US = 2 * US_PER_S;
+const OVERDUE_AFTER_US = 2 * US_PER_S;
 const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 
 /** Returns how a run has gone so far, with the full caveats. Both the frame and the report use this function. */
@@ -29,9 +29,9 @@ export function outcomeOf(
 ): { outcome: Outcome; caveats: readonly Caveat[] } {
   const delivery = changefeedAndViewStates(run, checkResults, ctx);
   const caveats = caveatsOf(run, checkResults, delivery);
-  const violated = checkResults.checks.filter(({ violations }) => violations > 0);
+  const violatedChecks = checkResults.checks.filter(({ violations }) => violations > 0);
   const evaluatedChecks = checkResults.checks.filter(({ evaluations }) => evaluations > 0);
-  const excused = evaluatedChecks
+  const excusedChecks = evaluatedChecks
     .filter(
       ({ id, violations }) =>
         violations === 0 && caveats.some(({ kind, check }) => kind === 'damage' && check === id),
@@ -43,9 +43,9 @@ export function outcomeOf(
     atMs: run.world.now / US_PER_MS,
     safety: {
       judged: evaluatedChecks.length,
-      violated: violated.map(({ id }) => id),
-      noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
-      ...(excused.length > 0 && { excused }),
+      violated: violatedChecks.map(({ id }) => id),
+      noticed: violatedChecks.filter(({ noticeable }) => noticeable).map(({ id }) => id),
+      ...(excusedChecks.length > 0 && { excused: excusedChecks }),
     },
     service: { ...service, gaps, waits: writeWaitCauses(ctx), lost: lostWriteCount(caveats) },
     ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, ctx) }),
@@ -80,13 +80,14 @@ function notCarriedOut(
           : null;
       // A transfer of leadership copies nothing, so it has no reason to take long.
       const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
-      const isLate =
-        blocksAllProgress(obstacle) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+      const isOrderOverdue =
+        blocksAllProgress(obstacle) ||
+        (ageUs > OVERDUE_AFTER_US && (isTransfer || !AT_WORK.includes(each.why[0])));
       const hasCause =
         each.state === 'waiting'
-          ? isLate && (obstacle !== null || !isTransfer)
-          : blocksAllProgress(obstacle) && (obstacle?.since ?? Infinity) <= at + LATE_US;
-      if (each.state === 'waiting' && state === 'running' && !isLate) return [];
+          ? isOrderOverdue && (obstacle !== null || !isTransfer)
+          : blocksAllProgress(obstacle) && (obstacle?.since ?? Infinity) <= at + OVERDUE_AFTER_US;
+      if (each.state === 'waiting' && state === 'running' && !isOrderOverdue) return [];
       return {
         ...each,
         atMs: at / US_PER_MS,

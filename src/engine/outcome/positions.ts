@@ -64,29 +64,32 @@ export class ChangefeedPositions {
     { changefeed, checkpoint, resolved }: EventOf<'changefeed.checkpoint'>,
     at: SimTime,
   ): void {
-    const known = this.changefeeds.get(changefeed);
-    if (known?.checkpoint === checkpoint) {
-      this.changefeeds.set(changefeed, { ...known, resolved });
+    const knownPosition = this.changefeeds.get(changefeed);
+    if (knownPosition?.checkpoint === checkpoint) {
+      this.changefeeds.set(changefeed, { ...knownPosition, resolved });
       return;
     }
-    const stoodUs =
-      known === undefined ? ([0, 0] as const) : ([at - known.movedAt, known.stoodUs[0]] as const);
-    this.changefeeds.set(changefeed, { checkpoint, resolved, movedAt: at, stoodUs });
+    const standstillsUs =
+      knownPosition === undefined
+        ? ([0, 0] as const)
+        : ([at - knownPosition.movedAt, knownPosition.stoodUs[0]] as const);
+    this.changefeeds.set(changefeed, { checkpoint, resolved, movedAt: at, stoodUs: standstillsUs });
   }
 
   private onState({ changefeed, state, reason }: EventOf<'changefeed.state-changed'>, at: SimTime): void {
     if (state === 'removed') this.changefeeds.delete(changefeed);
-    const known = this.conditions.get(changefeed);
-    const before = known !== undefined && isChangefeedErrorState(known.state) ? known : null;
+    const knownState = this.conditions.get(changefeed);
+    const previousError =
+      knownState !== undefined && isChangefeedErrorState(knownState.state) ? knownState : null;
     const isStartOver = reason[0] === 'feed.starts-over';
     const goesOn = isChangefeedErrorState(state) || state === 'failed';
-    const error = isChangefeedErrorState(state) && !isStartOver ? reason : (before?.error ?? null);
+    const error = isChangefeedErrorState(state) && !isStartOver ? reason : (previousError?.error ?? null);
     this.conditions.set(changefeed, {
       state,
       reason,
-      since: isChangefeedErrorState(state) ? (before?.since ?? at) : at,
+      since: isChangefeedErrorState(state) ? (previousError?.since ?? at) : at,
       error: goesOn ? error : null,
-      restarts: goesOn ? (before?.restarts ?? 0) + (isStartOver ? 1 : 0) : 0,
+      restarts: goesOn ? (previousError?.restarts ?? 0) + (isStartOver ? 1 : 0) : 0,
     });
   }
 }

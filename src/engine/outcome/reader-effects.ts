@@ -32,26 +32,26 @@ export function readClientDifferences(
   b: readonly ReadClientFigures[] = [],
 ): { readonly lacks: Effect[]; readonly costs: Effect[] } {
   const pairs = b.flatMap((y) => a.filter(({ id }) => id === y.id).map((x) => [x, y] as const));
-  const apart = ([x, y]: (typeof pairs)[number]) => Math.abs(y.worstGapUs - x.worstGapUs);
-  const lacks: Effect[] = [];
-  const costs: Effect[] = [];
-  for (const [x, y] of pairs.sort((one, next) => apart(next) - apart(one))) {
+  const gapDifference = ([x, y]: (typeof pairs)[number]) => Math.abs(y.worstGapUs - x.worstGapUs);
+  const serviceEffects: Effect[] = [];
+  const costEffects: Effect[] = [];
+  for (const [x, y] of pairs.sort((one, next) => gapDifference(next) - gapDifference(one))) {
     const lack = lacksOf(x, y);
-    lacks.push(...lack);
+    serviceEffects.push(...lack);
     // Skip the latency and bytes of a read client that misses answers: its few answers must not make it look fast or cheap.
-    if (lack.length === 0) costs.push(...costsOf(x, y));
+    if (lack.length === 0) costEffects.push(...costsOf(x, y));
   }
-  return { lacks, costs };
+  return { lacks: serviceEffects, costs: costEffects };
 }
 
 function lacksOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const subject = a.id;
-  const found: Effect[] = [];
+  const effects: Effect[] = [];
   if (differ(a.worstGapUs, b.worstGapUs, GAP_MIN_US, 0))
-    found.push({ figure: 'readGap', subject, a: a.worstGapUs / US_PER_MS, b: b.worstGapUs / US_PER_MS });
+    effects.push({ figure: 'readGap', subject, a: a.worstGapUs / US_PER_MS, b: b.worstGapUs / US_PER_MS });
   if (differ(a.failed, b.failed, 0, COUNT_SHARE))
-    found.push({ figure: 'failedReads', subject, a: a.failed, b: b.failed });
-  return found.length > 0 ? found : missedOf(a, b);
+    effects.push({ figure: 'failedReads', subject, a: a.failed, b: b.failed });
+  return effects.length > 0 ? effects : missedOf(a, b);
 }
 
 /**
@@ -60,10 +60,10 @@ function lacksOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
  */
 function missedOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];
-  const missed = more.answered - fewer.answered;
+  const missedReads = more.answered - fewer.answered;
   const isSlower = (fewer.latencyUs ?? 0) > 2 * (more.latencyUs ?? Infinity);
   const hasStopped = fewer.hasStopped || (!isSlower && more.answered > MISSED_FACTOR * fewer.answered);
-  if (!hasStopped || missed <= MISSED_MIN) return [];
+  if (!hasStopped || missedReads <= MISSED_MIN) return [];
   return [
     { figure: 'missedReads', subject: a.id, a: more.answered - a.answered, b: more.answered - b.answered },
   ];
@@ -71,20 +71,20 @@ function missedOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
 
 function costsOf(a: ReadClientFigures, b: ReadClientFigures): Effect[] {
   const subject = a.id;
-  const found: Effect[] = [];
+  const effects: Effect[] = [];
   if (
     a.latencyUs !== null &&
     b.latencyUs !== null &&
     differ(a.latencyUs, b.latencyUs, LATENCY_MIN_US, LATENCY_SHARE)
   )
-    found.push({ figure: 'readLatency', subject, a: a.latencyUs / US_PER_MS, b: b.latencyUs / US_PER_MS });
+    effects.push({ figure: 'readLatency', subject, a: a.latencyUs / US_PER_MS, b: b.latencyUs / US_PER_MS });
   if (
     a.bytesPerRead !== null &&
     b.bytesPerRead !== null &&
     differ(a.bytesPerRead, b.bytesPerRead, BYTES_MIN, COUNT_SHARE)
   )
-    found.push({ figure: 'readBytes', subject, a: a.bytesPerRead, b: b.bytesPerRead });
-  return found;
+    effects.push({ figure: 'readBytes', subject, a: a.bytesPerRead, b: b.bytesPerRead });
+  return effects;
 }
 
 function differ(a: number, b: number, least: number, share: number): boolean {

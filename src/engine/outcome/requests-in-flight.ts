@@ -7,7 +7,7 @@ import { STORAGE_LANE, termsOfWritesAfter } from '../../systems/tikv/index.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 
-const WRITES: readonly string[] = [
+const WRITE_KINDS: readonly string[] = [
   'raw.write',
   'raw.cas',
   'kv.prewrite',
@@ -25,14 +25,14 @@ export function hasRequestsInFlight(world: World, waitsUs: number): boolean {
   if (clients.some((client) => client.health !== 'down' && clientActor(client).totals().inFlight > 0))
     return true;
 
-  const running = [...world.allProcesses()].filter(({ health }) => health !== 'down');
-  const items = [...world.flights(), ...world.backlogs(), ...running.flatMap(({ held }) => held)];
+  const runningProcesses = [...world.allProcesses()].filter(({ health }) => health !== 'down');
+  const items = [...world.flights(), ...world.backlogs(), ...runningProcesses.flatMap(({ held }) => held)];
   if (items.some((item) => isWriteOnLink(item, world, waitsUs))) return true;
 
   // Skip clusters without clients: only changefeeds write to them, and the checkpoints show when those writes are done.
   const clusters = new Set<ClusterName>(clients.map(({ cluster }) => cluster));
   return [...clusters].some((cluster) => {
-    const stores = running.filter((process) => isStore(process) && process.cluster === cluster);
+    const stores = runningProcesses.filter((process) => isStore(process) && process.cluster === cluster);
     return (
       stores.some(holdsWrite) ||
       hasUnappliedWrite(stores.flatMap((store) => [...storeActor(store).replicas()]))
@@ -42,7 +42,8 @@ export function hasRequestsInFlight(world: World, waitsUs: number): boolean {
 
 /** True for a write that is in transit. Sinks write syncpoints forever, so a sink's write counts only when it is late. */
 function isWriteOnLink(item: EventQueueItem, world: World, waitsUs: number): boolean {
-  if (item.type !== 'deliver' || item.outcome === 'lost' || !WRITES.includes(item.message.kind)) return false;
+  if (item.type !== 'deliver' || item.outcome === 'lost' || !WRITE_KINDS.includes(item.message.kind))
+    return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
 }
 
@@ -55,12 +56,12 @@ function holdsWrite(store: Process): boolean {
  * committed.
  */
 function hasUnappliedWrite(replicas: readonly Replica[]): boolean {
-  const furthest = new Map<RegionId, Replica>();
+  const furthestReplicas = new Map<RegionId, Replica>();
   for (const replica of replicas)
-    if (replica.appliedIndex >= (furthest.get(replica.region.id)?.appliedIndex ?? 0))
-      furthest.set(replica.region.id, replica);
+    if (replica.appliedIndex >= (furthestReplicas.get(replica.region.id)?.appliedIndex ?? 0))
+      furthestReplicas.set(replica.region.id, replica);
   return replicas.some((replica) => {
-    const { appliedIndex, raft } = furthest.get(replica.region.id) ?? replica;
+    const { appliedIndex, raft } = furthestReplicas.get(replica.region.id) ?? replica;
     return termsOfWritesAfter(replica, appliedIndex).some((term) => term >= raft.termAt(appliedIndex));
   });
 }

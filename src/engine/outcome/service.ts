@@ -63,12 +63,12 @@ interface OpenWrite {
 const WATCHED_MAX = 16;
 
 /**
- * How long a write may wait before it counts as time without service rather than as merely slow. That is about `SLOW_US` if no server has
- * rejected it, and a lock's lifetime (`LOCKED_US`) if it waits for a lock. Both are capped at the election timeout, and are at least the
+ * How long a write may wait before it counts as time without service rather than as merely slow. That is about `SLOW_THRESHOLD_US` if no server has
+ * rejected it, and a lock's lifetime (`LOCK_WAIT_LIMIT_US`) if it waits for a lock. Both are capped at the election timeout, and are at least the
  * slow-write threshold.
  */
-const SLOW_US = US_PER_S;
-const LOCKED_US = 3 * US_PER_S;
+const SLOW_THRESHOLD_US = US_PER_S;
+const LOCK_WAIT_LIMIT_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
 
 /** Counts every attempt to write, and the periods in which they had no service. */
@@ -125,7 +125,7 @@ export class WriteAvailabilityMeter {
     }
     if (event.is === 'write-advanced') {
       const age = world.now - (this.open.get(event.request)?.at ?? world.now);
-      this.setGrace(event.request, SLOW_US, world.now, age);
+      this.setGrace(event.request, SLOW_THRESHOLD_US, world.now, age);
       return;
     }
     if (!this.counts(world.process(event.client))) return;
@@ -151,7 +151,7 @@ export class WriteAvailabilityMeter {
         return;
       case 'txn.blocked':
       case 'txn.waits':
-        this.setGrace(event.request, LOCKED_US, world.now);
+        this.setGrace(event.request, LOCK_WAIT_LIMIT_US, world.now);
         this.onLocked(event.request, event.key, world.now);
         return;
       case 'process.crashed':
@@ -217,8 +217,8 @@ export class WriteAvailabilityMeter {
 
   /** How long the oldest write has waited; null unless that is longer than the network distances explain. */
   oldestWaitingUs(now: SimTime): number | null {
-    const us = this.oldestAgeUs(now) ?? 0;
-    return us > this.thresholds.waitsUs ? us : null;
+    const ageUs = this.oldestAgeUs(now) ?? 0;
+    return ageUs > this.thresholds.waitsUs ? ageUs : null;
   }
 
   /** How long each open write has waited since its first attempt. */
@@ -243,16 +243,16 @@ export class WriteAvailabilityMeter {
     const { now } = world;
     const { answered, slow, failed, failedReads } = this;
     const ages = [...this.open.values()].map(({ at }) => now - at);
-    const oldestUs = this.oldestAgeUs(now);
-    const slowestUs = maxIgnoringNulls([this.slowestUs, oldestUs]);
+    const oldestWriteAgeUs = this.oldestAgeUs(now);
+    const slowestUs = maxIgnoringNulls([this.slowestUs, oldestWriteAgeUs]);
     const latency = this.ended.clone();
-    for (const us of ages) latency.add(us);
-    const unserved = [...this.open.values()].filter(({ at, graceUs }) => now - at > graceUs);
-    const open = [
+    for (const ageUs of ages) latency.add(ageUs);
+    const unservedWrites = [...this.open.values()].filter(({ at, graceUs }) => now - at > graceUs);
+    const openGaps = [
       ...this.standstills.values(),
       ...this.outages.gaps,
       ...this.refusals,
-      ...unserved.map((write) => gapOf(write, world)),
+      ...unservedWrites.map((write) => gapOf(write, world)),
     ];
     const clients = clientProcesses(world).filter((process) => this.counts(process));
     return {
@@ -263,11 +263,11 @@ export class WriteAvailabilityMeter {
       writes: {
         offered: answered + failed + ages.length - this.restarts,
         answered: answered - this.restarts,
-        oldestWaitingMs: oldestUs === null ? null : oldestUs / US_PER_MS,
+        oldestWaitingMs: oldestWriteAgeUs === null ? null : oldestWriteAgeUs / US_PER_MS,
         slowestMs: slowestUs === null ? null : slowestUs / US_PER_MS,
       },
       withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
-      gaps: this.gaps.list(open, now),
+      gaps: this.gaps.list(openGaps, now),
       stalled: now - this.openSince(now) > this.thresholds.electionUs,
       threads: clients.reduce((sum, process) => sum + clientActor(process).threads, 0),
       blockedThreads: clients.reduce((sum, process) => sum + this.blockedIn(process, now), 0),
@@ -307,10 +307,10 @@ export class WriteAvailabilityMeter {
 
   /** When the oldest ongoing gap in service began; `now` if there is none. */
   private openSince(now: SimTime): SimTime {
-    let since = this.oldestUnservedAt(now);
+    let unservedSince = this.oldestUnservedAt(now);
     for (const { from } of [...this.standstills.values(), ...this.outages.gaps, ...this.refusals])
-      since = Math.min(since, from);
-    return since;
+      unservedSince = Math.min(unservedSince, from);
+    return unservedSince;
   }
 
   private oldestUnservedAt(now: SimTime): SimTime {
@@ -363,7 +363,7 @@ export class WriteAvailabilityMeter {
       awaited: null,
       overtakenAt: at,
       servedUs: 0,
-      graceUs: this.graceOf(SLOW_US),
+      graceUs: this.graceOf(SLOW_THRESHOLD_US),
       isRetried,
       lock: null,
     });
@@ -427,9 +427,10 @@ export class WriteAvailabilityMeter {
   }
 
   private endRefusals(isEnded: (refusal: WriteRefusalPeriod) => boolean, now: SimTime): void {
-    const ended = this.refusals.filter(isEnded);
-    if (ended.length > 0) this.refusals = this.refusals.filter((refusal) => !ended.includes(refusal));
-    for (const gap of ended) this.gaps.close(gap, now);
+    const endedRefusals = this.refusals.filter(isEnded);
+    if (endedRefusals.length > 0)
+      this.refusals = this.refusals.filter((refusal) => !endedRefusals.includes(refusal));
+    for (const gap of endedRefusals) this.gaps.close(gap, now);
   }
 
   /** Ends the recorded outages of the upstream Regions, once the application no longer uses those Regions. */

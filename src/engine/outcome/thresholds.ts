@@ -3,7 +3,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
 
 /** A new owner or leader takes about this many election timeouts to get a changefeed running again. */
-const ELECTIONS = 3;
+const FAILOVER_ELECTIONS = 3;
 
 /** The time thresholds by which a run is judged. They follow from its distances and its timers. */
 export interface TimeThresholds {
@@ -28,6 +28,6 @@ export function timeThresholdsOf(scenario: ScenarioDoc): TimeThresholds {
   return {
     waitsUs: slowWriteThresholdUs(scenario),
     electionUs,
-    lagUs: Math.max(ELECTIONS * electionUs, 2 * heldBackUs),
+    lagUs: Math.max(FAILOVER_ELECTIONS * electionUs, 2 * heldBackUs),
   };
 }

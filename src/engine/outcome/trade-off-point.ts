@@ -74,9 +74,9 @@ function statusOf(
 
   // A changefeed that has not caught up does not give a trade-off chart's point the status `unjudged`: its lag is still a valid lower
   // bound.
-  const doubts = notJudged.filter(({ says }) => says[0] !== 'unjudged.unfinished');
+  const notJudgedReasons = notJudged.filter(({ says }) => says[0] !== 'unjudged.unfinished');
   const [unjudged] = [
-    ...doubts.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),
+    ...notJudgedReasons.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),
     ...refusals.map(({ action, reason }): OutcomeStatement => [
       'outcome.not-carried-out',
       actionStatement(action),

@@ -19,15 +19,15 @@ export function sampleReadLatencies(
 ): ReaderTotals {
   return readClientTallies({ scenario, world }).map(({ id, tally }, i) => {
     const { answered, latencySumUs } = tally;
-    const before = previous[i] ?? { answered: 0, latencySumUs: 0 };
-    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
-    if (answered > before.answered)
+    const previousTotals = previous[i] ?? { answered: 0, latencySumUs: 0 };
+    const outageUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
+    if (answered > previousTotals.answered)
       series.onPeak(
         world.now,
         `read:${id}`,
-        (latencySumUs - before.latencySumUs) / (answered - before.answered),
+        (latencySumUs - previousTotals.latencySumUs) / (answered - previousTotals.answered),
       );
-    if (silentUs > waitsUs) series.onPeak(world.now, `read:${id}`, silentUs);
+    if (outageUs > waitsUs) series.onPeak(world.now, `read:${id}`, outageUs);
     return { answered, latencySumUs };
   });
 }

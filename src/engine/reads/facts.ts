@@ -42,12 +42,16 @@ export function readerFacts(process: Process, run: Run): InspectionFact[] {
   if (report === undefined) return [];
   const { latency, longestGapMs, served, fallbacks } = report;
   const cause = readClientWaitCause(process, new CauseSearchContext(run))?.says ?? null;
-  const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
+  const formatTime = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
     inspectorFact('reader', untranslatedText('replicaRead'), replicaRead),
     inspectorFact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
-    inspectorFact('reader', 'medianLatency', latency === null ? inspectorLabel('none') : time(latency.p50Ms)),
-    inspectorFact('reader', 'longestWithoutAnswer', time(longestGapMs)),
+    inspectorFact(
+      'reader',
+      'medianLatency',
+      latency === null ? inspectorLabel('none') : formatTime(latency.p50Ms),
+    ),
+    inspectorFact('reader', 'longestWithoutAnswer', formatTime(longestGapMs)),
     ...(cause === null ? [] : [inspectorFact('reader', 'heldBy', cause)]),
     ...Object.entries({ ...served, fallbacks }).map(([way, keys]) =>
       inspectorFact('keysServed', untranslatedText(way), keys),

@@ -48,14 +48,14 @@ export class ReadHistory {
     const { world } = run;
     for (const spec of readWorkloadsOf(this.scenario)) {
       const samples = this.readers.get(spec.id) ?? [];
-      const before = samples.at(-1)?.at ?? -1;
-      if (world.now <= before) return;
+      const lastSampleAt = samples.at(-1)?.at ?? -1;
+      if (world.now <= lastSampleAt) return;
       const row = readClientRowOf(spec, run);
       const process = world.process(row.process);
       const safeTs = safeTsOfZone(row, world);
       samples.push({
         at: world.now,
-        reads: row.ended.filter(({ until }) => (until ?? 0) > before),
+        reads: row.ended.filter(({ until }) => (until ?? 0) > lastSampleAt),
         silentSince: row.silentSince,
         safeTs,
         safeAgeUs: safeTs === TS_ZERO ? NaN : Math.max(0, tsLagUs(pdTimeUs(world), safeTs)),
@@ -73,11 +73,11 @@ export class ReadHistory {
 
   between(from: SimTime, to: SimTime): ReadClientHistory[] {
     return [...this.readers].map(([id, all]) => {
-      const known = all.slice(0, all.findLastIndex(({ at }) => at <= to) + 1);
-      const samples = known.slice(
+      const samplesSoFar = all.slice(0, all.findLastIndex(({ at }) => at <= to) + 1);
+      const samples = samplesSoFar.slice(
         Math.max(
           0,
-          known.findLastIndex(({ at }) => at < from),
+          samplesSoFar.findLastIndex(({ at }) => at < from),
         ),
       );
       return {
@@ -85,7 +85,7 @@ export class ReadHistory {
         reads: thinned(samples.flatMap(({ reads }) => reads)),
         silences: silencesIn(samples, readOutageThresholdUs(slowWriteThresholdUs(this.scenario))),
         safeAges: sawtoothOf(samples),
-        rates: this.ratesOf(known),
+        rates: this.ratesOf(samplesSoFar),
       };
     });
   }
@@ -111,12 +111,12 @@ export class ReadHistory {
  * replica.
  */
 function safeTsOfZone(reader: ReadClientRow, world: World): Ts {
-  const lowest = storeIds(world)
+  const lowestTs = storeIds(world)
     .filter((store) => world.process(storeProcess(store)).zone === reader.az)
     .flatMap((store) => replicaSafeTsOf(store, world))
     .filter(({ region }) => readerOverlapsRange(reader, region))
     .reduce((ts, replica) => minTs(ts, replica.ts), TS_MAX);
-  return lowest === TS_MAX ? TS_ZERO : lowest;
+  return lowestTs === TS_MAX ? TS_ZERO : lowestTs;
 }
 
 /** Samples the reads by a hash of each one's start time, so that a read stays in the sample while the window slides. */
@@ -139,11 +139,11 @@ function silencesIn(samples: readonly Sample[], leastUs: number): ReadClientHist
  */
 function sawtoothOf(samples: readonly Sample[]): LagPoint[] {
   return samples.flatMap(({ at, safeTs, safeAgeUs: us }, i) => {
-    const before = samples[i - 1];
-    if (before === undefined) return [{ at, us }];
-    if (before.safeTs === safeTs) return i === samples.length - 1 ? [{ at, us }] : [];
+    const previousSample = samples[i - 1];
+    if (previousSample === undefined) return [{ at, us }];
+    if (previousSample.safeTs === safeTs) return i === samples.length - 1 ? [{ at, us }] : [];
     return [
-      { at, us: before.safeAgeUs + at - before.at },
+      { at, us: previousSample.safeAgeUs + at - previousSample.at },
       { at, us },
     ];
   });

@@ -23,15 +23,15 @@ export class ReadsMeter {
       const worstGapUs = Math.max(gapUs, this.worstGaps.get(id) ?? 0);
       this.worstGaps.set(id, worstGapUs);
       if (!isUp) this.stopped.add(id);
-      const answered = now.answered - before.answered;
+      const answeredCount = now.answered - before.answered;
       // Include the reads that still wait, or a read client with one stuck thread would look as fast as ever.
       const tookUs = ages.reduce((sum, us) => sum + us, now.tookUs - before.tookUs);
-      const isFew = answered < READS_MIN;
+      const hasTooFewReads = answeredCount < READS_MIN;
       return {
-        ...{ id, answered, failed: now.failed - before.failed, gapUs, worstGapUs },
+        ...{ id, answered: answeredCount, failed: now.failed - before.failed, gapUs, worstGapUs },
         hasStopped: this.stopped.has(id),
-        latencyUs: isFew ? null : tookUs / (answered + ages.length),
-        bytesPerRead: isFew ? null : (now.bytes - before.bytes) / answered,
+        latencyUs: hasTooFewReads ? null : tookUs / (answeredCount + ages.length),
+        bytesPerRead: hasTooFewReads ? null : (now.bytes - before.bytes) / answeredCount,
       };
     });
   }
@@ -39,14 +39,14 @@ export class ReadsMeter {
 
 function countsOf(run: Run) {
   const { world, watch } = run;
-  const isLong = (us: number) => us > watch.thresholds.waitsUs;
+  const isLongWait = (us: number) => us > watch.thresholds.waitsUs;
   return readClientTallies(run).map(({ id, process, tally, ages }) => {
-    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
+    const outageUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     return {
       ...{ id, answered: tally.answered, failed: tally.failed, tookUs: tally.latencySumUs },
       isUp: process.health === 'up',
-      ages: ages.filter(isLong),
-      gapUs: isLong(silentUs) ? silentUs : 0,
+      ages: ages.filter(isLongWait),
+      gapUs: isLongWait(outageUs) ? outageUs : 0,
       bytes: crossAzBytesOf(process, world),
     };
   });

@@ -9,12 +9,12 @@ export function readClientMetrics(run: Run): Sample[] {
   return readClientTallies(run).flatMap(({ process, tally }): Sample[] => {
     if (process.health !== 'up') return [];
     const labels = { instance: process.id, zone: process.zone };
-    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
+    const outageUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     return [
       { name: 'raftide_read_seconds_sum', labels, value: tally.latencySumUs / US_PER_S },
       { name: 'raftide_read_seconds_count', labels, value: tally.answered },
       { name: 'raftide_read_failures', labels, value: tally.failed },
-      { name: 'raftide_read_gap_seconds', labels, value: silentUs / US_PER_S },
+      { name: 'raftide_read_gap_seconds', labels, value: outageUs / US_PER_S },
       { name: 'raftide_read_cross_zone_bytes', labels, value: crossAzBytesOf(process, world) },
     ];
   });

@@ -34,9 +34,9 @@ export function readsOutcome(run: Run, ctx: CauseSearchContext): ReadsOutcome {
   const gapsOf = (isOpen: boolean) =>
     readers
       .flatMap(({ id: reader, process, tally }): ReadGap[] => {
-        const silence = isOpen ? tally.currentOutage(world.now) : tally.longestOutage(world.now);
+        const outage = isOpen ? tally.currentOutage(world.now) : tally.longestOutage(world.now);
         const stops = stopsOf(process.id, run).filter((stop) => stop.isOpen || !isOpen);
-        const [longest] = [...stops, ...(silence === null ? [] : [silence])].sort(
+        const [longest] = [...stops, ...(outage === null ? [] : [outage])].sort(
           (a, b) => b.lengthUs - a.lengthUs,
         );
         if (longest === undefined || longest.lengthUs <= watch.thresholds.waitsUs) return [];
@@ -73,9 +73,9 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
  * their wait for a timestamp.
  */
 export function withReadClientLatencies(others: QuantileSketch, run: Run): QuantileSketch {
-  const all = others.clone();
-  for (const { tally } of readClientTallies(run)) all.merge(tally.latency);
-  return all;
+  const combinedSketch = others.clone();
+  for (const { tally } of readClientTallies(run)) combinedSketch.merge(tally.latency);
+  return combinedSketch;
 }
 
 export function readerReports(run: Run): ReaderReport[] {

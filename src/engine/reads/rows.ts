@@ -86,23 +86,24 @@ export function safeTsRows(run: Run, ctx = new CauseSearchContext(run)): SafeTsR
       .map((each) => [each.region.id, each]),
   );
   const nowUs = pdTimeUs(world);
-  const roundUs = scenario.config.reads.advanceTsIntervalUs;
+  const advanceIntervalUs = scenario.config.reads.advanceTsIntervalUs;
   return replicas.map(({ region, store, ts, isLeader, heldBy: own }) => {
     // A follower gets each safe ts a round after its leader.
     const keepsUp =
-      ts !== TS_ZERO && tsLagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + slowWriteThresholdUs(scenario);
+      ts !== TS_ZERO &&
+      tsLagUs(nowUs, ts) <= (isLeader ? 1 : 2) * advanceIntervalUs + slowWriteThresholdUs(scenario);
     const leader = leaders.get(region.id);
-    const inherited = (): ResolvedTsHoldReason | null => {
+    const inheritedReason = (): ResolvedTsHoldReason | null => {
       if (leader === undefined) return ['held.no-leader'];
       return leader.ts > ts ? ['held.no-word-from-leader'] : leader.heldBy;
     };
-    const heldBy = keepsUp ? null : (own ?? inherited());
-    const newest =
+    const heldBy = keepsUp ? null : (own ?? inheritedReason());
+    const newestRegion =
       heldBy === null || ts === TS_ZERO ? undefined : ctx.regions('upstream').find(region.startKey)?.region;
     const cause =
-      newest === undefined
+      newestRegion === undefined
         ? null
-        : causeOfObstacle(safeTsObstacle(storeProcess(store), newest, ctx), world.now - ctx.ageUs(ts));
+        : causeOfObstacle(safeTsObstacle(storeProcess(store), newestRegion, ctx), world.now - ctx.ageUs(ts));
     return { region: region.id, store, ts, heldBy, cause };
   });
 }

@@ -210,11 +210,14 @@ export class AckedWrites {
    * changefeed adds no cost per write.
    */
   private tidy(horizon: Ts): void {
-    const isOpen = ({ key, ts }: AckedWrite | Written): boolean => ts > horizon || ts > this.shownOf(key);
-    const open = new Set(this.acked.filter(isOpen).map(({ unit }) => unit));
-    this.acked = this.acked.filter(({ unit }) => open.has(unit));
-    const settled = new Map(this.versions.filter((each) => !isOpen(each)).map((each) => [each.key, each]));
-    this.versions = [...settled.values(), ...this.versions.filter(isOpen)];
+    const isUnsettled = ({ key, ts }: AckedWrite | Written): boolean =>
+      ts > horizon || ts > this.shownOf(key);
+    const unsettledUnits = new Set(this.acked.filter(isUnsettled).map(({ unit }) => unit));
+    this.acked = this.acked.filter(({ unit }) => unsettledUnits.has(unit));
+    const settledVersions = new Map(
+      this.versions.filter((each) => !isUnsettled(each)).map((each) => [each.key, each]),
+    );
+    this.versions = [...settledVersions.values(), ...this.versions.filter(isUnsettled)];
     this.tidyAt = Math.max(TIDY_FROM, 2 * this.acked.length);
   }
 }

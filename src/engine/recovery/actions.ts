@@ -47,8 +47,8 @@ export const DISASTER_HANDLERS = {
       whyNotItsParameters(action) ?? whyNotRecover(action.way, state) ?? whyNotThere(action, state),
     perform: (action, ctx) => {
       const { scenario, commandState } = ctx;
-      const moves = commandState.lost && scenario.cluster.recovery !== null;
-      commandState.failover = { ...(commandState.failover ?? idleFailover()), moves };
+      const movesToRecovery = commandState.lost && scenario.cluster.recovery !== null;
+      commandState.failover = { ...(commandState.failover ?? idleFailover()), moves: movesToRecovery };
       startRecovery(action, ctx);
     },
   },
@@ -159,8 +159,8 @@ function whyNotRecover(way: RecoveryMethod, state: ActionPreconditionState): Ref
   if (!scenario.workload.some(writesRows)) return ['no.tables'];
   if (way === 'redo' && changefeedWithRedo(scenario) === null) return ['no.redo'];
   if (way !== 'redo' && changefeedWithSyncpoints(scenario) === null) return ['no.syncpoints'];
-  const unpaused = commandState.lost ? null : whyNoDrill(state);
-  if (unpaused !== null) return unpaused;
+  const drillRefusal = commandState.lost ? null : whyNoDrill(state);
+  if (drillRefusal !== null) return drillRefusal;
   const writer = whoMayWrite(state);
   if (writer !== null) return ['no.recovery-while-written', writer];
   if (way !== 'flashback' && flashbackJob(world) !== null) return ['no.end-of-flashback'];
@@ -175,7 +175,7 @@ function whyNoDrill(state: ActionPreconditionState): RefusalStatement | null {
   const { scenario, world, commandState } = state;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
   if (!commandState.changefeeds.has(id) || commandState.generations.has(id)) return ['no.redo'];
-  const running = [...commandState.changefeeds].find(
+  const runningChangefeed = [...commandState.changefeeds].find(
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
       !(
@@ -183,7 +183,7 @@ function whyNoDrill(state: ActionPreconditionState): RefusalStatement | null {
         stateOfChangefeed(each, world) === 'stopped'
       ),
   );
-  return running === undefined ? null : ['no.redo-unpaused', running];
+  return runningChangefeed === undefined ? null : ['no.redo-unpaused', runningChangefeed];
 }
 
 /**
@@ -225,11 +225,11 @@ function whoMayWrite(state: ActionPreconditionState): ProcessId | null {
             ({ changefeed }) => expectedChangefeedState(changefeed, state).state === 'stopped',
           );
   });
-  const probing = commandState.failover !== null && commandState.failover.step !== 'idle';
+  const isFailingOver = commandState.failover !== null && commandState.failover.step !== 'idle';
   return (
     capture?.id ??
     recoveryToolsOf(world).find(({ working }) => working)?.id ??
-    (probing ? DOWNSTREAM_CLIENT : null)
+    (isFailingOver ? DOWNSTREAM_CLIENT : null)
   );
 }
 
@@ -266,8 +266,8 @@ function whyNotRestore({ scenario, world, commandState }: ActionPreconditionStat
 }
 
 function whyNoSecondTool(world: World): RefusalStatement | null {
-  const other = recoveryToolsOf(world).find(({ working }) => working);
-  return other === undefined ? null : ['no.second-tool', other.id];
+  const workingTool = recoveryToolsOf(world).find(({ working }) => working);
+  return workingTool === undefined ? null : ['no.second-tool', workingTool.id];
 }
 
 function whyNoRawRange({

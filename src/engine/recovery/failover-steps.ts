@@ -134,11 +134,11 @@ function reverse(
     world.inject(owner, order);
     return null;
   }
-  const reversed = reverseChangefeedId(changefeed);
-  commandState.changefeeds = new Set([reversed]);
+  const reverseFeedId = reverseChangefeedId(changefeed);
+  commandState.changefeeds = new Set([reverseFeedId]);
   progress.forgetChangefeed(changefeed);
-  world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
-  startReversedChangefeed({ id: reversed, startKey: '', startTs: 'now' }, scenario, world);
+  world.trace('', { kind: 'recovery.reversed', changefeed: reverseFeedId });
+  startReversedChangefeed({ id: reverseFeedId, startKey: '', startTs: 'now' }, scenario, world);
   return { step: 'create' };
 }
 

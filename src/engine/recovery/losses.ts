@@ -105,14 +105,14 @@ export class DisasterLosses {
   atRisk(from: SimTime, to: SimTime): LagStats {
     const { reachable } = this;
     const disasterAt = this.phases[0]?.at ?? Infinity;
-    const age = lagStatsOf([reachable], from, Math.min(to, disasterAt));
-    if (to < disasterAt) return age;
+    const lagStats = lagStatsOf([reachable], from, Math.min(to, disasterAt));
+    if (to < disasterAt) return lagStats;
     // Use the newest recovery point as of `to`, since one that was in flight may be written after the disaster.
-    const isBarred = Object.values(this.recoverable.state.obstacles).every(
+    const isRecoveryBlocked = Object.values(this.recoverable.state.obstacles).every(
       (each) => each !== null && each.since <= to,
     );
-    const us = reachable.startedAt <= to && !isBarred ? reachable.ageAt(to) : null;
-    return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
+    const ageUs = reachable.startedAt <= to && !isRecoveryBlocked ? reachable.ageAt(to) : null;
+    return { ...lagStats, presentUs: ageUs === null ? null : Math.max(0, ageUs - (to - disasterAt)) };
   }
 
   /** True if the newest recoverable timestamp had not yet begun to advance regularly when the disaster struck (or by `now`, if none did). */
@@ -196,8 +196,11 @@ export class DisasterLosses {
    */
   private lacking() {
     return this.summed.get(this.acked.inputs, () => {
-      const missing = this.acked.missing();
-      return { ...sumOf(missing), keys: firstKeysSorted(new Set(missing.flatMap((txn) => txn.missing))) };
+      const missingTxns = this.acked.missing();
+      return {
+        ...sumOf(missingTxns),
+        keys: firstKeysSorted(new Set(missingTxns.flatMap((txn) => txn.missing))),
+      };
     });
   }
 
@@ -262,7 +265,7 @@ function sumOf(missing: readonly MissingTxn[]): Lacking {
 
 /** Computes the data loss at `at`. Without a claimed timestamp, the loss begins at the oldest transaction that is not wholly downstream. */
 function lossAt({ oldestTs, lostTxns, tornTxns }: Lacking, at: SimTime, claimedTs: Ts | null): DataLoss {
-  const reached = claimedTs ?? oldestTs;
-  const rpoMs = reached === null ? 0 : Math.max(0, at / US_PER_MS - physicalMs(reached));
+  const recoveredTs = claimedTs ?? oldestTs;
+  const rpoMs = recoveredTs === null ? 0 : Math.max(0, at / US_PER_MS - physicalMs(recoveredTs));
   return { rpoMs, lostTxns, tornTxns };
 }

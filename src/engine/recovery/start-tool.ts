@@ -41,19 +41,20 @@ export function startRecovery(
   } = must(way === 'redo' ? changefeedWithRedo(scenario) : changefeedWithSyncpoints(scenario), 'changefeed');
   startTool('recovery', scenario, world, (options) => {
     if (way === 'redo') {
-      const redo = {
+      const redoOptions = {
         ...options,
         folder: storageFolderOf(storage) ?? redoFolder(changefeed),
         drill: !commandState.lost,
       };
       const database = sqlTargetOf(sink ?? ownSink);
-      return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
+      return database === null ? new RedoApply(redoOptions) : new SqlRedoApply({ ...redoOptions, database });
     }
     const span = makeSpan(startKey, endKey);
-    const rewind = { ...options, changefeed, span, schemaVersion: commandState.schema.version };
-    if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(scenario.cluster.tables) });
+    const rewindOptions = { ...options, changefeed, span, schemaVersion: commandState.schema.version };
+    if (way === 'undo')
+      return new Undo({ ...rewindOptions, mode, tables: initialTables(scenario.cluster.tables) });
     return new Flashback({
-      ...rewind,
+      ...rewindOptions,
       tso: (tso ?? null) as Ts | null,
       job: flashbackJob(world),
     });
@@ -67,7 +68,7 @@ export function startBackupOrRestore(
   world: World,
 ): void {
   const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
-  const br = {
+  const brOptions = {
     folder: must(storageFolderOf(storage), 'folder'),
     startKey,
     endKey,
@@ -76,7 +77,7 @@ export function startBackupOrRestore(
   };
   addObjectStore(REDO_STORE, new WorldBuilder(scenario, world));
   if (action.do === 'restore') {
-    startTool('recovery', scenario, world, (options) => new Restore({ ...options, ...br }));
+    startTool('recovery', scenario, world, (options) => new Restore({ ...options, ...brOptions }));
     return;
   }
   const { safeInterval: safeIntervalUs = 60 * US_PER_S, gcttl: gcTtlUs = 300 * US_PER_S } = action;
@@ -84,7 +85,7 @@ export function startBackupOrRestore(
     'upstream',
     scenario,
     world,
-    (options) => new Backup({ ...options, ...br, safeIntervalUs, gcTtlUs }),
+    (options) => new Backup({ ...options, ...brOptions, safeIntervalUs, gcTtlUs }),
   );
 }
 

@@ -62,8 +62,8 @@ export class QueryableTestRun {
     const action = parseAction(line);
     if (!action.ok) return action.error;
     const from = this.records.length;
-    const done = this.engine.act(action.value);
-    if (!done.ok) return formatStatement(done.error, english);
+    const actionResult = this.engine.act(action.value);
+    if (!actionResult.ok) return formatStatement(actionResult.error, english);
     this.engine.advance(this.engine.at + thenS * SECOND_US);
     for (const { event } of this.records.slice(from))
       if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
@@ -73,10 +73,10 @@ export class QueryableTestRun {
 
   /** Plays on until `count` more events of this kind have happened. */
   until(kind: TraceKind, count = 1): void {
-    for (let seen = this.records.length, left = count; left > 0; this.engine.step('event')) {
+    for (let seenCount = this.records.length, left = count; left > 0; this.engine.step('event')) {
       if (this.engine.ended) throw new Error(`no ${kind}`);
-      left -= this.records.slice(seen).filter(({ event }) => event.kind === kind).length;
-      seen = this.records.length;
+      left -= this.records.slice(seenCount).filter(({ event }) => event.kind === kind).length;
+      seenCount = this.records.length;
     }
   }
 

@@ -114,6 +114,6 @@ export function zoneOfCluster(cluster: ClusterName, scenario: ScenarioDoc): Zone
 
 /** The progress of the newest recovery tool if it is an undo tool; otherwise null. */
 export function undoProgressOf(world: World): UndoRecoveryRow | null {
-  const newest = recoveryToolsOf(world).at(-1);
-  return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;
+  const newestTool = recoveryToolsOf(world).at(-1);
+  return newestTool?.tool instanceof Undo ? newestTool.tool.progress(newestTool.working) : null;
 }

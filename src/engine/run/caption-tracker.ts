@@ -17,7 +17,7 @@ interface Seen {
   readonly at: SimTime;
 }
 
-const NONE: readonly Seen[] = [];
+const NO_SEEN_CUES: readonly Seen[] = [];
 
 const cuesOf = (beats: readonly CaptionSpec[]): Cue[] =>
   beats.flatMap(({ id, on }) => ('kind' in on ? { id, on } : []));
@@ -49,7 +49,7 @@ export class CaptionTracker {
   private readonly kinds: ReadonlySet<TraceKind>;
   /** For each event that a caption waits for, the number of matching records so far. */
   private matches: Int32Array;
-  private seen = NONE;
+  private seen = NO_SEEN_CUES;
 
   private constructor(private readonly cues: readonly Cue[]) {
     this.kinds = new Set(cues.map(({ on }) => on.kind));
@@ -68,8 +68,8 @@ export class CaptionTracker {
   /** Returns the story's captions that this trace record triggers. */
   observe(record: TraceRecord): readonly Seen[] {
     const { at, event } = record;
-    if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;
-    const known = this.seen.length;
+    if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NO_SEEN_CUES;
+    const seenCount = this.seen.length;
     for (let i = 0; i < this.cues.length; i++) {
       const { id, on } = this.cues[i] as Cue;
       const count = this.matches[i] as number;
@@ -77,7 +77,7 @@ export class CaptionTracker {
       this.matches[i] = count + 1;
       if (count + 1 === on.nth) this.seen = [...this.seen, { id, at }];
     }
-    return this.seen.length === known ? NONE : this.seen.slice(known);
+    return this.seen.length === seenCount ? NO_SEEN_CUES : this.seen.slice(seenCount);
   }
 
   /** When each caption appears; null for one whose event has not happened. */
@@ -94,11 +94,11 @@ export class CaptionTracker {
 
   /** The newest caption at or before `now`. At one moment, a caption that an event triggered wins over one with a fixed time. */
   caption(written: readonly CaptionSpec[], now: SimTime): Caption {
-    const timed = written.flatMap((beat) => ('at' in beat.on ? { at: beat.on.at, beat } : []));
-    const newest = [...timed, ...this.happened(written)]
+    const timedCaptions = written.flatMap((beat) => ('at' in beat.on ? { at: beat.on.at, beat } : []));
+    const newestCaption = [...timedCaptions, ...this.happened(written)]
       .sort((a, b) => a.at - b.at)
       .findLast(({ at }) => at <= now)?.beat;
-    return { caption: newest?.caption ?? '', tryNext: newest?.tryNext ?? '' };
+    return { caption: newestCaption?.caption ?? '', tryNext: newestCaption?.tryNext ?? '' };
   }
 
   clone(): CaptionTracker {

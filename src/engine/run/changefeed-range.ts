@@ -4,7 +4,7 @@ import type { Run } from './run.ts';
 
 /** Returns the key range with which a changefeed was last created, by a command or by the document; null if it never was. */
 export function changefeedRange(id: string, { scenario, schedule }: Run): KeyRange | null {
-  const created = scenario.commands
+  const createCommands = scenario.commands
     .slice(0, schedule.executed)
     .flatMap((command, i) =>
       command.do === 'createChangefeed' &&
@@ -13,7 +13,7 @@ export function changefeedRange(id: string, { scenario, schedule }: Run): KeyRan
         ? command
         : [],
     );
-  const spec = created.at(-1) ?? scenario.cluster.changefeeds.find((each) => each.id === id);
+  const spec = createCommands.at(-1) ?? scenario.cluster.changefeeds.find((each) => each.id === id);
   return spec === undefined ? null : encodedRange(spec.startKey ?? '', spec.endKey ?? '');
 }
 

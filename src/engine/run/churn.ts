@@ -75,20 +75,20 @@ export class RegionChurn {
   }
 
   private settled(regions: readonly RegionRoute[], now: SimTime): ReadonlySet<RegionId> {
-    const before = this.versions;
+    const previousVersions = this.versions;
     const versions = new Map<RegionId, { readonly version: number; readonly since: SimTime }>();
-    const settled = new Set<RegionId>();
+    const settledRegions = new Set<RegionId>();
     // At the first tick, every Region counts as old enough to merge.
-    const changedAt = before === null ? now - SETTLED_AFTER_US : now;
+    const changedAt = previousVersions === null ? now - SETTLED_AFTER_US : now;
     for (const { region } of regions) {
-      const known = before?.get(region.id);
+      const knownVersion = previousVersions?.get(region.id);
       const { version } = region.epoch;
-      const since = known?.version === version ? known.since : changedAt;
+      const since = knownVersion?.version === version ? knownVersion.since : changedAt;
       versions.set(region.id, { version, since });
-      if (now - since >= SETTLED_AFTER_US) settled.add(region.id);
+      if (now - since >= SETTLED_AFTER_US) settledRegions.add(region.id);
     }
     this.versions = versions;
-    return settled;
+    return settledRegions;
   }
 
   private split(regions: readonly RegionRoute[], world: World): boolean {
@@ -96,9 +96,9 @@ export class RegionChurn {
 
     const pd = pdOf(world);
     const step = { type: 'split', splitKeys: [] } as const;
-    const chosen = this.pick(regions.filter(({ region }) => pd.state.refusal(region.id, step) === null));
-    if (chosen === null) return false;
-    sendPdAdminRequest(chosen.region.id, step, world);
+    const chosenRoute = this.pick(regions.filter(({ region }) => pd.state.refusal(region.id, step) === null));
+    if (chosenRoute === null) return false;
+    sendPdAdminRequest(chosenRoute.region.id, step, world);
     return true;
   }
 
@@ -113,10 +113,10 @@ export class RegionChurn {
       if (pd.state.refusal(source.region.id, { type: 'merge', target: target.region }) === null)
         pairs.push({ source, target });
     }
-    const backwards = this.rng.chance(1, 2);
+    const isBackwards = this.rng.chance(1, 2);
     const pair = this.pick(pairs);
     if (pair === null) return false;
-    const [source, target] = backwards ? [pair.target, pair.source] : [pair.source, pair.target];
+    const [source, target] = isBackwards ? [pair.target, pair.source] : [pair.source, pair.target];
     sendPdAdminRequest(source.region.id, { type: 'merge', target: target.region }, world);
     return true;
   }
@@ -139,7 +139,7 @@ export class RegionChurn {
 
   /** Picks a random element; null if there is none. Draws a number even then. */
   private pick<T>(all: readonly T[]): T | null {
-    const draw = this.rng.below(Math.max(1, all.length));
-    return all[draw] ?? null;
+    const randomIndex = this.rng.below(Math.max(1, all.length));
+    return all[randomIndex] ?? null;
   }
 }

@@ -6,7 +6,7 @@ import type { Message } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 
 /** Estimated heap bytes per object in Node, rounded up; `raftide bench memory` compares them with real runs. A browser needs less. */
-const BYTES = {
+const BYTES_PER_ITEM = {
   peer: 14_000,
   thread: 3_000,
   /** The bytes for one request of a transaction that reads every account. */
@@ -55,7 +55,7 @@ export class MemoryEstimate {
       // Count two rows per bank thread: a transfer keeps its rows in memory even while it waits or loses a conflict, and no trace record
       // shows that.
       const rows = spec.kind === 'bank' ? 2 * heldOf(paddedValue('', spec.noteBytes)) : 0;
-      this.kept += spec.threads * (BYTES.thread + reads * BYTES.read + rows);
+      this.kept += spec.threads * (BYTES_PER_ITEM.thread + reads * BYTES_PER_ITEM.read + rows);
     }
   }
 
@@ -68,7 +68,8 @@ export class MemoryEstimate {
       case 'txn.prewrite-proposed':
       case 'txn.commit-proposed':
         this.kept +=
-          (event.cluster === 'upstream' ? BYTES.write : 0) + this.scenario.cluster.replicas * BYTES.replica;
+          (event.cluster === 'upstream' ? BYTES_PER_ITEM.write : 0) +
+          this.scenario.cluster.replicas * BYTES_PER_ITEM.replica;
         if (event.kind !== 'raw.proposed' || event.cluster !== 'upstream')
           this.kept += VALUE_COPIES * heldOf(event.value);
         if (event.cluster !== 'upstream' || event.kind === 'txn.commit-proposed') return;
@@ -76,10 +77,10 @@ export class MemoryEstimate {
         this.writtenBytes += simulatedSizeOf(event.value);
         return;
       case 'txn.rollback-proposed':
-        this.kept += BYTES.write;
+        this.kept += BYTES_PER_ITEM.write;
         return;
       case 'region.updated':
-        if (event.reason === 'bootstrap' || event.reason === 'split-new') this.kept += BYTES.peer;
+        if (event.reason === 'bootstrap' || event.reason === 'split-new') this.kept += BYTES_PER_ITEM.peer;
         return;
       case 'cdc.subscribed':
         this.subscriptions++;
@@ -90,7 +91,7 @@ export class MemoryEstimate {
         return;
       case 'changefeed.persisted':
       case 'tso.window-saved':
-        this.kept += BYTES.saved;
+        this.kept += BYTES_PER_ITEM.saved;
         return;
       default:
     }
@@ -101,13 +102,13 @@ export class MemoryEstimate {
    * downstream cluster.
    */
   look(world: World, sinks: readonly string[]): void {
-    const waiting = world.countWaiting(partsOf);
-    this.nextLook = world.handled + Math.max(ITEMS_BETWEEN_LOOKS, Math.ceil(waiting / 16));
-    this.waiting = waiting * BYTES.waiting + this.subscriptions * BYTES.subscription;
+    const waitingCount = world.countWaiting(partsOf);
+    this.nextLook = world.handled + Math.max(ITEMS_BETWEEN_LOOKS, Math.ceil(waitingCount / 16));
+    this.waiting = waitingCount * BYTES_PER_ITEM.waiting + this.subscriptions * BYTES_PER_ITEM.subscription;
     for (const sink of sinks)
       this.waiting +=
-        this.writes * BYTES.change +
-        (sink === '' ? 0 : SINK_COPIES * (this.writtenBytes + this.writes * BYTES.change));
+        this.writes * BYTES_PER_ITEM.change +
+        (sink === '' ? 0 : SINK_COPIES * (this.writtenBytes + this.writes * BYTES_PER_ITEM.change));
   }
 
   get bytes(): number {

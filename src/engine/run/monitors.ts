@@ -133,13 +133,13 @@ export class RunMonitors {
     const { acked, aborted } = this.service;
     this.writeTotals = withWriteTotals(this.writeTotals, { at: world.now, acked, aborted });
     const pdNowUs = pdTimeUs(world);
-    let resolvedUs = -1;
-    let checkpointUs = -1;
+    let resolvedLagUs = -1;
+    let checkpointLagUs = -1;
     for (const { resolved, checkpoint } of this.positions.changefeeds.values()) {
-      resolvedUs = Math.max(resolvedUs, tsLagUs(pdNowUs, resolved));
-      checkpointUs = Math.max(checkpointUs, tsLagUs(pdNowUs, checkpoint));
+      resolvedLagUs = Math.max(resolvedLagUs, tsLagUs(pdNowUs, resolved));
+      checkpointLagUs = Math.max(checkpointLagUs, tsLagUs(pdNowUs, checkpoint));
     }
-    this.sampled = { resolvedUs, checkpointUs };
+    this.sampled = { resolvedUs: resolvedLagUs, checkpointUs: checkpointLagUs };
   }
 }
 
@@ -156,7 +156,7 @@ const TSO_AHEAD_US = 50 * US_PER_MS;
  * that it has issued.
  */
 export function tsLagUs(pdNowUs: number, ts: Ts): number {
-  const ms = physicalMs(ts);
-  const lag = Math.floor(pdNowUs - ms * US_PER_MS);
-  return ms === 0 || lag < -TSO_AHEAD_US ? -1 : Math.max(0, lag);
+  const physicalTimeMs = physicalMs(ts);
+  const lag = Math.floor(pdNowUs - physicalTimeMs * US_PER_MS);
+  return physicalTimeMs === 0 || lag < -TSO_AHEAD_US ? -1 : Math.max(0, lag);
 }

@@ -60,8 +60,12 @@ export class RunProgress {
     this.changefeeds = changefeedIds(scenario.cluster.changefeeds);
     // A streaming cluster is waited for like one more changefeed.
     for (const { id } of scenario.cluster.streaming ?? []) this.expectChangefeed(`stream/${id}`);
-    const waited = scenario.cluster.changefeeds.some((changefeed) => changefeed.after === 'first-puts');
-    this.firstRound = waited ? new Set(workloadsPerClient(scenario).flatMap(keysOfFirstRound)) : null;
+    const waitsForFirstPuts = scenario.cluster.changefeeds.some(
+      (changefeed) => changefeed.after === 'first-puts',
+    );
+    this.firstRound = waitsForFirstPuts
+      ? new Set(workloadsPerClient(scenario).flatMap(keysOfFirstRound))
+      : null;
   }
 
   /** Keeps the run from finishing until a changefeed is really removed, since its guarantees are checked until then. */

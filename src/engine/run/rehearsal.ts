@@ -20,7 +20,7 @@ export const INITIAL_REHEARSAL_STATE: PlanRehearsalState = {
   ...{ lastAt: 0, busyAt: US_PER_S },
 };
 
-const EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
+const OPERATOR_EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
   'operator.balance-replicas': 'moved',
   'operator.replace-down-replica': 'moved',
   'operator.replace-offline-replica': 'moved',
@@ -34,7 +34,7 @@ const EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
 };
 
 /** PD counts as idle after this long, plus the wait that its store limit can cause. */
-const IDLE_US = 1.5 * US_PER_S;
+const PD_IDLE_AFTER_US = 1.5 * US_PER_S;
 
 export function updateRehearsalOnRecord(
   before: PlanRehearsalState,
@@ -42,16 +42,16 @@ export function updateRehearsalOnRecord(
   { cluster }: ScenarioDoc,
 ): PlanRehearsalState {
   if (event.kind === 'raft.snapshot-sent') {
-    const crosses = cluster.stores[event.store - 1]?.az !== cluster.stores[event.to - 1]?.az;
+    const crossesZones = cluster.stores[event.store - 1]?.az !== cluster.stores[event.to - 1]?.az;
     return {
       ...before,
       bytes: before.bytes + event.bytes,
-      crossZoneBytes: before.crossZoneBytes + (crosses ? event.bytes : 0),
+      crossZoneBytes: before.crossZoneBytes + (crossesZones ? event.bytes : 0),
     };
   }
   if (event.kind === 'process.started' && event.incarnation > 1 && event.process.startsWith('store-'))
     return { ...before, restarted: before.restarted + 1, lastAt: at, busyAt: at };
-  const effect = event.kind === 'pd.operator-finished' ? EFFECTS[event.says[0]] : undefined;
+  const effect = event.kind === 'pd.operator-finished' ? OPERATOR_EFFECTS[event.says[0]] : undefined;
   if (event.kind !== 'pd.operator-finished' || effect === undefined) return before;
   const { voters = [], learners = [], standsFor = 1 } = cluster.regions?.[event.region - 1] ?? {};
   // A learner that a cancelled move has left behind was never one of the cluster's replicas.
@@ -74,9 +74,9 @@ export function updatePlanRehearsalStatus(
   const { now } = world;
   const pd = pdOf(world).state;
   const hasPd = whyPdIsUnavailable(world) === null;
-  if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
+  if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in OPERATOR_EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
-  if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / lowestLimit(scenario)) return before;
+  if (now - before.busyAt < PD_IDLE_AFTER_US + (60 * US_PER_S) / lowestLimit(scenario)) return before;
   // While a store is down, PD may only be waiting for it, so the maintenance plan is not done.
   const isWhole = storeIds(world).every(
     (id) =>
@@ -91,10 +91,10 @@ export function updatePlanRehearsalStatus(
 }
 
 function lowestLimit({ cluster, config }: ScenarioDoc): number {
-  const own = cluster.stores.flatMap(({ limits }) =>
+  const storeLimits = cluster.stores.flatMap(({ limits }) =>
     [limits?.addPeer ?? [], limits?.removePeer ?? []].flat(),
   );
-  return Math.min(config.pd.storeLimitPerMinute, ...own);
+  return Math.min(config.pd.storeLimitPerMinute, ...storeLimits);
 }
 
 function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {

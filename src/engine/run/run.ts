@@ -97,22 +97,22 @@ export class Run {
   /** Runs to `until` or the run's end, handling at most `itemsMax` items. Returns how many it handled. */
   advance(until: SimTime, itemsMax: number): number {
     const { world, schedule } = this;
-    const goal = Math.min(until, this.scenario.untilUs);
-    let handled = 0;
+    const targetAt = Math.min(until, this.scenario.untilUs);
+    let handledCount = 0;
     this.halted = false;
     while (this.state === 'running' && !this.halted) {
       const dueAt = schedule.nextAt(this.scenario);
-      const stop = Math.max(world.now, Math.min(goal, dueAt, this.nextSampleAt));
-      handled += world.runUntil(stop, itemsMax - handled);
+      const stopAt = Math.max(world.now, Math.min(targetAt, dueAt, this.nextSampleAt));
+      handledCount += world.runUntil(stopAt, itemsMax - handledCount);
       if (world.stopRequested) continue;
-      if (world.nextAt <= stop || world.now < stop) break;
+      if (world.nextAt <= stopAt || world.now < stopAt) break;
       if (this.nextSampleAt <= world.now) this.sample();
       else if (dueAt <= world.now) this.performNext();
       else if (world.now >= this.scenario.untilUs) this.state = 'ended';
-      else if (world.now >= goal) break;
+      else if (world.now >= targetAt) break;
     }
     if (this.state !== 'running') this.checker?.end?.(this);
-    return handled;
+    return handledCount;
   }
 
   /** Makes `advance` return after the current item. Listeners call this when they have seen enough. */
@@ -201,13 +201,14 @@ export class Run {
   private onRecord(record: TraceRecord): void {
     const { watch, world, scenario } = this;
     watch.service.observe(record.event, world, this.tell);
-    const drained = watch.observe(record) && this.drainsNow();
+    const isDrained = watch.observe(record) && this.drainsNow();
     this.listener?.(record);
-    for (const event of this.checker?.observe(record, drained ? null : this.completedBy(record)) ?? NONE) {
+    for (const event of this.checker?.observe(record, isDrained ? null : this.completedBy(record)) ??
+      NO_EVENTS) {
       world.trace('', event);
       if (scenario.stopOnViolation) this.end('violated');
     }
-    if (drained) this.drain();
+    if (isDrained) this.drain();
     if (this.schedule.follow(watch.progress, record)) world.stopRequested = true;
   }
 
@@ -215,9 +216,9 @@ export class Run {
 
   private drainsNow(): boolean {
     const { watch } = this;
-    const before = watch.rest;
-    watch.rest = nextIdleState(before, this, this.expectsCommands);
-    return watch.rest.drained && !before.drained;
+    const previousIdleState = watch.rest;
+    watch.rest = nextIdleState(previousIdleState, this, this.expectsCommands);
+    return watch.rest.drained && !previousIdleState.drained;
   }
 
   private drain(): void {
@@ -252,4 +253,4 @@ export class Run {
   }
 }
 
-const NONE: readonly TraceEvent[] = [];
+const NO_EVENTS: readonly TraceEvent[] = [];

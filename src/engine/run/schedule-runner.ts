@@ -106,8 +106,10 @@ export class ScheduleRunner implements StateFromCommands {
     this.awaitedEntries = changefeeds
       .filter((spec) => !isInitialChangefeed(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
-    const root = Rng.fromSeed(scenario.seed);
-    this.churns = scenario.churn.map((spec, i) => new RegionChurn(spec, root.fork(`churn/${i}/${spec.do}`)));
+    const rootRng = Rng.fromSeed(scenario.seed);
+    this.churns = scenario.churn.map(
+      (spec, i) => new RegionChurn(spec, rootRng.fork(`churn/${i}/${spec.do}`)),
+    );
   }
 
   /** When the next scheduled action is due; Infinity if there is none. */
@@ -163,9 +165,9 @@ export class ScheduleRunner implements StateFromCommands {
 
   /** Performs the first of the actions that are due at `world.now`. */
   performNext(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
-    const before = this.changefeeds;
+    const previousFeeds = this.changefeeds;
     this.performDue(scenario, world, progress);
-    for (const id of this.changefeeds) if (!before.has(id)) this.noteAsked(id, world.now);
+    for (const id of this.changefeeds) if (!previousFeeds.has(id)) this.noteAsked(id, world.now);
   }
 
   private noteAsked(id: ChangefeedId, at: SimTime): void {
@@ -174,7 +176,7 @@ export class ScheduleRunner implements StateFromCommands {
 
   private performDue(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
     const { now } = world;
-    const stage = (source: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
+    const actionContextFor = (source: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
       const ctx: ActionContext = {
         ...{ scenario, world, commandState: this, progress },
         give: (order) => this.orders.give(order, { ...must(source, 'who gives an order'), at: now }, ctx),
@@ -186,9 +188,12 @@ export class ScheduleRunner implements StateFromCommands {
       world.external(() => tellClientsTheirLoad(this.preconditionState(scenario, world)));
       return;
     }
-    const due = this.awaitedEntries.find((entry) => entry.dueAt <= now);
-    if (due !== undefined) {
-      this.create(due, stage({ command: null, says: ['do.create-changefeed', due.spec.id] }));
+    const dueEntry = this.awaitedEntries.find((entry) => entry.dueAt <= now);
+    if (dueEntry !== undefined) {
+      this.create(
+        dueEntry,
+        actionContextFor({ command: null, says: ['do.create-changefeed', dueEntry.spec.id] }),
+      );
       return;
     }
     const churn = this.churns.find((each) => each.nextAt <= now);
@@ -201,19 +206,19 @@ export class ScheduleRunner implements StateFromCommands {
       this.rolling = world.external(() =>
         stepRollingRestart(
           rolling,
-          stage({ command: null, says: actionStatement({ do: 'rollingRestart' }) }),
+          actionContextFor({ command: null, says: actionStatement({ do: 'rollingRestart' }) }),
         ),
       );
       return;
     }
     const { failover } = this;
     if (failover !== null && failover.nextAt <= now) {
-      this.failover = world.external(() => advanceFailover(failover, stage(null), progress));
+      this.failover = world.external(() => advanceFailover(failover, actionContextFor(null), progress));
       return;
     }
-    if (this.orders.lookAfterNext(stage(null))) return;
+    if (this.orders.lookAfterNext(actionContextFor(null))) return;
     const command = scenario.commands[this.executed];
-    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
+    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, actionContextFor);
   }
 
   preconditionState(scenario: ScenarioDoc, world: World): ActionPreconditionState {

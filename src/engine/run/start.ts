@@ -8,8 +8,10 @@ import { RunMonitors } from './monitors.ts';
 
 /** Creates the run of a document at time 0, with its commands sorted. Fails with a one-line message if the cluster cannot be built. */
 export function startRun(scenario: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {
-  const built = buildWorld(scenario);
-  if (!built.ok) return built;
-  const sorted = { ...scenario, commands: sortCommands(scenario.commands) };
-  return ok(new Run(sorted, built.value, new RunMonitors(sorted, forPage, memoryBytes)));
+  const worldResult = buildWorld(scenario);
+  if (!worldResult.ok) return worldResult;
+  const sortedScenario = { ...scenario, commands: sortCommands(scenario.commands) };
+  return ok(
+    new Run(sortedScenario, worldResult.value, new RunMonitors(sortedScenario, forPage, memoryBytes)),
+  );
 }

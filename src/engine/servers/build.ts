@@ -73,9 +73,9 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   addSinkTargetServers(builder);
   for (const { id, bdrMode } of scenario.cluster.changefeeds)
     if (bdrMode === true) addReverseReplication(id, builder);
-  const unbuilt = scenario.cluster.streaming === undefined ? null : addStreamingClusters(builder);
+  const buildError = scenario.cluster.streaming === undefined ? null : addStreamingClusters(builder);
   if (hasReadWorkloads(scenario)) addReadClients(builder);
-  return unbuilt === null ? ok(world) : fail(unbuilt);
+  return buildError === null ? ok(world) : fail(buildError);
 }
 
 function latenciesOf(zones: ClusterSpec['azs'], distances: readonly ZoneDistance[]): ZoneLatencies {
@@ -107,7 +107,7 @@ function addCluster(
   stores: readonly StorePlacement[],
   plan: ClusterPlan,
 ): void {
-  const placed =
+  const placedRegions =
     plan.regions === undefined
       ? placeInitialRegions({ stores, ...plan })
       : explicitlyPlacedRegions(plan.splitKeys, plan.regions);
@@ -122,11 +122,11 @@ function addCluster(
   addPd(builder, cluster, {
     zones: plan.pdZones,
     rules: plan.rules,
-    firstRegionId: plan.firstRegionId + placed.length,
-    firstPeerId: plan.firstPeerId + placed.reduce((sum, { region }) => sum + region.peers.length, 0),
-    regions: placed.map((entry) => entry.region),
-    leaders: placed.map((entry) => entry.leaderStore),
-    ...(isGiven ? { known: initialPdClusterInfo(stores, placed, plan.replicas) } : {}),
+    firstRegionId: plan.firstRegionId + placedRegions.length,
+    firstPeerId: plan.firstPeerId + placedRegions.reduce((sum, { region }) => sum + region.peers.length, 0),
+    regions: placedRegions.map((entry) => entry.region),
+    leaders: placedRegions.map((entry) => entry.leaderStore),
+    ...(isGiven ? { known: initialPdClusterInfo(stores, placedRegions, plan.replicas) } : {}),
   });
-  addStores(builder, cluster, stores, placed);
+  addStores(builder, cluster, stores, placedRegions);
 }

@@ -45,10 +45,10 @@ function addCapture(
   const pdMembers = pdMemberIdsOf('upstream', scenario);
   const etcdMembers = etcdMembersOf(scenario);
   // Each capture starts with a different etcd member, as etcd's clients spread over its members.
-  const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
+  const rotatedMembers = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
   const actor = new CaptureActor({
     ...{ process, zone, config: captureConfig(scenario), rules: scenario.rules, changefeeds },
-    ...{ etcd: turned[0] ?? '', etcdMembers: turned },
+    ...{ etcd: rotatedMembers[0] ?? '', etcdMembers: rotatedMembers },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
     safeIntervalFor: rawKvLagSourcesOf(scenario).safeIntervalFor,
     ...initialTablesOption(scenario),
@@ -62,12 +62,12 @@ function addCapture(
  * in a switchover.
  */
 export function capturesByCluster(world: World): Process[][] {
-  const all = [...world.allProcesses()].filter((process) => process.kind === 'capture');
-  const second = all.find(({ cluster }) => cluster === 'recovery');
-  if (second === undefined) return [all];
-  return captureActor(second).options.changefeeds[0]?.bdrMode === true
-    ? [all.filter((each) => each !== second), [second]]
-    : [[second]];
+  const allCaptures = [...world.allProcesses()].filter((process) => process.kind === 'capture');
+  const recoveryCapture = allCaptures.find(({ cluster }) => cluster === 'recovery');
+  if (recoveryCapture === undefined) return [allCaptures];
+  return captureActor(recoveryCapture).options.changefeeds[0]?.bdrMode === true
+    ? [allCaptures.filter((each) => each !== recoveryCapture), [recoveryCapture]]
+    : [[recoveryCapture]];
 }
 
 /** Returns the captures of the cluster that runs `changefeed`; by default, those that read the primary cluster. */

@@ -32,6 +32,6 @@ export function changefeedRowAtOwner(changefeed: ChangefeedId, world: World) {
 }
 
 function bestInformed(changefeed: ChangefeedId, world: World): CaptureActor | undefined {
-  const all = captureProcesses(world, changefeed).map(captureActor);
-  return all.toSorted((a, b) => b.seenRevision - a.seenRevision)[0];
+  const captures = captureProcesses(world, changefeed).map(captureActor);
+  return captures.toSorted((a, b) => b.seenRevision - a.seenRevision)[0];
 }

@@ -32,11 +32,11 @@ export function workloadsPerClient(scenario: ScenarioDoc): WorkloadSpec[][] {
 
 export function addClients(builder: WorldBuilder): void {
   const { config, rules, workload, cluster } = builder.scenario;
-  const dealt = workloadsPerClient(builder.scenario);
+  const clientWorkloads = workloadsPerClient(builder.scenario);
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
   const pdMembers = pdMemberIdsOf('upstream', builder.scenario);
-  for (const [i, workloads] of dealt.entries()) {
-    const othersPut = dealt.some((each) => each !== workloads && each.some(writesPerThreadKeys));
+  for (const [i, workloads] of clientWorkloads.entries()) {
+    const othersPut = clientWorkloads.some((each) => each !== workloads && each.some(writesPerThreadKeys));
     const process = i === 0 ? FIRST_CLIENT_ID : `client-${i + 1}`;
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },

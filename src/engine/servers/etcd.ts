@@ -52,11 +52,12 @@ function etcdOf(world: World): EtcdActor | EtcdMember | null {
 
 /** Returns the leader of the etcd embedded in PD; without a leader, the member that has applied most. Members that are down do not count. */
 function memberInPd(world: World): EtcdMember | null {
-  let best: EtcdMember | null = null;
+  let bestMember: EtcdMember | null = null;
   for (const process of pdMembers(world)) {
     const member = embeddedEtcd(world, process);
     if (member === null || world.process(process).health === 'down') continue;
-    if (best === null || member.leads || (!best.leads && member.revision > best.revision)) best = member;
+    if (bestMember === null || member.leads || (!bestMember.leads && member.revision > bestMember.revision))
+      bestMember = member;
   }
-  return best;
+  return bestMember;
 }

@@ -19,7 +19,7 @@ export function explicitlyPlacedRegions(
       storeId,
       role: voters.includes(storeId) ? 'voter' : 'learner',
     }));
-    const behind = peers.filter(({ storeId }) => pending.includes(storeId)).map(({ id }) => id);
+    const pendingPeerIds = peers.filter(({ storeId }) => pending.includes(storeId)).map(({ id }) => id);
     return {
       region: {
         id: i + 1,
@@ -29,7 +29,7 @@ export function explicitlyPlacedRegions(
         peers,
       },
       leaderStore: leader,
-      given: { bytes: mib * MIB, keys, pending: behind },
+      given: { bytes: mib * MIB, keys, pending: pendingPeerIds },
     };
   });
 }

@@ -24,15 +24,15 @@ export function inFlightMessageRows(world: World): {
   readonly flights: InFlightMessageRow[];
   readonly flightsTotal: number;
 } {
-  const all = world.flights();
+  const deliveries = world.flights();
   const flights: InFlightMessageRow[] = [];
-  for (const delivery of all) {
+  for (const delivery of deliveries) {
     if (flights.length >= FLIGHTS_SHOWN_MAX) break;
     if (delivery.message.kind === 'raft.batch')
       pushBatch(flights, delivery, delivery.message as RaftBatch, world);
     else flights.push(rowOf(delivery, world));
   }
-  return { flights: flights.slice(0, FLIGHTS_SHOWN_MAX), flightsTotal: all.length };
+  return { flights: flights.slice(0, FLIGHTS_SHOWN_MAX), flightsTotal: deliveries.length };
 }
 
 export function connectionBacklogRows(world: World): ConnectionBacklogRow[] {
@@ -96,7 +96,7 @@ export function messageFamilyOf({ from, to, message }: Delivery, world: World): 
 }
 
 function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBatch, world: World): void {
-  const base = rowOf(delivery, world);
+  const baseRow = rowOf(delivery, world);
   const groups = new Map<number, RegionRaftMessage[]>();
   for (const item of batch.items) {
     const group = groups.get(item.region);
@@ -107,17 +107,17 @@ function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBa
   let itemsLeft = batch.items.length;
   for (const [region, items] of groups) {
     const first = items[0] as RegionRaftMessage;
-    const isLast = k === ROWS_PER_BATCH - 1 && groups.size > ROWS_PER_BATCH;
+    const isOverflowRow = k === ROWS_PER_BATCH - 1 && groups.size > ROWS_PER_BATCH;
     rows.push({
-      ...base,
+      ...baseRow,
       id: delivery.seq + k / ROWS_PER_BATCH,
       label: raftLabel(first.message),
       shape: raftShape(first.message),
-      region: isLast ? 0 : region,
-      count: isLast ? itemsLeft : items.length,
-      ...(!isLast && isRaftMessageRejected(first, delivery.to, world) && { refused: true }),
+      region: isOverflowRow ? 0 : region,
+      count: isOverflowRow ? itemsLeft : items.length,
+      ...(!isOverflowRow && isRaftMessageRejected(first, delivery.to, world) && { refused: true }),
     });
-    if (isLast) return;
+    if (isOverflowRow) return;
     itemsLeft -= items.length;
     k++;
   }
@@ -171,7 +171,7 @@ function raftShape(message: RaftMessage): MessageIconShape {
   return message.reject ? 'rejected' : 'accepted';
 }
 
-const STREAMS: readonly string[] = ['cdc.events', 'cdc.resolved', 'etcd.watch-events'];
+const STREAM_MESSAGE_KINDS: readonly string[] = ['cdc.events', 'cdc.resolved', 'etcd.watch-events'];
 
 /** The shape in which a message is drawn; for a Raft batch, that of its first message. */
 export function messageIconShapeOf(message: Message): MessageIconShape {
@@ -179,7 +179,7 @@ export function messageIconShapeOf(message: Message): MessageIconShape {
     const first = (message as RaftBatch).items[0];
     return first === undefined ? 'request' : raftShape(first.message);
   }
-  if (STREAMS.includes(message.kind)) return 'stream';
+  if (STREAM_MESSAGE_KINDS.includes(message.kind)) return 'stream';
   if (!message.kind.endsWith('-response')) return 'request';
   return refusalIn(message) === null ? 'accepted' : 'rejected';
 }
@@ -188,8 +188,8 @@ export function messageIconShapeOf(message: Message): MessageIconShape {
 export function raftBatchPartForRegion(message: Message, region: number): Message {
   if (message.kind !== 'raft.batch') return message;
   const batch = message as RaftBatch;
-  const part: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };
-  return part.items.length === 0 ? message : part;
+  const regionBatch: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };
+  return regionBatch.items.length === 0 ? message : regionBatch;
 }
 
 /** The Region that a message concerns; 0 if it concerns none, or several. */

@@ -53,36 +53,36 @@ export function placeInitialRegions(spec: LayoutSpec): PlacedRegion[] {
   const stores = spec.stores.filter((store) => store.learners !== true);
   const learnerStores = spec.stores.filter((store) => store.learners === true);
   assert(replicas >= 1 && replicas <= stores.length, `${replicas} replicas on ${stores.length} stores`);
-  const load = new Map<StoreId, number>(stores.map((store) => [store.id, 0]));
-  const led = new Map<StoreId, number>();
-  const starts = new Set([
+  const replicaCounts = new Map<StoreId, number>(stores.map((store) => [store.id, 0]));
+  const leaderCounts = new Map<StoreId, number>();
+  const startKeys = new Set([
     '',
     ...spec.splitKeys.map(encodeRawKey),
     ...(rules ?? []).map(({ startKey }) => startKey),
   ]);
-  const bounds = [...[...starts].sort(), ''];
+  const bounds = [...[...startKeys].sort(), ''];
   let peerId = spec.firstPeerId;
-  const placed: PlacedRegion[] = [];
+  const placedRegions: PlacedRegion[] = [];
   for (let i = 0; i + 1 < bounds.length; i++) {
     const range = { startKey: bounds[i] as string, endKey: bounds[i + 1] as string };
-    const chosen: readonly Chosen[] =
+    const chosenStores: readonly Chosen[] =
       rules === null
-        ? chooseStores(stores, replicas, i, load)
-        : chooseByRules(rulesForRange(rules, range), inTurn(stores, i), load, led);
-    const peers: Peer[] = chosen.map(({ id, role = 'voter' }) => ({ id: peerId++, storeId: id, role }));
+        ? chooseStores(stores, replicas, i, replicaCounts)
+        : chooseByRules(rulesForRange(rules, range), inTurn(stores, i), replicaCounts, leaderCounts);
+    const peers: Peer[] = chosenStores.map(({ id, role = 'voter' }) => ({ id: peerId++, storeId: id, role }));
     for (const store of learnerStores) peers.push({ id: peerId++, storeId: store.id, role: 'learner' });
-    for (const store of chosen) load.set(store.id, (load.get(store.id) ?? 0) + 1);
-    placed.push({
+    for (const store of chosenStores) replicaCounts.set(store.id, (replicaCounts.get(store.id) ?? 0) + 1);
+    placedRegions.push({
       region: {
         id: spec.firstRegionId + i,
         ...range,
         epoch: { confVer: 1, version: 1 },
         peers,
       },
-      leaderStore: (chosen[0] as Chosen).id,
+      leaderStore: (chosenStores[0] as Chosen).id,
     });
   }
-  return placed;
+  return placedRegions;
 }
 
 /** The store chosen for a replica. The first one of a Region leads. */
@@ -106,15 +106,17 @@ function chooseByRules(
   load: ReadonlyMap<StoreId, number>,
   led: Map<StoreId, number>,
 ): Chosen[] {
-  const emptiest = stores.map(withZoneLabel).sort((a, b) => (load.get(a.id) ?? 0) - (load.get(b.id) ?? 0));
-  const chosen = placeRegion(rules, emptiest)
+  const storesByLoad = stores
+    .map(withZoneLabel)
+    .sort((a, b) => (load.get(a.id) ?? 0) - (load.get(b.id) ?? 0));
+  const chosenStores = placeRegion(rules, storesByLoad)
     .flatMap(({ rule, store }) =>
       store === null ? [] : [{ id: store.id, rank: RULE_ROLES.indexOf(rule.role), rule }],
     )
     .sort((a, b) => a.rank - b.rank || (led.get(a.id) ?? 0) - (led.get(b.id) ?? 0));
-  const leader = chosen[0]?.id ?? 0;
+  const leader = chosenStores[0]?.id ?? 0;
   led.set(leader, (led.get(leader) ?? 0) + 1);
-  return chosen.map(({ id, rule }) => ({ id, role: rule.role === 'learner' ? 'learner' : 'voter' }));
+  return chosenStores.map(({ id, rule }) => ({ id, role: rule.role === 'learner' ? 'learner' : 'voter' }));
 }
 
 function chooseStores(
@@ -123,23 +125,23 @@ function chooseStores(
   turn: number,
   load: ReadonlyMap<StoreId, number>,
 ): StorePlacement[] {
-  const round = inTurn(stores, turn);
-  const chosen: StorePlacement[] = [round[0] as StorePlacement];
-  while (chosen.length < replicas) {
-    let best: StorePlacement | null = null;
+  const rotatedStores = inTurn(stores, turn);
+  const chosenStores: StorePlacement[] = [rotatedStores[0] as StorePlacement];
+  while (chosenStores.length < replicas) {
+    let bestStore: StorePlacement | null = null;
     let bestScore = Infinity;
-    for (const store of round) {
-      if (chosen.includes(store)) continue;
-      const zoneTaken = chosen.some((other) => other.az === store.az);
+    for (const store of rotatedStores) {
+      if (chosenStores.includes(store)) continue;
+      const zoneTaken = chosenStores.some((other) => other.az === store.az);
       const score = (load.get(store.id) ?? 0) + (zoneTaken ? ZONE_TAKEN : 0);
       if (score < bestScore) {
-        best = store;
+        bestStore = store;
         bestScore = score;
       }
     }
-    chosen.push(best as StorePlacement);
+    chosenStores.push(bestStore as StorePlacement);
   }
-  return chosen;
+  return chosenStores;
 }
 
 /** The penalty for a store in a zone that already has a replica. It outweighs any number of peers. */

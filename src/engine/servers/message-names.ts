@@ -9,7 +9,7 @@ import type { RaftBatch, RawWrite } from '../../systems/tikv/msg.ts';
  */
 
 /** RPCs whose two messages end in `Request` and `Response`, by the kind of the request. */
-const CALLS: Readonly<Record<string, string>> = {
+const RPC_NAMES: Readonly<Record<string, string>> = {
   'pd.region-heartbeat': 'RegionHeartbeat',
   'pd.store-heartbeat': 'StoreHeartbeat',
   'pd.register-store': 'PutStore',
@@ -59,7 +59,7 @@ const CALLS: Readonly<Record<string, string>> = {
   'stream.subscribe': 'Subscribe',
 };
 
-const OTHERS: Readonly<Record<string, string>> = {
+const OTHER_MESSAGE_NAMES: Readonly<Record<string, string>> = {
   'pd.operator-step': 'RegionHeartbeatResponse',
   'raft.pre-transfer': 'MsgTransferLeader',
   'raft.pre-transfer-response': 'MsgTransferLeader',
@@ -112,10 +112,10 @@ export function realNameOf(message: Message, request?: Message): string {
     }
     case 'raw.write': {
       const { pairs } = message as RawWrite;
-      const deletes = pairs.filter(({ value }) => value === null).length;
+      const deleteCount = pairs.filter(({ value }) => value === null).length;
       // No real request has both puts and deletes.
-      if (deletes > 0 && deletes < pairs.length) return '';
-      return `Raw${pairs.length > 1 ? 'Batch' : ''}${deletes > 0 ? 'Delete' : 'Put'}Request`;
+      if (deleteCount > 0 && deleteCount < pairs.length) return '';
+      return `Raw${pairs.length > 1 ? 'Batch' : ''}${deleteCount > 0 ? 'Delete' : 'Put'}Request`;
     }
     case 'raw.scan':
       // A scan of versions stands for a backup's request.
@@ -125,8 +125,8 @@ export function realNameOf(message: Message, request?: Message): string {
     case 'kv.flashback-response':
       return request === undefined ? '' : realNameOf(request).replace(/Request$/, 'Response');
     default: {
-      const call = CALLS[kind.replace(/-(request|response)$/, '')];
-      if (call === undefined) return OTHERS[kind] ?? '';
+      const call = RPC_NAMES[kind.replace(/-(request|response)$/, '')];
+      if (call === undefined) return OTHER_MESSAGE_NAMES[kind] ?? '';
       return call + (kind.endsWith('-response') ? 'Response' : 'Request');
     }
   }

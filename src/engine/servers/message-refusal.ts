@@ -30,27 +30,27 @@ export function refusalIn(sent: Message): string | null {
 function refusalOfKind(
   message: TikvMessage | PdMessage | EtcdResponse | EtcdPeerMessage | ToFrontend,
 ): string | null {
-  const named = (name: string, isRefused: boolean) => (isRefused ? name : null);
+  const nameIfRefused = (name: string, isRefused: boolean) => (isRefused ? name : null);
   switch (message.kind) {
     case 'kv.detect-response':
       return message.cycle === null ? '' : 'Deadlock';
     case 'kv.flashback-response':
-      return named(message.outcome, message.outcome === 'FlashbackNotPrepared');
+      return nameIfRefused(message.outcome, message.outcome === 'FlashbackNotPrepared');
     case 'raw.scan-response':
-      return named('', message.flushError !== undefined);
+      return nameIfRefused('', message.flushError !== undefined);
     case 'pd.ask-split-response':
-      return named('', message.ids.length === 0);
+      return nameIfRefused('', message.ids.length === 0);
     case 'pd.update-safe-point-response':
-      return named('', message.refused);
+      return nameIfRefused('', message.refused);
     case 'etcd.txn-response':
-      return named('', !message.succeeded);
+      return nameIfRefused('', !message.succeeded);
     case 'etcd.keep-alive-response':
     case 'etcd.renew-response':
-      return named('ErrLeaseNotFound', message.ttlUs === 0);
+      return nameIfRefused('ErrLeaseNotFound', message.ttlUs === 0);
     case 'etcd.watch-events':
-      return named('ErrCompacted', message.compactedRevision > 0);
+      return nameIfRefused('ErrCompacted', message.compactedRevision > 0);
     case 'stream.statement-response':
-      return named('', !message.ok);
+      return nameIfRefused('', !message.ok);
     default:
       return null;
   }

@@ -96,10 +96,13 @@ const ELECTIONS_PER_PRIORITY_CHECK = 20;
 /** Returns the PD members that this one outranks in leader priority, and how often it checks; null if it outranks none. */
 function preferenceOf(member: number, members: readonly ProcessId[], { cluster, config }: ScenarioDoc) {
   const { priorities = [] } = cluster.pd;
-  const lesser = members.filter((_, i) => (priorities[i] ?? 0) < (priorities[member] ?? 0));
-  return lesser.length === 0
+  const lowerPriorityMembers = members.filter((_, i) => (priorities[i] ?? 0) < (priorities[member] ?? 0));
+  return lowerPriorityMembers.length === 0
     ? null
-    : { lowerPriority: lesser, everyUs: ELECTIONS_PER_PRIORITY_CHECK * config.pd.etcdElectionUs };
+    : {
+        lowerPriority: lowerPriorityMembers,
+        everyUs: ELECTIONS_PER_PRIORITY_CHECK * config.pd.etcdElectionUs,
+      };
 }
 
 function etcdMember(
@@ -156,7 +159,7 @@ export function pdRows(world: World): PdRow[] {
       const pd = pdOf(world, id);
       const row = pd.status();
       if (world.process(id).health === 'down') return { ...row, leader: false, operators: [] };
-      const unheard = row.leader
+      const unreportedRoutes = row.leader
         ? pd.state
             .regions()
             .filter(
@@ -166,7 +169,7 @@ export function pdRows(world: World): PdRow[] {
         : [];
       return {
         ...row,
-        ...(unheard.length > 0 && { unheard: unheard.map(({ region }) => region.id) }),
+        ...(unreportedRoutes.length > 0 && { unheard: unreportedRoutes.map(({ region }) => region.id) }),
         ...(row.leader && id !== RECOVERY_PD && { schedulers: pd.state.schedulers() }),
       };
     });
@@ -177,15 +180,15 @@ export function pdRows(world: World): PdRow[] {
  * member wins.
  */
 function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
-  let best: { readonly id: ProcessId; readonly rank: number } | null = null;
+  let bestMember: { readonly id: ProcessId; readonly rank: number } | null = null;
   for (const id of pdMembers(world)) {
     const { health } = world.process(id);
     const pd = pdOf(world, id);
     if (health === 'down' || !pd.leading || (what === 'serving' && !pd.serving)) continue;
     const rank = pd.electedRevision * 2 + (health === 'up' ? 1 : 0);
-    if (best === null || rank > best.rank) best = { id, rank };
+    if (bestMember === null || rank > bestMember.rank) bestMember = { id, rank };
   }
-  return best === null ? null : best.id;
+  return bestMember === null ? null : bestMember.id;
 }
 
 /** True if an unsafe recovery has made this store Tombstone. A real PD would reject such a store when it starts. */

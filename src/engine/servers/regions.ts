@@ -32,13 +32,14 @@ export function regionsOf(
   cluster: ClusterName = 'upstream',
 ): Map<RegionId, Region> {
   const regions = new Map<RegionId, Region>();
-  const changesOf = ({ epoch }: Region) => epoch.confVer + epoch.version;
+  const epochChangeCount = ({ epoch }: Region) => epoch.confVer + epoch.version;
   for (const { store } of storesIn(cluster, world)) {
     for (const replica of store.replicas()) {
       const { region } = replica;
       if (leftOut.get(region.id) === true || !replica.initialized) continue;
-      const known = regions.get(region.id);
-      if (known === undefined || changesOf(region) > changesOf(known)) regions.set(region.id, region);
+      const knownRegion = regions.get(region.id);
+      if (knownRegion === undefined || epochChangeCount(region) > epochChangeCount(knownRegion))
+        regions.set(region.id, region);
     }
   }
   if (!storesIn(cluster, world).some(({ store }) => store.diskLost)) return regions;

@@ -8,16 +8,16 @@ import { hasDisk, isStore, storeActor, storeOf, storeProcess } from './stores.ts
  * count.
  */
 export function regionsWithUnequalReplicas(world: World): readonly RegionId[] {
-  const unequal: RegionId[] = [];
+  const divergedRegions: RegionId[] = [];
   for (const { region } of pdOf(world).state.regions()) {
     const [first, ...others] = region.peers
       .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
       .filter(({ storeId }) => !isStoreDeclaredFailed(storeProcess(storeId), world))
       .map(({ storeId }) => storeOf(world, storeId));
     if (first !== undefined && !others.every((other) => first.agreesWith(other, region.id)))
-      unequal.push(region.id);
+      divergedRegions.push(region.id);
   }
-  return unequal;
+  return divergedRegions;
 }
 
 /** The sum of the applied indexes of a Region's replicas. */

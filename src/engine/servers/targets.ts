@@ -21,7 +21,14 @@ import { SqlServerActor } from '../../systems/sql-server/actor.ts';
 import type { Run } from '../run/run.ts';
 import type { WorldBuilder } from './builder.ts';
 
-const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, stale: 0, extra: 0 };
+const EMPTY_COMPARISON: TargetComparison = {
+  changefeed: '',
+  keys: 0,
+  equal: 0,
+  missing: 0,
+  stale: 0,
+  extra: 0,
+};
 
 /** How the engine adds and shows the servers of one kind of sink. */
 interface SinkServers<K extends SinkKind> {
@@ -68,13 +75,13 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
 export function addSinkTargetServers(builder: WorldBuilder): void {
   const { changefeeds, tables } = builder.scenario.cluster;
   for (const { sink, redo } of changefeeds) {
-    const sharing = changefeeds.filter(
+    const feedsSharingTarget = changefeeds.filter(
       (other) => sqlTargetOf(other.sink)?.server === sqlTargetOf(sink)?.server,
     );
-    const chosen = initialTables(tables).filter(({ name }) =>
-      sharing.some(({ filter }) => filterAccepts(filter, name)),
+    const chosenTables = initialTables(tables).filter(({ name }) =>
+      feedsSharingTarget.some(({ filter }) => filterAccepts(filter, name)),
     );
-    if (sink !== undefined) addSinkTargetServer(sink, builder, chosen);
+    if (sink !== undefined) addSinkTargetServer(sink, builder, chosenTables);
     if (redo !== undefined) addObjectStore(REDO_STORE, builder);
   }
 }
@@ -121,14 +128,15 @@ export function sinkTargetRows(run: Run, comparisons: readonly TargetComparison[
     const server = spec.ok ? sinkServerOf(spec.value) : null;
     if (!spec.ok || server === null || !world.hasProcess(server.id)) return [];
     const process = world.process(server.id);
-    const own = serversOf(spec.value.kind)?.row(spec.value, process, run);
-    if (own === undefined) return [];
-    const { changefeed: _, ...difference } = comparisons.find((row) => row.changefeed === changefeed) ?? NONE;
+    const sinkSpecificRow = serversOf(spec.value.kind)?.row(spec.value, process, run);
+    if (sinkSpecificRow === undefined) return [];
+    const { changefeed: _, ...difference } =
+      comparisons.find((row) => row.changefeed === changefeed) ?? EMPTY_COMPARISON;
     return [
       {
         ...{ changefeed, process: server.id, kind: server.kind, health: process.health },
         difference: difference.keys + difference.extra === 0 ? null : difference,
-        ...{ balances: null, reader: null, ...own },
+        ...{ balances: null, reader: null, ...sinkSpecificRow },
       },
     ];
   });
@@ -148,10 +156,10 @@ function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRo
   const rows = server.rows(ACCOUNTS_TABLE.name);
   if (bank === undefined || other !== undefined || rows.length === 0) return null;
   const column = 1 + ACCOUNTS_TABLE.columns.findIndex(({ name }) => name === 'balance');
-  const each = rows.map(({ cells }) => Number(cells[column]));
+  const columnValues = rows.map(({ cells }) => Number(cells[column]));
   return {
-    each,
-    sum: each.reduce((total, balance) => total + balance, 0),
+    each: columnValues,
+    sum: columnValues.reduce((total, balance) => total + balance, 0),
     expected: bank.accounts * bank.balance,
   };
 }

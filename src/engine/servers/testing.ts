@@ -16,7 +16,7 @@ import { isStore } from './stores.ts';
 
 const MS = 1_000;
 /** The row handles and job versions to read: more than any story has. */
-const HANDLES = Array.from({ length: 40 }, (_, i) => i);
+const ROW_HANDLES = Array.from({ length: 40 }, (_, i) => i);
 
 /** Each table by name: its column names, then its rows in key order. */
 export type TableContentsByName = Record<string, readonly (readonly Cell[])[]>;
@@ -37,11 +37,11 @@ export function tablesInStores(
       .flatMap((store) => readAt((store.actor as StoreActor).engine, encodeRawKey(key), ts) ?? [])
       .toSorted((a, b) => b.commitTs - a.commitTs)[0];
   let catalogue: Catalogue = { initial: initialTables(engine.doc.cluster.tables), jobs: [] };
-  for (const { value, commitTs } of HANDLES.flatMap((version) => read(ddlJobKey(version)) ?? []))
+  for (const { value, commitTs } of ROW_HANDLES.flatMap((version) => read(ddlJobKey(version)) ?? []))
     if (value !== null) catalogue = withCommittedJob(catalogue, decodeJob(value), commitTs);
   return Object.fromEntries(
     tablesAt(catalogue, TS_MAX).map((table) => {
-      const rows = HANDLES.flatMap((handle) => {
+      const rows = ROW_HANDLES.flatMap((handle) => {
         const value = read(recordKey(table.id, handle))?.value ?? null;
         return value === null ? [] : [[handle, ...decodeRow(table, value)]];
       });

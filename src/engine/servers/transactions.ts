@@ -16,28 +16,28 @@ export function transactionsForFrame(world: World): TransactionsRow {
   const clients = clientProcesses(world)
     .filter((each) => isUpstream(each) && isRunning(each))
     .map(clientActor);
-  const all = clients.flatMap((client) => client.transactions());
-  const open = [
-    ...all.filter(({ name }) => name !== null),
-    ...all
+  const clientTxns = clients.flatMap((client) => client.transactions());
+  const openTxns = [
+    ...clientTxns.filter(({ name }) => name !== null),
+    ...clientTxns
       .filter(({ name }) => name === null)
       .sort((a, b) => a.startTs - b.startTs)
       .slice(0, LISTED_MAX),
   ];
-  const met: LockWaitRow[] = [];
-  for (const { startTs } of open)
+  const lockWaits: LockWaitRow[] = [];
+  for (const { startTs } of openTxns)
     for (const each of clients.flatMap((client) => client.awaitedByTransaction(startTs) ?? []))
-      if (each.on === 'lock') met.push({ startTs, key: each.key, holderTs: each.startTs });
-  const listed = new Set(open.map(({ startTs }) => startTs));
+      if (each.on === 'lock') lockWaits.push({ startTs, key: each.key, holderTs: each.startTs });
+  const listedStartTs = new Set(openTxns.map(({ startTs }) => startTs));
   const stores = [...world.allProcesses()].filter((each) => isStore(each) && isUpstream(each));
   return {
-    open,
+    open: openTxns,
     locks: stores.flatMap((store) =>
       storeActor(store)
         .lockRows()
         .filter(({ kind }) => isRunning(store) || kind !== 'memory'),
     ),
-    waits: [...lockWaitsAtStores(world).filter(({ startTs }) => listed.has(startTs)), ...met],
+    waits: [...lockWaitsAtStores(world).filter(({ startTs }) => listedStartTs.has(startTs)), ...lockWaits],
   };
 }
 

@@ -56,11 +56,11 @@ function inClusters(
   { scenario, world }: ActionPreconditionState,
   orderFor: (cluster: StreamingCluster) => Order,
 ): Order[] {
-  const all = streamingClustersOf(scenario, world);
-  const matchingClusters = all.filter(({ spec }) => stream === undefined || spec.id === stream);
+  const clusters = streamingClustersOf(scenario, world);
+  const matchingClusters = clusters.filter(({ spec }) => stream === undefined || spec.id === stream);
   return matchingClusters.length > 0
     ? matchingClusters.map(orderFor)
-    : [fail(['no.stream', stream ?? '', all.map(({ spec }) => spec.id).join(', ')])];
+    : [fail(['no.stream', stream ?? '', clusters.map(({ spec }) => spec.id).join(', ')])];
 }
 
 function toView(
@@ -71,8 +71,8 @@ function toView(
   const parsed = parseViewName(view);
   return inClusters(stream, state, (cluster) => {
     const { views } = cluster.meta.version;
-    const found = views.find(({ name }) => parsed.ok && name === parsed.value);
-    return found === undefined ? fail(noSuchView(view, views)) : orderFor(found, cluster);
+    const foundView = views.find(({ name }) => parsed.ok && name === parsed.value);
+    return foundView === undefined ? fail(noSuchView(view, views)) : orderFor(foundView, cluster);
   });
 }
 
@@ -99,9 +99,9 @@ export const STREAM_HANDLERS = {
     }),
   ),
   failUpload: handler<'failUpload'>(({ process }, { world }) => {
-    const missing = whyNoProcess(process, world);
-    if (missing !== null || world.process(process).kind !== 'stream-compute')
-      return [fail(missing ?? ['no.compute-node', process])];
+    const refusal = whyNoProcess(process, world);
+    if (refusal !== null || world.process(process).kind !== 'stream-compute')
+      return [fail(refusal ?? ['no.compute-node', process])];
     return [ok([process, { kind: 'stream.fail-upload' }])];
   }),
   unregisterNode: handler<'unregisterNode'>(({ process }, { scenario, world }) => {

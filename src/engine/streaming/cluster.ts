@@ -34,9 +34,9 @@ export function addStreamingClusters(builder: WorldBuilder): string | null {
     const { cluster, zone } = builder.world.process(broker);
     const { id, scope, isolation, barrierIntervalUs, checkpointFrequency, inFlightBarriers, maxLagEpochs } =
       spec;
-    const taken = streamingProcessesOf(spec).find((process) => builder.world.hasProcess(process));
-    if (taken !== undefined)
-      return `cluster.streaming: expected another id than "${id}", since there is a process ${taken}`;
+    const takenProcessId = streamingProcessesOf(spec).find((process) => builder.world.hasProcess(process));
+    if (takenProcessId !== undefined)
+      return `cluster.streaming: expected another id than "${id}", since there is a process ${takenProcessId}`;
     const params = {
       scope,
       isolation,
@@ -117,8 +117,8 @@ export class StreamingCluster {
 
   /** The changefeed timestamp up to which a query would see this view; TS_ZERO if it would see nothing. */
   visibleTs({ id }: StoredView): Ts {
-    const visible = this.frontend.version?.views.find((view) => view.id === id);
-    return visible !== undefined && isReadable(visible) ? upToTsOf(visible) : TS_ZERO;
+    const visibleView = this.frontend.version?.views.find((view) => view.id === id);
+    return visibleView !== undefined && isReadable(visibleView) ? upToTsOf(visibleView) : TS_ZERO;
   }
 
   /** When the topic received the first watermark that covers `ts`. */

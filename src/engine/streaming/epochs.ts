@@ -20,22 +20,25 @@ export function displayedEpochsOf(view: StoredView, cluster: StreamingCluster): 
     committed,
     ...(frontend.answer?.read ?? []).flatMap(([read, epoch]) => (read === name ? epoch : [])),
   ];
-  const pinned = [view, ...peers].flatMap(pinnedBy).filter((epoch) => epoch > 0);
+  const pinnedEpochs = [view, ...peers].flatMap(pinnedBy).filter((epoch) => epoch > 0);
   const knownEpochs = peers.flatMap((each) =>
     [...each.history, ...meta.job(each).pending].map(({ epoch }) => epoch),
   );
-  const all = [...new Set([...knownEpochs, ...pinned])].filter((epoch) => epoch > 0).sort((a, b) => a - b);
-  const shownEpochs = [...new Set([...pinned, ...all.toReversed()])]
+  const allEpochs = [...new Set([...knownEpochs, ...pinnedEpochs])]
+    .filter((epoch) => epoch > 0)
+    .sort((a, b) => a - b);
+  const shownEpochs = [...new Set([...pinnedEpochs, ...allEpochs.toReversed()])]
     .slice(0, CELLS_MAX)
     .sort((a, b) => a - b);
   return shownEpochs.map((epoch, i) => {
-    const before = shownEpochs[i - 1] ?? epoch;
+    const previousEpoch = shownEpochs[i - 1] ?? epoch;
     // Also mark omitted epochs if two listed epochs are far apart in time, since no view keeps every old epoch.
-    const isFar = (epoch - before) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
+    const hasEpochGap =
+      (epoch - previousEpoch) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
     return {
       epoch,
       state: stateOf(epoch, view, cluster),
-      followsGap: isFar || all.indexOf(epoch) - all.indexOf(before) > 1,
+      followsGap: hasEpochGap || allEpochs.indexOf(epoch) - allEpochs.indexOf(previousEpoch) > 1,
     };
   });
 }
@@ -50,8 +53,8 @@ function stateOf(epoch: Epoch, view: StoredView, cluster: StreamingCluster): Vie
   const actor = cluster.actorOf(view);
   if (restart !== null || actor === undefined) return 'none';
   if (pending.some((each) => each.epoch >= epoch && each.collected)) return 'ready';
-  const queued = isTable(view)
+  const queuedBarriers = isTable(view)
     ? actor.barriers
     : actor.inputs.flatMap(({ items }) => items.filter((item) => item.is === 'barrier'));
-  return queued.some((barrier) => barrier.epoch === epoch) ? 'waits' : 'none';
+  return queuedBarriers.some((barrier) => barrier.epoch === epoch) ? 'waits' : 'none';
 }

@@ -16,9 +16,9 @@ import {
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { StreamingCluster } from './cluster.ts';
 
-/** In a healthy cluster, a barrier is committed within `BARRIER_US`, and a changefeed sends its next watermark within `WATERMARK_US`. */
-const BARRIER_US = US_PER_S;
-const WATERMARK_US = 1_500 * US_PER_MS;
+/** In a healthy cluster, a barrier is committed within `BARRIER_LAG_LIMIT_US`, and a changefeed sends its next watermark within `WATERMARK_LAG_LIMIT_US`. */
+const BARRIER_LAG_LIMIT_US = US_PER_S;
+const WATERMARK_LAG_LIMIT_US = 1_500 * US_PER_MS;
 
 type Chain = readonly ViewHoldReason[];
 
@@ -38,22 +38,23 @@ export function whyViewIsLate(view: StoredView, cluster: StreamingCluster): Chai
       ['late.restart', restart.cause, restart.culprit, world.now - restart.atUs],
       ...ofOpening(view, cluster),
     ];
-  const stuck =
-    oldest !== undefined && world.now - oldest.injectedUs > BARRIER_US
+  const stuckChain =
+    oldest !== undefined && world.now - oldest.injectedUs > BARRIER_LAG_LIMIT_US
       ? ofBarrier(view, oldest, cluster)
       : [];
   if (view.creating || (!joined && view.committed > 0)) {
-    const upstream = stuck.length === 0 && hasReadItsInput(view, cluster) ? ofUpstream(view, cluster) : [];
-    return upstream.length > 0 ? upstream : [progressOf(view, meta.version), ...stuck];
+    const upstream =
+      stuckChain.length === 0 && hasReadItsInput(view, cluster) ? ofUpstream(view, cluster) : [];
+    return upstream.length > 0 ? upstream : [progressOf(view, meta.version), ...stuckChain];
   }
-  if (stuck.length > 0) return stuck;
+  if (stuckChain.length > 0) return stuckChain;
   return (cluster.ageUs(view) ?? world.now) > usualViewAgeUs(cluster) ? ofInput(view, cluster) : [];
 }
 
 /** The greatest age that a view reaches between two commits while nothing delays it. */
 export function usualViewAgeUs({ meta }: StreamingCluster): number {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
-  return barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
+  return barrierIntervalUs * checkpointFrequency + WATERMARK_LAG_LIMIT_US + BARRIER_LAG_LIMIT_US;
 }
 
 function firstAway(processes: readonly ProcessId[], { world }: StreamingCluster): Chain {
@@ -68,8 +69,10 @@ function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
     [...views.map((each) => cluster.processOf(each)), storageProcessOf(cluster.spec.id)],
     cluster,
   );
-  const loading = views.find((each) => cluster.actorOf(each)?.state.storage.isBusy === true);
-  return absenceChain.length > 0 || loading === undefined ? absenceChain : ofStorage(loading, cluster);
+  const loadingView = views.find((each) => cluster.actorOf(each)?.state.storage.isBusy === true);
+  return absenceChain.length > 0 || loadingView === undefined
+    ? absenceChain
+    : ofStorage(loadingView, cluster);
 }
 
 function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
@@ -80,15 +83,18 @@ function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
 /** Returns what delays a streaming barrier, starting at the first view on its path that has not reported it. */
 function ofBarrier(view: StoredView, barrier: InFlightBarrier, cluster: StreamingCluster): Chain {
   const { meta, world } = cluster;
-  const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
-  const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
+  const uncollectedShares = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
+  const holder = (
+    uncollectedShares.find(({ share }) => share.stage === 'injecting') ??
+    holderAmong(uncollectedShares, cluster)
+  )?.view;
   if (holder === undefined) return ofCommit(view, cluster);
   // If the view's actor is uploading, blame the upload: the actor may also be busy with later rows, but this barrier does not wait for
   // those.
-  const uploads =
+  const isUploading =
     cluster.actorOf(holder)?.isUploading === true &&
     firstAway([cluster.processOf(holder)], cluster).length === 0;
-  const cause = uploads ? ofStorage(holder, cluster) : ofActor(holder, cluster);
+  const cause = isUploading ? ofStorage(holder, cluster) : ofActor(holder, cluster);
   return holder === view
     ? cause
     : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
@@ -103,8 +109,10 @@ function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Ch
   const intervalUs = barrierIntervalUs * checkpointFrequency;
   if (spec.commitUs < intervalUs)
     return [['late.commit', metaProcessOf(spec.id), world.now - (meta.commit?.sinceUs ?? world.now)]];
-  const queued = meta.job(view).pending.filter(({ checkpoint, collected }) => checkpoint && collected);
-  return [['late.commit-backlog', queued.length, spec.commitUs, intervalUs]];
+  const queuedBarriers = meta
+    .job(view)
+    .pending.filter(({ checkpoint, collected }) => checkpoint && collected);
+  return [['late.commit-backlog', queuedBarriers.length, spec.commitUs, intervalUs]];
 }
 
 /**
@@ -129,8 +137,8 @@ function ofActor(view: StoredView, cluster: StreamingCluster): Chain {
     ({ name, id }) => name === actor?.blockedBy?.view && id > view.id,
   );
   if (receiver !== undefined) return [['late.channel-full', receiver.name], ...ofActor(receiver, cluster)];
-  const unstored = firstAway([storage], cluster);
-  if (actor?.busy === true && unstored.length === 0)
+  const storageChain = firstAway([storage], cluster);
+  if (actor?.busy === true && storageChain.length === 0)
     return [['late.busy', view.name, process, actor.backlog, actor.rowUs]];
   return actor?.state.storage.isBusy === true ? ofStorage(view, cluster) : [['late.network', process]];
 }
@@ -157,18 +165,21 @@ function ofUpstream(view: StoredView, cluster: StreamingCluster): Chain {
 function ofInput(view: StoredView, cluster: StreamingCluster): Chain {
   const { meta, world, spec } = cluster;
   if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendProcessOf(spec.id)]];
-  const merging = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);
-  if (merging !== undefined) return [['late.merge', merging.name], ...ofActor(merging, cluster)];
+  const mergingView = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);
+  if (mergingView !== undefined) return [['late.merge', mergingView.name], ...ofActor(mergingView, cluster)];
   const upstream = ofUpstream(view, cluster);
   if (upstream.length > 0) return upstream;
   const actor = cluster.actorOf(view);
-  const laggard = actor?.held === true ? laggingReaderOf(view, meta.version) : undefined;
-  if (laggard !== undefined)
-    return [['late.lag-limit', laggard.name, meta.version.params.maxLagEpochs], ...ofActor(laggard, cluster)];
+  const laggingReader = actor?.held === true ? laggingReaderOf(view, meta.version) : undefined;
+  if (laggingReader !== undefined)
+    return [
+      ['late.lag-limit', laggingReader.name, meta.version.params.maxLagEpochs],
+      ...ofActor(laggingReader, cluster),
+    ];
   if (actor === undefined || actor.busy || actor.blockedBy !== undefined) return ofActor(view, cluster);
   const silentUs =
     actor.reader === null ? 0 : world.now - cluster.stoodAt(actor.reader.watermark || actor.reader.position);
-  return silentUs > WATERMARK_US
+  return silentUs > WATERMARK_LAG_LIMIT_US
     ? [['late.feed', spec.changefeed, silentUs], ...firstAway([meta.env.broker], cluster)]
     : [['late.next']];
 }

@@ -15,16 +15,16 @@ import { isStore, storeActor } from '../servers/stores.ts';
 import { brokerActor, objectStoreActor } from '../servers/targets.ts';
 import type { StreamingCluster } from './cluster.ts';
 
-const ACCOUNT = 0;
-const KEY = recordKey(ACCOUNTS_TABLE.id, ACCOUNT);
+const ACCOUNT_ID = 0;
+const ACCOUNT_KEY = recordKey(ACCOUNTS_TABLE.id, ACCOUNT_ID);
 
 /** The balance of one account at each stage from TiKV to the published view, read where it is stored. Null without a table of the accounts. */
 export function balanceAlongPipeline(cluster: StreamingCluster): BalanceAlongPipeline | null {
   const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;
-  const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;
+  const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT_ID])[0]?.row[1] ?? null;
   return {
-    account: ACCOUNT,
+    account: ACCOUNT_ID,
     table: table.name,
     tikv: inTikv(cluster),
     topic: inTopic(table, cluster),
@@ -38,7 +38,7 @@ function inTikv({ world }: StreamingCluster): Cell {
     (process) => isStore(process) && process.cluster === 'upstream',
   );
   const [newest] = stores
-    .flatMap((store) => readAt(storeActor(store).engine, encodeRawKey(KEY), TS_MAX) ?? [])
+    .flatMap((store) => readAt(storeActor(store).engine, encodeRawKey(ACCOUNT_KEY), TS_MAX) ?? [])
     .sort((a, b) => b.commitTs - a.commitTs);
   const value = newest?.value ?? '';
   return isEncodedRow(value) ? (decodeRow(ACCOUNTS_TABLE, value)[0] ?? null) : null;
@@ -47,7 +47,7 @@ function inTikv({ world }: StreamingCluster): Cell {
 function inTopic({ plan }: StoredView, { world, meta: { env } }: StreamingCluster): Cell {
   const logs = brokerActor(world.process(env.broker)).status().get(env.topic) ?? [];
   const records = logs.flatMap(
-    (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === KEY) ?? [],
+    (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === ACCOUNT_KEY) ?? [],
   );
   return (
     records.flatMap((record) => upsertIn(record, plan) ?? []).sort((a, b) => b.ts - a.ts)[0]?.row?.[1] ?? null
@@ -60,10 +60,10 @@ function published({ id }: StoredView, { world, frontend, spec }: StreamingClust
   for (const path of view === undefined ? [] : pathsAt(view, view.committed).reverse()) {
     const body = store.bodyOf(path);
     if (body === null) return null;
-    const found = tableIn([JSON.parse(body) as StateObject], 'rows').find(
-      ({ row, weight }) => row[0] === ACCOUNT && weight > 0,
+    const accountChange = tableIn([JSON.parse(body) as StateObject], 'rows').find(
+      ({ row, weight }) => row[0] === ACCOUNT_ID && weight > 0,
     );
-    if (found !== undefined) return found.row[1] ?? null;
+    if (accountChange !== undefined) return accountChange.row[1] ?? null;
   }
   return null;
 }

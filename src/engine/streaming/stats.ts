@@ -71,9 +71,9 @@ class ClusterStats {
     for (const view of views) this.down.delete(view);
     for (const [i, restart] of this.restarts.entries()) {
       if (restart.tookMs !== null) continue;
-      const waiting = restart.waiting.filter((view) => this.down.has(view));
-      const tookMs = waiting.length > 0 ? null : Math.round(at - restart.atMs * US_PER_MS) / US_PER_MS;
-      this.restarts[i] = { ...restart, waiting, tookMs };
+      const waitingViews = restart.waiting.filter((view) => this.down.has(view));
+      const tookMs = waitingViews.length > 0 ? null : Math.round(at - restart.atMs * US_PER_MS) / US_PER_MS;
+      this.restarts[i] = { ...restart, waiting: waitingViews, tookMs };
     }
   }
 
@@ -87,23 +87,23 @@ class ClusterStats {
       view.marks = [];
       view.injectedAt.clear();
     } else if (event.kind === 'stream.committed' || event.kind === 'stream.backfilled') {
-      const committed = 'epoch' in event ? event.epoch : 0;
-      view.saved = view.marks.find(({ epoch }) => epoch === committed)?.taken ?? view.saved;
-      view.marks = view.marks.filter(({ epoch }) => epoch > committed);
+      const committedEpoch = 'epoch' in event ? event.epoch : 0;
+      view.saved = view.marks.find(({ epoch }) => epoch === committedEpoch)?.taken ?? view.saved;
+      view.marks = view.marks.filter(({ epoch }) => epoch > committedEpoch);
     }
   }
 }
 
 /** Counts the uncollected barriers from meta's state, because the trace does not show a barrier that a DROP completes or a restart discards. */
 function openBarriersOf({ meta, spec, world }: StreamingCluster): StreamReport['openBarriers'] {
-  const open = [...meta.jobs.values()].flatMap(({ pending }) =>
+  const openBarriers = [...meta.jobs.values()].flatMap(({ pending }) =>
     pending.filter(({ collected }) => !collected),
   );
-  if (open.length === 0 || world.process(metaProcessOf(spec.id)).health === 'down') return null;
-  const oldestUs = open.reduce((us, { injectedUs }) => Math.min(us, injectedUs), world.now);
+  if (openBarriers.length === 0 || world.process(metaProcessOf(spec.id)).health === 'down') return null;
+  const oldestInjectedUs = openBarriers.reduce((us, { injectedUs }) => Math.min(us, injectedUs), world.now);
   return {
-    count: new Set(open.map(({ epoch }) => epoch)).size,
-    oldestMs: (world.now - oldestUs) / US_PER_MS,
+    count: new Set(openBarriers.map(({ epoch }) => epoch)).size,
+    oldestMs: (world.now - oldestInjectedUs) / US_PER_MS,
   };
 }
 
@@ -138,7 +138,8 @@ export class StreamStats {
       const { id, barrierRpc } = cluster.spec;
       const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
         this.clusters.get(id) ?? new ClusterStats();
-      const ms = (sketch: QuantileSketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
+      const quantileMs = (sketch: QuantileSketch, percent: number) =>
+        (sketch.quantile(percent) ?? 0) / US_PER_MS;
       const rows = viewRows(cluster).map(({ name, process, state, committed, safe, heldBy }) => {
         const { age, changefeedLag } = views.get(name) ?? new ViewStats();
         return {
@@ -147,8 +148,8 @@ export class StreamStats {
           state,
           committedEpoch: committed === 0 ? null : committed,
           safeEpoch: safe === 0 ? null : safe,
-          lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
-          feedLagMs: age.count === 0 ? null : ms(changefeedLag, 50),
+          lagMs: age.count === 0 ? null : { p50: quantileMs(age, 50), p99: quantileMs(age, 99) },
+          feedLagMs: age.count === 0 ? null : quantileMs(changefeedLag, 50),
           heldBy: heldBy.length === 0 ? null : formatCauseChain(heldBy, words),
         };
       });
@@ -156,7 +157,8 @@ export class StreamStats {
         id,
         scope: cluster.meta.version.params.scope,
         barrierRpc,
-        barrierMs: barrierUs.count === 0 ? null : { p50: ms(barrierUs, 50), p99: ms(barrierUs, 99) },
+        barrierMs:
+          barrierUs.count === 0 ? null : { p50: quantileMs(barrierUs, 50), p99: quantileMs(barrierUs, 99) },
         openBarriers: openBarriersOf(cluster),
         views: rows,
         restarts: [...restarts],

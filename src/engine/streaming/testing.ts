@@ -34,8 +34,8 @@ export class StreamingTestRun {
   do(text: string): this {
     const action = parseAction(text);
     if (!action.ok) throw new Error(action.error);
-    const done = this.engine.act(action.value);
-    if (!done.ok) throw new Error(refusalText(done.error));
+    const actionResult = this.engine.act(action.value);
+    if (!actionResult.ok) throw new Error(refusalText(actionResult.error));
     return this;
   }
 

@@ -6,7 +6,7 @@ import type { ReplicationReport } from '../../model/report.ts';
 export type CountsByName = Readonly<Record<string, number>>;
 
 /** The faults that can hit a store while it relays entries. */
-const DONE: readonly string[] = [
+const AGENT_FAULTS: readonly string[] = [
   'agent killed',
   'agent paused',
   'agent cut off',
@@ -14,9 +14,9 @@ const DONE: readonly string[] = [
   'agent relabelled',
 ];
 /** The reasons why a leader sends entries directly instead of through a relaying follower, without the reasons that involve no fault. */
-const FALLBACKS: readonly string[] = ['missed', 'no-agent', 'probing', 'zone-unknown', 'catching-up'];
+const FALLBACK_REASONS: readonly string[] = ['missed', 'no-agent', 'probing', 'zone-unknown', 'catching-up'];
 /** What a follower that relays entries (an agent) does besides passing them on immediately. */
-const AGENTS: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapshot-refused'];
+const AGENT_ACTIVITIES: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapshot-refused'];
 
 /**
  * Counts the faults that hit relaying replicas (agents), and their consequences. Cases that never occurred are listed with 0, since the
@@ -27,20 +27,22 @@ export function relayAgentFaultCounts(
   { fallbacks, agents, relayed }: ReplicationReport,
 ): CountsByName {
   const tally: Record<string, number> = {};
-  for (const name of DONE) tally[name] = actions.filter((action) => action === name).length;
+  for (const name of AGENT_FAULTS) tally[name] = actions.filter((action) => action === name).length;
   tally['entries passed on'] = relayed;
-  for (const name of FALLBACKS) tally[`sent directly: ${name}`] = fallbacks[name] ?? 0;
-  for (const name of AGENTS) tally[`agents: ${name}`] = agents[name] ?? 0;
+  for (const name of FALLBACK_REASONS) tally[`sent directly: ${name}`] = fallbacks[name] ?? 0;
+  for (const name of AGENT_ACTIVITIES) tally[`agents: ${name}`] = agents[name] ?? 0;
   return tally;
 }
 
 /**
  * Names what `action` does to a store that is relaying entries right now; null if it affects no such store, or is none of the faults in
- * `DONE`.
+ * `AGENT_FAULTS`.
  */
 export function relayAgentFaultName(action: Action, frame: Frame): string | null {
-  const busy = new Set(frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store));
-  const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && busy.has(id));
+  const relayingStores = new Set(
+    frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store),
+  );
+  const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && relayingStores.has(id));
   const isOne = (end: unknown): boolean =>
     agents.some(({ process, az: zone }) => end === process || end === zone || end === `az:${zone}`);
   switch (action.do) {
@@ -55,8 +57,8 @@ export function relayAgentFaultName(action: Action, frame: Frame): string | null
     case 'fault': {
       const { az: zone, process, from, to } = action.with;
       if (action.fault.endsWith('-disk')) return isOne(process) ? 'agent with a slow disk' : null;
-      const cut = action.fault === 'partition-az' || action.fault === 'cut-link';
-      return cut && [zone, from, to].some(isOne) ? 'agent cut off' : null;
+      const cutsNetwork = action.fault === 'partition-az' || action.fault === 'cut-link';
+      return cutsNetwork && [zone, from, to].some(isOne) ? 'agent cut off' : null;
     }
     default:
       return null;

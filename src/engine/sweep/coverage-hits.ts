@@ -6,11 +6,11 @@ export function trackFirstCoverageHits(
   engine: Engine,
   onEach?: (reached: CoverageHit) => void,
 ): ReadonlyMap<CoveragePointId, CoverageHit> {
-  const marks = new Map<CoveragePointId, CoverageHit>();
+  const firstHits = new Map<CoveragePointId, CoverageHit>();
   engine.onSometimes = (mark, process, region, at) => {
-    const reached = { mark, process, region, at };
-    if (!marks.has(mark)) marks.set(mark, reached);
-    onEach?.(reached);
+    const coverageHit = { mark, process, region, at };
+    if (!firstHits.has(mark)) firstHits.set(mark, coverageHit);
+    onEach?.(coverageHit);
   };
-  return marks;
+  return firstHits;
 }

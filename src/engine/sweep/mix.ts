@@ -41,7 +41,7 @@ const DRAWS_MAX = 12;
  * Groups of actions that depend on each other. A run of random actions takes only a few groups: with all actions at once, no two would
  * interact.
  */
-const GROUPS = [
+const ACTION_GROUPS = [
   { ...REGION_ACTIONS, ...PD_ACTIONS },
   STORE_ACTIONS,
   PROCESS_ACTIONS,
@@ -55,11 +55,16 @@ const OPERATIONS = ACTION_KINDS.filter(
 const SINGLE_KINDS = 8;
 
 /** Actions after which little else can be done. When one is drawn, it is taken only one time in `FINAL_ONE_IN`. */
-const FINAL: readonly ActionKind[] = ['loseDisk', 'removeFailedStores', 'disaster', 'switchover'];
+const IRREVERSIBLE_ACTIONS: readonly ActionKind[] = [
+  'loseDisk',
+  'removeFailedStores',
+  'disaster',
+  'switchover',
+];
 const FINAL_ONE_IN = 4;
 
-const KEYS = ['a', 'g', 'm', 't', 'z', 'k1', 't1_r3', 't1_r7'];
-const SINKS = [
+const SAMPLE_KEYS = ['a', 'g', 'm', 't', 'z', 'k1', 't1_r3', 't1_r7'];
+const SINK_URIS = [
   'tikv://',
   'blackhole://',
   'mysql://root@mysql-1:3306/',
@@ -100,7 +105,7 @@ export class RandomActionMix implements FaultInjector {
     this.healedByUs = Math.min(LIMITS.untilUs, this.untilUs + HEALING_ELECTIONS * this.electionUs);
     this.nextAt = rng.below(2 * this.electionUs);
     this.kinds = [
-      ...GROUPS.filter(() => rng.below(5) < 2).flat(),
+      ...ACTION_GROUPS.filter(() => rng.below(5) < 2).flat(),
       ...OPERATIONS.filter(() => rng.below(OPERATIONS.length) < SINGLE_KINDS),
       ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && scenario.cluster.streaming !== undefined),
       'fault',
@@ -109,13 +114,13 @@ export class RandomActionMix implements FaultInjector {
 
   strike(engine: Engine): void {
     const { rng } = this;
-    const longestUs = Math.floor(this.electionUs / this.one(GAPS_PER_ELECTION));
-    this.nextAt = engine.at + (rng.below(100) < AT_ONCE_PERCENT ? 0 : rng.between(1, longestUs));
+    const longestGapUs = Math.floor(this.electionUs / this.one(GAPS_PER_ELECTION));
+    this.nextAt = engine.at + (rng.below(100) < AT_ONCE_PERCENT ? 0 : rng.between(1, longestGapUs));
     if (this.last !== null && rng.below(100) < TWICE_PERCENT && engine.act(this.last).ok) return;
     const frame = engine.frame();
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const kind = this.one(this.kinds);
-      if (FINAL.includes(kind) && rng.below(FINAL_ONE_IN) > 0) continue;
+      if (IRREVERSIBLE_ACTIONS.includes(kind) && rng.below(FINAL_ONE_IN) > 0) continue;
       const action = this.draw(kind, frame);
       if (action === null || !engine.act(action).ok) continue;
       this.last = action;
@@ -131,28 +136,30 @@ export class RandomActionMix implements FaultInjector {
   draw(kind: ActionKind, frame: Frame): Action | null {
     const { rng, electionUs } = this;
     if (kind === 'fault') {
-      const aim = completeNemesisTarget({}, frame, rng);
-      return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim, electionUs, rng });
+      const nemesisTarget = completeNemesisTarget({}, frame, rng);
+      return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim: nemesisTarget, electionUs, rng });
     }
     if (kind === 'sql') return drawStreamingFaults(frame, rng).find((action) => action.do === 'sql') ?? null;
-    const words = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
+    const paramTexts = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
       .map(
         ([name, param]) => `${name}=${JSON.stringify(this.one(this.values(kind, name, param, frame)) ?? '')}`,
       );
-    const parsed = parseAction([kind, ...words].join(' '));
+    const parsed = parseAction([kind, ...paramTexts].join(' '));
     return parsed.ok ? parsed.value : null;
   }
 
   /** Returns the values that a user who looks at the run might type for a parameter. */
   private values(kind: ActionKind, name: string, param: Param, frame: Frame): readonly (string | number)[] {
     const stores = frame.stores.map(({ id }) => id);
-    const moments = [0, 1, 2, 3].map((thirds) => `${1 + Math.floor((frame.at * thirds) / 2 / US_PER_MS)}ms`);
+    const timeTexts = [0, 1, 2, 3].map(
+      (thirds) => `${1 + Math.floor((frame.at * thirds) / 2 / US_PER_MS)}ms`,
+    );
     switch (name) {
       case 'changefeed':
         return ['cf-1', 'cf-2', ...frame.changefeeds.map(({ id }) => id)];
       case 'sink':
-        return SINKS;
+        return SINK_URIS;
       case 'stores':
         return [String(this.one(stores)), `${this.one(stores)},${this.one(stores)}`];
       case 'id':
@@ -166,7 +173,7 @@ export class RandomActionMix implements FaultInjector {
       case 'reader':
         return this.readers;
       case 'targetTs':
-        return moments;
+        return timeTexts;
     }
     switch (param.type) {
       case 'region':
@@ -182,11 +189,11 @@ export class RandomActionMix implements FaultInjector {
       case 'choice':
         return param.choices;
       case 'moment':
-        return [...param.choices, ...param.choices, ...moments];
+        return [...param.choices, ...param.choices, ...timeTexts];
       case 'key':
       case 'boundary':
       case 'typedKey':
-        return KEYS;
+        return SAMPLE_KEYS;
       case 'sqlName':
       case 'sqlNames':
         return ['journal', 'journal', 'accounts', 'amount', 'fee'];

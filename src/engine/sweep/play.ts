@@ -44,10 +44,14 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   wait(engine, nemesis, () => (engine.atRest && nemesis.ending.isOver) || engine.at >= latestAt);
   // Let time pass before adding `expectRecovery`: a run that was idle at the moment of its last command would have to be recomputed.
   engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
-  const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
+  const isRecoveryExpected = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
-  wait(engine, nemesis, () => (isDemanded ? !engine.isCheckingRecovery && engine.atRest : isEven(engine)));
-  return isDemanded && !engine.isCheckingRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed;
+  wait(engine, nemesis, () =>
+    isRecoveryExpected ? !engine.isCheckingRecovery && engine.atRest : isEven(engine),
+  );
+  return (
+    isRecoveryExpected && !engine.isCheckingRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed
+  );
 }
 
 /**
@@ -70,8 +74,8 @@ export function playUntilIdle(engine: Engine, untilUs: SimTime): boolean {
 /** How long it takes until garbage collection has passed the last write; 0 if that is too long to wait for. */
 function collectedAfterUs(scenario: ScenarioDoc): number {
   const { pd, store } = scenario.config;
-  const us = pd.gcLifeTimeUs + 2 * (pd.gcRunIntervalUs + store.gcPollUs);
-  return us <= IDLE_ELECTIONS * electionTimeoutUsOf(scenario) ? us : 0;
+  const gcWaitUs = pd.gcLifeTimeUs + 2 * (pd.gcRunIntervalUs + store.gcPollUs);
+  return gcWaitUs <= IDLE_ELECTIONS * electionTimeoutUsOf(scenario) ? gcWaitUs : 0;
 }
 
 function isEven(engine: Engine): boolean {
@@ -95,9 +99,10 @@ function wait(engine: Engine, healer: FaultInjector | null, isDone: () => boolea
 function injectFaults(engine: Engine, nemesis: FaultInjector): void {
   let endUs = nemesis.untilUs;
   for (;;) {
-    const goal = () => Math.min(nemesis.nextAt, endUs);
-    while (nemesis.isWatching === true && !engine.ended && engine.at < goal()) engine.advance(goal(), 1);
-    engine.advance(goal());
+    const nextStopTime = () => Math.min(nemesis.nextAt, endUs);
+    while (nemesis.isWatching === true && !engine.ended && engine.at < nextStopTime())
+      engine.advance(nextStopTime(), 1);
+    engine.advance(nextStopTime());
     if (engine.ended) return;
     if (nemesis.nextAt >= endUs) break;
     if (engine.doc.commands.length >= LIMITS.commands - COMMANDS_FOR_HEALING) return nemesis.heal(engine);

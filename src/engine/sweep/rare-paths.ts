@@ -21,7 +21,7 @@ function path<K extends TraceKind>(
 /** Returns the rare events that a sweep counts, limited to those that this scenario can produce. */
 function pathsOf(scenario: ScenarioDoc): readonly Path[] {
   const { cluster } = scenario;
-  const targets = cluster.changefeeds.flatMap(({ sink }) => {
+  const sinkTargets = cluster.changefeeds.flatMap(({ sink }) => {
     const target = sink === undefined ? null : parseSinkUri(sink);
     return (target?.ok === true ? sinkServerOf(target.value)?.id : null) ?? [];
   });
@@ -53,7 +53,7 @@ function pathsOf(scenario: ScenarioDoc): readonly Path[] {
         ]),
     ...(cluster.streaming ?? []).flatMap(streamPaths),
     ...recoveryPaths(scenario),
-    ...[...new Set(targets)].map((id) =>
+    ...[...new Set(sinkTargets)].map((id) =>
       path(`${id} crashed`, 'process.crashed', ({ process }) => process === id),
     ),
   ];
@@ -102,13 +102,13 @@ function recoveryPaths({ cluster: { changefeeds } }: ScenarioDoc): readonly Path
  * that never ends violates no check.
  */
 function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
-  const has = (...kinds: readonly string[]): boolean =>
+  const hasAnyKind = (...kinds: readonly string[]): boolean =>
     commands.some((command) => kinds.includes(command.do));
   return [
-    ...(has('recover', 'switchover')
+    ...(hasAnyKind('recover', 'switchover')
       ? [path('recovered and compared', 'recovery.ended'), path('service back', 'recovery.served')]
       : []),
-    ...(has('restore')
+    ...(hasAnyKind('restore')
       ? [path('backup restored', 'backup.restored'), path('drained and compared', 'run.drained')]
       : []),
   ];

@@ -26,9 +26,13 @@ export function replayableFailure(
   played: Engine,
   at: SimTime,
 ): { readonly scenario: ScenarioDoc; readonly linkFingerprint: LinkFingerprint; readonly events: number } {
-  const refused = refusedCommandIndexes(played);
-  if (refused.length === 0) return { scenario, linkFingerprint: played.linkFingerprint(at), events: 0 };
-  const withoutRefused = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
+  const refusedIndexes = refusedCommandIndexes(played);
+  if (refusedIndexes.length === 0)
+    return { scenario, linkFingerprint: played.linkFingerprint(at), events: 0 };
+  const withoutRefused = {
+    ...scenario,
+    commands: scenario.commands.filter((_, i) => !refusedIndexes.includes(i)),
+  };
   // Replay without the refused commands to get the new fingerprint, since each refusal had left a trace record.
   const engineResult = createEngine(withoutRefused, { history: false });
   if (!engineResult.ok) throw new AssertionError(engineResult.error);

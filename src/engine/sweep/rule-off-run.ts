@@ -10,7 +10,7 @@ import { createEngine } from '../engine.ts';
 const LOOK_EVERY_US = 100_000;
 
 /** The id reported instead of a check's when turning a rule off breaks the simulator itself. */
-const BROKEN = 'assertion';
+const ASSERTION_CHECK_ID = 'assertion';
 
 /** The result of a run that demonstrates what goes wrong with a protocol rule switched off. */
 export interface RuleOffRunResult {
@@ -43,7 +43,7 @@ export function playUntilViolation(
     }
   } catch {
     collectViolations();
-    return ok({ violated: [...violatedChecks, BROKEN], problem: null });
+    return ok({ violated: [...violatedChecks, ASSERTION_CHECK_ID], problem: null });
   }
   const { outcome } = engine.report();
   const sentences =

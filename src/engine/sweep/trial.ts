@@ -98,35 +98,43 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch, options.rare) : null;
   const scenario = nemesis?.scenario ?? given;
   const mix = options.mix === true ? new RandomActionMix(scenario) : null;
-  const judged = scenarioToJudge(scenario, mix, nemesis);
-  const engineResult = createEngine(judged, { history: false, checks: withRecoveryChecks(options.checks) });
+  const judgedScenario = scenarioToJudge(scenario, mix, nemesis);
+  const engineResult = createEngine(judgedScenario, {
+    history: false,
+    checks: withRecoveryChecks(options.checks),
+  });
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
-  const paths = new RareEventCounter(given, options.nemesis);
+  const rareEventCounter = new RareEventCounter(given, options.nemesis);
   const marks = trackFirstCoverageHits(engine, (reached) => nemesis?.onMark(reached));
   engine.onRecord = (record) => {
-    paths.observe(record.event);
+    rareEventCounter.observe(record.event);
     nemesis?.observe(record);
   };
 
   let isCutShort = false;
-  const failure = catchingBugs(scenario, judged, engine, () => {
+  const failure = catchingBugs(scenario, judgedScenario, engine, () => {
     if (mix !== null) playRandomActions(engine, mix);
     else if (nemesis !== null) isCutShort = !playNemesis(engine, nemesis);
     else if (scenario.stopWhenDrained) isCutShort = !playUntilIdle(engine, scenario.untilUs);
-    else engine.advance(judged.untilUs);
+    else engine.advance(judgedScenario.untilUs);
     const [violation] = engine.violations;
     return violation === undefined
       ? null
       : { id: violation.check, words: formatStatement(violation.says, english), at: violation.at };
   });
   const report = engine.report();
-  const { result, notJudged } = resultOf(report, failure, isCutShort && engine.state !== 'full', judged);
-  const played = scenarioToReplay(scenario, judged, engine, failure, isCutShort);
+  const { result, notJudged } = resultOf(
+    report,
+    failure,
+    isCutShort && engine.state !== 'full',
+    judgedScenario,
+  );
+  const replayScenario = scenarioToReplay(scenario, judgedScenario, engine, failure, isCutShort);
   const link =
     failure === null
-      ? { scenario: played, linkFingerprint: engine.linkFingerprint(0) }
-      : replayableFailure(played, engine, failure.at);
+      ? { scenario: replayScenario, linkFingerprint: engine.linkFingerprint(0) }
+      : replayableFailure(replayScenario, engine, failure.at);
   return ok({
     ...{
       seed: scenario.seed,
@@ -145,7 +153,10 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
       nemesis === null || scenario.config.replication.mode === 'leader'
         ? {}
         : relayAgentFaultCounts(nemesis.toAgents, report.replication),
-    paths: { ...paths.tally, ...(mix === null ? {} : { [engine.atRest ? 'at rest' : 'not at rest']: 1 }) },
+    paths: {
+      ...rareEventCounter.tally,
+      ...(mix === null ? {} : { [engine.atRest ? 'at rest' : 'not at rest']: 1 }),
+    },
     marks: [...marks.values()],
     isJudged: failure !== null || notJudged.every(({ why }) => why === 'check'),
     refused: engine.refusals.map(formatTimedCommand),
@@ -187,11 +198,14 @@ function scenarioToJudge(
   nemesis: Nemesis | null,
 ): ScenarioDoc {
   // Drop commands after the scenario's original end: the run may be extended for healing, but that must not bring more commands into it.
-  const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
+  const commandsWithinRun = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
   // Under the nemesis, drop `continueRun` commands: their endless load would never let the run become idle.
-  const commands = nemesis === null ? due : due.filter((command) => !isContinueRunCommand(command));
+  const commands =
+    nemesis === null
+      ? commandsWithinRun
+      : commandsWithinRun.filter((command) => !isContinueRunCommand(command));
   // Keep running after draining, because replicas still have to learn what is committed.
-  const judged: ScenarioDoc = {
+  const judgedScenario: ScenarioDoc = {
     ...scenario,
     stopOnViolation: true,
     stopWhenDrained: false,
@@ -200,15 +214,17 @@ function scenarioToJudge(
   };
   if (mix !== null) {
     const workload = scenario.workload.map((spec) => endingBy(lightWorkloadOf(spec), mix.untilUs));
-    return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
+    return { ...judgedScenario, untilUs: mix.healedByUs, commands: [], workload };
   }
-  const longer = (fromUs: SimTime) =>
+  const endTimeWithHealing = (fromUs: SimTime) =>
     Math.min(LIMITS.untilUs, fromUs + HEALING_FACTOR * noProgressTimeoutUs(scenario));
   if (nemesis === null)
-    return scenario.stopWhenDrained ? { ...judged, untilUs: longer(scenario.untilUs) } : judged;
+    return scenario.stopWhenDrained
+      ? { ...judgedScenario, untilUs: endTimeWithHealing(scenario.untilUs) }
+      : judgedScenario;
   const workload = scenario.workload.map((spec) => endingBy(spec, nemesis.untilUs));
   const healedAt = Math.max(nemesis.untilUs, commands.at(-1)?.at ?? 0);
-  return { ...judged, untilUs: Math.max(scenario.untilUs, longer(healedAt)), workload };
+  return { ...judgedScenario, untilUs: Math.max(scenario.untilUs, endTimeWithHealing(healedAt)), workload };
 }
 
 /** Returns the document that replays a trial. It stays close to the given scenario, so that a library story keeps its short link. */

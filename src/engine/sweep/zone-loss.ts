@@ -15,23 +15,23 @@ export interface ZoneLoss {
 
 /** Measures the cluster of the story `a-store-dies` after it permanently loses one of its three zones. The seed selects the zone. */
 export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
-  const electionUs = config.raft.electionTicks * config.raft.tickUs;
-  const lostAt = electionUs + 5_000 * US_PER_MS;
-  const untilUs = lostAt + 6 * electionUs + 5_000 * US_PER_MS;
+  const electionTimeoutUs = config.raft.electionTicks * config.raft.tickUs;
+  const lostAt = electionTimeoutUs + 5_000 * US_PER_MS;
+  const untilUs = lostAt + 6 * electionTimeoutUs + 5_000 * US_PER_MS;
   const commands = [{ at: lostAt, do: 'killAz', az: `az-${(seed % 3) + 1}` } as const];
   const workload = aStoreDiesStory.workload.map((spec) => ({ ...spec, threads: 4 }));
-  const built = createEngine(
+  const engineResult = createEngine(
     { ...aStoreDiesStory, seed, config, workload, commands, untilUs },
     { history: false },
   );
-  const engine = must(built.ok ? built.value : null, 'the first story');
+  const engine = must(engineResult.ok ? engineResult.value : null, 'the first story');
   let [waited, lagged, answered, published] = [lostAt, lostAt, lostAt, lostAt];
   let [calmMs, checkpointMs] = [0, 0];
   engine.onRecord = ({ at, event }) => {
     if (event.kind === 'client.failed' || event.kind === 'client.unknown') waited = at;
     else if (event.kind === 'client.acked') {
       answered = at;
-      if (event.latencyUs > electionUs / 10) waited = Math.max(waited, at);
+      if (event.latencyUs > electionTimeoutUs / 10) waited = Math.max(waited, at);
     } else if (event.kind === 'changefeed.checkpoint') {
       // The lag is largest just before the checkpoint moves.
       const lagMs = physicalMs(event.pdNow) - checkpointMs;
@@ -41,7 +41,7 @@ export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
     }
   };
   engine.advance(untilUs);
-  const goesOn = Math.min(answered, published) > untilUs - electionUs;
+  const goesOn = Math.min(answered, published) > untilUs - electionTimeoutUs;
   return {
     writesMs: (waited - lostAt) / US_PER_MS,
     lagMs: (lagged - lostAt) / US_PER_MS,

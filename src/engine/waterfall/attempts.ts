@@ -41,9 +41,9 @@ export class WriteAttempts {
 
   /** Records a write's final error. A transaction reports it after rolling back, so it is attributed to the step before the rollback. */
   giveUp(phase: TxnPhase | null, error: ClientFailure): void {
-    const failed = this.all.findLast((each) => each.phase !== 'rollback' && each.phase !== 'cleanup');
-    if (failed === undefined) this.fail(phase, error);
-    else failed.error ??= error;
+    const lastAttempt = this.all.findLast((each) => each.phase !== 'rollback' && each.phase !== 'cleanup');
+    if (lastAttempt === undefined) this.fail(phase, error);
+    else lastAttempt.error ??= error;
   }
 
   get rows(): WaterfallRow[] {
@@ -86,12 +86,15 @@ function barsOf(stretches: Attempt['stretches']): WaitBar[] {
 }
 
 function longestObstacle(stretches: Attempt['stretches']): BlockingCause | null {
-  const met = stretches.flatMap(({ found, from, to }) =>
+  const obstacleWaits = stretches.flatMap(({ found, from, to }) =>
     found === null ? [] : { says: found.says, chain: found.chain, us: to - from },
   );
-  const alike = groupsOf(met, ({ says }) => says.join());
-  const totals = alike.map((group) => ({ ...group[0], us: group.reduce((sum, { us }) => sum + us, 0) }));
-  return totals.sort((a, b) => b.us - a.us)[0] ?? null;
+  const waitsByCause = groupsOf(obstacleWaits, ({ says }) => says.join());
+  const totalsByCause = waitsByCause.map((group) => ({
+    ...group[0],
+    us: group.reduce((sum, { us }) => sum + us, 0),
+  }));
+  return totalsByCause.sort((a, b) => b.us - a.us)[0] ?? null;
 }
 
 /** Groups items by key, in the order of each group's first member. */

@@ -16,11 +16,11 @@ export const HEALTHY_LAG_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([
   'cause.syncpoint',
   'cause.view-checkpoint',
 ]);
-const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
+const UNKNOWN_CAUSE = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
 
 /** The order in which periods are attributed to the normal lag, lowest first. */
 function rank({ says }: Piece): number {
-  if (says === UNEXPLAINED.says) return 0;
+  if (says === UNKNOWN_CAUSE.says) return 0;
   return HEALTHY_LAG_CAUSES.has(says[0]) ? 1 : 2;
 }
 
@@ -36,24 +36,26 @@ export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: numb
   // late.
   const isAboutUsual =
     idleUs < usualUs + 2 * SAMPLE_INTERVAL_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
-  let leftUs = isAboutUsual ? idleUs : usualUs;
-  const usual: TimeInterval[] = [];
-  const rest = pieces
+  let usualLagLeftUs = isAboutUsual ? idleUs : usualUs;
+  const usualIntervals: TimeInterval[] = [];
+  const excessPieces = pieces
     .toSorted((a, b) => rank(a) - rank(b))
     .flatMap((piece) => {
-      const from = Math.min(piece.to, piece.from + leftUs);
-      leftUs -= from - piece.from;
-      if (from > piece.from) usual.push({ from: piece.from, to: from });
+      const from = Math.min(piece.to, piece.from + usualLagLeftUs);
+      usualLagLeftUs -= from - piece.from;
+      if (from > piece.from) usualIntervals.push({ from: piece.from, to: from });
       return from < piece.to ? { ...piece, from } : [];
     })
     .sort(byStart);
-  const firsts = rest.filter((piece, i) => rest.findIndex((each) => haveSameRoot(each, piece)) === i);
+  const firstPiecePerCause = excessPieces.filter(
+    (piece, i) => excessPieces.findIndex((each) => haveSameRoot(each, piece)) === i,
+  );
   return [
-    { cause: null, isFailure: false, bars: joined(usual) },
-    ...firsts.map(({ says, chain, isFailure }) => ({
+    { cause: null, isFailure: false, bars: joined(usualIntervals) },
+    ...firstPiecePerCause.map(({ says, chain, isFailure }) => ({
       cause: { says, chain },
       isFailure,
-      bars: joined(rest.filter((piece) => haveSameRoot(piece, { says }))),
+      bars: joined(excessPieces.filter((piece) => haveSameRoot(piece, { says }))),
     })),
   ];
 }
@@ -64,18 +66,18 @@ export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: numb
  */
 function piecesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Piece[] {
   const pieces: Piece[] = [];
-  const reach = (end: SimTime) => {
+  const extendPiecesTo = (end: SimTime) => {
     const last = pieces.at(-1);
     const start = last?.to ?? from;
     if (last !== undefined && end - start <= SAMPLE_INTERVAL_US)
       pieces[pieces.length - 1] = { ...last, to: end };
-    else if (end > start) pieces.push({ ...UNEXPLAINED, from: start, to: end });
+    else if (end > start) pieces.push({ ...UNKNOWN_CAUSE, from: start, to: end });
   };
-  for (const hold of track.between(from, to)) {
-    reach(hold.from);
-    pieces.push(hold);
+  for (const causePeriod of track.between(from, to)) {
+    extendPiecesTo(causePeriod.from);
+    pieces.push(causePeriod);
   }
-  reach(to);
+  extendPiecesTo(to);
   return pieces;
 }
 

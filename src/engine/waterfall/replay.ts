@@ -114,32 +114,33 @@ export class WriteReplay {
     const { request, at } = this.id;
     this.thread ??= threadOf(request, this.run);
     const { client, actor, slot } = this.thread;
-    const awaited = actor.awaited(slot);
+    const awaitedReplies = actor.awaited(slot);
     if (this.write?.op === 'txn') {
       const txn = actor.transactionIn(slot);
       this.phase = txn?.request === request ? txn.phase : 'start-ts';
     }
-    const wait = this.waits.kindOf(awaited);
+    const wait = this.waits.kindOf(awaitedReplies);
     if (this.sample?.wait !== wait || to > this.sample.until)
       this.sample = {
         wait,
-        found: this.obstacleTo(client, awaited),
+        found: this.obstacleTo(client, awaitedReplies),
         until: to + Math.max(SAMPLE_MIN_US, SAMPLE_SHARE * (to - at)),
       };
     return {
       phase: this.phase,
       wait,
-      stores: awaited.flatMap((each) => (each.on === 'region' ? (each.store ?? []) : [])),
+      stores: awaitedReplies.flatMap((each) => (each.on === 'region' ? (each.store ?? []) : [])),
       found: this.sample.found,
     };
   }
 
   private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): MaybeObstacle {
-    const present = new CauseSearchContext(this.run);
-    const found = processObstacle(client, present) ?? awaitedRepliesObstacle(client, awaited, present);
+    const searchContext = new CauseSearchContext(this.run);
+    const obstacle =
+      processObstacle(client, searchContext) ?? awaitedRepliesObstacle(client, awaited, searchContext);
     // Do not report a backoff or the apply step as an obstacle: the latency waterfall shows them as bars anyway, and a healthy cluster has
     // them too.
-    return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
+    return obstacle?.says[0] === 'cause.backoff' || obstacle?.says[0] === 'cause.applying' ? null : obstacle;
   }
 }
 

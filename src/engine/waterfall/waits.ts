@@ -23,9 +23,9 @@ export class WaitClassifier {
 
   note({ at, event }: TraceRecord): void {
     if (event.kind === 'raft.committed') {
-      const known = this.progress.get(event.region);
-      if (known?.entry !== undefined && commitsEntry(event, known.entry))
-        this.progress.set(event.region, { ...known, is: 'reply' });
+      const regionProgress = this.progress.get(event.region);
+      if (regionProgress?.entry !== undefined && commitsEntry(event, regionProgress.entry))
+        this.progress.set(event.region, { ...regionProgress, is: 'reply' });
     }
     if (!('request' in event) || event.request !== this.request) return;
     if (event.kind === 'txn.waits') this.reach(event, at, 'lock');
@@ -44,8 +44,10 @@ export class WaitClassifier {
     if (awaited.on === 'pd' || awaited.on === 'lock') return awaited.on;
     if (awaited.on !== 'region') return null;
     if (awaited.store === null) return 'backoff';
-    const known = this.progress.get(awaited.region);
-    return known?.store === awaited.store && known.at >= awaited.sentAt ? known.is : 'request';
+    const regionProgress = this.progress.get(awaited.region);
+    return regionProgress?.store === awaited.store && regionProgress.at >= awaited.sentAt
+      ? regionProgress.is
+      : 'request';
   }
 
   private reach(

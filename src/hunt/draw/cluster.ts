@@ -9,7 +9,7 @@ import type { RandomScenarioOutline } from './outlines.ts';
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
 
 /** The candidate split keys for each kind of data, in key order: all raw keys sort before all tables. */
-const BOUNDARIES = {
+const SPLIT_KEY_CANDIDATES = {
   raw: ['c', 'g', 'k', 'n', 'r', 't', 'w'],
   bank: ['t1_r0', 't1_r2', 't1_r4', 't1_r7'],
   lists: ['t2_r0', 't2_r2000000'],
@@ -27,8 +27,10 @@ export function drawCluster({ data }: RandomScenarioOutline, rng: Rng): Partial<
     ...(hasHosts && { labels: { host: `h${i + 1}` } }),
     ...(isUneven && unevenStore(rng)),
   }));
-  const outOf = pick([2, 4, 4], rng);
-  const splitKeys = data.flatMap((kind) => BOUNDARIES[kind].filter(() => rng.chance(1, outOf)));
+  const splitKeyOneIn = pick([2, 4, 4], rng);
+  const splitKeys = data.flatMap((kind) =>
+    SPLIT_KEY_CANDIDATES[kind].filter(() => rng.chance(1, splitKeyOneIn)),
+  );
   return {
     azs: FOUR_ZONES,
     stores: rng.chance(1, 6) ? [...stores, { az: pick(ZONES, rng), learners: true }] : stores,

@@ -19,14 +19,14 @@ import { drawChangefeedsAndSinks } from './targets.ts';
  * The length of a random scenario. The nemesis (the random fault injector) acts only in the first half, and its longest fault lasts twenty
  * seconds.
  */
-const UNTIL_US = 42 * US_PER_S;
+const RUN_END_US = 42 * US_PER_S;
 
 /** Draws a random scenario for fault injection from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
 export function drawScenario(plot: RandomScenarioOutline, rng: Rng): ScenarioDoc {
   const limits = drawLoweredServerLimits(rng.fork('limits'));
   // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired breaks guarantees, as in
   // the real system (tiflow#9440).
-  const isFenced = plot.target === 'cluster' || plot.target === 'both-ways';
+  const hasClusterTarget = plot.target === 'cluster' || plot.target === 'both-ways';
   const scenario = scenarioFromDefinition({
     id: `drawn-${plot.name}`,
     title: 'A cluster drawn by a hunt',
@@ -35,13 +35,15 @@ export function drawScenario(plot: RandomScenarioOutline, rng: Rng): ScenarioDoc
       ...drawCluster(plot, rng.fork('cluster')),
       ...drawChangefeedsAndSinks(plot, rng.fork('targets')),
     },
-    rules: isFenced ? { off: [], on: ['R-FENCE'] } : { off: [] },
+    rules: hasClusterTarget ? { off: [], on: ['R-FENCE'] } : { off: [] },
     ...(limits !== null && { limits }),
     workload: drawWorkloads(plot, rng.fork('load')),
     commands: drawMigrationCommands(plot, rng.fork('ending')),
     churn: drawRegionChurn(rng.fork('churn')),
-    untilUs: UNTIL_US,
+    untilUs: RUN_END_US,
   });
-  const drawn = withRandomConfig(scenario, rng);
-  return withDefaultTsBatches(withGcSafeForLateFeeds(withRareFeatures(drawn, plot, rng.fork('rarities'))));
+  const drawnScenario = withRandomConfig(scenario, rng);
+  return withDefaultTsBatches(
+    withGcSafeForLateFeeds(withRareFeatures(drawnScenario, plot, rng.fork('rarities'))),
+  );
 }

@@ -33,8 +33,8 @@ function writers({ data, target }: RandomScenarioOutline, rng: Rng): WorkloadSpe
     // Keep the load small for materialized views, whose cost grows with every row.
     if (target === 'views') return [{ ...bank(rng), threads: 1, accounts: 5, thinkUs: 200 * US_PER_MS }];
     if (target !== 'both-ways') return [bank(rng)];
-    const half = { ...bank(rng), accounts: 5 };
-    return [half, { ...half, id: 'there', cluster: 'recovery', firstAccount: 5 }];
+    const halfBank = { ...bank(rng), accounts: 5 };
+    return [halfBank, { ...halfBank, id: 'there', cluster: 'recovery', firstAccount: 5 }];
   });
 }
 
@@ -60,7 +60,7 @@ function readers({ data, target, ending }: RandomScenarioOutline, rng: Rng): Rea
 const thinkUs = (rng: Rng): number => pick([40, 80, 160], rng) * US_PER_MS;
 
 /** Draws the locking options of a workload. A short lock TTL lets readers resolve the locks of transactions that are only slow. */
-const locking = (rng: Rng) => ({
+const drawLockingOptions = (rng: Rng) => ({
   lockTtlMs: pick([20, 100, 300, 500], rng),
   asyncCommit: rng.chance(1, 3),
   onePc: rng.fork('one phase').chance(1, 3),
@@ -71,7 +71,12 @@ const mode = (rng: Rng) => ({ mode: pick(TXN_MODES, rng.fork('mode')) });
 function bank(rng: Rng): BankWorkload {
   return {
     ...{ ...DEFAULT_BANK, kind: 'bank', id: 'bank', threads: rng.between(2, 4), thinkUs: 2 * thinkUs(rng) },
-    ...{ ...locking(rng), ...mode(rng), accounts: pick([4, 10], rng), sumPercent: pick([5, 20, 50], rng) },
+    ...{
+      ...drawLockingOptions(rng),
+      ...mode(rng),
+      accounts: pick([4, 10], rng),
+      sumPercent: pick([5, 20, 50], rng),
+    },
     ...{ keepAlive: rng.chance(1, 6), noteBytes: pick([0, 0, 300], rng) },
   };
 }
@@ -85,7 +90,7 @@ function lists(rng: Rng): WorkloadSpec {
       threads: rng.between(2, 4),
       thinkUs: 2 * thinkUs(rng),
     },
-    ...{ ...locking(rng), lists: pick([2, 5], rng), rotateAfter: pick([10, 50], rng) },
+    ...{ ...drawLockingOptions(rng), lists: pick([2, 5], rng), rotateAfter: pick([10, 50], rng) },
   };
 }
 
@@ -96,7 +101,7 @@ function journal(rng: Rng): WorkloadSpec {
       kind: 'journal',
       id: 'journal',
       thinkUs: thinkUs(rng),
-      ...locking(rng),
+      ...drawLockingOptions(rng),
       ...mode(rng),
     },
     ...{
@@ -109,9 +114,9 @@ function journal(rng: Rng): WorkloadSpec {
 }
 
 function rawKeys(rng: Rng): WorkloadSpec[] {
-  const common = { threads: rng.between(2, 4), thinkUs: thinkUs(rng) };
-  const mixed: WorkloadSpec = {
-    ...{ ...DEFAULT_MIXED, kind: 'mixed', id: 'keys', ...common, keys: pick([8, 48], rng) },
+  const sharedFields = { threads: rng.between(2, 4), thinkUs: thinkUs(rng) };
+  const mixedWorkload: WorkloadSpec = {
+    ...{ ...DEFAULT_MIXED, kind: 'mixed', id: 'keys', ...sharedFields, keys: pick([8, 48], rng) },
     ...{
       readPercent: pick([10, 40], rng),
       deletePercent: pick([0, 10, 40], rng),
@@ -119,11 +124,11 @@ function rawKeys(rng: Rng): WorkloadSpec[] {
     },
   };
   const ranges = ['a', 'm'].map((from) => ({ from, puts: 2, gets: 1 }));
-  const others: readonly [WorkloadSpec, ...WorkloadSpec[]] = [
-    { ...DEFAULT_LOCKS, kind: 'locks', id: 'locks', ...common, locks: pick([1, 3], rng) },
-    { ...DEFAULT_RANGES, kind: 'ranges', id: 'ranges', ...common, ranges },
+  const otherWorkloads: readonly [WorkloadSpec, ...WorkloadSpec[]] = [
+    { ...DEFAULT_LOCKS, kind: 'locks', id: 'locks', ...sharedFields, locks: pick([1, 3], rng) },
+    { ...DEFAULT_RANGES, kind: 'ranges', id: 'ranges', ...sharedFields, ranges },
     {
-      ...{ ...DEFAULT_COUNTER, kind: 'counter', id: 'counter', ...common, readBack: rng.chance(3, 4) },
+      ...{ ...DEFAULT_COUNTER, kind: 'counter', id: 'counter', ...sharedFields, readBack: rng.chance(3, 4) },
       pauseBetweenUs: pick([0, US_PER_S], rng),
     },
     {
@@ -135,5 +140,5 @@ function rawKeys(rng: Rng): WorkloadSpec[] {
       },
     },
   ];
-  return rng.chance(1, 2) ? [mixed] : [mixed, pick(others, rng)];
+  return rng.chance(1, 2) ? [mixedWorkload] : [mixedWorkload, pick(otherWorkloads, rng)];
 }

@@ -70,8 +70,8 @@ export const RANDOM_SCENARIO_OUTLINES: readonly [RandomScenarioOutline, ...Rando
 
 /** Returns the outlines of random scenarios in which safety rules of these topics can matter; all outlines if none matches. */
 export function outlinesForTopics(topics: readonly StoryTopicId[]): readonly RandomScenarioOutline[] {
-  const fitting = RANDOM_SCENARIO_OUTLINES.filter((plot) =>
+  const matchingOutlines = RANDOM_SCENARIO_OUTLINES.filter((plot) =>
     plot.topics.some((topic) => topics.includes(topic)),
   );
-  return fitting.length === 0 ? RANDOM_SCENARIO_OUTLINES : fitting;
+  return matchingOutlines.length === 0 ? RANDOM_SCENARIO_OUTLINES : matchingOutlines;
 }

@@ -9,9 +9,10 @@ import { randomlyIncludedFields } from './random-fields.ts';
  * perhaps a learner.
  */
 export function drawPlacementRules({ replicas, stores, splitKeys }: ClusterSpec, rng: Rng): PlacementSpec {
-  const bound = splitKeys.length === 0 ? {} : { [pick(['startKey', 'endKey'], rng)]: pick(splitKeys, rng) };
-  const own = { group: 'app', ...bound, locationLabels: ['zone'] };
-  const anywhere = pick<NonNullable<PlacementRule['constraints']>[number]>(
+  const keyBound =
+    splitKeys.length === 0 ? {} : { [pick(['startKey', 'endKey'], rng)]: pick(splitKeys, rng) };
+  const sharedRuleFields = { group: 'app', ...keyBound, locationLabels: ['zone'] };
+  const matchAllConstraint = pick<NonNullable<PlacementRule['constraints']>[number]>(
     [
       { key: 'zone', op: 'exists' },
       { key: 'retired', op: 'notExists' },
@@ -28,11 +29,31 @@ export function drawPlacementRules({ replicas, stores, splitKeys }: ClusterSpec,
       ...randomlyIncludedFields(3, rng, { isolationLevel: 'zone' }),
     },
     {
-      ...{ ...own, id: 'leader', index: 1, override: rng.chance(1, 2), role: 'leader', count: 1 },
+      ...{
+        ...sharedRuleFields,
+        id: 'leader',
+        index: 1,
+        override: rng.chance(1, 2),
+        role: 'leader',
+        count: 1,
+      },
       constraints: [{ key: 'zone', op: 'in', values: ['az-1', 'az-2'] }],
     },
-    { ...own, id: 'followers', index: 2, role: 'follower', count: replicas - 1, constraints: [anywhere] },
-    { ...own, id: 'learner', index: 3, role: 'learner', count: Math.min(1, stores.length - replicas) },
+    {
+      ...sharedRuleFields,
+      id: 'followers',
+      index: 2,
+      role: 'follower',
+      count: replicas - 1,
+      constraints: [matchAllConstraint],
+    },
+    {
+      ...sharedRuleFields,
+      id: 'learner',
+      index: 3,
+      role: 'learner',
+      count: Math.min(1, stores.length - replicas),
+    },
   ];
   return { rules: rules.filter(({ count }) => count > 0), groups: [{ id: 'app', index: 1, override: true }] };
 }

@@ -9,12 +9,12 @@ import { ZONES } from './cluster.ts';
 import { drawLoweredServerLimits, withRandomConfig } from './settings.ts';
 
 /** When the overlapping Region operations and faults of a race scenario begin. The cluster has elected its leaders by then. */
-const FROM_US = 600 * US_PER_MS;
+const FAULTS_START_US = 600 * US_PER_MS;
 /**
  * The time limit of a scenario that races Region operations against faults. A trial ends when the cluster has recovered, so only a hang
  * takes this long.
  */
-const UNTIL_US = 80 * US_PER_S;
+const RUN_END_US = 80 * US_PER_S;
 
 /** A workload with just enough writes for the log of every Region to grow. */
 const LIGHT_LOAD = {
@@ -29,7 +29,7 @@ const LIGHT_LOAD = {
 export function drawRegionRaceScenario(rng: Rng): ScenarioDoc {
   const replicas = pick([3, 3, 3, 5], rng);
   const limits = drawLoweredServerLimits(rng.fork('limits'));
-  const calm = scenarioFromDefinition({
+  const faultFreeScenario = scenarioFromDefinition({
     id: 'drawn-race',
     title: 'A race drawn by a hunt',
     shows:
@@ -41,14 +41,14 @@ export function drawRegionRaceScenario(rng: Rng): ScenarioDoc {
       splitKeys: pick([['m'], ['m'], ['i', 'r']], rng),
     },
     ...(limits !== null && { limits }),
-    untilUs: UNTIL_US,
+    untilUs: RUN_END_US,
   });
-  const commands = drawRaceCommands(calm, rng.fork('race')).map((command) => ({
+  const commands = drawRaceCommands(faultFreeScenario, rng.fork('race')).map((command) => ({
     ...command,
-    at: FROM_US + command.at,
+    at: FAULTS_START_US + command.at,
   }));
-  const endAtUs = commands.at(-1)?.at ?? FROM_US;
-  const { config, ...drawn } = withRandomConfig(calm, rng);
+  const endAtUs = commands.at(-1)?.at ?? FAULTS_START_US;
+  const { config, ...drawn } = withRandomConfig(faultFreeScenario, rng);
   return {
     ...drawn,
     // With a short Raft log, a replica that was away has to catch up by a snapshot.

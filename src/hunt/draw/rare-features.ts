@@ -20,7 +20,7 @@ function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
       : { changefeeds: changefeeds.map((each) => ({ ...each, ...draw(rng) })) };
 }
 
-const RARITIES: readonly Rarity[] = [
+const RARE_FEATURES: readonly Rarity[] = [
   (cluster, _, rng) => ({ placement: drawPlacementRules(cluster, rng) }),
   // Stores with mixed generations of the resolved ts, as during a rolling upgrade.
   ({ stores }, _, rng) => ({
@@ -39,9 +39,12 @@ const ONE_IN = 10;
 
 /** Randomly adds rare features that fit only some clusters. Each is kept only if the scenario stays valid. */
 export function withRareFeatures(scenario: ScenarioDoc, plot: RandomScenarioOutline, rng: Rng): ScenarioDoc {
-  return RARITIES.reduce((before, rarity) => {
+  return RARE_FEATURES.reduce((before, rarity) => {
     if (!rng.chance(1, ONE_IN)) return before;
-    const after = { ...before, cluster: { ...before.cluster, ...rarity(before.cluster, plot, rng) } };
-    return validate(after) === null ? after : before;
+    const scenarioWithFeature = {
+      ...before,
+      cluster: { ...before.cluster, ...rarity(before.cluster, plot, rng) },
+    };
+    return validate(scenarioWithFeature) === null ? scenarioWithFeature : before;
   }, scenario);
 }

@@ -16,7 +16,7 @@ export function drawMigrationCommands(
   rng: Rng,
 ): readonly ScenarioCommand[] {
   const at = rng.between(2_500, 5_000) * US_PER_MS;
-  const then = at + rng.between(1, 800) * US_PER_MS;
+  const nextStepAt = at + rng.between(1, 800) * US_PER_MS;
   if (ending === undefined) return [];
   if (ending === 'switchover') return [{ at, do: 'switchover' }];
   if (ending === 'restore')
@@ -27,7 +27,7 @@ export function drawMigrationCommands(
     ];
   return [
     { at, do: 'disaster' },
-    { at: then, do: 'recover', way: ending, ...(ending === 'undo' && { mode: pick(UNDO_MODES, rng) }) },
+    { at: nextStepAt, do: 'recover', way: ending, ...(ending === 'undo' && { mode: pick(UNDO_MODES, rng) }) },
   ];
 }
 

@@ -26,11 +26,11 @@ export const KNOWN_UNSAFE_SETTINGS: Readonly<Record<string, string>> = {
  * The values of settings that defeat a safety rule, each with what then goes wrong. That is no safer than switching the rule off, and TiKV
  * has none of these values.
  */
-const UNSOUND: Readonly<Record<string, string>> = {
+const UNSAFE_SETTING_VALUES: Readonly<Record<string, string>> = {
   'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',
 };
 
-export const EXCLUDED_SETTING_VALUES = { ...KNOWN_UNSAFE_SETTINGS, ...UNSOUND };
+export const EXCLUDED_SETTING_VALUES = { ...KNOWN_UNSAFE_SETTINGS, ...UNSAFE_SETTING_VALUES };
 
 /** The numeric settings that are never randomized: they are safe only in their ratio to each other, or set the pace of the whole trial. */
 export const UNRANDOMIZED_SETTINGS: readonly string[] = [
@@ -40,7 +40,7 @@ export const UNRANDOMIZED_SETTINGS: readonly string[] = [
   'pd.maxReplicas',
 ];
 
-const ALL = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
+const ALL_SETTINGS = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
   Object.entries(settings).map(([name, { kind }]) => ({ group, name, kind, path: `${group}.${name}` })),
 );
 
@@ -48,7 +48,7 @@ const ALL = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group
  * Settings for features that the defaults leave off, or that a short run never reaches. Each entry is applied with a probability of one in
  * `oneIn`.
  */
-const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<unknown>])[] = [
+const FEATURE_DRAWS: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<unknown>])[] = [
   // Garbage collection that runs within a short trial.
   [
     2,
@@ -96,26 +96,30 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
 /** Draws random settings. Each setting is varied according to its kind, so a new setting needs no edit here. */
 function drawConfig(rng: Rng): SystemConfig {
   const config = { ...STORY_CONFIG } as Groups<unknown>;
-  const set = (group: string, values: Readonly<Record<string, unknown>>) => {
+  const setGroupValues = (group: string, values: Readonly<Record<string, unknown>>) => {
     config[group] = { ...config[group], ...values };
   };
   const numbersOneIn = pick([10, 40, 1_000], rng);
-  for (const { group, name, kind, path } of ALL) {
-    const own = rng.fork(path);
+  for (const { group, name, kind, path } of ALL_SETTINGS) {
+    const settingRng = rng.fork(path);
     const now = config[group]?.[name];
-    const isSound = (value: unknown) => !(`${path}=${String(value)}` in EXCLUDED_SETTING_VALUES);
-    if (kind.type === 'flag' && own.chance(1, 5) && isSound(now !== true))
-      set(group, { [name]: now !== true });
-    if (kind.type === 'one' && own.chance(1, 2)) set(group, { [name]: pick(kind.of.filter(isSound), own) });
-    if (kind.type === 'some' && own.chance(1, 2))
-      set(group, { [name]: kind.of.filter((each) => (now as string[]).includes(each) || own.chance(1, 2)) });
-    if ('max' in kind && !UNRANDOMIZED_SETTINGS.includes(path) && own.chance(1, numbersOneIn)) {
-      const scaled = Math.ceil((Math.max(1, Number(now)) * pick([1, 4], own)) / 2);
-      set(group, { [name]: Math.min(kind.max, Math.max(kind.min, scaled)) });
+    const isAllowedValue = (value: unknown) => !(`${path}=${String(value)}` in EXCLUDED_SETTING_VALUES);
+    if (kind.type === 'flag' && settingRng.chance(1, 5) && isAllowedValue(now !== true))
+      setGroupValues(group, { [name]: now !== true });
+    if (kind.type === 'one' && settingRng.chance(1, 2))
+      setGroupValues(group, { [name]: pick(kind.of.filter(isAllowedValue), settingRng) });
+    if (kind.type === 'some' && settingRng.chance(1, 2))
+      setGroupValues(group, {
+        [name]: kind.of.filter((each) => (now as string[]).includes(each) || settingRng.chance(1, 2)),
+      });
+    if ('max' in kind && !UNRANDOMIZED_SETTINGS.includes(path) && settingRng.chance(1, numbersOneIn)) {
+      const scaledValue = Math.ceil((Math.max(1, Number(now)) * pick([1, 4], settingRng)) / 2);
+      setGroupValues(group, { [name]: Math.min(kind.max, Math.max(kind.min, scaledValue)) });
     }
   }
-  for (const [oneIn, draw] of FEATURES)
-    if (rng.chance(1, oneIn)) for (const [group, values] of Object.entries(draw(rng))) set(group, values);
+  for (const [oneIn, draw] of FEATURE_DRAWS)
+    if (rng.chance(1, oneIn))
+      for (const [group, values] of Object.entries(draw(rng))) setGroupValues(group, values);
   return config as SystemConfig;
 }
 
@@ -127,8 +131,8 @@ const ATTEMPTS_MAX = 20;
  */
 export function withRandomConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   for (let attempt = 0; ; attempt++) {
-    const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
-    if (validate(drawn) === null || attempt === ATTEMPTS_MAX) return drawn;
+    const drawnScenario = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
+    if (validate(drawnScenario) === null || attempt === ATTEMPTS_MAX) return drawnScenario;
   }
 }
 
@@ -157,10 +161,12 @@ export function withDefaultTsBatches(scenario: ScenarioDoc): ScenarioDoc {
 /** Draws lowered server limits. Most trials lower about a third of the limits (BUGGIFY in Zhou et al., "FoundationDB", SIGMOD 2021). */
 export function drawLoweredServerLimits(rng: Rng): LoweredLimits | null {
   if (rng.chance(1, 4)) return null;
-  const lowered = LIMIT_IDS.flatMap((id) => {
-    const own = rng.fork(id);
+  const loweredLimits = LIMIT_IDS.flatMap((id) => {
+    const limitRng = rng.fork(id);
     const { least, usual } = SERVER_LIMITS[id];
-    return own.chance(1, 3) ? [[id, Math.min(usual, Math.max(least, pick([1, 2, 7], own)))] as const] : [];
+    return limitRng.chance(1, 3)
+      ? [[id, Math.min(usual, Math.max(least, pick([1, 2, 7], limitRng)))] as const]
+      : [];
   });
-  return Object.fromEntries(lowered);
+  return Object.fromEntries(loweredLimits);
 }

@@ -17,13 +17,15 @@ export function drawChangefeedsAndSinks(plot: RandomScenarioOutline, rng: Rng): 
   const hasSecond = target === 'cluster' || target === 'both-ways';
   const first = drawChangefeed(plot, rng);
   // A second changefeed writes to another system, since two writers of the same keys would forfeit the guarantees.
-  const second = ending === undefined && target !== 'both-ways' && rng.chance(1, 8);
+  const hasSecondChangefeed = ending === undefined && target !== 'both-ways' && rng.chance(1, 8);
   return {
     captures: ZONES.slice(0, pick([1, 2, 2, 3], rng)).map((az) => ({ az })),
     recovery: hasSecond ? drawSecondCluster(plot, rng) : null,
     changefeeds: [
       ...(ending === 'restore' ? [] : [first]),
-      ...(second ? [{ ...rangeOf(plot), id: 'cf-2', atUs: 0, spans: 1, sink: 'blackhole://' }] : []),
+      ...(hasSecondChangefeed
+        ? [{ ...rangeOf(plot), id: 'cf-2', atUs: 0, spans: 1, sink: 'blackhole://' }]
+        : []),
     ],
     ...(data.includes('tables') && {
       tables: [{ name: 'journal', ...randomlyIncludedFields(3, rng, { rows: 8 }) }],
@@ -55,11 +57,11 @@ function drawChangefeed(plot: RandomScenarioOutline, rng: Rng): ChangefeedSpec {
   const { data, target, ending } = plot;
   const sink = drawSink(plot, rng);
   const canSplit = !['mysql', 'files'].includes(target) && !data.includes('tables');
-  const isLate = ending === undefined && !['views', 'both-ways'].includes(target) && rng.chance(1, 5);
+  const isCreatedLate = ending === undefined && !['views', 'both-ways'].includes(target) && rng.chance(1, 5);
   return {
     ...{ id: 'cf-1', ...rangeOf(plot), spans: canSplit ? pick([1, 2, 3], rng) : 1 },
     // A changefeed that is created late begins with a scan of all that has been written.
-    atUs: isLate ? rng.between(300, 900) * US_PER_MS : 0,
+    atUs: isCreatedLate ? rng.between(300, 900) * US_PER_MS : 0,
     ...(sink !== null && { sink }),
     ...(canSplit && data.includes('bank') && randomlyIncludedFields(3, rng, { splitKeys: ['t1_r3'] })),
     ...(target === 'both-ways' && { bdrMode: true }),
@@ -68,10 +70,13 @@ function drawChangefeed(plot: RandomScenarioOutline, rng: Rng): ChangefeedSpec {
 }
 
 function drawPrecautions({ data, target, ending }: RandomScenarioOutline, rng: Rng): DisasterRecoverySpec {
-  const isOpen = ending === undefined && !data.includes('raw');
+  const mayAddRecoveryOptions = ending === undefined && !data.includes('raw');
   const hasPoints =
-    ending === 'undo' || ending === 'flashback' || (isOpen && target === 'cluster' && rng.chance(1, 2));
-  const hasLog = ending === 'redo' || (isOpen && ['cluster', 'mysql'].includes(target) && rng.chance(1, 3));
+    ending === 'undo' ||
+    ending === 'flashback' ||
+    (mayAddRecoveryOptions && target === 'cluster' && rng.chance(1, 2));
+  const hasLog =
+    ending === 'redo' || (mayAddRecoveryOptions && ['cluster', 'mysql'].includes(target) && rng.chance(1, 3));
   const redo = {
     ...REDO_DEFAULTS,
     flushUs: pick([100, 500], rng) * US_PER_MS,
@@ -90,33 +95,38 @@ function drawPrecautions({ data, target, ending }: RandomScenarioOutline, rng: R
 
 /** Draws a sink URI for a random scenario's changefeed. Null if it writes to the downstream cluster, or there is no changefeed. */
 function drawSink({ target }: RandomScenarioOutline, rng: Rng): string | null {
-  const some = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
+  const randomSubset = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
   const partitions = `partition-num=${pick([1, 2, 3], rng)}`;
   const extension = 'enable-tidb-extension=true';
   const uri = (address: string, ...parameters: string[]): string =>
     parameters.length === 0 ? address : `${address}?${parameters.join('&')}`;
-  const topic = (protocol: string, ...more: string[]) =>
+  const topicUri = (protocol: string, ...more: string[]) =>
     uri('kafka://kafka-1:9092/bank', `protocol=${protocol}`, partitions, ...more);
   const dispatcher = `partition=${pick(['table', 'index-value'], rng)}`;
   switch (target) {
     case 'mysql':
       return uri(
         pick(['mysql://root@mysql-1:3306/', 'tidb://root@tidb-1:4000/'], rng),
-        ...some('worker-count=2', 'max-txn-row=2', 'max-multi-update-row=2', 'batch-dml-enable=false'),
-        ...some('safe-mode=true', 'transaction-atomicity=table'),
+        ...randomSubset(
+          'worker-count=2',
+          'max-txn-row=2',
+          'max-multi-update-row=2',
+          'batch-dml-enable=false',
+        ),
+        ...randomSubset('safe-mode=true', 'transaction-atomicity=table'),
       );
     case 'views':
-      return topic('canal-json', extension, 'partition=index-value');
+      return topicUri('canal-json', extension, 'partition=index-value');
     case 'canal':
-      return topic('canal-json', dispatcher, ...(rng.chance(3, 4) ? [extension] : []));
+      return topicUri('canal-json', dispatcher, ...(rng.chance(3, 4) ? [extension] : []));
     case 'open':
-      return topic('open-protocol', dispatcher, ...some('max-batch-size=2'));
+      return topicUri('open-protocol', dispatcher, ...randomSubset('max-batch-size=2'));
     case 'files':
       return uri(
         's3://lake/bank',
         `protocol=${pick(['csv', 'canal-json'], rng)}`,
         'flush-interval=2s',
-        ...some(extension),
+        ...randomSubset(extension),
       );
     case 'blackhole':
       return 'blackhole://';
@@ -129,8 +139,8 @@ function drawSink({ target }: RandomScenarioOutline, rng: Rng): string | null {
 
 function drawStreaming(rng: Rng): StreamingSpec {
   const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = MATERIALIZED_VIEWS;
-  const more = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
-  return streamingClusterSpec([accounts, levels, ...more], {
+  const extraViews = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
+  return streamingClusterSpec([accounts, levels, ...extraViews], {
     ...{ scope: pick(COMMIT_SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },
     ...{ barrierIntervalUs: pick([250, 1_000], rng) * US_PER_MS, checkpointFrequency: pick([1, 1, 3], rng) },
     ...{ inFlightBarriers: pick([2, 10_000], rng), maxLagEpochs: pick([0, 0, 2], rng) },

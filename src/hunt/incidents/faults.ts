@@ -29,7 +29,7 @@ function capturesOf({ scenario }: FaultInjectionTarget): ProcessId[] {
 function serviceLinks(place: FaultInjectionTarget): (readonly [ProcessId, ProcessId])[] {
   const { changefeeds, recovery, etcd, pd } = place.scenario.cluster;
   const store = storeProcess(place.victim);
-  const targets = changefeeds.flatMap(({ sink }) => {
+  const sinkTargets = changefeeds.flatMap(({ sink }) => {
     if (sink === undefined) return recovery === null ? [] : 'r-store-101';
     const parsed = parseSinkUri(sink);
     return (parsed.ok ? sinkServerOf(parsed.value)?.id : undefined) ?? [];
@@ -45,11 +45,11 @@ function serviceLinks(place: FaultInjectionTarget): (readonly [ProcessId, Proces
   // Favour the first capture, which is the initial owner.
   const capture = pick(['capture-a', pick(captures, place.rng)], place.rng);
   const peers = captures.filter((each) => each !== capture).slice(0, 1);
-  return [...links, ...['etcd-1', store, ...peers, ...targets].map((to) => [capture, to] as const)];
+  return [...links, ...['etcd-1', store, ...peers, ...sinkTargets].map((to) => [capture, to] as const)];
 }
 
 /** Kills or pauses a process. A capture is never paused, because the real system is known to let it write after its lease has expired. */
-const outage: Draw = (place) => {
+const drawOutage: Draw = (place) => {
   const { rng, victim } = place;
   const store = storeProcess(victim);
   const process = pick([store, store, 'pd-1', 'client-1', ...capturesOf(place).slice(0, 2)], rng);
@@ -59,7 +59,7 @@ const outage: Draw = (place) => {
 };
 
 /** Cuts one store off from all other stores. */
-const isolation: Draw = ({ victim, stores }) =>
+const drawIsolation: Draw = ({ victim, stores }) =>
   faults(
     'cut-link',
     stores.flatMap((to) => (to === victim ? [] : { from: storeProcess(victim), to: storeProcess(to) })),
@@ -68,8 +68,8 @@ const isolation: Draw = ({ victim, stores }) =>
 /** Slows a link to a service in one direction, so that requests still arrive after their sender has given up on them. */
 const slowService: Draw = (place, lastsUs) => {
   const [from, to] = pick(serviceLinks(place), place.rng);
-  const addUs = pick([lastsUs, lastsUs >> 1, lastsUs >> 3], place.rng);
-  return faults('slow-link', [{ from, to, ways: 'one', addUs }]);
+  const addedDelayUs = pick([lastsUs, lastsUs >> 1, lastsUs >> 3], place.rng);
+  return faults('slow-link', [{ from, to, ways: 'one', addUs: addedDelayUs }]);
 };
 
 const lostService: Draw = (place) => {
@@ -79,8 +79,10 @@ const lostService: Draw = (place) => {
 
 const slowPeer: Draw = ({ victim, stores, rng }) => {
   const [from, to] = [victim, pick(stores, rng)].map(storeProcess);
-  const ways = pick(['one', 'both'], rng);
-  return faults('slow-link', [{ from: from ?? '', to: to ?? '', ways, addUs: logUniformUs(125, 5, rng) }]);
+  const linkDirections = pick(['one', 'both'], rng);
+  return faults('slow-link', [
+    { from: from ?? '', to: to ?? '', ways: linkDirections, addUs: logUniformUs(125, 5, rng) },
+  ]);
 };
 
 /**
@@ -91,16 +93,16 @@ const stalledWorker: Draw = (place) => {
   const { region, victim, stores, rng } = place;
   const ofCaptures = capturesOf(place).length === 0 ? [] : ['cdc', 'scan'];
   const lane = pick(['apply', 'apply', 'storage', ...ofCaptures], rng);
-  const stall = { lane, region: pick([0, region, region, region === 1 ? 2 : region - 1], rng) };
-  const stalled = rng.chance(2, 3) ? [victim] : stores.filter((store) => store !== victim);
+  const stallParams = { lane, region: pick([0, region, region, region === 1 ? 2 : region - 1], rng) };
+  const stalledStores = rng.chance(2, 3) ? [victim] : stores.filter((store) => store !== victim);
   return faults(
     'stall-lane',
-    stalled.map((store) => ({ process: storeProcess(store), ...stall })),
+    stalledStores.map((store) => ({ process: storeProcess(store), ...stallParams })),
   );
 };
 
 const DRAWS = [
-  ...[outage, outage, isolation, slowService, slowService, lostService, slowPeer],
+  ...[drawOutage, drawOutage, drawIsolation, slowService, slowService, lostService, slowPeer],
   ...[stalledWorker, stalledWorker, stalledWorker, stalledWorker],
 ];
 

@@ -13,7 +13,7 @@ import { drawFaultInjectionTarget, type FaultInjectionTarget } from './target.ts
 type Incident = (place: FaultInjectionTarget) => readonly ScenarioCommand[];
 
 /** The duration of a long random fault that is injected on its own. It is long because a liveness check reports only after several timeouts. */
-const LONGEST_US = 20 * US_PER_S;
+const MAX_DURATION_US = 20 * US_PER_S;
 
 /** Turns actions into commands: the first at `from`, and the others `gapUs` apart. */
 function timed(actions: readonly Action[], from: SimTime, gapUs = 0): ScenarioCommand[] {
@@ -28,16 +28,16 @@ function hindrance(place: FaultInjectionTarget, lastsUs: number): ScenarioComman
 const operationAlone: Incident = (place) => timed(drawOperation(place), 0, logUniformUs(125, 4, place.rng));
 
 const hindranceAlone: Incident = (place) =>
-  hindrance(place, pick([LONGEST_US, logUniformUs(2_000, 2, place.rng)], place.rng));
+  hindrance(place, pick([MAX_DURATION_US, logUniformUs(2_000, 2, place.rng)], place.rng));
 
 /** Draws one or two operations during a fault. Their last step may come after the fault has healed. */
 const hinderedOperations: Incident = (place) => {
   const { rng } = place;
-  const lastsUs = logUniformUs(1_000, 3, rng);
+  const durationUs = logUniformUs(1_000, 3, rng);
   const steps = Array.from({ length: rng.between(1, 2) }, () => drawOperation(place)).flat();
-  const gapUs = Math.floor(lastsUs / (steps.length + pick([-0.5, 1, 4], rng)));
+  const gapUs = Math.floor(durationUs / (steps.length + pick([-0.5, 1, 4], rng)));
   const from = Math.min(gapUs, logUniformUs(50, 3, rng));
-  return sortCommands([...hindrance(place, lastsUs), ...timed(steps, from, gapUs)]);
+  return sortCommands([...hindrance(place, durationUs), ...timed(steps, from, gapUs)]);
 };
 
 const INCIDENTS = [operationAlone, hindranceAlone, ...Array<Incident>(4).fill(hinderedOperations)];
@@ -61,17 +61,20 @@ export function drawReplacementCommands(
 ): readonly ScenarioCommand[] {
   const [first, last = first] = unit;
   if (first === undefined || last === undefined) return [];
-  const hindered = scenario.commands.flatMap(processesOf);
+  const faultedProcesses = scenario.commands.flatMap(processesOf);
   if ('region' in first) {
-    const place = drawFaultInjectionTarget(scenario, rng, first.region, hindered);
-    return timed(pick(regionOperations(place), rng), 0, logUniformUs(300, 1, rng));
+    const injectionTarget = drawFaultInjectionTarget(scenario, rng, first.region, faultedProcesses);
+    return timed(pick(regionOperations(injectionTarget), rng), 0, logUniformUs(300, 1, rng));
   }
   const [process] = processesOf(first);
   if (process === undefined) return [];
-  const lastsUs = (last === first ? scenario.untilUs : last.at) - first.at;
+  const durationUs = (last === first ? scenario.untilUs : last.at) - first.at;
   for (let draw = 0; draw < DRAWS_MAX; draw++) {
-    const drawn = hindrance(drawFaultInjectionTarget(scenario, rng, undefined, [process]), lastsUs);
-    if (drawn.some((command) => processesOf(command)[0] === process)) return drawn;
+    const faultCommands = hindrance(
+      drawFaultInjectionTarget(scenario, rng, undefined, [process]),
+      durationUs,
+    );
+    if (faultCommands.some((command) => processesOf(command)[0] === process)) return faultCommands;
   }
   return [];
 }

@@ -19,22 +19,22 @@ export function regionOperations({
   stores,
   rng,
 }: FaultInjectionTarget): Operation[] {
-  const others = stores.filter((store) => store !== leader);
-  const other = victim === leader ? pick(others.length > 0 ? others : stores, rng) : victim;
-  const neighbour = region === 1 ? 2 : region - 1;
+  const followerStores = stores.filter((store) => store !== leader);
+  const other = victim === leader ? pick(followerStores.length > 0 ? followerStores : stores, rng) : victim;
+  const neighbourRegion = region === 1 ? 2 : region - 1;
   // The Region that a split creates gets the next free id.
-  const child = scenario.cluster.splitKeys.length + 2;
+  const childRegion = scenario.cluster.splitKeys.length + 2;
   const transfer = (id: number, store: number): Action => ({ do: 'transferLeader', region: id, store });
   const split: Action = { do: 'splitRegion', region, ...(rng.chance(1, 2) && { key: pick(KEYS, rng) }) };
   const merge: Action = rng.chance(1, 2)
-    ? { do: 'mergeRegion', region, target: neighbour }
-    : { do: 'mergeRegion', region: neighbour, target: region };
+    ? { do: 'mergeRegion', region, target: neighbourRegion }
+    : { do: 'mergeRegion', region: neighbourRegion, target: region };
   const remove: Action = { do: 'removePeer', region, store: other };
   return [
     [transfer(region, other)],
     [transfer(region, other), transfer(region, leader)],
     [split],
-    [split, transfer(child, other)],
+    [split, transfer(childRegion, other)],
     [merge],
     [merge, pick([split, remove], rng)],
     // Remove a replica and add it again, so that it is restored from a snapshot.
@@ -72,7 +72,7 @@ function ofClients({ rng }: FaultInjectionTarget): Operation[] {
 function ofChangefeeds({ scenario: { cluster }, rng }: FaultInjectionTarget): Operation[] {
   if (cluster.changefeeds.length === 0) return [];
   const { id: changefeed, startKey } = pick(cluster.changefeeds, rng);
-  const move = (): Action => {
+  const drawMoveAction = (): Action => {
     const to = captureProcess(rng.below(Math.max(1, cluster.captures.length)));
     return { do: 'moveSpan', changefeed, key: pick([startKey || 'a', 'w'], rng), to };
   };
@@ -84,7 +84,7 @@ function ofChangefeeds({ scenario: { cluster }, rng }: FaultInjectionTarget): Op
     restart,
     restart,
     [{ do: 'resignOwner' }],
-    [move(), { do: 'resignOwner' }, move()],
+    [drawMoveAction(), { do: 'resignOwner' }, drawMoveAction()],
     [
       { do: 'createChangefeed', changefeed: 'cf-hunt', sink: 'blackhole://' },
       { do: 'pauseChangefeed', changefeed: pick(['cf-hunt', changefeed], rng) },
@@ -101,14 +101,14 @@ function ofTables(place: FaultInjectionTarget): Operation[] {
   const { tables = [] } = scenario.cluster;
   if (tables.length === 0) return [];
   const table = pick(tables, rng).name;
-  const change = (): Action => {
+  const drawSchemaChange = (): Action => {
     const op = pick(DDL_OPS, rng);
     if (op === 'renameTable') return { do: 'ddl', op, table, to: 'ledger' };
     if (op === 'addColumn') return { do: 'ddl', op, table, column: 'fee' };
     if (op === 'addIndex' || op === 'dropColumn') return { do: 'ddl', op, table, column: 'amount' };
     return { do: 'ddl', op, table: op === 'createTable' ? 'ledger' : table };
   };
-  return [[change()], ...ofChangefeeds(place)].map((after) => [change(), ...after]);
+  return [[drawSchemaChange()], ...ofChangefeeds(place)].map((after) => [drawSchemaChange(), ...after]);
 }
 
 function ofReaders({ scenario, rng }: FaultInjectionTarget): Operation[] {
@@ -136,7 +136,7 @@ function ofTransactions(place: FaultInjectionTarget): Operation[] {
     { do: 'txnBegin', txn: holder },
     { do: 'txnUpdate', txn: holder, account, rows, rowBytes: pick([0, 9_000], txnRng) },
   ];
-  const contests: Operation = [
+  const contendingTxn: Operation = [
     { do: 'txnBegin', txn: waiter },
     { do: 'txnUpdate', txn: waiter, account },
     { do: 'txnCommit', txn: waiter },
@@ -145,11 +145,11 @@ function ofTransactions(place: FaultInjectionTarget): Operation[] {
   return [[], pick(regionOperations({ ...place, rng: txnRng }), txnRng)].map((change) => [
     ...holderActions,
     ...change,
-    ...contests,
+    ...contendingTxn,
   ]);
 }
 
-const LISTS = [
+const OPERATION_SOURCES = [
   regionOperations,
   ofStores,
   ofClients,
@@ -163,7 +163,7 @@ const LISTS = [
 /** Draws one of the operations that apply to the scenario's cluster. */
 export function drawOperation(place: FaultInjectionTarget): Operation {
   return pick(
-    LISTS.flatMap((list) => list(place)),
+    OPERATION_SOURCES.flatMap((list) => list(place)),
     place.rng,
   );
 }

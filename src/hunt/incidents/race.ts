@@ -13,25 +13,27 @@ import { drawFaultInjectionTarget, type FaultInjectionTarget } from './target.ts
  * from the first command. The commands are not tried out, so some will be impossible.
  */
 export function drawRaceCommands(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
-  const lastsUs = logUniformUs(500, 2, rng);
-  const place = () => drawFaultInjectionTarget(scenario, rng);
-  const several = (least: number, most: number, draw: (i: number) => ScenarioCommand[]) =>
+  const durationUs = logUniformUs(500, 2, rng);
+  const drawTarget = () => drawFaultInjectionTarget(scenario, rng);
+  const drawSeveral = (least: number, most: number, draw: (i: number) => ScenarioCommand[]) =>
     Array.from({ length: rng.between(least, most) }, (_, i) => draw(i)).flat();
   return sortCommands([
-    ...fault(place(), 'first', 0, lastsUs),
-    ...several(0, 2, (i) => fault(place(), `more${i}`, rng.below(lastsUs), logUniformUs(250, 4, rng))),
-    ...several(2, 5, () => operation(place(), rng.below(lastsUs))),
+    ...fault(drawTarget(), 'first', 0, durationUs),
+    ...drawSeveral(0, 2, (i) =>
+      fault(drawTarget(), `more${i}`, rng.below(durationUs), logUniformUs(250, 4, rng)),
+    ),
+    ...drawSeveral(2, 5, () => operation(drawTarget(), rng.below(durationUs))),
   ]);
 }
 
 /** Draws the commands that begin and end one fault. `name` makes the ids of overlapping faults unique. */
 function fault(place: FaultInjectionTarget, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
   const { begin, end } = drawTemporaryFault(place, lastsUs);
-  const named = (action: Action): Action =>
+  const withUniqueFaultId = (action: Action): Action =>
     action.do === 'fault' || action.do === 'heal' ? { ...action, id: `${action.id}-${name}` } : action;
   return [
-    ...begin.map((action) => ({ at, ...named(action) })),
-    ...end.map((action) => ({ at: at + lastsUs, ...named(action) })),
+    ...begin.map((action) => ({ at, ...withUniqueFaultId(action) })),
+    ...end.map((action) => ({ at: at + lastsUs, ...withUniqueFaultId(action) })),
   ];
 }
 

@@ -25,7 +25,7 @@ export function drawFaultInjectionTarget(
   const stores = scenario.cluster.stores.map((_, i) => i + 1);
   // Regions are numbered from 1. Assume that their initial leaders were assigned to the stores round-robin.
   const leader = 1 + ((region - 1) % stores.length);
-  const named = stores.filter((store) => preferred.includes(`store-${store}`));
-  const victim = pick(named.length > 0 ? named : [leader, pick(stores, rng)], rng);
+  const preferredStores = stores.filter((store) => preferred.includes(`store-${store}`));
+  const victim = pick(preferredStores.length > 0 ? preferredStores : [leader, pick(stores, rng)], rng);
   return { scenario, region, leader, victim, stores, rng };
 }

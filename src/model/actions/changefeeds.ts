@@ -12,9 +12,9 @@ import {
 
 /** Actions on changefeeds and captures, which an operator sends to TiCDC's owner through its console or API. */
 
-const SOURCE = 'tiflow: cdc/api/v1/api.go';
+const REFERENCE_SOURCE = 'tiflow: cdc/api/v1/api.go';
 
-const CHANGEFEED = param('name', 'its id');
+const CHANGEFEED_PARAM = param('name', 'its id');
 
 const FILTER = optional(
   param(
@@ -23,7 +23,7 @@ const FILTER = optional(
   ),
 );
 
-const TARGET = alsoAcceptingTso(
+const TARGET_TS_PARAM = alsoAcceptingTso(
   optional(
     rangeParam(
       'duration',
@@ -57,24 +57,24 @@ export const CHANGEFEED_ACTIONS = {
           'a sink URI, such as kafka://kafka-1:9092/topic?protocol=canal-json; the downstream TiKV cluster when omitted',
         ),
       ),
-      targetTs: TARGET,
+      targetTs: TARGET_TS_PARAM,
       filter: FILTER,
     },
     says: ({ changefeed }) => ['do.create-changefeed', changefeed],
     example: 'createChangefeed changefeed=cf-2 startKey=a endKey=m',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   pauseChangefeed: declareAction({
     words: 'Stop a changefeed; its checkpoint stays where it is.',
-    params: { changefeed: CHANGEFEED },
+    params: { changefeed: CHANGEFEED_PARAM },
     says: ({ changefeed }) => ['do.pause-changefeed', changefeed],
     example: 'pauseChangefeed changefeed=cf-1',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   resumeChangefeed: declareAction({
     words: 'Let a stopped changefeed go on from its checkpoint.',
     params: {
-      changefeed: CHANGEFEED,
+      changefeed: CHANGEFEED_PARAM,
       overwriteCheckpointTs: alsoAcceptingTso(
         optional(
           pointInTimeParam(
@@ -86,22 +86,22 @@ export const CHANGEFEED_ACTIONS = {
     },
     says: ({ changefeed }) => ['do.resume-changefeed', changefeed],
     example: 'resumeChangefeed changefeed=cf-1',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   removeChangefeed: declareAction({
     words: 'Remove a changefeed and its checkpoint.',
-    params: { changefeed: CHANGEFEED },
+    params: { changefeed: CHANGEFEED_PARAM },
     says: ({ changefeed }) => ['do.remove-changefeed', changefeed],
     example: 'removeChangefeed changefeed=cf-1',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   updateChangefeed: declareAction({
     words:
       'Give a stopped changefeed another sink, end or filter. It goes on from its checkpoint when it is resumed.',
     params: {
-      changefeed: CHANGEFEED,
+      changefeed: CHANGEFEED_PARAM,
       sink: optional(param('text', 'the new sink URI; it gets what comes behind the checkpoint')),
-      targetTs: TARGET,
+      targetTs: TARGET_TS_PARAM,
       filter: FILTER,
     },
     says: ({ changefeed }) => ['do.update-changefeed', changefeed],
@@ -112,7 +112,7 @@ export const CHANGEFEED_ACTIONS = {
     words:
       'Divide the spans of a changefeed anew, so that more captures share its work. It goes on from its checkpoint.',
     params: {
-      changefeed: CHANGEFEED,
+      changefeed: CHANGEFEED_PARAM,
       by: optional(
         choiceParam(
           ['regions', 'written-keys'],
@@ -128,13 +128,13 @@ export const CHANGEFEED_ACTIONS = {
   moveSpan: declareAction({
     words: 'Move a span of a changefeed to another capture.',
     params: {
-      changefeed: CHANGEFEED,
+      changefeed: CHANGEFEED_PARAM,
       key: param('boundary', 'a key of the span'),
       to: param('process', 'the capture that shall have it'),
     },
     says: ({ changefeed, key, to }) => ['do.move-span', changefeed, key, to],
     example: 'moveSpan changefeed=cf-1 key=a to=capture-b',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   drainCapture: declareAction({
     words:
@@ -142,7 +142,7 @@ export const CHANGEFEED_ACTIONS = {
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
     example: 'drainCapture process=capture-a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   addCapture: declareAction({
     words:

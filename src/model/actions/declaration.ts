@@ -62,13 +62,13 @@ export interface Param<
   readonly tso?: true;
 }
 
-const base = { optional: false, min: 0, max: 0, choices: [] } as const;
+const paramDefaults = { optional: false, min: 0, max: 0, choices: [] } as const;
 
 export function param<V extends Exclude<ParamValueKind, 'number' | 'duration' | 'choice' | 'moment'>>(
   type: V,
   words: string,
 ): Param<V, false, never> {
-  return { ...base, type, words };
+  return { ...paramDefaults, type, words };
 }
 
 export function rangeParam<V extends 'number' | 'duration'>(
@@ -77,21 +77,21 @@ export function rangeParam<V extends 'number' | 'duration'>(
   max: number,
   words: string,
 ): Param<V, false, never> {
-  return { ...base, type, words, min, max };
+  return { ...paramDefaults, type, words, min, max };
 }
 
 export function choiceParam<const Choice extends string>(
   choices: readonly Choice[],
   words: string,
 ): Param<'choice', false, Choice> {
-  return { ...base, type: 'choice', words, choices };
+  return { ...paramDefaults, type: 'choice', words, choices };
 }
 
 export function pointInTimeParam<const Choice extends string>(
   choices: readonly Choice[],
   words: string,
 ): Param<'moment', false, Choice> {
-  return { ...base, type: 'moment', words, choices };
+  return { ...paramDefaults, type: 'moment', words, choices };
 }
 
 export function alsoAcceptingTso<P extends Param>(given: P): P & { readonly tso: true } {

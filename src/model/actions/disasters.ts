@@ -4,7 +4,7 @@ import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 const STORAGE = param('storage', 'a folder of the object store, such as s3://backup/monday');
-const BR = {
+const BR_PARAMS = {
   storage: STORAGE,
   startKey: optional(param('boundary', 'first key; the start of the key space when omitted')),
   endKey: optional(param('boundary', 'first key behind the range; the end of the key space when omitted')),
@@ -71,7 +71,7 @@ export const DISASTER_ACTIONS = {
   backup: declareAction({
     words: 'Copy the raw keys of the upstream cluster into the object store, Region by Region.',
     params: {
-      ...BR,
+      ...BR_PARAMS,
       safeInterval: optional(
         rangeParam('duration', 0, HOUR_US, 'the backup ts is so much before now; 1 min when omitted'),
       ),
@@ -90,7 +90,7 @@ export const DISASTER_ACTIONS = {
   }),
   restore: declareAction({
     words: 'Write a backup of raw keys into the downstream cluster.',
-    params: BR,
+    params: BR_PARAMS,
     says: ({ storage }) => ['do.restore', storage],
     example: 'restore storage=s3://backup/monday',
     source: 'migration: br/pkg/task/restore_raw.go',

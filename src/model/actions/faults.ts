@@ -2,7 +2,7 @@ import type { FaultStatement } from '../words/faults.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, param, rangeParam } from './declaration.ts';
 
-const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
+const REFERENCE_SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 const SALT_MAX = 1_000_000;
 
 /** Actions that begin or heal a fault of `src/faults/`, change the random draws, or demand that the cluster recovers. */
@@ -16,14 +16,14 @@ export const FAULT_ACTIONS = {
     },
     says: ({ id, fault }) => ['do.begin-fault-of-kind', id, fault],
     example: 'fault id=f1 fault=partition-az az=az-2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   heal: declareAction({
     words: 'End a fault.',
     params: { id: param('name', 'the name given when it began') },
     says: ({ id }) => ['do.heal-fault', id],
     example: 'heal id=f1',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   reroll: declareAction({
     words: 'Change every later random draw: latencies, timeouts, and what clients do.',

@@ -12,12 +12,12 @@ function formatField(name: string, value: unknown): readonly string[] {
   return [];
 }
 
-const BARE = /^[^\s"\\=]+$/;
+const UNQUOTED_VALUE_PATTERN = /^[^\s"\\=]+$/;
 
 /** Formats a value so that `tokenize` reads it back unchanged. Text that looks like a number is quoted. */
 function quote(value: string | number): string {
   if (typeof value === 'number') return String(value);
-  if (BARE.test(value) && !/^-?\d+$/.test(value)) return value;
+  if (UNQUOTED_VALUE_PATTERN.test(value) && !/^-?\d+$/.test(value)) return value;
   const escaped = value
     .replaceAll('\\', '\\\\')
     .replaceAll('"', '\\"')

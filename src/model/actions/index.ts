@@ -98,9 +98,9 @@ export function actionStatement(action: Action): ActionStatement {
   return said(action.do, action);
 }
 
-const SAYS: { readonly [K in ActionKind]: { says(action: ActionOf[K]): ActionStatement } } =
+const ACTION_DESCRIBERS: { readonly [K in ActionKind]: { says(action: ActionOf[K]): ActionStatement } } =
   ACTION_DECLARATIONS;
 
 function said<K extends ActionKind>(kind: K, action: ActionOf[K]): ActionStatement {
-  return SAYS[kind].says(action);
+  return ACTION_DESCRIBERS[kind].says(action);
 }

@@ -5,12 +5,12 @@ import { declareAction, optional, rangeParam } from './declaration.ts';
 
 /** Actions that drop, delay or duplicate a single message in flight. */
 
-const SOURCE = 'etcd-io/raft: rafttest/network.go';
+const REFERENCE_SOURCE = 'etcd-io/raft: rafttest/network.go';
 
 /** The longest delay of a message. It far exceeds the default timeout of a request, so the sender has given up by then. */
 const DELAY_MAX_US = 600 * US_PER_S;
 
-const MESSAGE = rangeParam(
+const MESSAGE_PARAM = rangeParam(
   'number',
   1,
   Number.MAX_SAFE_INTEGER,
@@ -20,25 +20,25 @@ const MESSAGE = rangeParam(
 export const MESSAGE_ACTIONS = {
   dropMessage: declareAction({
     words: 'Lose one message on its way.',
-    params: { message: MESSAGE },
+    params: { message: MESSAGE_PARAM },
     says: ({ message }) => ['do.drop-message', ['message.number', message]],
     example: 'dropMessage message=1207',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   delayMessage: declareAction({
     words: 'Let one message arrive later; what was sent behind it on its connection waits for it.',
     params: {
-      message: MESSAGE,
+      message: MESSAGE_PARAM,
       byUs: rangeParam('duration', 1, DELAY_MAX_US, 'how much later, for example 50ms'),
     },
     says: ({ message, byUs }) => ['do.delay-message', ['message.number', message], byUs],
     example: 'delayMessage message=1207 byUs=50000',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   duplicateMessage: declareAction({
     words: 'Let one raft message arrive twice.',
     params: {
-      message: MESSAGE,
+      message: MESSAGE_PARAM,
       byUs: optional(
         rangeParam(
           'duration',
@@ -50,7 +50,7 @@ export const MESSAGE_ACTIONS = {
     },
     says: ({ message, byUs = 0 }) => ['do.duplicate-message', ['message.number', message], byUs],
     example: 'duplicateMessage message=1207',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

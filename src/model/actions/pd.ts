@@ -4,7 +4,7 @@ import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
 import { declareAction, choiceParam, param } from './declaration.ts';
 
-const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
+const REFERENCE_SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
 /** Actions that change PD's operators, store labels, schedulers and settings. */
 export const PD_ACTIONS = {
@@ -13,14 +13,14 @@ export const PD_ACTIONS = {
     params: { region: param('region', 'the Region') },
     says: ({ region }) => ['do.remove-operator', region],
     example: 'removeOperator region=3',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   labelStore: declareAction({
     words: 'Say in which zone a store counts as being (pd-ctl store label). It stays where it is.',
     params: { store: param('store', 'the store'), zone: param('az', 'the zone that its label names') },
     says: ({ store, zone }) => ['do.label-store', store, zone],
     example: 'labelStore store=3 zone=az-1',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   pdScheduler: declareAction({
     words: 'Switch one of PD’s schedulers or checkers on or off.',
@@ -30,7 +30,7 @@ export const PD_ACTIONS = {
     },
     says: ({ name, state }) => ['do.switch-scheduler', name, state],
     example: 'pdScheduler name=balance-leader state=on',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   pdConfig: declareAction({
     words: 'Change one of PD’s settings while the cluster runs (pd-ctl config set).',
@@ -40,7 +40,7 @@ export const PD_ACTIONS = {
     },
     says: ({ name, value }) => ['do.set-pd-option', name, value],
     example: 'pdConfig name=max-store-down-time value=10m',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

@@ -4,7 +4,7 @@ import { declareAction, param } from './declaration.ts';
 
 /** Actions that signal a process, or cut the power of a whole zone. */
 
-const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
+const REFERENCE_SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 
 const PROCESS = param('process', 'for example store-2, capture-a, pd-1');
 const ZONE = param('az', 'the zone, for example az-2');
@@ -15,42 +15,42 @@ export const PROCESS_ACTIONS = {
     params: { process: PROCESS },
     says: ({ process }) => ['do.kill', process],
     example: 'kill process=capture-a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   restart: declareAction({
     words: 'Start a crashed process again from its disk.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
     example: 'restart process=capture-a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   pause: declareAction({
     words: 'Freeze a process (SIGSTOP): it keeps its memory while the world goes on.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.pause', process],
     example: 'pause process=store-2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   resume: declareAction({
     words: 'Let a paused process continue (SIGCONT).',
     params: { process: PROCESS },
     says: ({ process }) => ['do.resume', process],
     example: 'resume process=store-2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   killAz: declareAction({
     words: 'Crash every process of a zone at once, as a power cut does.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.kill-zone', zone],
     example: 'killAz az=az-2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   restartAz: declareAction({
     words: 'Start every crashed process of a zone again from its disk.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.restart-zone', zone],
     example: 'restartAz az=az-2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

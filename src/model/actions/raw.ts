@@ -6,16 +6,18 @@ import { declareAction, choiceParam, optional, param, rangeParam } from './decla
 
 /** The RawKV operations that a user can type. Each goes through the client like any other operation. */
 
-const SOURCE = 'client-go: rawkv/rawkv.go';
+const REFERENCE_SOURCE = 'client-go: rawkv/rawkv.go';
 
 /** The most keys that a scan returns if the user gives no limit. */
 export const SCAN_LIMIT_DEFAULT = 100;
 /** The largest scan limit that can be typed. It exceeds what the client accepts, so that the client's refusal can be seen. */
 const SCAN_MAX = 1_000_000;
 
-const KEY = param('typedKey', 'the user key');
-const KEYS = param('keys', 'the user keys: a,b,c');
-const TTL = optional(param('seconds', 'how long it shall live, for example 10s; for ever when omitted'));
+const KEY_PARAM = param('typedKey', 'the user key');
+const KEYS_PARAM = param('keys', 'the user keys: a,b,c');
+const TTL_PARAM = optional(
+  param('seconds', 'how long it shall live, for example 10s; for ever when omitted'),
+);
 const STORE = optional(
   param('store', 'ask this store whoever leads, and take its answer; by the routes when omitted'),
 );
@@ -24,64 +26,64 @@ export const RAW_ACTIONS = {
   put: declareAction({
     words: 'Write a key through a client.',
     params: {
-      key: KEY,
+      key: KEY_PARAM,
       value: param('text', 'the value'),
       bytes: optional(
         rangeParam('number', 0, TYPED_VALUE_BYTES_MAX, 'pad the value with dots to this length'),
       ),
-      ttl: TTL,
+      ttl: TTL_PARAM,
       store: STORE,
     },
     says: typedActionStatement,
     example: 'put key=g value=hello',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   delete: declareAction({
     words: 'Delete a key through a client.',
-    params: { key: KEY, store: STORE },
+    params: { key: KEY_PARAM, store: STORE },
     says: typedActionStatement,
     example: 'delete key=g',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   get: declareAction({
     words: 'Read a key through a client.',
-    params: { key: KEY, store: STORE },
+    params: { key: KEY_PARAM, store: STORE },
     says: typedActionStatement,
     example: 'get key=g',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   cas: declareAction({
     words: 'Write a key if it holds what is expected (compare-and-swap in atomic mode).',
     params: {
-      key: KEY,
+      key: KEY_PARAM,
       expected: optional(param('text', 'what it must hold; nothing when omitted')),
       value: param('text', 'the new value'),
       store: STORE,
     },
     says: typedActionStatement,
     example: 'cas key=g expected=hello value=bye',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   batchPut: declareAction({
     words: 'Write several keys through a client: one request for each Region.',
-    params: { pairs: param('pairs', 'keys and values: a=1,b=2'), ttl: TTL },
+    params: { pairs: param('pairs', 'keys and values: a=1,b=2'), ttl: TTL_PARAM },
     says: typedActionStatement,
     example: 'batchPut pairs="a=1,b=2"',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   batchGet: declareAction({
     words: 'Read several keys through a client: one request for each Region.',
-    params: { keys: KEYS },
+    params: { keys: KEYS_PARAM },
     says: typedActionStatement,
     example: 'batchGet keys=a,b',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   batchDelete: declareAction({
     words: 'Delete several keys through a client: one request for each Region.',
-    params: { keys: KEYS },
+    params: { keys: KEYS_PARAM },
     says: typedActionStatement,
     example: 'batchDelete keys=a,b',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   scan: declareAction({
     words: 'Read a range of keys in order through a client, Region after Region.',
@@ -96,7 +98,7 @@ export const RAW_ACTIONS = {
     },
     says: typedActionStatement,
     example: 'scan from=a to=m limit=10',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

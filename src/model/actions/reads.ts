@@ -8,13 +8,13 @@ import { declareAction, choiceParam, optional, param, rangeParam } from './decla
 
 /** Actions on a `reads` workload: changing its read policy, and reading one record. */
 
-const READER = param('name', 'the id of a reads workload');
+const READER_PARAM = param('name', 'the id of a reads workload');
 
 export const READ_ACTIONS = {
   setReads: declareAction({
     words: 'Change how a reader reads, from its next read on.',
     params: {
-      reader: READER,
+      reader: READER_PARAM,
       replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it asks')),
       stalenessUs: optional(
         rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of this long ago; 0: the present'),
@@ -34,7 +34,7 @@ export const READ_ACTIONS = {
   read: declareAction({
     words: 'Read one record with a reader’s current read policy.',
     params: {
-      reader: READER,
+      reader: READER_PARAM,
       key: param('key', 'a record such as t1_r3'),
       store: optional(param('store', 'ask this replica, and take its answer')),
     },

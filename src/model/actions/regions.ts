@@ -4,7 +4,7 @@ import { declareAction, optional, param } from './declaration.ts';
 
 /** Actions that ask PD to change a Region. */
 
-const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
+const REFERENCE_SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
 const REGION = param('region', 'the Region');
 
@@ -18,7 +18,7 @@ export const REGION_ACTIONS = {
     says: ({ region, key }) =>
       key === undefined ? ['do.split-region-in-the-middle', region] : ['do.split-region', region, key],
     example: 'splitRegion region=3 key=g',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   mergeRegion: declareAction({
     words: 'Merge a Region into its neighbour.',
@@ -29,28 +29,28 @@ export const REGION_ACTIONS = {
     says: ({ region, target }) =>
       target === undefined ? ['do.merge-region-into-neighbour', region] : ['do.merge-region', region, target],
     example: 'mergeRegion region=3 target=4',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   transferLeader: declareAction({
     words: 'Hand the leadership of a Region to its peer on another store.',
     params: { region: REGION, store: param('store', 'the store that shall lead') },
     says: ({ region, store }) => ['do.transfer-leader', region, store],
     example: 'transferLeader region=3 store=2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   addPeer: declareAction({
     words: 'Give a Region one more replica: a learner first, a voter once it has caught up.',
     params: { region: REGION, store: param('store', 'the store that shall hold it') },
     says: ({ region, store }) => ['do.add-replica', region, store],
     example: 'addPeer region=3 store=4',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   removePeer: declareAction({
     words: 'Take a replica of a Region away from a store.',
     params: { region: REGION, store: param('store', 'the store that holds it') },
     says: ({ region, store }) => ['do.remove-replica', region, store],
     example: 'removePeer region=3 store=2',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   movePeer: declareAction({
     words: 'Move a replica of a Region to another store, through joint consensus.',
@@ -61,7 +61,7 @@ export const REGION_ACTIONS = {
     },
     says: ({ region, from, to }) => ['do.move-replica', region, from, to],
     example: 'movePeer region=3 from=2 to=4',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

@@ -9,8 +9,8 @@ import { declareAction, choiceParam, optional, param, rangeParam } from './decla
  * skips the rest.
  */
 
-const TXN = param('name', 'the name of the transaction');
-const SOURCE = 'client-go: txnkv/transaction/txn.go';
+const TXN_PARAM = param('name', 'the name of the transaction');
+const REFERENCE_SOURCE = 'client-go: txnkv/transaction/txn.go';
 
 export const UPDATE_ROWS_MAX = 1_000;
 /** The highest account number that a bank workload can have. */
@@ -20,19 +20,19 @@ export const TXN_ACTIONS = {
   txnBegin: declareAction({
     words: 'Begin a named transaction, with TiDB’s defaults.',
     params: {
-      txn: TXN,
+      txn: TXN_PARAM,
       mode: optional(choiceParam(TXN_MODES, 'pessimistic when omitted')),
       process: optional(param('process', 'the client that runs it; client-1 when omitted')),
     },
     says: ({ txn, mode = 'pessimistic', process = null }) => ['do.txn-begin', txn, mode, process],
     hashedAsTyped: true,
     example: 'txnBegin txn=a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   txnUpdate: declareAction({
     words: 'Update accounts in a named transaction: rewrite their notes, or transfer money.',
     params: {
-      txn: TXN,
+      txn: TXN_PARAM,
       account: rangeParam('number', 0, ACCOUNT_MAX, 'the first account, or the one that pays'),
       rows: optional(
         rangeParam('number', 1, UPDATE_ROWS_MAX, 'how many consecutive accounts; 1 when omitted'),
@@ -49,23 +49,23 @@ export const TXN_ACTIONS = {
         : ['do.txn-transfer', txn, amount, account, to],
     hashedAsTyped: true,
     example: 'txnUpdate txn=a account=3',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   txnCommit: declareAction({
     words: 'Commit a named transaction.',
-    params: { txn: TXN },
+    params: { txn: TXN_PARAM },
     says: ({ txn }) => ['do.txn-commit', txn],
     hashedAsTyped: true,
     example: 'txnCommit txn=a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
   txnRollback: declareAction({
     words: 'Roll a named transaction back.',
-    params: { txn: TXN },
+    params: { txn: TXN_PARAM },
     says: ({ txn }) => ['do.txn-rollback', txn],
     hashedAsTyped: true,
     example: 'txnRollback txn=a',
-    source: SOURCE,
+    source: REFERENCE_SOURCE,
   }),
 };
 

@@ -13,16 +13,16 @@ export function storesToAdd<S extends Labelled>(
   others: readonly Labelled[],
   stores: readonly S[],
 ): S[] {
-  let best: S[] = [];
+  let bestStores: S[] = [];
   let bestScore = 0;
   for (const store of stores) {
     const score = distinctScore(store, others, locationLabels);
     if (score < bestScore || !meetsConstraints(store, constraints)) continue;
     if (!keepsIsolationLevel(store, others, locationLabels, isolationLevel)) continue;
-    if (score > bestScore) [best, bestScore] = [[], score];
-    best.push(store);
+    if (score > bestScore) [bestStores, bestScore] = [[], score];
+    bestStores.push(store);
   }
-  return best;
+  return bestStores;
 }
 
 /**
@@ -47,16 +47,18 @@ export function storesToImprove<R extends Replica, S extends Labelled>(
   old: R,
   stores: readonly S[],
 ): S[] {
-  const alike = fits.map((each) => each.rule).filter(({ role }) => role === rule.role);
-  const others = [...fits.flatMap(({ replicas }) => replicas), ...orphans].filter(
+  const sameRoleRules = fits.map((each) => each.rule).filter(({ role }) => role === rule.role);
+  const otherReplicas = [...fits.flatMap(({ replicas }) => replicas), ...orphans].filter(
     (each) =>
       each !== old &&
       labelOf(each, 'engine') === labelOf(old, 'engine') &&
-      alike.some(({ constraints }) => meetsConstraints(each, constraints)),
+      sameRoleRules.some(({ constraints }) => meetsConstraints(each, constraints)),
   );
-  const now = distinctScore(old, others, rule.locationLabels);
-  const better = stores.filter((store) => distinctScore(store, others, rule.locationLabels) > now);
-  return storesToAdd(rule, others, better);
+  const now = distinctScore(old, otherReplicas, rule.locationLabels);
+  const betterStores = stores.filter(
+    (store) => distinctScore(store, otherReplicas, rule.locationLabels) > now,
+  );
+  return storesToAdd(rule, otherReplicas, betterStores);
 }
 
 /** A replica that a placement rule asks for, and its store; null if no store is available. */
@@ -76,29 +78,31 @@ export function placeRegion<S extends Labelled>(
   const slots = rules.flatMap((rule) =>
     Array.from({ length: rule.count }, () => ({ rule, store: null as S | null })),
   );
-  const fill = (slot: (typeof slots)[number], asked: Set<S>): boolean => {
-    const others = slots.flatMap((each) =>
+  const fillSlot = (slot: (typeof slots)[number], asked: Set<S>): boolean => {
+    const otherStores = slots.flatMap((each) =>
       each !== slot && each.rule === slot.rule ? (each.store ?? []) : [],
     );
-    const holder = (store: S) => slots.find((each) => each.store === store);
-    const best = storesToAdd(
+    const slotOfStore = (store: S) => slots.find((each) => each.store === store);
+    const bestStores = storesToAdd(
       slot.rule,
-      others,
-      stores.filter((store) => holder(store) === undefined),
+      otherStores,
+      stores.filter((store) => slotOfStore(store) === undefined),
     );
-    const all = slots.flatMap((each) => (each === slot ? [] : (each.store ?? [])));
-    const [free] = storesToAdd({ ...slot.rule, isolationLevel: '' }, all, best);
+    const takenStores = slots.flatMap((each) => (each === slot ? [] : (each.store ?? [])));
+    const [free] = storesToAdd({ ...slot.rule, isolationLevel: '' }, takenStores, bestStores);
     // If no store is free, take a store from another placement rule, provided that rule can use a different one.
-    const found =
+    const chosenStore =
       free ??
       stores.find((store) => {
-        const other = holder(store);
-        if (other === undefined || other.rule === slot.rule || asked.has(store)) return false;
-        return storesToAdd(slot.rule, others, [store]).length > 0 && fill(other, asked.add(store));
+        const occupiedSlot = slotOfStore(store);
+        if (occupiedSlot === undefined || occupiedSlot.rule === slot.rule || asked.has(store)) return false;
+        return (
+          storesToAdd(slot.rule, otherStores, [store]).length > 0 && fillSlot(occupiedSlot, asked.add(store))
+        );
       });
-    if (found !== undefined) slot.store = found;
-    return found !== undefined;
+    if (chosenStore !== undefined) slot.store = chosenStore;
+    return chosenStore !== undefined;
   };
-  for (const slot of slots) fill(slot, new Set());
+  for (const slot of slots) fillSlot(slot, new Set());
   return slots;
 }

@@ -46,23 +46,23 @@ export function fitRegion<R extends Replica>(
     const rule = rules[index];
     if (rule === undefined) return { fits: [], orphans: free };
     const key = free.reduce((bits, each) => bits | (1 << replicas.indexOf(each)), 0) * rules.length + index;
-    let best = fitCache.get(key);
-    if (best !== undefined) return best;
+    let bestFit = fitCache.get(key);
+    if (bestFit !== undefined) return bestFit;
     const candidates = free.filter((each) => meetsConstraints(each, rule.constraints));
     for (const subset of subsets(candidates, Math.min(rule.count, candidates.length))) {
       const ruleFit = fitOf(rule, subset);
-      if (best !== undefined && compareFits([ruleFit], best.fits) < 0) continue;
+      if (bestFit !== undefined && compareFits([ruleFit], bestFit.fits) < 0) continue;
       const remainingFit = fitFrom(
         index + 1,
         free.filter((each) => !subset.includes(each)),
       );
       const fits = [ruleFit, ...remainingFit.fits];
-      if (best === undefined || compareFits(fits, best.fits) > 0)
-        best = { fits, orphans: remainingFit.orphans };
+      if (bestFit === undefined || compareFits(fits, bestFit.fits) > 0)
+        bestFit = { fits, orphans: remainingFit.orphans };
     }
-    best ??= { fits: [], orphans: free };
-    fitCache.set(key, best);
-    return best;
+    bestFit ??= { fits: [], orphans: free };
+    fitCache.set(key, bestFit);
+    return bestFit;
   };
   return fitFrom(0, replicas);
 }
@@ -91,8 +91,11 @@ export function mayReplaceReplica<R extends Replica>(fit: RegionFit<R>, from: R,
   const { role, constraints, locationLabels } = ruleFit.rule;
   if (fit.fits.some(({ rule, replicas }) => rule.role === role && replicas.some((each) => each === to)))
     return true;
-  const after = ruleFit.replicas.map((each) => (each === from ? to : each));
-  return meetsConstraints(to, constraints) && isolationScore(after, locationLabels) >= ruleFit.isolation;
+  const replicasAfterMove = ruleFit.replicas.map((each) => (each === from ? to : each));
+  return (
+    meetsConstraints(to, constraints) &&
+    isolationScore(replicasAfterMove, locationLabels) >= ruleFit.isolation
+  );
 }
 
 function fitOf<R extends Replica>(rule: PlacementRule, replicas: readonly R[]): RuleFit<R> {

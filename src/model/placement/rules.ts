@@ -83,16 +83,21 @@ export function leaderZoneRules(
     const name = labelOf(store, 'zone');
     capacityByZone.set(name, usual.isolationLevel === 'zone' ? 1 : (capacityByZone.get(name) ?? 0) + 1);
   }
-  let inside = 0;
+  let replicasInZone = 0;
   for (let round = 0, replicasLeft = usual.count; round < usual.count; round++)
     for (const [name, size] of capacityByZone)
-      if (size > round && replicasLeft-- > 0 && name === zone) inside++;
-  if (inside === 0) return [usual];
-  const where = (op: 'in' | 'notIn') => [{ key: 'zone', op, values: [zone] }];
+      if (size > round && replicasLeft-- > 0 && name === zone) replicasInZone++;
+  if (replicasInZone === 0) return [usual];
+  const zoneConstraint = (op: 'in' | 'notIn') => [{ key: 'zone', op, values: [zone] }];
   const rules: PlacementRule[] = [
-    { id: 'leader', role: 'leader', count: 1, constraints: where('in') },
-    { ...usual, id: 'leader-zone', count: inside - 1, constraints: where('in') },
-    { ...usual, id: 'other-zones', count: usual.count - inside, constraints: where('notIn') },
+    { id: 'leader', role: 'leader', count: 1, constraints: zoneConstraint('in') },
+    { ...usual, id: 'leader-zone', count: replicasInZone - 1, constraints: zoneConstraint('in') },
+    {
+      ...usual,
+      id: 'other-zones',
+      count: usual.count - replicasInZone,
+      constraints: zoneConstraint('notIn'),
+    },
   ];
   return rules.filter(({ count }) => count > 0);
 }
@@ -104,7 +109,7 @@ export function buildRuleList(
 ): RulesByKeyRange {
   const byId = new Map(groups.map((group) => [group.id, group]));
   const groupIndex = (rule: PlacementRule): number => byId.get(ruleGroupOf(rule))?.index ?? 0;
-  const sorted = rules.toSorted(
+  const sortedRules = rules.toSorted(
     (a, b) =>
       groupIndex(a) - groupIndex(b) ||
       compareStrings(ruleGroupOf(a), ruleGroupOf(b)) ||
@@ -112,22 +117,22 @@ export function buildRuleList(
       compareStrings(a.id, b.id),
   );
   const bounds = new Set(['', ...rules.flatMap(({ startKey = '', endKey = '' }) => [startKey, endKey])]);
-  const list = [...bounds]
+  const ruleRanges = [...bounds]
     .sort(compareStrings)
     .map((startKey) => ({ startKey, rules: [] as PlacementRule[] }));
-  for (const rule of sorted) {
+  for (const rule of sortedRules) {
     const { startKey = '', endKey = '' } = rule;
     const group = ruleGroupOf(rule);
     const overridesGroups = byId.get(group)?.override === true;
-    const isKept = (earlier: PlacementRule): boolean =>
+    const survivesOverride = (earlier: PlacementRule): boolean =>
       ruleGroupOf(earlier) === group ? rule.override !== true : !overridesGroups;
-    for (let index = indexOf(list, startKey); ; index++) {
-      const range = list[index];
+    for (let index = indexOf(ruleRanges, startKey); ; index++) {
+      const range = ruleRanges[index];
       if (range === undefined || (endKey !== '' && range.startKey >= endKey)) break;
-      range.rules = [...range.rules.filter(isKept), rule];
+      range.rules = [...range.rules.filter(survivesOverride), rule];
     }
   }
-  return list;
+  return ruleRanges;
 }
 
 /** Returns the rules that apply to a Region's range; none if the range crosses a rule's boundary, where PD must split it first. */

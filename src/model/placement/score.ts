@@ -25,7 +25,7 @@ export interface ScoreSettings {
   readonly highSpaceRatio: number;
 }
 
-const GIB = 1_024;
+const MIB_PER_GIB = 1_024;
 const WEIGHT_MIN = 1e-6;
 
 /**
@@ -48,14 +48,14 @@ const V1_SCORE_MAX = 1_073_741_824;
 function scoreV1(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMib: number): number {
   const { capacityMib, availableMib, usedMib } = disk;
   const amplification = regionMib === 0 || usedMib === 0 ? 1 : regionMib / usedMib;
-  const ample = (1 - settings.highSpaceRatio) * capacityMib;
-  const scarce = (1 - settings.lowSpaceRatio) * capacityMib;
-  const left = availableMib - deltaMib / amplification;
-  if (left >= ample) return regionMib + deltaMib;
-  if (left <= scarce) return V1_SCORE_MAX - left;
-  const from = (usedMib + availableMib - ample) * amplification;
-  const to = (usedMib + availableMib - scarce) * amplification;
-  return from + ((V1_SCORE_MAX - scarce - from) * (regionMib + deltaMib - from)) / (to - from);
+  const highSpaceBoundMib = (1 - settings.highSpaceRatio) * capacityMib;
+  const lowSpaceBoundMib = (1 - settings.lowSpaceRatio) * capacityMib;
+  const availableAfterMib = availableMib - deltaMib / amplification;
+  if (availableAfterMib >= highSpaceBoundMib) return regionMib + deltaMib;
+  if (availableAfterMib <= lowSpaceBoundMib) return V1_SCORE_MAX - availableAfterMib;
+  const from = (usedMib + availableMib - highSpaceBoundMib) * amplification;
+  const to = (usedMib + availableMib - lowSpaceBoundMib) * amplification;
+  return from + ((V1_SCORE_MAX - lowSpaceBoundMib - from) * (regionMib + deltaMib - from)) / (to - from);
 }
 
 const V2_SPACE_WEIGHT = 256;
@@ -63,19 +63,19 @@ const V2_RESERVE_GIB = 50;
 const V2_FULL_SCORE = 1e10;
 
 function reserveGib({ capacityMib }: Disk, { lowSpaceRatio }: ScoreSettings): number {
-  return Math.max(V2_RESERVE_GIB, (capacityMib / GIB) * (1 - lowSpaceRatio));
+  return Math.max(V2_RESERVE_GIB, (capacityMib / MIB_PER_GIB) * (1 - lowSpaceRatio));
 }
 
 /** True if the disk is so full that PD's v2 Region score is dominated by free space, and each move changes it by far more than PD tolerates. */
 export function isDiskNearlyFull(disk: Disk, settings: ScoreSettings): boolean {
-  return settings.scoreFormula === 'v2' && disk.availableMib / GIB <= reserveGib(disk, settings);
+  return settings.scoreFormula === 'v2' && disk.availableMib / MIB_PER_GIB <= reserveGib(disk, settings);
 }
 
 /** Score formula v2: the data size, weighted more as the space above a reserve shrinks. Inside the reserve the score is huge. */
 function scoreV2(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMib: number): number {
   const size = regionMib + deltaMib < 0 ? regionMib : regionMib + deltaMib;
-  const capacity = disk.capacityMib / GIB;
-  const available = availableWith(regionMib, disk, deltaMib) / GIB;
+  const capacity = disk.capacityMib / MIB_PER_GIB;
+  const available = availableWith(regionMib, disk, deltaMib) / MIB_PER_GIB;
   const reserve = reserveGib(disk, settings);
   if (available >= capacity || capacity < 1) return size;
   if (available <= reserve)
@@ -83,8 +83,8 @@ function scoreV2(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMi
       (1 + (V2_SPACE_WEIGHT * ln(capacity)) / capacity) * size +
       (V2_FULL_SCORE * (reserve - available)) / reserve
     );
-  const room = available - reserve + 1;
-  return (1 + (V2_SPACE_WEIGHT * ln(capacity / room)) / (capacity - room)) * size;
+  const usableSpace = available - reserve + 1;
+  return (1 + (V2_SPACE_WEIGHT * ln(capacity / usableSpace)) / (capacity - usableSpace)) * size;
 }
 
 /**
@@ -96,7 +96,12 @@ function availableWith(
   { capacityMib, availableMib, usedMib }: Disk,
   deltaMib: number,
 ): number {
-  const growth = regionMib === 0 ? 0 : deltaMib / regionMib;
-  const estimate = availableMib - usedMib * growth;
-  return growth > -0.5 && growth < 1 && estimate > 0 && estimate < capacityMib ? estimate : availableMib;
+  const growthRatio = regionMib === 0 ? 0 : deltaMib / regionMib;
+  const expectedAvailableMib = availableMib - usedMib * growthRatio;
+  return growthRatio > -0.5 &&
+    growthRatio < 1 &&
+    expectedAvailableMib > 0 &&
+    expectedAvailableMib < capacityMib
+    ? expectedAvailableMib
+    : availableMib;
 }

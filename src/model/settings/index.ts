@@ -37,8 +37,8 @@ export const SETTINGS = {
 /** Every setting with its real value, or with its value on fast timers. */
 export function settingValues(which: 'real' | 'watchable'): SystemConfig {
   const groups = Object.entries(SETTINGS).map(([server, settings]) => {
-    const own = Object.entries<Setting<unknown>>(settings);
-    return [server, Object.fromEntries(own.map(([name, setting]) => [name, setting[which]]))];
+    const groupSettings = Object.entries<Setting<unknown>>(settings);
+    return [server, Object.fromEntries(groupSettings.map(([name, setting]) => [name, setting[which]]))];
   });
   // The cast is safe, because `SystemConfig` is derived from the same `SETTINGS`.
   return Object.fromEntries(groups) as SystemConfig;

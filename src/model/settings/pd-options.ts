@@ -31,10 +31,10 @@ export const PD_OPTIONS = Object.keys(OPTIONS) as readonly PdOption[];
 /** Parses a PD option's value, such as `64`, or `10s` for a duration; null if it is malformed or out of range. */
 export function readPdOption(option: PdOption, text: string): Partial<PdConfig> | null {
   const [setting, unit] = OPTIONS[option];
-  const given = unit === 'duration' ? parseDuration(text) : parseWhole(text);
+  const parsedValue = unit === 'duration' ? parseDuration(text) : parseWhole(text);
   const { kind } = PD_SETTINGS[setting];
-  if (given === null || (kind.type !== 'whole' && kind.type !== 'time')) return null;
-  const value = unit === 'MiB' ? given * MIB : given;
+  if (parsedValue === null || (kind.type !== 'whole' && kind.type !== 'time')) return null;
+  const value = unit === 'MiB' ? parsedValue * MIB : parsedValue;
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 

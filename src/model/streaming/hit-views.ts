@@ -14,12 +14,12 @@ export function viewsAffectedByFaults<V extends PlacedView>(
   commands: readonly (Action & { readonly at: SimTime })[],
   at: SimTime,
 ): V[] {
-  const done = commands.filter((command) => command.at <= at);
+  const pastCommands = commands.filter((command) => command.at <= at);
   const isNamed = ({ name }: V) =>
-    done.some((each) => (each.do === 'slowView' || each.do === 'failActor') && each.view === name);
+    pastCommands.some((each) => (each.do === 'slowView' || each.do === 'failActor') && each.view === name);
   const hasLostNode = ({ process, movedFrom }: V) =>
     movedFrom !== undefined ||
-    done.some((each) => (each.do === 'kill' || each.do === 'pause') && each.process === process);
-  const hit = views.filter((view) => isNamed(view) || hasLostNode(view));
-  return hit.length < views.length ? hit : views.filter(isNamed);
+    pastCommands.some((each) => (each.do === 'kill' || each.do === 'pause') && each.process === process);
+  const affectedViews = views.filter((view) => isNamed(view) || hasLostNode(view));
+  return affectedViews.length < views.length ? affectedViews : views.filter(isNamed);
 }

@@ -72,9 +72,9 @@ export function defineView(
   others: readonly ViewDefinition[],
   nodes: number,
 ): Result<ViewDefinition, SqlError> {
-  const named = parseViewName(spec.name);
-  if (!named.ok) return named;
-  const name = named.value;
+  const parsedName = parseViewName(spec.name);
+  if (!parsedName.ok) return parsedName;
+  const name = parsedName.value;
   if (name === FEED_SOURCE_NAME || others.some((other) => other.name === name))
     return fail(['sql.exists', name]);
   if (others.length >= STREAM_LIMITS.views) return fail(['sql.views-max', STREAM_LIMITS.views]);
@@ -88,8 +88,10 @@ export function defineView(
   const plan = isTable ? ok(tablePlan(source)) : planSelect(select.value, others);
   if (!plan.ok) return plan;
   const names = plan.value.columns.map((column) => column.name);
-  const twice = names.find((each, i) => names.indexOf(each) < i);
-  return twice === undefined ? ok({ ...spec, name, plan: plan.value }) : fail(['sql.column-twice', twice]);
+  const duplicateName = names.find((each, i) => names.indexOf(each) < i);
+  return duplicateName === undefined
+    ? ok({ ...spec, name, plan: plan.value })
+    : fail(['sql.column-twice', duplicateName]);
 }
 
 export function planSelect(select: Select, views: readonly ViewDefinition[]): Result<Plan, SqlError> {
@@ -97,15 +99,15 @@ export function planSelect(select: Select, views: readonly ViewDefinition[]): Re
     const inputs = select.from.map(({ view, alias }) => ({ alias, ...planNamed(view, views) }));
     const paths = inputs.reduce((sum, input) => sum + input.paths, 0);
     if (paths > STREAM_LIMITS.paths) throw new SqlRejection(['sql.paths-max', STREAM_LIMITS.paths]);
-    const all = inputs
+    const inputColumns = inputs
       .flatMap(({ alias, columns }) =>
         columns.map(({ name, type }) => ({ name, type, full: `${alias}.${name}` })),
       )
       .map((column, place) => ({ ...column, place }));
-    const find = (written: string, type?: Column['type']) => {
-      const [found, other] = all.filter(({ name, full }) => name === written || full === written);
+    const findColumn = (written: string, type?: Column['type']) => {
+      const [found, other] = inputColumns.filter(({ name, full }) => name === written || full === written);
       if (found === undefined)
-        throw new SqlRejection(['sql.no-column', written, all.map(({ full }) => full).join(', ')]);
+        throw new SqlRejection(['sql.no-column', written, inputColumns.map(({ full }) => full).join(', ')]);
       if (other !== undefined) throw new SqlRejection(['sql.ambiguous', written]);
       if (type !== undefined && found.type !== type)
         throw new SqlRejection(['sql.type', written, found.type, type]);
@@ -113,21 +115,23 @@ export function planSelect(select: Select, views: readonly ViewDefinition[]): Re
     };
     const items = select.items.map(({ fn, column, as: name }): Plan['columns'][number] => {
       if (fn === 'count') return { name, type: 'int', fn, of: 0 };
-      const { type, place } = find(column, fn === 'sum' ? 'int' : undefined);
+      const { type, place } = findColumn(column, fn === 'sum' ? 'int' : undefined);
       return { name, type, fn, of: place };
     });
-    const columns = items.length > 0 ? items : all.map(asItIs);
-    const aggregates = select.groupBy.length > 0 || items.some(({ fn }) => fn !== 'value');
-    const groupBy = aggregates ? select.groupBy.map((column) => find(column).place) : null;
-    const loose = columns.find(({ fn, of }) => fn === 'value' && groupBy?.includes(of) === false);
-    if (loose !== undefined) throw new SqlRejection(['sql.not-grouped', loose.name]);
-    const joined = select.on.map((column) => find(column, find(select.on[0] ?? '').type).place);
+    const columns = items.length > 0 ? items : inputColumns.map(asItIs);
+    const isAggregation = select.groupBy.length > 0 || items.some(({ fn }) => fn !== 'value');
+    const groupBy = isAggregation ? select.groupBy.map((column) => findColumn(column).place) : null;
+    const ungroupedColumn = columns.find(({ fn, of }) => fn === 'value' && groupBy?.includes(of) === false);
+    if (ungroupedColumn !== undefined) throw new SqlRejection(['sql.not-grouped', ungroupedColumn.name]);
+    const joinColumnIndexes = select.on.map(
+      (column) => findColumn(column, findColumn(select.on[0] ?? '').type).place,
+    );
     return {
       inputs: select.from.map(({ view }) => view),
-      on: joined.length === 0 ? null : sidesOf(joined, inputs[0]?.columns.length ?? 0),
+      on: joinColumnIndexes.length === 0 ? null : sidesOf(joinColumnIndexes, inputs[0]?.columns.length ?? 0),
       where: select.where.map((test) => ({
         ...test,
-        column: find(test.column, typeof test.value === 'number' ? 'int' : 'text').place,
+        column: findColumn(test.column, typeof test.value === 'number' ? 'int' : 'text').place,
       })),
       ...{ groupBy, columns, paths },
     };
@@ -135,10 +139,10 @@ export function planSelect(select: Select, views: readonly ViewDefinition[]): Re
 }
 
 function planNamed(view: ViewName, views: readonly ViewDefinition[]): Plan {
-  const found = views.find(({ name }) => name === view);
-  if (found === undefined)
+  const definition = views.find(({ name }) => name === view);
+  if (definition === undefined)
     throw new SqlRejection(upstreamTableNamed(view) === null ? noSuchView(view, views) : ['sql.feed']);
-  return found.plan;
+  return definition.plan;
 }
 
 export function noSuchView(view: ViewName, views: readonly ViewDefinition[]): SqlError {

@@ -154,8 +154,8 @@ export const FEED_SOURCE_NAME = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 
 export function databaseOfView(view: ViewName): string {
-  const point = view.indexOf('.');
-  return point < 0 ? DEFAULT_DATABASE : view.slice(0, point);
+  const dotIndex = view.indexOf('.');
+  return dotIndex < 0 ? DEFAULT_DATABASE : view.slice(0, dotIndex);
 }
 
 export const metaProcessOf = (stream: string): ProcessId => `${stream}-meta`;

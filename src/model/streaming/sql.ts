@@ -89,9 +89,9 @@ function parsed<T>(text: string, read: (parser: Parser) => T): Result<T, SqlErro
   });
 }
 
-const TOKEN = /[a-z_]\w*|-?\d+|'[^']*'|<>|!=|<=|>=|\S/gi;
+const TOKEN_PATTERN = /[a-z_]\w*|-?\d+|'[^']*'|<>|!=|<=|>=|\S/gi;
 /** Reserved words, including those of unsupported SQL: `a LEFT JOIN b` must not parse as an inner join with the alias `left`. */
-const RESERVED =
+const RESERVED_WORD_PATTERN =
   /^(?:select|from|join|on|where|and|or|not|group|by|as|with|inner|left|right|full|cross|natural|order|limit|having|union|distinct)$/;
 
 class Parser {
@@ -99,32 +99,41 @@ class Parser {
   private position = 0;
 
   constructor(private readonly text: string) {
-    this.tokens = [...text.matchAll(TOKEN)];
+    this.tokens = [...text.matchAll(TOKEN_PATTERN)];
   }
 
   statement(): SqlStatement {
-    const is = this.oneOf(['select', 'create', 'drop', 'alter', 'set', 'show', 'flush', 'recover']);
-    switch (is) {
+    const statementKind = this.oneOf([
+      'select',
+      'create',
+      'drop',
+      'alter',
+      'set',
+      'show',
+      'flush',
+      'recover',
+    ]);
+    switch (statementKind) {
       case 'select':
         this.position--;
-        return { is, select: this.select(DEFAULT_DATABASE) };
+        return { is: statementKind, select: this.select(DEFAULT_DATABASE) };
       case 'create':
-        return { is, view: this.definition() };
+        return { is: statementKind, view: this.definition() };
       case 'drop':
         this.expect('materialized', 'view');
-        return { is, view: this.viewName(DEFAULT_DATABASE), cascade: this.take('cascade') };
+        return { is: statementKind, view: this.viewName(DEFAULT_DATABASE), cascade: this.take('cascade') };
       case 'alter':
         this.expect('system', 'set');
-        return { is, params: this.param() };
+        return { is: statementKind, params: this.param() };
       case 'set':
         return this.setting(['query_policy', 'query_epoch']) === 'query_policy'
-          ? { is, policy: this.choice(QUERY_POLICIES), epoch: 0 }
-          : { is, policy: 'pinned', epoch: this.whole(1, Number.MAX_SAFE_INTEGER) };
+          ? { is: statementKind, policy: this.choice(QUERY_POLICIES), epoch: 0 }
+          : { is: statementKind, policy: 'pinned', epoch: this.whole(1, Number.MAX_SAFE_INTEGER) };
       case 'show':
         this.expect('jobs');
         return { is: 'jobs' };
       default:
-        return { is };
+        return { is: statementKind };
     }
   }
 
@@ -133,14 +142,14 @@ class Parser {
     const items = this.take('*') ? [] : this.list(',', () => this.item());
     this.expect('from');
     const from = [this.source(database)];
-    const on: string[] = [];
+    const joinColumns: string[] = [];
     if (this.take('inner') || this.next === 'join') {
       this.expect('join');
       from.push(this.source(database));
       this.expect('on');
-      on.push(this.column());
+      joinColumns.push(this.column());
       this.expect('=');
-      on.push(this.column());
+      joinColumns.push(this.column());
     }
     const where = this.take('where')
       ? this.list('and', () => ({
@@ -149,9 +158,9 @@ class Parser {
           value: this.literal(),
         }))
       : [];
-    if (!this.take('group')) return { items, from, on, where, groupBy: [] };
+    if (!this.take('group')) return { items, from, on: joinColumns, where, groupBy: [] };
     this.expect('by');
-    return { items, from, on, where, groupBy: this.list(',', () => this.column()) };
+    return { items, from, on: joinColumns, where, groupBy: this.list(',', () => this.column()) };
   }
 
   viewName(database: string): ViewName {
@@ -223,12 +232,12 @@ class Parser {
       const column = this.column();
       return { fn: 'value', column, as: this.take('as') ? this.name() : lastPart(column) };
     }
-    const fn = this.oneOf(['count', 'sum']);
+    const aggregateFunction = this.oneOf(['count', 'sum']);
     this.expect('(');
-    if (fn === 'count') this.expect('*');
-    const column = fn === 'sum' ? this.column() : '';
+    if (aggregateFunction === 'count') this.expect('*');
+    const column = aggregateFunction === 'sum' ? this.column() : '';
     this.expect(')');
-    return { fn, column, as: this.take('as') ? this.name() : fn };
+    return { fn: aggregateFunction, column, as: this.take('as') ? this.name() : aggregateFunction };
   }
 
   private source(database: string): Select['from'][number] {
@@ -252,10 +261,11 @@ class Parser {
   }
 
   private rowCost(): number {
-    const us = parseDuration(this.next.slice(1, -1)) ?? 0;
-    if (!this.next.startsWith("'") || us < 1 || us > STREAM_LIMITS.rowUs) this.reject("'1us' … '10s'");
+    const durationUs = parseDuration(this.next.slice(1, -1)) ?? 0;
+    if (!this.next.startsWith("'") || durationUs < 1 || durationUs > STREAM_LIMITS.rowUs)
+      this.reject("'1us' … '10s'");
     this.position++;
-    return us;
+    return durationUs;
   }
 
   private name(): string {
@@ -263,14 +273,14 @@ class Parser {
   }
 
   private list<T>(separator: string, one: () => T): T[] {
-    const all = [one()];
-    while (this.take(separator)) all.push(one());
-    return all;
+    const items = [one()];
+    while (this.take(separator)) items.push(one());
+    return items;
   }
 
   private choice<const T extends string>(values: readonly T[]): T {
-    const found = values.find((value) => this.take(value) || this.take(`'${value}'`));
-    return found ?? this.reject(values.map((value) => `'${value}'`).join(' | '));
+    const matchedValue = values.find((value) => this.take(value) || this.take(`'${value}'`));
+    return matchedValue ?? this.reject(values.map((value) => `'${value}'`).join(' | '));
   }
 
   private oneOf<const T extends string>(words: readonly T[]): T {
@@ -309,7 +319,7 @@ class Parser {
   }
 
   private get atName(): boolean {
-    return /^[a-z_]\w{0,62}$/.test(this.next) && !RESERVED.test(this.next);
+    return /^[a-z_]\w{0,62}$/.test(this.next) && !RESERVED_WORD_PATTERN.test(this.next);
   }
 }
 

@@ -8,11 +8,11 @@ export function countWithNoun(count: number, noun: string): string {
   return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+const SMALL_NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 /** Spells a count below ten as a word, and formats a larger one in digits. */
 export function spellCount(count: number): string {
-  return SMALL[count] ?? formatCount(count);
+  return SMALL_NUMBER_WORDS[count] ?? formatCount(count);
 }
 
 /** Formats a duration in ms for a sentence: `4.3 ms`, `86 ms`, `0.5 s`, `9.9 s`, `60 s`, `59 min`. */

@@ -40,12 +40,12 @@ export type CaveatSentences = {
 
 export type CaveatStatement = StatementOf<CaveatSentences>;
 
-const lacking = (lost: number, torn: number) =>
+const describeLostTxns = (lost: number, torn: number) =>
   `downstream lacks ${countWithNoun(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
 
 export const caveatWords: TranslationsFor<CaveatSentences> = {
-  'damage.disaster': (lost, torn) => lacking(lost, torn),
-  'damage.unrecovered': (lost, torn, why) => `${lacking(lost, torn)}; the recovery gave up: ${why}`,
+  'damage.disaster': (lost, torn) => describeLostTxns(lost, torn),
+  'damage.unrecovered': (lost, torn, why) => `${describeLostTxns(lost, torn)}; the recovery gave up: ${why}`,
   'damage.findings': (check, count, first) =>
     `${check} no longer holds (${countWithNoun(count, 'finding')}): ${first}`,
   'damage.left-behind': (count, keys) =>

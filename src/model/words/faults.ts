@@ -30,7 +30,7 @@ export type FaultSentences = {
 
 export type FaultStatement = StatementOf<FaultSentences>;
 
-const WRITES = {
+const WRITE_KIND_LABELS = {
   all: 'writes',
   rows: 'writes of rows',
   'schema-changes': 'schema changes',
@@ -56,7 +56,7 @@ export const faultWords: TranslationsFor<FaultSentences> = {
   'fault.worker-stalled': (process, lane, region) =>
     `the ${lane} worker of ${process} stalls${region === 0 ? '' : ` for Region ${region}`}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>
-    `${process} answers ${percent === 100 ? '' : `${percent} % of `}${WRITES[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
+    `${process} answers ${percent === 100 ? '' : `${percent} % of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
 /** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */

@@ -16,8 +16,8 @@ export function formatKeyRange(range: KeyRange): string {
  */
 export function formatBoundary(key: string, end: 'start' | 'end'): string {
   if (key === '') return end === 'start' ? '−∞' : '+∞';
-  const encoded = key.length % 9 === 0 && key.charCodeAt(key.length - 1) >= 0xf7;
-  return encoded ? decodeRawKey(key) : key;
+  const isEncodedKey = key.length % 9 === 0 && key.charCodeAt(key.length - 1) >= 0xf7;
+  return isEncodedKey ? decodeRawKey(key) : key;
 }
 
 /** Returns the beginning of a value, or the text `none` if the value is null. */

@@ -88,10 +88,10 @@ export type OutcomeSentences = ReasonSentences & NameSentences & ReaderSentences
 
 const REGIONS_NAMED_MAX = 4;
 
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-const some = (count: number, noun: string) =>
-  `${capital(spellCount(count))} ${noun}${count === 1 ? '' : 's'}`;
-const verb = (count: number, one: string, many: string) => (count === 1 ? one : many);
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const countedNoun = (count: number, noun: string) =>
+  `${capitalize(spellCount(count))} ${noun}${count === 1 ? '' : 's'}`;
+const verbForCount = (count: number, one: string, many: string) => (count === 1 ? one : many);
 
 export function countOfRegions(regions: RegionIdsOrCount): number {
   return typeof regions === 'number' ? regions : regions.length;
@@ -141,7 +141,7 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'outcome.gap-open': (regions, ms) =>
     countOfRegions(regions) === 0
       ? `Writes have had no service for ${formatRoundedMs(ms)}.`
-      : `${formatRegions(regions)} ${verb(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${formatRoundedMs(ms)}.`,
+      : `${formatRegions(regions)} ${verbForCount(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${formatRoundedMs(ms)}.`,
   'outcome.gap-over': (regions, ms) =>
     countOfRegions(regions) === 0
       ? `Writes had no service for up to ${formatRoundedMs(ms)}.`
@@ -155,27 +155,30 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'outcome.waiting': (count, oldestMs) =>
     count === 1
       ? `One write has waited for ${formatRoundedMs(oldestMs)}.`
-      : `${some(count, 'write')} wait, the oldest for ${formatRoundedMs(oldestMs)}.`,
+      : `${countedNoun(count, 'write')} wait, the oldest for ${formatRoundedMs(oldestMs)}.`,
   'outcome.all-threads-wait': (threads) =>
     threads === 1 ? 'The only thread waits.' : `All ${spellCount(threads)} threads wait.`,
   'outcome.blocked': (threads) =>
-    `${some(threads, 'thread')} ${verb(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
-  'outcome.reads-failed': (count) => `${some(count, 'read')} failed.`,
-  'outcome.reads-stuck': (count) => `${some(count, 'read')} ${verb(count, 'gets', 'get')} no answer.`,
+    `${countedNoun(threads, 'thread')} ${verbForCount(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
+  'outcome.reads-failed': (count) => `${countedNoun(count, 'read')} failed.`,
+  'outcome.reads-stuck': (count) =>
+    `${countedNoun(count, 'read')} ${verbForCount(count, 'gets', 'get')} no answer.`,
   'outcome.reads-answered': (count) =>
-    count === 0 ? 'No read was answered.' : `${some(count, 'read')} ${verb(count, 'was', 'were')} answered.`,
+    count === 0
+      ? 'No read was answered.'
+      : `${countedNoun(count, 'read')} ${verbForCount(count, 'was', 'were')} answered.`,
   'outcome.readers-silent': (first, readers, ms) =>
-    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${some(readers, 'reader')} have had no answer for up to`} ${formatRoundedMs(ms)}.`,
+    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${countedNoun(readers, 'reader')} have had no answer for up to`} ${formatRoundedMs(ms)}.`,
   'outcome.read-gap': (reader, fromMs, ms) =>
     `Reader “${reader}” had no answer for ${formatRoundedMs(ms)}, from ${formatRoundedMs(fromMs)} on.`,
   'outcome.lost': (count, isTransactions) =>
-    `${countWithNoun(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
+    `${countWithNoun(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verbForCount(count, 'is', 'are')} lost.`,
 
-  'outcome.starting': (name) => `${capital(name)} has received nothing yet.`,
-  'outcome.follows': (name, lagMs) => `${capital(name)} is ${formatRoundedMs(lagMs)} behind.`,
-  'outcome.has-all': (name) => `${capital(name)} has every change.`,
+  'outcome.starting': (name) => `${capitalize(name)} has received nothing yet.`,
+  'outcome.follows': (name, lagMs) => `${capitalize(name)} is ${formatRoundedMs(lagMs)} behind.`,
+  'outcome.has-all': (name) => `${capitalize(name)} has every change.`,
   'outcome.behind': (name, lagMs, lacking, isOnlyProblem) =>
-    `${isOnlyProblem ? `Every write was answered, but ${name}` : capital(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
+    `${isOnlyProblem ? `Every write was answered, but ${name}` : capitalize(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
     `Changefeed ${id} has been in error since ${formatRoundedMs(sinceMs)}${restarts > 0 ? `, with ${countWithNoun(restarts, 'restart')}` : ''}: ${why}.`,
   'outcome.stopped': (id, sinceMs, lagMs) =>
@@ -183,17 +186,17 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'outcome.has-failed': (id, sinceMs, why) =>
     `Changefeed ${id} failed at ${formatRoundedMs(sinceMs)}: ${why}.`,
   'outcome.more-stuck': (count) =>
-    `${some(count, 'other changefeed')} ${verb(count, 'does', 'do')} not follow either.`,
+    `${countedNoun(count, 'other changefeed')} ${verbForCount(count, 'does', 'do')} not follow either.`,
   'outcome.wrong': (name, keys) =>
-    `${some(keys, 'key')} that ${name} should have by now ${verb(keys, 'is', 'are')} wrong.`,
+    `${countedNoun(keys, 'key')} that ${name} should have by now ${verbForCount(keys, 'is', 'are')} wrong.`,
   'outcome.overtaken': (name, keys) =>
-    `${capital(name)} has ${countWithNoun(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
+    `${capitalize(name)} has ${countWithNoun(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
   'outcome.views-follow': (count, oldestMs) =>
-    `${some(count, 'view')} ${verb(count, 'is', 'are at most')} ${formatRoundedMs(oldestMs)} old.`,
+    `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are at most')} ${formatRoundedMs(oldestMs)} old.`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
-    `${some(count, 'view')} ${verb(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verb(count, 'its', 'their')} changefeed follows` : ''}.`,
+    `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verbForCount(count, 'its', 'their')} changefeed follows` : ''}.`,
   'outcome.views-stopped': (count, why) =>
-    `${some(count, 'view')} ${verb(count, 'has', 'have')} stopped: ${why}.`,
+    `${countedNoun(count, 'view')} ${verbForCount(count, 'has', 'have')} stopped: ${why}.`,
   'outcome.damage': (says) => `Damage: ${says}.`,
   'outcome.not-judged': (says) => `Not judged: ${says}.`,
   'outcome.not-carried-out': (says, why, isWaiting) =>

@@ -43,11 +43,11 @@ export type MessageTexts = Readonly<Record<string, string | ((...about: never[])
 
 /** Formats a message id with its parameters as text in one language. */
 export function formatStatement([id, ...about]: AnyStatement, words: MessageTexts): string {
-  const said = words[id];
+  const translation = words[id];
   // Show the message's id if its text has not been loaded yet.
-  if (typeof said !== 'function') return said ?? id;
-  const make = said as (...parameters: readonly unknown[]) => string;
-  return make(...about.map((each) => putEach(each, words)));
+  if (typeof translation !== 'function') return translation ?? id;
+  const formatSentence = translation as (...parameters: readonly unknown[]) => string;
+  return formatSentence(...about.map((each) => putEach(each, words)));
 }
 
 /** Formats a chain of causes, outermost first, joined by arrows. */

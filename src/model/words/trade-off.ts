@@ -8,7 +8,7 @@ export interface TradeOffRemark {
 }
 
 /** Names the checkpoint of the changefeed or view `id`, or the recovery point if `id` is ''. */
-const progressOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
+const progressLabelOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
 
 export const tradeOffRemarkWords = {
   violated: (checks: string): string => `A guarantee is broken: ${checks}.`,
@@ -16,9 +16,9 @@ export const tradeOffRemarkWords = {
   defaultDelay: (value: string): string =>
     `${value} is a default, and without raw keys RawKV’s default delays do not apply.`,
   shortRun: (id: string): string =>
-    `${progressOf(id)} did not complete one period, so its age only measures the length of the run.`,
+    `${progressLabelOf(id)} did not complete one period, so its age only measures the length of the run.`,
   earlyDisaster: (id: string): string =>
-    `${progressOf(id)} did not complete one period before the disaster. Move the disaster later.`,
+    `${progressLabelOf(id)} did not complete one period before the disaster. Move the disaster later.`,
   mixedUnits: (values: string): string =>
     `Only some of the times have a unit. The list was read as ${values}.`,
   mixedCommas: (values: string): string =>

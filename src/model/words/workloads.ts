@@ -39,10 +39,10 @@ export const workloadWords: TranslationsFor<WorkloadSentences> = {
   'workload.locks': (threads, locks) =>
     `${threads} threads take and give up ${locks} ${locks === 1 ? 'lock' : 'locks'} by compare-and-swap`,
   'workload.ycsb': (mix, threads, records, opsPerS) =>
-    `YCSB ${mix.toUpperCase()}: ${threads} threads over ${records} records: ${MIXES[mix]}, ${opsPerS === 0 ? 'as fast as answered' : `${opsPerS} operations/s`}`,
+    `YCSB ${mix.toUpperCase()}: ${threads} threads over ${records} records: ${YCSB_MIX_LABELS[mix]}, ${opsPerS === 0 ? 'as fast as answered' : `${opsPerS} operations/s`}`,
 };
 
-const MIXES: Readonly<Record<YcsbMix, string>> = {
+const YCSB_MIX_LABELS: Readonly<Record<YcsbMix, string>> = {
   a: '50 % read, 50 % update, zipfian',
   b: '95 % read, 5 % update, zipfian',
   c: '100 % read, zipfian',

@@ -35,18 +35,19 @@ export class FuzzCluster {
 
   /** Returns the leader with the highest term, or null. */
   leader(): FuzzPeer | null {
-    let best: FuzzPeer | null = null;
+    let bestPeer: FuzzPeer | null = null;
     for (const peer of this.peers) {
-      if (peer.raw.role === 'leader' && (best === null || peer.raw.term > best.raw.term)) best = peer;
+      if (peer.raw.role === 'leader' && (bestPeer === null || peer.raw.term > bestPeer.raw.term))
+        bestPeer = peer;
     }
-    return best;
+    return bestPeer;
   }
 
   /** Returns the group's members according to the peer with the highest applied index. */
   members(): readonly FuzzPeer[] {
-    let newest = this.peers[0] as FuzzPeer;
-    for (const peer of this.peers) if (peer.machine.applied > newest.machine.applied) newest = peer;
-    const ids: readonly PeerId[] = newest.members();
+    let newestPeer = this.peers[0] as FuzzPeer;
+    for (const peer of this.peers) if (peer.machine.applied > newestPeer.machine.applied) newestPeer = peer;
+    const ids: readonly PeerId[] = newestPeer.members();
     return this.peers.filter((peer) => ids.includes(peer.id));
   }
 
@@ -75,9 +76,9 @@ export class FuzzCluster {
 
   /** Removes and returns the messages in flight that match `wanted`, so that the caller can deliver them late or twice. */
   intercept(wanted: (m: Message) => boolean): readonly Message[] {
-    const taken = this.network.filter(wanted);
+    const takenMessages = this.network.filter(wanted);
     this.network = this.network.filter((m) => !wanted(m));
-    return taken;
+    return takenMessages;
   }
 
   /** Delivers the messages now, except those that the partition blocks. */

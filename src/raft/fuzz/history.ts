@@ -62,22 +62,22 @@ const SNAPSHOT_SOURCES: readonly SnapshotSource[] = ['leader', 'agent', 'nearest
 /** Runs the history of one seed: a phase of random faults, then a phase without faults. Every step is checked. */
 export function runHistory(seed: number, options: HistoryOptions = DEFAULT_HISTORY): HistoryReport {
   const history = new History(seed, options);
-  let broken: Property | null = null;
+  let violatedProperty: Property | null = null;
   let message = '';
   try {
     history.runFaults();
     history.healAndConverge();
   } catch (error) {
     if (error instanceof PropertyViolation) {
-      broken = error.property;
+      violatedProperty = error.property;
     } else if (error instanceof AssertionError) {
-      broken = 'assertion';
+      violatedProperty = 'assertion';
     } else {
       throw error;
     }
     message = error.message;
   }
-  return { seed, broken, message, ...history.totals() };
+  return { seed, broken: violatedProperty, message, ...history.totals() };
 }
 
 class History {
@@ -151,8 +151,8 @@ class History {
    */
   private relaySettings(): { relay: RelaySettings | null; asyncLogFetch: boolean } {
     const rng = this.rng.fork('relays');
-    const on = this.options.relays === 'random' ? rng.chance(1, 2) : this.options.relays;
-    if (!on) return { relay: null, asyncLogFetch: false };
+    const usesRelays = this.options.relays === 'random' ? rng.chance(1, 2) : this.options.relays;
+    if (!usesRelays) return { relay: null, asyncLogFetch: false };
     const relay: RelaySettings = {
       mode: RELAY_MODES[rng.below(RELAY_MODES.length)] as RelayMode,
       agent: AGENT_POLICIES[rng.below(AGENT_POLICIES.length)] as AgentPolicy,
@@ -254,18 +254,18 @@ class History {
   }
 
   private report(peer: FuzzPeer): void {
-    const other = this.cluster.pick().id;
-    if (this.rng.chance(1, 2)) peer.raw.reportUnreachable(other);
-    else peer.raw.reportSnapshot(other, this.rng.chance(1, 2));
+    const otherPeerId = this.cluster.pick().id;
+    if (this.rng.chance(1, 2)) peer.raw.reportUnreachable(otherPeerId);
+    else peer.raw.reportSnapshot(otherPeerId, this.rng.chance(1, 2));
   }
 
   private changeMembers(peer: FuzzPeer): void {
     const { rng } = this;
     const target = this.cluster.leader() ?? peer;
     const changes: ConfChangeSingle[] = [];
-    const swap = this.profile === 'membership' && rng.chance(1, 3);
-    const count = swap ? 0 : changeCount(rng);
-    if (swap) changes.push(...swapAll(target, this.cluster.peers));
+    const isSwap = this.profile === 'membership' && rng.chance(1, 3);
+    const count = isSwap ? 0 : changeCount(rng);
+    if (isSwap) changes.push(...swapAll(target, this.cluster.peers));
     for (let i = 0; i < count; i++) {
       const type = drawBiased(rng, 'add-node', 'remove-node', 'add-learner-node');
       changes.push({ type, nodeId: this.cluster.pick().id });
@@ -290,12 +290,12 @@ class History {
     const leader = this.cluster.leader();
     if (this.profile === 'membership' && leader !== null && this.rng.chance(1, 2)) {
       // Put the leader and the joining peers on one side, and the other old voters on the other.
-      const old = [...leader.raw.config.incoming, ...leader.raw.config.outgoing];
-      this.cluster.split(({ id }) => (id !== leader.id && old.includes(id) ? 1 : 0));
+      const oldVoters = [...leader.raw.config.incoming, ...leader.raw.config.outgoing];
+      this.cluster.split(({ id }) => (id !== leader.id && oldVoters.includes(id) ? 1 : 0));
       return;
     }
-    const groups = 2 + this.rng.below(2);
-    this.cluster.split(() => this.rng.below(groups));
+    const groupCount = 2 + this.rng.below(2);
+    this.cluster.split(() => this.rng.below(groupCount));
   }
 
   /** Heals all faults, then requires that a leader is elected and that all members apply its whole log. */
@@ -303,7 +303,7 @@ class History {
     this.cluster.heal();
     const { rng } = this;
     for (const peer of this.cluster.peers) if (rng.chance(1, 3)) peer.crash();
-    let proposed = false;
+    let hasProposed = false;
     for (let round = 0; round < CALM_ROUNDS_MAX; round++) {
       const members = this.cluster.members();
       for (const peer of this.cluster.peers) {
@@ -315,8 +315,8 @@ class History {
       const leader = this.cluster.leader();
       if (leader === null || !members.includes(leader)) continue;
       if (round % 8 === 7) reportLostSnapshots(leader);
-      if (!proposed || !leader.raw.committedInTerm()) {
-        proposed =
+      if (!hasProposed || !leader.raw.committedInTerm()) {
+        hasProposed =
           leader.raw.propose({ bytes: 1, text: `calm${round}` }) === 'ok' && leader.raw.committedInTerm();
         continue;
       }

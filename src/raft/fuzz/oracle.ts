@@ -170,8 +170,8 @@ export class Oracle {
 
   private checkComplete(raw: RawNode): void {
     for (let index = Math.max(this.base + 1, raw.firstIndex); index <= this.maxCommitted; index++) {
-      const committed = this.committedLog[index];
-      if (committed !== undefined && raw.entryAt(index) !== committed) {
+      const committedEntry = this.committedLog[index];
+      if (committedEntry !== undefined && raw.entryAt(index) !== committedEntry) {
         throw new PropertyViolation(
           'leader-completeness',
           `leader ${raw.id} of term ${raw.term} lacks committed entry ${index}`,
@@ -189,15 +189,15 @@ export class Oracle {
         if (entry === null) continue;
         const key = index * 0x100000 + entry.term;
         const previous = raw.termAt(index - 1);
-        const other = seenEntries.get(key);
-        if (other === undefined) seenEntries.set(key, { entry, previous, id: raw.id });
+        const seenEntry = seenEntries.get(key);
+        if (seenEntry === undefined) seenEntries.set(key, { entry, previous, id: raw.id });
         else if (
-          other.entry !== entry ||
-          (previous >= 0 && other.previous >= 0 && other.previous !== previous)
+          seenEntry.entry !== entry ||
+          (previous >= 0 && seenEntry.previous >= 0 && seenEntry.previous !== previous)
         ) {
           throw new PropertyViolation(
             'log-matching',
-            `${other.id} and ${raw.id} differ at or before ${index} of term ${entry.term}`,
+            `${seenEntry.id} and ${raw.id} differ at or before ${index} of term ${entry.term}`,
           );
         }
       }
@@ -273,8 +273,11 @@ export class Oracle {
       return;
     const lastMessageTick = leaderTerms.lastMessageTick.get(m.to);
     // A leader transfer resets the leader's election timer, which delays the quorum check that would mark the peer inactive.
-    const silent = leaderTerms.ticks - Math.max(lastMessageTick ?? 0, leaderTerms.transferAt);
-    if (lastMessageTick === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
+    const ticksSinceMessage = leaderTerms.ticks - Math.max(lastMessageTick ?? 0, leaderTerms.transferAt);
+    if (
+      lastMessageTick === undefined ||
+      (this.silentTicks !== null && ticksSinceMessage > this.silentTicks)
+    ) {
       throw new PropertyViolation(
         'snapshot-to-the-silent',
         `leader ${m.from} sent ${m.to} a snapshot ${lastMessageTick === undefined ? 'and never heard' : `${leaderTerms.ticks - lastMessageTick} ticks after it last heard`} from it in term ${m.term}`,
@@ -284,21 +287,21 @@ export class Oracle {
 
   private observeVote(m: Message): void {
     const key = `${m.from}/${m.term}`;
-    const before = this.votes.get(key);
-    if (before === undefined) this.votes.set(key, m.to);
-    else if (before !== m.to) {
+    const previousVote = this.votes.get(key);
+    if (previousVote === undefined) this.votes.set(key, m.to);
+    else if (previousVote !== m.to) {
       throw new PropertyViolation(
         'one-vote-per-term',
-        `${m.from} voted for ${before} and for ${m.to} in term ${m.term}`,
+        `${m.from} voted for ${previousVote} and for ${m.to} in term ${m.term}`,
       );
     }
   }
 
   /** Checks that all state machines have the same digest at `index`. */
   observeApplied(id: PeerId, index: number, digest: number): void {
-    const before = this.digests.get(index);
-    if (before === undefined) this.digests.set(index, digest);
-    else if (before !== digest)
+    const previousDigest = this.digests.get(index);
+    if (previousDigest === undefined) this.digests.set(index, digest);
+    else if (previousDigest !== digest)
       throw new PropertyViolation('state-machine-safety', `${id} has another state at index ${index}`);
   }
 

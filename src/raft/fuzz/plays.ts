@@ -11,21 +11,21 @@ import type { FuzzPeer } from './world.ts';
 
 /** The most rounds of messages that an election takes without faults. */
 const ELECTION_ROUNDS = 12;
-const CAMPAIGNS = 4;
+const MAX_CAMPAIGNS = 4;
 
 /** Tries to elect `candidate` with the votes of `voters`, with all other peers isolated. Returns false if it fails. */
 function elect(stage: FuzzCluster, candidate: FuzzPeer, voters: readonly FuzzPeer[]): boolean {
   stage.dropAllMessages();
   stage.split((peer) => (peer === candidate || voters.includes(peer) ? 0 : peer.id));
-  for (let attempt = 0; attempt < CAMPAIGNS; attempt++) {
+  for (let attempt = 0; attempt < MAX_CAMPAIGNS; attempt++) {
     // A leader of an older term would not campaign until it saw the newer term, so restart it.
     if (candidate.raw.role === 'leader' && attempt > 0) candidate.crash();
     // A peer whose leader's lease is still valid would not grant its vote.
     for (const voter of [candidate, ...voters]) voter.raw.forgetLeader();
     if (candidate.raw.role !== 'leader') stage.campaign(candidate);
     for (let round = 0; round < ELECTION_ROUNDS; round++) {
-      const highest = Math.max(...voters.map((voter) => voter.raw.term));
-      if (candidate.raw.role === 'leader' && candidate.raw.term >= highest) return true;
+      const highestTerm = Math.max(...voters.map((voter) => voter.raw.term));
+      if (candidate.raw.role === 'leader' && candidate.raw.term >= highestTerm) return true;
       stepElection(stage);
     }
   }
@@ -85,9 +85,9 @@ function proposeIsolated(stage: FuzzCluster, peer: FuzzPeer, count: number): voi
  */
 export function playFigure8(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = pickVoters(stage);
-  if (roles === null) return;
-  const [a, b, others] = roles;
+  const chosenVoters = pickVoters(stage);
+  if (chosenVoters === null) return;
+  const [a, b, others] = chosenVoters;
   if (!elect(stage, a, [...others, b])) return;
   for (let i = rng.below(4); i > 0; i--) stage.exchange();
   proposeIsolated(stage, a, 1 + rng.below(3));
@@ -108,9 +108,9 @@ export function playFigure8(stage: FuzzCluster): void {
  */
 export function playRivals(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = pickVoters(stage);
-  if (roles === null) return;
-  const [a, b, others] = roles;
+  const chosenVoters = pickVoters(stage);
+  if (chosenVoters === null) return;
+  const [a, b, others] = chosenVoters;
   if (!elect(stage, a, [...others, b])) return;
   for (let i = 0; i < 3; i++) stage.exchange();
   proposeIsolated(stage, a, 24 + rng.below(24));
@@ -135,9 +135,9 @@ export function playRivals(stage: FuzzCluster): void {
  */
 export function playSilence(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = pickVoters(stage);
-  if (roles === null) return;
-  const [leader, silent, others] = roles;
+  const chosenVoters = pickVoters(stage);
+  if (chosenVoters === null) return;
+  const [leader, silent, others] = chosenVoters;
   stage.heal();
   if (!elect(stage, leader, [...others, silent])) return;
   for (let i = 0; i < 4; i++) stage.exchange();
@@ -161,15 +161,15 @@ export function playSilence(stage: FuzzCluster): void {
  */
 export function playLateAnswer(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = pickVoters(stage);
-  if (roles === null) return;
-  const [old, next, others] = roles;
+  const chosenVoters = pickVoters(stage);
+  if (chosenVoters === null) return;
+  const [old, next, others] = chosenVoters;
   if (!elect(stage, old, [...others, next])) return;
   for (let i = 0; i < 4; i++) stage.exchange();
   stage.read(old);
   stage.exchange();
-  const answers = stage.intercept((m) => m.type === 'MsgHeartbeatResp' && m.to === old.id);
-  stage.deliverAll(answers);
+  const heartbeatResponses = stage.intercept((m) => m.type === 'MsgHeartbeatResp' && m.to === old.id);
+  stage.deliverAll(heartbeatResponses);
   stage.settle(old);
   if (!elect(stage, next, others)) return;
   for (let i = 1 + rng.below(3); i > 0; i--) stage.propose(next, 8);
@@ -177,7 +177,7 @@ export function playLateAnswer(stage: FuzzCluster): void {
   stage.heal();
   stage.read(old);
   stage.settle(old);
-  stage.deliverAll(answers);
+  stage.deliverAll(heartbeatResponses);
   stage.settle(old);
 }
 
@@ -193,7 +193,7 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
   if (leader === undefined || !elect(stage, leader, stage.peers)) return false;
   for (let i = 0; i < 4; i++) stage.exchange();
   if (leader.raw.role !== 'leader' || leader.raw.config.outgoing.length > 0) return false;
-  const old = [...leader.raw.config.incoming];
+  const oldVoters = [...leader.raw.config.incoming];
   const changes = jointChanges(stage, leader, votesCarryCommit);
   if (changes.length < 2 || wouldEmpty(leader, changes)) return false;
   leader.raw.proposeConfChange({
@@ -206,9 +206,10 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
   for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.randomSteps(1);
   if (leader.raw.role !== 'leader') return true;
   // The leader's side of the partition has the leader, all added voters, and sometimes one other old voter.
-  const keptVoterId = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
-  const side = (id: number) => (id !== leader.id && id !== keptVoterId && old.includes(id) ? 1 : 0);
-  stage.split((peer) => side(peer.id));
+  const keptVoterId = rng.chance(1, 4) ? oldVoters[rng.below(oldVoters.length)] : leader.id;
+  const partitionSideOf = (id: number) =>
+    id !== leader.id && id !== keptVoterId && oldVoters.includes(id) ? 1 : 0;
+  stage.split((peer) => partitionSideOf(peer.id));
   for (let round = 0; round < 8; round++) {
     if (leader.raw.role !== 'leader') break;
     if (rng.chance(3, 4)) stage.propose(leader, 4);
@@ -217,7 +218,7 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
     else stage.randomSteps(20);
     if (round % 3 === 2) stage.tick(leader);
   }
-  const otherSidePeers = stage.peers.filter((peer) => side(peer.id) === 1);
+  const otherSidePeers = stage.peers.filter((peer) => partitionSideOf(peer.id) === 1);
   const rival = otherSidePeers[rng.below(Math.max(1, otherSidePeers.length))];
   if (rival === undefined) return true;
   campaignAmong(stage, rival, otherSidePeers);
@@ -231,9 +232,9 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
  */
 export function playLateRelay(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = pickVoters(stage);
-  if (roles === null) return;
-  const [old, agent, others] = roles;
+  const chosenVoters = pickVoters(stage);
+  if (chosenVoters === null) return;
+  const [old, agent, others] = chosenVoters;
   const [next, target] = others;
   if (next === undefined || target === undefined) return;
   if (!elect(stage, old, [...others, agent])) return;
@@ -254,15 +255,15 @@ export function playLateRelay(stage: FuzzCluster): void {
   stage.split((peer) => (peer === old || peer === agent ? 0 : peer.id));
   for (let i = 1 + rng.below(3); i > 0; i--) stage.propose(old, 8);
   for (let i = 0; i < 3; i++) stage.exchange();
-  const after = target.raw.committed;
+  const targetCommitIndex = target.raw.committed;
   const index = agent.raw.lastIndex;
   const logTerm = agent.raw.termAt(index);
   if (old.raw.role !== 'leader' || old.raw.term !== term || old.raw.termAt(index) !== logTerm) return;
-  const head = { term, index: after, logTerm: agent.raw.termAt(after) };
-  // Give up if `agent` has compacted the entry at `after`. The forged request would lack that entry's term, which a real leader always
+  const appendHeader = { term, index: targetCommitIndex, logTerm: agent.raw.termAt(targetCommitIndex) };
+  // Give up if `agent` has compacted the entry at `targetCommitIndex`. The forged request would lack that entry's term, which a real leader always
   // sends.
-  if (head.logTerm < 0) return;
-  const responses = [makeMessage('MsgApp', old.id, target.id, head)];
+  if (appendHeader.logTerm < 0) return;
+  const responses = [makeMessage('MsgApp', old.id, target.id, appendHeader)];
   agent.fetchesBlocked = true;
   stage.deliverAll([makeMessage('MsgBroadcast', old.id, agent.id, { term, index, logTerm, responses })]);
   agent.startFetches();

@@ -64,7 +64,7 @@ export class FuzzPeer {
 
   private start(): RawNode {
     const { hardState } = this.storage;
-    const raw = startNode({
+    const rawNode = startNode({
       ...this.settings,
       id: this.id,
       rng: this.rng.fork(`life ${this.startCount++}`),
@@ -73,9 +73,9 @@ export class FuzzPeer {
       // The state machine is durable and applies only committed entries, so the commit index must be at least its applied index.
       ...(hardState.commit < this.machine.applied ? raiseCommit(this.storage, this.machine.applied) : {}),
     });
-    this.oracle.onRestart(raw);
-    assignZones(raw, this.zones);
-    return raw;
+    this.oracle.onRestart(rawNode);
+    assignZones(rawNode, this.zones);
+    return rawNode;
   }
 
   /** Sets this peer's view of every peer's zone. */

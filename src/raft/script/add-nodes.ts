@@ -20,7 +20,7 @@ type Limit = {
 }[keyof NodeOptions];
 
 /** The boolean arguments of `add-nodes`, with the option that each sets. */
-const SWITCHES: Readonly<Record<string, Switch>> = {
+const BOOLEAN_OPTIONS: Readonly<Record<string, Switch>> = {
   'async-storage-writes': 'asyncStorageWrites',
   prevote: 'preVote',
   checkquorum: 'checkQuorum',
@@ -129,7 +129,7 @@ function relayWith(relay: RelaySettings, word: string): RelaySettings {
 }
 
 function setOption(options: Mutable<NodeOptions>, arg: Argument, value: string): void {
-  const toggle = SWITCHES[arg.key];
+  const toggle = BOOLEAN_OPTIONS[arg.key];
   const limit = LIMITS[arg.key];
   if (toggle !== undefined) {
     options[toggle] = booleanOf(value);

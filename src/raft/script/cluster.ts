@@ -81,7 +81,7 @@ export class Cluster {
       if (first.index <= 1) throw new ScriptError('index must be specified as > 1 due to bootstrap');
       storage.applySnapshot(first);
     }
-    const raw = startNode({
+    const rawNode = startNode({
       ...options,
       id,
       // The seed does not affect a script's output: a script that ticks up to an election timeout sets that timeout itself.
@@ -89,7 +89,7 @@ export class Cluster {
       storage,
       logger: (level, text) => this.output.log(level, text),
     });
-    this.nodes.push({ raw, storage, options, appendWork: [], applyWork: [] });
+    this.nodes.push({ raw: rawNode, storage, options, appendWork: [], applyWork: [] });
   }
 
   /** Adds messages to the network. */
@@ -127,8 +127,13 @@ export class Cluster {
     this.output.line('Processing:');
     this.output.line(formatMessage({ ...m, responses: [] }));
     if (thread === 'append') {
-      const changed = m.term !== 0 || m.vote !== NONE || m.commit !== 0;
-      persist(node, changed ? { term: m.term, vote: m.vote, commit: m.commit } : null, m.entries, m.snapshot);
+      const hasHardState = m.term !== 0 || m.vote !== NONE || m.commit !== 0;
+      persist(
+        node,
+        hasHardState ? { term: m.term, vote: m.vote, commit: m.commit } : null,
+        m.entries,
+        m.snapshot,
+      );
     } else {
       apply(node, m.entries);
     }
@@ -141,9 +146,9 @@ export class Cluster {
   private take(to: PeerId, type: MessageType | null, drop: boolean): Message[] {
     const isWanted = (m: Message): boolean =>
       m.to === to && !(drop && isLocalMessage(m)) && (type === null || m.type === type);
-    const taken = this.messages.filter(isWanted);
-    if (taken.length > 0) this.messages = this.messages.filter((m) => !isWanted(m));
-    return taken;
+    const takenMessages = this.messages.filter(isWanted);
+    if (takenMessages.length > 0) this.messages = this.messages.filter((m) => !isWanted(m));
+    return takenMessages;
   }
 
   private hasMessages(id: PeerId): boolean {
@@ -167,39 +172,39 @@ export class Cluster {
 
   /** Runs the nodes `ids` in rounds until they have no work or messages left. */
   stabilize(ids: readonly PeerId[]): void {
-    let idle = false;
-    while (!idle) idle = this.playRound(ids);
+    let isIdle = false;
+    while (!isIdle) isIdle = this.playRound(ids);
   }
 
   /** Runs one round: Readies, then messages, then the storage threads. Returns true if there was nothing to do. */
   private playRound(ids: readonly PeerId[]): boolean {
-    const block = (title: string, body: () => void): void => {
+    const printSection = (title: string, body: () => void): void => {
       this.output.line(`> ${title}`);
       this.output.indented(body);
     };
-    let idle = true;
+    let isIdle = true;
     for (const id of ids) {
       if (!this.node(id).raw.hasReady()) continue;
-      idle = false;
-      block(`${id} handling Ready`, () => this.processReady(id));
+      isIdle = false;
+      printSection(`${id} handling Ready`, () => this.processReady(id));
     }
     for (const id of ids) {
       if (!this.hasMessages(id)) continue;
-      idle = false;
-      block(`${id} receiving messages`, () => this.deliver([{ id, drop: false }], null));
+      isIdle = false;
+      printSection(`${id} receiving messages`, () => this.deliver([{ id, drop: false }], null));
     }
     for (const thread of ['append', 'apply'] as const) {
       for (const id of ids) {
         const { appendWork, applyWork } = this.node(id);
         const work = thread === 'append' ? appendWork : applyWork;
         if (work.length === 0) continue;
-        idle = false;
-        block(`${id} processing ${thread} thread`, () => {
+        isIdle = false;
+        printSection(`${id} processing ${thread} thread`, () => {
           while (work.length > 0) this.processThread(id, thread);
         });
       }
     }
-    return idle;
+    return isIdle;
   }
 }
 
@@ -245,10 +250,10 @@ function persist(
 /** Applies entries to the scripts' state machine, which appends their data to one string and keeps all past states. */
 function apply(node: ScriptNode, entries: readonly Entry[]): void {
   for (const entry of entries) {
-    const before = node.storage.newest();
-    const confState = entry.conf === null ? before.confState : node.raw.applyConfChange(entry.conf);
-    const update = entry.conf === null ? entry.data : entry.conf.context;
-    const text = (before.data?.text ?? '') + (update?.text ?? '');
+    const previousSnapshot = node.storage.newest();
+    const confState = entry.conf === null ? previousSnapshot.confState : node.raw.applyConfChange(entry.conf);
+    const payload = entry.conf === null ? entry.data : entry.conf.context;
+    const text = (previousSnapshot.data?.text ?? '') + (payload?.text ?? '');
     node.storage.history.push({
       index: entry.index,
       term: entry.term,

@@ -20,10 +20,10 @@ export class ConfChangeEnv {
 
   /** Runs one command and returns its output. */
   run(directive: Directive): string {
-    const changed = this.change(directive);
+    const changedConfig = this.change(directive);
     const lastIndex = this.lastIndex++;
-    if (!changed.ok) return changed.error;
-    this.tracker.install(changed.value, lastIndex);
+    if (!changedConfig.ok) return changedConfig.error;
+    this.tracker.install(changedConfig.value, lastIndex);
     let text = `${describeConfig(this.tracker.config)}\n`;
     for (const pr of this.tracker.progress) {
       text += `${pr.id}: ${describeProgress(pr)}\n`;

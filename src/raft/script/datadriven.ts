@@ -44,8 +44,8 @@ export function parseScript(text: string): Result<readonly Directive[]> {
     while (command.endsWith('\\') && index < lines.length) {
       command = `${command.slice(0, -1)} ${(lines[index++] as string).trim()}`.trim();
     }
-    const words = parseArguments(command);
-    if (!words.ok) return fail(`line ${start + 1}: ${words.error}`);
+    const parsedArguments = parseArguments(command);
+    if (!parsedArguments.ok) return fail(`line ${start + 1}: ${parsedArguments.error}`);
     const input: string[] = [];
     while (index < lines.length && lines[index] !== SEPARATOR) input.push(lines[index++] as string);
     if (index === lines.length) return fail(`line ${start + 1}: no "${SEPARATOR}" after the command`);
@@ -65,7 +65,7 @@ export function parseScript(text: string): Result<readonly Directive[]> {
       while (index < lines.length && (lines[index] as string).trim() !== '')
         expected.push(lines[index++] as string);
     }
-    const [name, ...args] = words.value;
+    const [name, ...args] = parsedArguments.value;
     directives.push({
       line: start + 1,
       command: (name as Argument).key,
@@ -97,10 +97,10 @@ export function withOutputs(text: string, outputs: readonly (readonly [Directive
 /** Splits a command line; blanks inside parentheses belong to the value. The first argument is the command. */
 function parseArguments(line: string): Result<readonly Argument[]> {
   const args: Argument[] = [];
-  const word = /\s*([^\s=()]+)(?:=(\(([^()]*)\)|[^\s()]*))?(?=\s|$)/y;
-  while (word.lastIndex < line.length) {
-    const from = word.lastIndex;
-    const match = word.exec(line);
+  const argumentPattern = /\s*([^\s=()]+)(?:=(\(([^()]*)\)|[^\s()]*))?(?=\s|$)/y;
+  while (argumentPattern.lastIndex < line.length) {
+    const from = argumentPattern.lastIndex;
+    const match = argumentPattern.exec(line);
     if (match === null) {
       return line.slice(from).trim() === '' ? ok(args) : fail(`cannot read "${line.slice(from).trim()}"`);
     }
@@ -113,6 +113,6 @@ function parseArguments(line: string): Result<readonly Argument[]> {
 function valuesOf(value: string | undefined, list: string | undefined): readonly string[] {
   if (value === undefined) return [];
   if (list === undefined) return [value];
-  const items = list.trim();
-  return items === '' ? [] : items.split(',').map((item) => item.trim());
+  const listText = list.trim();
+  return listText === '' ? [] : listText.split(',').map((item) => item.trim());
 }

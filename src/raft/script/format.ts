@@ -57,9 +57,9 @@ function formatConfChange(change: AnyConfChange): string {
 
 /** Formats an entry as `term/index Type "data"`. A membership entry shows its changes instead of data. */
 export function formatEntry(entry: Entry): string {
-  const place = `${entry.term}/${entry.index}`;
-  if (entry.conf === null) return `${place} EntryNormal ${quote(entry.data?.text ?? '')}`;
-  return `${place} ${entry.conf.v === 1 ? 'EntryConfChange' : 'EntryConfChangeV2'}${formatConfChange(entry.conf)}`;
+  const termAndIndex = `${entry.term}/${entry.index}`;
+  if (entry.conf === null) return `${termAndIndex} EntryNormal ${quote(entry.data?.text ?? '')}`;
+  return `${termAndIndex} ${entry.conf.v === 1 ? 'EntryConfChange' : 'EntryConfChangeV2'}${formatConfChange(entry.conf)}`;
 }
 
 /** Formats entries, one per line. */

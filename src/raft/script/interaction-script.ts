@@ -171,8 +171,8 @@ function assignZones(cluster: Cluster, directive: Directive): void {
 
 /** Runs `report-snapshot 1 3 [failed=true]`: reports to peer 1 whether its snapshot reached peer 3. */
 function reportSnapshot(cluster: Cluster, directive: Directive): void {
-  const failed = booleanOf(valueOf(directive, 'failed') ?? 'false');
-  cluster.node(firstId(directive)).raw.reportSnapshot(idsOf(directive)[1] ?? NONE, !failed);
+  const hasFailed = booleanOf(valueOf(directive, 'failed') ?? 'false');
+  cluster.node(firstId(directive)).raw.reportSnapshot(idsOf(directive)[1] ?? NONE, !hasFailed);
 }
 
 function requestSnapshot(cluster: Cluster, directive: Directive): void {
@@ -224,8 +224,8 @@ function sendBroadcast(cluster: Cluster, directive: Directive): void {
     const [first = '', second = '', third = ''] = line.split(' ');
     const [position, after] = positionOf(first === 'to' ? third : first);
     if (first === 'to') {
-      const head = { term, commit, logTerm: position, index: after };
-      responses.push(makeMessage('MsgApp', from, idOf(second), head));
+      const appendHeader = { term, commit, logTerm: position, index: after };
+      responses.push(makeMessage('MsgApp', from, idOf(second), appendHeader));
     } else entries.push(makeEntry(position, after, 'normal', payload(second), null));
   }
   const m = makeMessage('MsgBroadcast', from, to, { term, commit, logTerm, index, entries, responses });
@@ -242,13 +242,13 @@ function positionOf(text: string): readonly [number, number] {
 
 function stabilize(cluster: Cluster, directive: Directive): void {
   const { output } = cluster;
-  const before = output.level;
+  const previousLevel = output.level;
   const level = valueOf(directive, 'log-level');
   if (level !== null) setLevel(cluster, level);
   const ids = idsOf(directive);
   try {
     cluster.stabilize(ids.length > 0 ? ids : cluster.nodes.map(({ raw }) => raw.id));
   } finally {
-    output.level = before;
+    output.level = previousLevel;
   }
 }

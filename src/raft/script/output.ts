@@ -47,14 +47,14 @@ export class Output {
 
   /** Runs `body` and indents everything it prints by two spaces. */
   indented(body: () => void): void {
-    const before = this.text;
+    const previousText = this.text;
     this.text = '';
     try {
       body();
     } finally {
       const lines = this.text.split('\n');
       if (lines[lines.length - 1] === '') lines.pop();
-      this.text = before + lines.map((line) => `  ${line}\n`).join('');
+      this.text = previousText + lines.map((line) => `  ${line}\n`).join('');
     }
   }
 }

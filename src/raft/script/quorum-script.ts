@@ -20,22 +20,22 @@ export function runQuorum(directive: Directive): string {
   const outgoing = sortedIds(cfgj);
   switch (directive.command) {
     case 'committed': {
-      const marks = valuesOf(directive, 'idx');
-      if (marks.length !== members.length) return mismatch(members, marks);
+      const indexArgs = valuesOf(directive, 'idx');
+      if (indexArgs.length !== members.length) return mismatch(members, indexArgs);
       const acks = new Map<PeerId, Acked>();
       members.forEach((id, i) => {
-        const mark = marks[i] as string;
+        const mark = indexArgs[i] as string;
         if (mark !== '_' && mark !== '0') acks.set(id, { match: Number(mark), zone: 0 });
       });
       const index = joint ? jointCommitted(incoming, outgoing, acks) : majorityCommitted(incoming, acks);
       return `${chart(sortedIds(members), acks)}${index === Infinity ? '∞' : index}\n`;
     }
     case 'vote': {
-      const marks = valuesOf(directive, 'votes');
-      if (marks.length !== members.length) return mismatch(members, marks);
+      const voteArgs = valuesOf(directive, 'votes');
+      if (voteArgs.length !== members.length) return mismatch(members, voteArgs);
       const votes = new Map<PeerId, boolean>();
       members.forEach((id, i) => {
-        if (marks[i] !== '_') votes.set(id, marks[i] === 'y');
+        if (voteArgs[i] !== '_') votes.set(id, voteArgs[i] === 'y');
       });
       const result = joint ? jointVote(incoming, outgoing, votes) : majorityVote(incoming, votes);
       return `${VOTE_NAMES[result]}\n`;

@@ -39,30 +39,48 @@ export function runScriptText(name: string, text: string): ScriptReport {
   }
   const differences: Difference[] = [];
   const outputs: (readonly [Directive, string])[] = [];
-  const run = runnerFor(parsed.value);
-  let passed = 0;
-  let failed = 0;
+  const runDirective = runnerFor(parsed.value);
+  let passedCount = 0;
+  let failedCount = 0;
   for (const directive of parsed.value) {
     let actual: string;
-    let broken = false;
+    let hasThrown = false;
     try {
-      actual = run(directive);
+      actual = runDirective(directive);
     } catch (error) {
       actual = `the core broke: ${error instanceof Error ? error.message : String(error)}`;
-      broken = true;
+      hasThrown = true;
     }
     if (actual !== '' && !actual.endsWith('\n')) actual += '\n';
-    if (!broken && actual === directive.expected) {
-      passed++;
+    if (!hasThrown && actual === directive.expected) {
+      passedCount++;
       continue;
     }
-    failed++;
-    const place = `${name}:${directive.line}`;
-    differences.push({ place, command: directive.command, expected: directive.expected, actual });
-    if (broken) return { name, passed, failed: parsed.value.length - passed, differences, rewritten: null };
+    failedCount++;
+    const sourceLocation = `${name}:${directive.line}`;
+    differences.push({
+      place: sourceLocation,
+      command: directive.command,
+      expected: directive.expected,
+      actual,
+    });
+    if (hasThrown)
+      return {
+        name,
+        passed: passedCount,
+        failed: parsed.value.length - passedCount,
+        differences,
+        rewritten: null,
+      };
     outputs.push([directive, actual]);
   }
-  return { name, passed, failed, differences, rewritten: withOutputs(text, outputs) };
+  return {
+    name,
+    passed: passedCount,
+    failed: failedCount,
+    differences,
+    rewritten: withOutputs(text, outputs),
+  };
 }
 
 function runnerFor(directives: readonly Directive[]): (directive: Directive) => string {

@@ -18,18 +18,18 @@ interface CommandLine {
   readonly flags: Readonly<Record<string, Flag>>;
 }
 
-const got = (what: string, value: string): Result<Fields> =>
+const failExpected = (what: string, value: string): Result<Fields> =>
   fail(`expected ${what}, got ${JSON.stringify(value)}`);
 const text =
   (field: string): Flag =>
   (value) =>
     ok({ [field]: value });
-const among =
+const choiceFlag =
   (...choices: readonly string[]): Flag =>
   (value) =>
-    choices.includes(value.toLowerCase()) ? ok({}) : got(choices.join(' or '), value);
+    choices.includes(value.toLowerCase()) ? ok({}) : failExpected(choices.join(' or '), value);
 /** Ignores a flag that concerns the real tool's host, such as an address, a folder or a log. */
-const ignored: Flag = () => ok({});
+const ignoredFlag: Flag = () => ok({});
 
 /** Parses a TSO in either form: sinks count from 2026 and write 18 digits, while reports and syncpoints count from the start of the run. */
 function readTso(digits: string): Result<Ts> {
@@ -40,7 +40,7 @@ function readTso(digits: string): Result<Ts> {
 }
 
 /** Parses a flag that takes a TSO, or a keyword that the action accepts. */
-const tso =
+const tsoFlag =
   (field: string): Flag =>
   (value) => {
     if (!/^\d+$/.test(value)) return ok({ [field]: value });
@@ -54,9 +54,9 @@ const tso =
 const optionalTso =
   (field: string): Flag =>
   (value, given) =>
-    value === '0' ? ok({}) : tso(field)(value, given);
+    value === '0' ? ok({}) : tsoFlag(field)(value, given);
 
-const storage: Flag = (value) => {
+const storageFlag: Flag = (value) => {
   const scheme = /^(?:local|file|nfs|gcs|gs|azure|azblob|hdfs|noop):\/\//.exec(value)?.[0];
   return scheme === undefined
     ? ok({ storage: value })
@@ -70,51 +70,64 @@ const secondCluster: Flag = (value) =>
 const key =
   (field: string): Flag =>
   (value, given) => {
-    const letter = (_: string, hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
+    const decodeHexEscape = (_: string, hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
     const format = given.get('format')?.toLowerCase() ?? 'hex';
-    if (format === 'escaped') return ok({ [field]: value.replaceAll(/\\x([\da-f]{2})/gi, letter) });
+    if (format === 'escaped') return ok({ [field]: value.replaceAll(/\\x([\da-f]{2})/gi, decodeHexEscape) });
     if (format !== 'hex') return ok({ [field]: value });
     return /^(?:[\da-f]{2})*$/i.test(value)
-      ? ok({ [field]: value.replaceAll(/(..)/g, letter) })
-      : got('hex digits, or --format=raw', value);
+      ? ok({ [field]: value.replaceAll(/(..)/g, decodeHexEscape) })
+      : failExpected('hex digits, or --format=raw', value);
   };
 
-const TLS = { ca: ignored, cert: ignored, key: ignored };
-const CLI = { ...TLS, server: ignored, pd: ignored, 'log-level': ignored, 'no-confirm': ignored };
-const CHANGEFEED = { ...CLI, 'changefeed-id': text('changefeed') };
-const REDO = { storage, 'tmp-dir': ignored, 'log-level': ignored };
-const FORMAT = among('raw', 'escaped', 'hex');
-const BR: CommandLine['flags'] = {
-  ...TLS,
-  pd: ignored,
-  's3.endpoint': ignored,
-  's3.region': ignored,
-  'log-file': ignored,
-  'log-level': ignored,
-  storage,
+const TLS_FLAGS = { ca: ignoredFlag, cert: ignoredFlag, key: ignoredFlag };
+const CLI_FLAGS = {
+  ...TLS_FLAGS,
+  server: ignoredFlag,
+  pd: ignoredFlag,
+  'log-level': ignoredFlag,
+  'no-confirm': ignoredFlag,
+};
+const CHANGEFEED = { ...CLI_FLAGS, 'changefeed-id': text('changefeed') };
+const REDO_FLAGS = { storage: storageFlag, 'tmp-dir': ignoredFlag, 'log-level': ignoredFlag };
+const FORMAT_FLAG = choiceFlag('raw', 'escaped', 'hex');
+const BR_FLAGS: CommandLine['flags'] = {
+  ...TLS_FLAGS,
+  pd: ignoredFlag,
+  's3.endpoint': ignoredFlag,
+  's3.region': ignoredFlag,
+  'log-file': ignoredFlag,
+  'log-level': ignoredFlag,
+  storage: storageFlag,
   start: key('startKey'),
   end: key('endKey'),
-  format: FORMAT,
+  format: FORMAT_FLAG,
   ratelimit: (value) =>
-    /^\d+$/.test(value) ? ok(value === '0' ? {} : { ratelimit: Number(value) }) : got('MiB a second', value),
+    /^\d+$/.test(value)
+      ? ok(value === '0' ? {} : { ratelimit: Number(value) })
+      : failExpected('MiB a second', value),
   checksum: (value) =>
     value === 'true' || value === 'false'
       ? ok({ checksum: value === 'true' ? 'yes' : 'no' })
-      : got('true or false', value),
+      : failExpected('true or false', value),
 };
 
 const LINES: Readonly<Record<string, CommandLine>> = {
   'cdc redo apply': {
     fields: { do: 'recover', way: 'redo' },
     required: ['storage', 'sink-uri'],
-    flags: { ...REDO, 'sink-uri': text('sink'), 'enable-profiling': ignored, 'memory-limit': ignored },
+    flags: {
+      ...REDO_FLAGS,
+      'sink-uri': text('sink'),
+      'enable-profiling': ignoredFlag,
+      'memory-limit': ignoredFlag,
+    },
   },
-  'cdc redo meta': { fields: { do: 'redoMeta' }, required: ['storage'], flags: REDO },
+  'cdc redo meta': { fields: { do: 'redoMeta' }, required: ['storage'], flags: REDO_FLAGS },
   // `cdc cli undo` was proposed in tiflow#2352, without flags, and never built. These flags are Raftide's own.
   'cdc cli undo': {
     fields: { do: 'recover', way: 'undo' },
     required: [],
-    flags: { ...CLI, 'sink-uri': secondCluster, mode: text('mode') },
+    flags: { ...CLI_FLAGS, 'sink-uri': secondCluster, mode: text('mode') },
   },
   'cdc cli changefeed create': {
     fields: { do: 'createChangefeed' },
@@ -126,7 +139,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
       'target-ts': optionalTso('targetTs'),
       'start-key': key('startKey'),
       'end-key': key('endKey'),
-      format: FORMAT,
+      format: FORMAT_FLAG,
     },
   },
   'cdc cli changefeed update': {
@@ -142,7 +155,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   'cdc cli changefeed resume': {
     fields: { do: 'resumeChangefeed' },
     required: ['changefeed-id'],
-    flags: { ...CHANGEFEED, 'overwrite-checkpoint-ts': tso('overwriteCheckpointTs') },
+    flags: { ...CHANGEFEED, 'overwrite-checkpoint-ts': tsoFlag('overwriteCheckpointTs') },
   },
   'cdc cli changefeed remove': {
     fields: { do: 'removeChangefeed' },
@@ -153,13 +166,13 @@ const LINES: Readonly<Record<string, CommandLine>> = {
     fields: { do: 'backup' },
     required: ['storage'],
     flags: {
-      ...BR,
-      'dst-api-version': among('v2'),
+      ...BR_FLAGS,
+      'dst-api-version': choiceFlag('v2'),
       'safe-interval': text('safeInterval'),
       gcttl: text('gcttl'),
     },
   },
-  'tikv-br restore raw': { fields: { do: 'restore' }, required: ['storage'], flags: BR },
+  'tikv-br restore raw': { fields: { do: 'restore' }, required: ['storage'], flags: BR_FLAGS },
 };
 
 /** Matches the commands of the real tools that Raftide does not model, so that the error does not call them unknown. */
@@ -168,12 +181,12 @@ const OTHER_COMMANDS =
 const OTHER_FLAGS =
   /^(?:config|namespace|n|tz|sort-(?:engine|dir)|schema-registry|disable-gc-check|upstream-.+|(?:s3|gcs|azblob|crypter)\..+|compression(?:-level)?|concurrency|send-credentials-to-tikv|check-requirements)$/;
 
-const SHORT = new Map([
+const SHORT_FLAG_NAMES = new Map([
   ['-s', 'storage'],
   ['-c', 'changefeed-id'],
   ['-u', 'pd'],
 ]);
-const SWITCHES = new Set(['checksum', 'no-confirm', 'enable-profiling']);
+const BOOLEAN_FLAGS = new Set(['checksum', 'no-confirm', 'enable-profiling']);
 
 export function isCommandLine(source: string): boolean {
   return /^\s*(?:(?:tikv-)?cdc|tikv-br|flashback)(?:\s|$)/i.test(source);
@@ -186,55 +199,57 @@ export function readCommandLine(source: string): Result<Fields> {
     .filter((word) => word !== '\\')
     .map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'));
   const names: string[] = [];
-  const given = new Map<string, string>();
+  const flagValues = new Map<string, string>();
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, written, value] = /^(--?[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (written === undefined) {
       names.push(word);
       continue;
     }
-    const flag = SHORT.get(written) ?? written.replace(/^--?/, '');
-    given.set(flag, value ?? (SWITCHES.has(flag) ? 'true' : (words.shift() ?? MISSING)));
+    const flag = SHORT_FLAG_NAMES.get(written) ?? written.replace(/^--?/, '');
+    flagValues.set(flag, value ?? (BOOLEAN_FLAGS.has(flag) ? 'true' : (words.shift() ?? MISSING_VALUE)));
   }
   const name = names.join(' ').replace(/^tikv-cdc/, 'cdc');
   const line = LINES[name];
   if (line === undefined) {
-    const problem = OTHER_COMMANDS.test(name) ? 'Raftide does not model' : 'unknown command';
-    return fail(`${problem} ${JSON.stringify(name)}; there are ${Object.keys(LINES).join(', ')}`);
+    const errorPrefix = OTHER_COMMANDS.test(name) ? 'Raftide does not model' : 'unknown command';
+    return fail(`${errorPrefix} ${JSON.stringify(name)}; there are ${Object.keys(LINES).join(', ')}`);
   }
-  const fields = fieldsOf(line, given);
-  if (fields.ok && fields.value['do'] === 'createChangefeed' && !given.has('changefeed-id'))
+  const fields = fieldsOf(line, flagValues);
+  if (fields.ok && fields.value['do'] === 'createChangefeed' && !flagValues.has('changefeed-id'))
     return fail(`${name}: Raftide does not make up an id, as the real tool does; give --changefeed-id`);
   return fields.ok ? fields : fail(`${name}: ${fields.error}`);
 }
 
 /** Placeholder for the missing value of a flag at the end of the line. */
-const MISSING = '\0';
+const MISSING_VALUE = '\0';
 
 function fieldsOf(
   { fields, required, flags }: CommandLine,
   given: ReadonlyMap<string, string>,
 ): Result<Fields> {
-  const all = { ...fields };
+  const allFields = { ...fields };
   for (const [flag, value] of given) {
-    const read = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
-    if (read === undefined) {
-      const problem = OTHER_FLAGS.test(flag) ? 'Raftide does not model' : 'unknown flag:';
-      return fail(`${problem} --${flag}; there are --${Object.keys(flags).join(', --')}`);
+    const parseFlag = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
+    if (parseFlag === undefined) {
+      const errorPrefix = OTHER_FLAGS.test(flag) ? 'Raftide does not model' : 'unknown flag:';
+      return fail(`${errorPrefix} --${flag}; there are --${Object.keys(flags).join(', --')}`);
     }
-    if (value === MISSING) return fail(`flag needs an argument: --${flag}`);
-    const meant = read(value, given);
-    if (!meant.ok) return fail(`--${flag}: ${meant.error}`);
-    Object.assign(all, meant.value);
+    if (value === MISSING_VALUE) return fail(`flag needs an argument: --${flag}`);
+    const flagFields = parseFlag(value, given);
+    if (!flagFields.ok) return fail(`--${flag}: ${flagFields.error}`);
+    Object.assign(allFields, flagFields.value);
   }
-  const missing = required.filter((flag) => !given.has(flag));
-  return missing.length === 0 ? ok(all) : fail(`required flag(s) "${missing.join('", "')}" not set`);
+  const missingFlags = required.filter((flag) => !given.has(flag));
+  return missingFlags.length === 0
+    ? ok(allFields)
+    : fail(`required flag(s) "${missingFlags.join('", "')}" not set`);
 }
 
 function readFlashback(source: string): Result<Fields> {
-  const digits = /^flashback\s+cluster\s+to\s+tso\s+(\d+)\s*;?$/i.exec(source.trim())?.[1];
-  if (digits === undefined)
-    return got('FLASHBACK CLUSTER TO TSO and the secondary_ts of a syncpoint', source.trim());
-  const ts = readTso(digits);
+  const tsoDigits = /^flashback\s+cluster\s+to\s+tso\s+(\d+)\s*;?$/i.exec(source.trim())?.[1];
+  if (tsoDigits === undefined)
+    return failExpected('FLASHBACK CLUSTER TO TSO and the secondary_ts of a syncpoint', source.trim());
+  const ts = readTso(tsoDigits);
   return ts.ok ? ok({ do: 'recover', way: 'flashback', tso: ts.value }) : ts;
 }

@@ -76,8 +76,13 @@ function specOf(id: ActionKind): ActionSpec {
 
 function listed(name: string, { type, optional, words }: Param): ActionParam {
   // A fault's own parameters are written next to the action's, and a fault may have none.
-  const open = type === 'faultParams';
-  return { name: open ? '…' : name, type: LISTED_AS[type], optional: optional || open, words };
+  const isFaultParams = type === 'faultParams';
+  return {
+    name: isFaultParams ? '…' : name,
+    type: LISTED_AS[type],
+    optional: optional || isFaultParams,
+    words,
+  };
 }
 
 export function actionSpec(id: string): ActionSpec | null {
@@ -102,8 +107,8 @@ export function formatTimedCommand(command: TimedCommand): string {
 /** Formats a time for links and action text, exact to the µs and without trailing zeros: `12.5s`. */
 export function formatSeconds(us: number): string {
   const seconds = Math.floor(us / US_PER_S);
-  const rest = String(us % US_PER_S)
+  const fractionDigits = String(us % US_PER_S)
     .padStart(6, '0')
     .replace(/0+$/, '');
-  return rest === '' ? `${seconds}s` : `${seconds}.${rest}s`;
+  return fractionDigits === '' ? `${seconds}s` : `${seconds}.${fractionDigits}s`;
 }

@@ -24,14 +24,14 @@ export function parseActionObject(json: unknown): Result<Action> {
     return fail('action: expected an object with a "do" field');
   }
   const kind = json.do;
-  const shape = ACTION_SCHEMAS.get(kind);
-  if (shape === undefined) return fail(unknownAction(kind));
-  const parsed = safeParse(shape, json, { abortEarly: true });
+  const actionSchema = ACTION_SCHEMAS.get(kind);
+  if (actionSchema === undefined) return fail(unknownAction(kind));
+  const parsed = safeParse(actionSchema, json, { abortEarly: true });
   if (!parsed.success) return fail(`${kind}: ${formatIssue(parsed.issues[0], 'action')}`);
   const [secret] = dropSecrets(parsed.output).dropped;
   if (secret !== undefined) return fail(`${kind}: ${secret}: ${SECRET_IN_URI_ERROR}`);
-  const refused = 'sink' in parsed.output ? whySinkUriRefused(parsed.output.sink) : null;
-  return refused === null ? ok(parsed.output) : fail(`${kind}: sink: ${refused}`);
+  const sinkError = 'sink' in parsed.output ? whySinkUriRefused(parsed.output.sink) : null;
+  return sinkError === null ? ok(parsed.output) : fail(`${kind}: sink: ${sinkError}`);
 }
 
 /** Reads `splitRegion region=3 key=g`; values with blanks are quoted: `put key=a value="two words"`. */
@@ -58,18 +58,18 @@ export function parseTimedCommand(source: string): Result<TimedCommand> {
  * value may begin with an apostrophe.
  */
 function leniently<T>(source: string, read: (source: string) => Result<T>): Result<T> {
-  const exact = read(source);
-  if (exact.ok) return exact;
-  const tidy = read(normalizeActionText(source));
-  return tidy.ok ? tidy : exact;
+  const exactResult = read(source);
+  if (exactResult.ok) return exactResult;
+  const normalizedResult = read(normalizeActionText(source));
+  return normalizedResult.ok ? normalizedResult : exactResult;
 }
 
 function readTimed(source: string): Result<TimedCommand> {
   const tokens = tokenize(source);
   if (!tokens.ok) return tokens;
-  const moments = tokens.value.filter((token) => token.name === 'at');
-  const moment = moments[0];
-  if (moment === undefined || moments.length > 1) {
+  const timeTokens = tokens.value.filter((token) => token.name === 'at');
+  const moment = timeTokens[0];
+  if (moment === undefined || timeTokens.length > 1) {
     return fail(`expected exactly one moment such as at=5s in ${JSON.stringify(source)}`);
   }
   const at = parseDuration(moment.value);
@@ -86,7 +86,7 @@ function readTimed(source: string): Result<TimedCommand> {
 }
 
 /** Maps the names that other tools and people use for actions to Raftide's, for "did you mean" hints. */
-const MEANT: Readonly<Record<string, string>> = {
+const ACTION_BY_ALIAS: Readonly<Record<string, string>> = {
   'scalein|scale-in|offline|offlinestore|removestore': 'deleteStore',
   'scaleout|scale-out|joinstore': 'addStore',
   'evict|evictleaders|evict-leader-scheduler': 'evictLeader',
@@ -98,7 +98,7 @@ const MEANT: Readonly<Record<string, string>> = {
 function unknownAction(word: string): string {
   const ids = ACTIONS.map((spec) => spec.id);
   const [, meant] =
-    Object.entries(MEANT).find(([names]) => names.split('|').includes(word.toLowerCase())) ?? [];
+    Object.entries(ACTION_BY_ALIAS).find(([names]) => names.split('|').includes(word.toLowerCase())) ?? [];
   if (meant !== undefined) return `no action ${JSON.stringify(word)} (did you mean ${meant}?)`;
   return `no action ${JSON.stringify(word)}${didYouMean(word, ids) || `; there are ${ids.join(', ')}`}`;
 }
@@ -108,33 +108,39 @@ function fromTokens(tokens: readonly Token[]): Result<Action> {
   if (head === undefined || head.name !== '') return fail('expected an action such as splitRegion region=3');
   const spec = actionSpec(head.value);
   if (spec === null) return fail(unknownAction(head.value));
-  const usage = `, as in: ${spec.example}`;
+  const usageHint = `, as in: ${spec.example}`;
   const fields = new Map<string, string | number>();
-  const extras = new Map<string, string | number>();
+  const extraParams = new Map<string, string | number>();
   for (const token of rest) {
     if (token.name === '')
-      return fail(`${spec.id}: expected name=value, got ${JSON.stringify(token.value)}${usage}`);
-    const known = spec.params.find((entry) => entry.name === token.name);
-    if (fields.has(token.name) || extras.has(token.name))
+      return fail(`${spec.id}: expected name=value, got ${JSON.stringify(token.value)}${usageHint}`);
+    const declaredParam = spec.params.find((entry) => entry.name === token.name);
+    if (fields.has(token.name) || extraParams.has(token.name))
       return fail(`${spec.id}: ${token.name} is given twice`);
-    if (known !== undefined) fields.set(token.name, isNumeric(known) ? numberOr(token) : token.value);
-    else if (spec.id === 'fault') extras.set(token.name, numberOr(token));
-    else return fail(`${spec.id}: no parameter ${JSON.stringify(token.name)}${usage}`);
+    if (declaredParam !== undefined)
+      fields.set(token.name, isNumeric(declaredParam) ? numberOr(token) : token.value);
+    else if (spec.id === 'fault') extraParams.set(token.name, numberOr(token));
+    else return fail(`${spec.id}: no parameter ${JSON.stringify(token.name)}${usageHint}`);
   }
   for (const entry of spec.params) {
     if (!entry.optional && !fields.has(entry.name))
-      return fail(`${spec.id}: ${entry.name} is missing${usage}`);
+      return fail(`${spec.id}: ${entry.name} is missing${usageHint}`);
   }
-  const raw: Record<string, unknown> = { do: spec.id, ...Object.fromEntries(fields) };
-  if (spec.id === 'fault') raw['with'] = Object.fromEntries(extras);
-  return parseActionObject(raw);
+  const rawAction: Record<string, unknown> = { do: spec.id, ...Object.fromEntries(fields) };
+  if (spec.id === 'fault') rawAction['with'] = Object.fromEntries(extraParams);
+  return parseActionObject(rawAction);
 }
 
 function isNumeric(entry: ActionParam): boolean {
-  return NUMERIC.has(entry.type);
+  return NUMERIC_PARAM_TYPES.has(entry.type);
 }
 
-const NUMERIC: ReadonlySet<ActionParam['type']> = new Set(['region', 'store', 'number', 'duration']);
+const NUMERIC_PARAM_TYPES: ReadonlySet<ActionParam['type']> = new Set([
+  'region',
+  'store',
+  'number',
+  'duration',
+]);
 
 /** Returns a token's value as a number if it is an unquoted integer, otherwise as text. */
 function numberOr(token: Token): string | number {

@@ -50,19 +50,21 @@ const sqlNames = patternSchema(
   LIMITS.textChars,
 );
 
-const seconds = scalarSchema(
+const secondsSchema = scalarSchema(
   'whole seconds such as 10s, at least 1s',
   (input) => {
-    const us = typeof input === 'string' ? parseDuration(input) : null;
-    const given = us === null ? input : us / US_PER_S;
-    if (typeof given !== 'number') return undefined;
-    return Number.isSafeInteger(given) && given >= 1 && given <= TTL_MAX_S ? given : undefined;
+    const durationUs = typeof input === 'string' ? parseDuration(input) : null;
+    const inputSeconds = durationUs === null ? input : durationUs / US_PER_S;
+    if (typeof inputSeconds !== 'number') return undefined;
+    return Number.isSafeInteger(inputSeconds) && inputSeconds >= 1 && inputSeconds <= TTL_MAX_S
+      ? inputSeconds
+      : undefined;
   },
   TEXT_OR_WHOLE,
 );
 
 const FAULT_PARAM_NAME = /^[a-z][A-Za-z0-9]*$/;
-const RESERVED = ['id', 'fault', 'at', 'do'];
+const RESERVED_PARAM_NAMES = ['id', 'fault', 'at', 'do'];
 
 const faultParam = scalarSchema<string | number>(
   `text of at most ${LIMITS.nameChars} characters or a whole number`,
@@ -81,9 +83,9 @@ const faultParams = v.pipe(
     const names = Object.keys(dataset.value);
     if (names.length > LIMITS.faultParams)
       addIssue({ message: `expected at most ${LIMITS.faultParams} parameters, got ${names.length}` });
-    const bad = names.find((id) => !FAULT_PARAM_NAME.test(id) || RESERVED.includes(id));
-    if (bad !== undefined)
-      addIssue({ message: `expected parameter names such as addUs, got ${JSON.stringify(bad)}` });
+    const invalidName = names.find((id) => !FAULT_PARAM_NAME.test(id) || RESERVED_PARAM_NAMES.includes(id));
+    if (invalidName !== undefined)
+      addIssue({ message: `expected parameter names such as addUs, got ${JSON.stringify(invalidName)}` });
   }),
 );
 
@@ -112,15 +114,15 @@ const VALUES: {
   text: () => textSchema(),
   pairs: () => pairList,
   keys: () => keyList,
-  seconds: () => seconds,
+  seconds: () => secondsSchema,
   number: ({ min, max }) => integerSchema(min, max),
   duration: ({ min, max }) => durationSchema(min, max),
   moment: ({ choices }) =>
     scalarSchema<string | number>(
       `${choices.join(', ')} or a moment such as 5s`,
       (input) => {
-        const us = v.safeParse(durationSchema(US_PER_MS), input);
-        return us.success ? us.output : choices.find((choice) => choice === input);
+        const parsedDuration = v.safeParse(durationSchema(US_PER_MS), input);
+        return parsedDuration.success ? parsedDuration.output : choices.find((choice) => choice === input);
       },
       { ...TEXT_OR_WHOLE, examples: choices },
     ),
@@ -148,16 +150,16 @@ const tsoText = scalarSchema(
  * generator calls this without a value, and so lists both forms.
  */
 function orTso(plain: v.GenericSchema): v.GenericSchema {
-  const either = v.union([tsoText, plain]);
-  return v.lazy((input) => (input === undefined || v.is(tsoText, input) ? either : plain));
+  const tsoOrValueSchema = v.union([tsoText, plain]);
+  return v.lazy((input) => (input === undefined || v.is(tsoText, input) ? tsoOrValueSchema : plain));
 }
 
 /** Returns the schemas of an action's fields, without its name `do`. The schema of a scheduled command adds the time to them. */
 export function actionFieldSchemas(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(ACTION_DECLARATIONS[kind].params).map(([field, param]) => {
-      const plain = VALUES[param.type](param);
-      const value = param.tso === true ? orTso(plain) : plain;
+      const valueSchema = VALUES[param.type](param);
+      const value = param.tso === true ? orTso(valueSchema) : valueSchema;
       return [field, param.optional ? v.exactOptional(value) : value];
     }),
   );

@@ -19,10 +19,10 @@ export function tokenize(source: string): Result<Token[]> {
       continue;
     }
     let name = '';
-    const equals = /^[A-Za-z][A-Za-z0-9]*=/.exec(source.slice(offset));
-    if (equals !== null) {
-      name = equals[0].slice(0, -1);
-      offset += equals[0].length;
+    const nameMatch = /^[A-Za-z][A-Za-z0-9]*=/.exec(source.slice(offset));
+    if (nameMatch !== null) {
+      name = nameMatch[0].slice(0, -1);
+      offset += nameMatch[0].length;
     }
     if (source[offset] === '"') {
       const end = closingQuote(source, offset);

@@ -40,12 +40,14 @@ export function addChangefeed(scenario: ScenarioDoc): EditResult {
     scenario.commands.some((each) => 'changefeed' in each && each.changefeed === id);
   while (isTaken(`cf-${number}`)) number++;
   const id = `cf-${number}`;
-  const added = withClusterChanges(scenario, {
+  const withNewChangefeed = withClusterChanges(scenario, {
     captures: captures.length === 0 ? [{ az: clientZone }] : captures,
     changefeeds: [...changefeeds, { id, ...DEFAULT_CHANGEFEED, sink: 'blackhole://' }],
   });
-  const copied = setChangefeedTarget(added, id, 'tikv');
-  return typeof copied === 'string' ? setChangefeedTarget(added, id, 'kafka') : copied;
+  const withTikvTarget = setChangefeedTarget(withNewChangefeed, id, 'tikv');
+  return typeof withTikvTarget === 'string'
+    ? setChangefeedTarget(withNewChangefeed, id, 'kafka')
+    : withTikvTarget;
 }
 
 export function removeChangefeed(scenario: ScenarioDoc, id: string): EditResult {
@@ -83,20 +85,20 @@ export function setChangefeedTarget(
       ...(wholeTables ? { spans: 1, splitKeys: undefined } : {}),
     });
   });
-  const moved = typeof next === 'string' ? next : withSecondCluster(next, scenario);
+  const updatedScenario = typeof next === 'string' ? next : withSecondCluster(next, scenario);
   const redo = changefeeds.find((changefeed) => changefeed.id === id)?.redo;
-  if (typeof moved === 'string' || redo === undefined) return moved;
+  if (typeof updatedScenario === 'string' || redo === undefined) return updatedScenario;
   // The redo log stays if the new target can be recovered from it.
-  return typeof setRedo(moved, id, true) === 'string'
-    ? moved
-    : withChangefeed(moved, id, (changefeed) => ({ ...changefeed, redo }));
+  return typeof setRedo(updatedScenario, id, true) === 'string'
+    ? updatedScenario
+    : withChangefeed(updatedScenario, id, (changefeed) => ({ ...changefeed, redo }));
 }
 
 export function setSpanCount(scenario: ScenarioDoc, id: string, spans: number): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (spans < 1 || spans > LIMITS.spans) return 'limit';
-    const target = sinkKindOf(changefeed);
-    return target === 's3' || target === 'mysql' ? 'whole-tables' : { ...changefeed, spans };
+    const sinkKind = sinkKindOf(changefeed);
+    return sinkKind === 's3' || sinkKind === 'mysql' ? 'whole-tables' : { ...changefeed, spans };
   });
 }
 
@@ -109,9 +111,9 @@ export function setTableReplicated(
 ): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
-    const others = (changefeed.filter ?? [ALL_TABLES]).filter((rule) => rule.replace(/^!/, '') !== table);
-    const isEnough = others.length > 0 && filterAccepts(others, table) === isOn;
-    const filter = isEnough ? others : [...others, isOn ? table : `!${table}`];
+    const otherRules = (changefeed.filter ?? [ALL_TABLES]).filter((rule) => rule.replace(/^!/, '') !== table);
+    const otherRulesSuffice = otherRules.length > 0 && filterAccepts(otherRules, table) === isOn;
+    const filter = otherRulesSuffice ? otherRules : [...otherRules, isOn ? table : `!${table}`];
     if (filter.length > LIMITS.filterRules) return 'limit';
     return withFieldChanges(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
   });
@@ -121,8 +123,9 @@ export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): EditR
   return withChangefeed(scenario, id, (changefeed) => {
     if (!isOn) return withFieldChanges(changefeed, { redo: undefined });
     // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
-    const isRecovered = sinkKindOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
-    if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
+    const hasRecoverableSink =
+      sinkKindOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
+    if (!hasRecoverableSink || changefeed.bdrMode === true) return 'needs-database';
     return writesOnlyRows(scenario) ? { ...changefeed, ...FAST_REDO_LOG } : 'needs-tables';
   });
 }
@@ -140,22 +143,22 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
  * protocol that can carry the keys.
  */
 export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
-  const isRaw = scenario.workload.some(writesRawKeys);
+  const hasRawWrites = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
   for (const changefeed of scenario.cluster.changefeeds) {
-    const target = sinkKindOf(changefeed);
+    const sinkKind = sinkKindOf(changefeed);
     if (isReadByViews(scenario, changefeed.id) && !writesOnlyRows(scenario)) return 'views-read-it';
     const needsTables =
-      target === 's3' ||
-      target === 'mysql' ||
+      sinkKind === 's3' ||
+      sinkKind === 'mysql' ||
       (changefeed.redo ?? changefeed.syncpointIntervalUs) !== undefined;
-    if (isRaw && needsTables) return 'changefeed-needs-tables';
-    const keepsSink = target !== 'kafka' || isReadByViews(scenario, changefeed.id);
+    if (hasRawWrites && needsTables) return 'changefeed-needs-tables';
+    const keepsSink = sinkKind !== 'kafka' || isReadByViews(scenario, changefeed.id);
     changefeeds.push(
       withFieldChanges(changefeed, {
         ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
         filter: undefined,
-        sink: keepsSink ? changefeed.sink : sinkUri(target, changefeed.id, writesOnlyRows(scenario)),
+        sink: keepsSink ? changefeed.sink : sinkUri(sinkKind, changefeed.id, writesOnlyRows(scenario)),
       }),
     );
   }
@@ -179,7 +182,7 @@ function sinkUri(target: ChangefeedTargetKind, id: string, hasRows: boolean): st
  * there, and its site if that is left empty.
  */
 function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResult {
-  const needs = ({ cluster }: ScenarioDoc) =>
+  const needsSecondCluster = ({ cluster }: ScenarioDoc) =>
     cluster.changefeeds.some(({ sink }) => writesToTikv(sink ?? DEFAULT_SINK));
   const { azs: zones, recovery, changefeeds } = scenario.cluster;
   const isTwoWay = changefeeds.some(({ bdrMode }) => bdrMode === true);
@@ -187,21 +190,23 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
     ...scenario,
     workload: scenario.workload.filter((spec) => isTwoWay || runsOnUpstreamCluster(spec)),
   };
-  if (!needs(scenario)) return needs(before) ? withoutSecondCluster(next) : next;
+  if (!needsSecondCluster(scenario)) return needsSecondCluster(before) ? withoutSecondCluster(next) : next;
   if (recovery !== null) return next;
   const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);
   if (!hasSite && zones.length >= LIMITS.azs) return 'limit';
-  const added = withClusterChanges(next, {
+  const withRecoveryCluster = withClusterChanges(next, {
     azs: hasSite ? zones : [...zones, RECOVERY_ZONE],
     recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
   });
-  return hasSite || !hasCityNames(scenario) ? added : moveZoneToCity(added, RECOVERY_ZONE.id, null);
+  return hasSite || !hasCityNames(scenario)
+    ? withRecoveryCluster
+    : moveZoneToCity(withRecoveryCluster, RECOVERY_ZONE.id, null);
 }
 
 function withoutSecondCluster(scenario: ScenarioDoc): EditResult {
   const next = withClusterChanges(scenario, { recovery: null });
-  const isSite = ({ id }: { id: string }) => id === RECOVERY_ZONE.id;
-  return next.cluster.azs.some(isSite) && !shownZones(next).some(isSite)
+  const isRecoveryZone = ({ id }: { id: string }) => id === RECOVERY_ZONE.id;
+  return next.cluster.azs.some(isRecoveryZone) && !shownZones(next).some(isRecoveryZone)
     ? removeZone(next, RECOVERY_ZONE.id)
     : next;
 }

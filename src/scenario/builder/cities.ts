@@ -20,8 +20,8 @@ export function hasCityNames({ cluster }: ScenarioDoc): boolean {
 /** Gives every zone a city name, so that its stores get the label `city`. A city without a name gets the next free letter. */
 export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
   return citiesOf(scenario).reduce((from, { id, zones }) => {
-    const isNamed = scenario.cluster.azs.some(({ city }) => city === id);
-    return withCity(from, zones, isNamed ? id : unusedCityName(from));
+    const isCityNameUsed = scenario.cluster.azs.some(({ city }) => city === id);
+    return withCity(from, zones, isCityNameUsed ? id : unusedCityName(from));
   }, scenario);
 }
 
@@ -52,18 +52,18 @@ export function unusedCityName({ cluster }: ScenarioDoc): string {
  * none, it is placed `NEW_CITY_US` from the clients.
  */
 export function moveZoneToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
-  const named = withCityNames(scenario);
-  const id = city ?? unusedCityName(named);
-  const moved = withCity(named, [zone], id);
-  const neighbours = zonesIn(named, id).filter((each) => each !== zone);
+  const withNamedCities = withCityNames(scenario);
+  const id = city ?? unusedCityName(withNamedCities);
+  const withZoneMoved = withCity(withNamedCities, [zone], id);
+  const neighbours = zonesIn(withNamedCities, id).filter((each) => each !== zone);
   const [first] = neighbours;
-  if (first === undefined) return setCityDistance(moved, id, NEW_CITY_US);
-  return withDistances(moved, (a, b) => {
+  if (first === undefined) return setCityDistance(withZoneMoved, id, NEW_CITY_US);
+  return withDistances(withZoneMoved, (a, b) => {
     if (a !== zone && b !== zone) return roundTripUs(scenario, a, b);
-    const other = a === zone ? b : a;
-    return neighbours.includes(other)
+    const otherZone = a === zone ? b : a;
+    return neighbours.includes(otherZone)
       ? 2 * scenario.config.net.crossAzUs
-      : roundTripUs(scenario, first, other);
+      : roundTripUs(scenario, first, otherZone);
   });
 }
 
@@ -72,14 +72,16 @@ export function moveZoneToCity(scenario: ScenarioDoc, zone: ZoneId, city: string
  * the clients.
  */
 export function setCityDistance(scenario: ScenarioDoc, city: string, us: number): ScenarioDoc {
-  const named = withCityNames(scenario);
-  const { clientAz: clientZone } = named.cluster;
-  const inside = zonesIn(named, city);
-  const home = zonesIn(named, cityOfZone(named, clientZone));
-  return withDistances(allowDistance(named, inside, us), (a, b) => {
-    if (inside.includes(a) === inside.includes(b)) return roundTripUs(scenario, a, b);
-    const other = inside.includes(a) ? b : a;
-    return home.includes(other) ? us : Math.max(us, roundTripUs(scenario, clientZone, other));
+  const withNamedCities = withCityNames(scenario);
+  const { clientAz: clientZone } = withNamedCities.cluster;
+  const cityZones = zonesIn(withNamedCities, city);
+  const clientCityZones = zonesIn(withNamedCities, cityOfZone(withNamedCities, clientZone));
+  return withDistances(allowDistance(withNamedCities, cityZones, us), (a, b) => {
+    if (cityZones.includes(a) === cityZones.includes(b)) return roundTripUs(scenario, a, b);
+    const otherZone = cityZones.includes(a) ? b : a;
+    return clientCityZones.includes(otherZone)
+      ? us
+      : Math.max(us, roundTripUs(scenario, clientZone, otherZone));
   });
 }
 
@@ -90,8 +92,11 @@ export function setCityDistance(scenario: ScenarioDoc, city: string, us: number)
 export function addCityFailure(scenario: ScenarioDoc, city: string, at: SimTime): EditResult {
   const failure = possibleFailuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
   if (failure === undefined) return scenario;
-  const added = failureActionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
-  const commands = sortCommands([...scenario.commands, ...added]);
+  const failureCommands = failureActionsOf(scenario, failure, { stores: [] }).map((action) => ({
+    at,
+    ...action,
+  }));
+  const commands = sortCommands([...scenario.commands, ...failureCommands]);
   if (commands.length > LIMITS.commands) return 'limit';
   // If losing the city is simulated as a disaster, the clients keep running, so they stay in their zone.
   return withClusterChanges(

@@ -72,10 +72,12 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
   const cities = upstreamCities(after).map(({ id }) => id);
   const plan = cluster.placement === undefined ? null : cityPlacementOf(before);
   if (plan === null) {
-    const isFirst = cluster.placement === undefined && upstreamCities(before).length < 2;
+    const mayNeedFirstRules = cluster.placement === undefined && upstreamCities(before).length < 2;
     // Only cities with stores count as a second city, so moving the clients to the downstream cluster's city creates no placement rules.
     const first =
-      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? cityPlacementOf(after) : null;
+      mayNeedFirstRules && cities.filter((city) => roomIn(after, city) > 0).length > 1
+        ? cityPlacementOf(after)
+        : null;
     return first === null ? after : withPlan(after, first);
   }
   const hasOwnPriorities = !isDeepEqual(cluster.pd.priorities ?? null, prioritiesOf(before, plan) ?? null);
@@ -89,11 +91,11 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
     city,
     count: Math.min(countIn(plan, city), roomIn(after, city)),
   }));
-  const gain = ({ city }: { city: string }) => roomIn(after, city) - roomIn(before, city);
-  const missing = () => totalOf(plan.replicas) - totalOf(replicas);
-  for (const each of replicas.toSorted((a, b) => gain(b) - gain(a)))
-    each.count = Math.min(each.count + missing(), roomIn(after, each.city));
-  if (missing() > 0) return 'too-few-stores';
+  const capacityGainOf = ({ city }: { city: string }) => roomIn(after, city) - roomIn(before, city);
+  const countMissingReplicas = () => totalOf(plan.replicas) - totalOf(replicas);
+  for (const each of replicas.toSorted((a, b) => capacityGainOf(b) - capacityGainOf(a)))
+    each.count = Math.min(each.count + countMissingReplicas(), roomIn(after, each.city));
+  if (countMissingReplicas() > 0) return 'too-few-stores';
   const next = withPd(withPlan(after, { ...plan, replicas }));
   // An imported cluster keeps its Regions as long as the placement rules are unchanged.
   return isDeepEqual(next.cluster.placement, cluster.placement)
@@ -141,17 +143,17 @@ function rulesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly Placement
 function prioritiesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly number[] | undefined {
   const { pd, etcd } = scenario.cluster;
   if (plan.leaders === null || etcd !== null) return undefined;
-  const preferred = [deputyOf(scenario, plan), plan.leaders];
-  return [pd.az, ...pd.otherAzs].map((zone) => preferred.indexOf(cityOfZone(scenario, zone)) + 2);
+  const preferredCities = [deputyOf(scenario, plan), plan.leaders];
+  return [pd.az, ...pd.otherAzs].map((zone) => preferredCities.indexOf(cityOfZone(scenario, zone)) + 2);
 }
 
 /** Returns the city with replicas that is nearest to the leaders' city. */
 function deputyOf(scenario: ScenarioDoc, plan: CityPlacement): string | undefined {
   const cities = upstreamCities(scenario);
-  const home = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
+  const leaderZone = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
   return cities
     .filter(({ id }) => id !== plan.leaders && countIn(plan, id) > 0)
-    .map(({ id, zones: [zone = ''] }) => ({ id, us: roundTripUs(scenario, home, zone) }))
+    .map(({ id, zones: [zone = ''] }) => ({ id, us: roundTripUs(scenario, leaderZone, zone) }))
     .sort((a, b) => a.us - b.us)[0]?.id;
 }
 

@@ -17,13 +17,13 @@ export function upstreamZones({
   clientAz: clientZone,
   recovery,
 }: ClusterSpec): ClusterSpec['azs'] {
-  const used = new Set([
+  const usedZones = new Set([
     ...[...stores, ...captures, pd].map(({ az: zone }) => zone),
     ...pd.otherAzs,
     etcd?.az,
     clientZone,
   ]);
-  return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
+  return zones.filter(({ id }) => usedZones.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
 }
 
 /**
@@ -31,10 +31,10 @@ export function upstreamZones({
  * runs.
  */
 export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
-  const own = upstreamZones(scenario.cluster);
+  const zones = upstreamZones(scenario.cluster);
   return scenario.cluster.azs.filter(
     (zone) =>
-      own.includes(zone) ||
+      zones.includes(zone) ||
       zone.id === scenario.cluster.recovery?.az ||
       readWorkloadsOf(scenario).some((reader) => reader.az === zone.id),
   );
@@ -51,8 +51,13 @@ function isDownstreamSite({ cluster }: ScenarioDoc, zones: readonly ZoneId[]): b
 
 /** Returns the round trip from the clients' zone to the nearest of `zones`. Two clusters are at least `config.net.crossClusterUs` apart. */
 export function distanceTo(scenario: ScenarioDoc, zones: readonly ZoneId[]): number {
-  const nearest = Math.min(...zones.map((zone) => roundTripUs(scenario, scenario.cluster.clientAz, zone)));
-  return Math.max(nearest, isDownstreamSite(scenario, zones) ? 2 * scenario.config.net.crossClusterUs : 0);
+  const nearestRoundTripUs = Math.min(
+    ...zones.map((zone) => roundTripUs(scenario, scenario.cluster.clientAz, zone)),
+  );
+  return Math.max(
+    nearestRoundTripUs,
+    isDownstreamSite(scenario, zones) ? 2 * scenario.config.net.crossClusterUs : 0,
+  );
 }
 
 /** Lowers the least distance between clusters, if it would keep `zones` further away than the round trip `us`. */
@@ -87,18 +92,19 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
  */
 export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;
-  const own = upstreamZones(scenario.cluster).map(({ id }) => id);
+  const upstreamZoneIds = upstreamZones(scenario.cluster).map(({ id }) => id);
   return withDistances(allowDistance(scenario, [zone], us), (a, b) => {
-    const other = a === zone ? b : a;
-    if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);
-    return other === clientZone ? us : roundTripAfterMove(scenario, zone, other, us);
+    const otherZone = a === zone ? b : a;
+    if ((a !== zone && b !== zone) || !upstreamZoneIds.includes(otherZone))
+      return roundTripUs(scenario, a, b);
+    return otherZone === clientZone ? us : roundTripAfterMove(scenario, zone, otherZone, us);
   });
 }
 
 /** Returns the round trip between two zones once the first is `us` from the clients. One that their distances to the clients do not explain was typed. */
 export function roundTripAfterMove(scenario: ScenarioDoc, moved: ZoneId, other: ZoneId, us: number): number {
   const fromClients = (zone: ZoneId) => roundTripUs(scenario, scenario.cluster.clientAz, zone);
-  const direct = roundTripUs(scenario, moved, other);
-  const isTyped = direct !== Math.max(fromClients(moved), fromClients(other));
-  return isTyped ? direct : Math.max(us, fromClients(other));
+  const directRoundTripUs = roundTripUs(scenario, moved, other);
+  const isCustomDistance = directRoundTripUs !== Math.max(fromClients(moved), fromClients(other));
+  return isCustomDistance ? directRoundTripUs : Math.max(us, fromClients(other));
 }

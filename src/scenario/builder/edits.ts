@@ -87,8 +87,8 @@ export function editRefusalOf(scenario: ScenarioDoc, edit: ScenarioEdit): EditRe
 export function applyEdit(scenario: ScenarioDoc, edit: ScenarioEdit): Result<ScenarioDoc, EditError> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });
-  const read = parseEditedScenario(omitDefaults(next));
-  return read.ok ? ok(read.value) : fail({ line: read.error });
+  const parsedScenario = parseEditedScenario(omitDefaults(next));
+  return parsedScenario.ok ? ok(parsedScenario.value) : fail({ line: parsedScenario.error });
 }
 
 function edited(scenario: ScenarioDoc, edit: ScenarioEdit): EditResult {

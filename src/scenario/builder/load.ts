@@ -21,14 +21,14 @@ export type WorkloadPreset = (typeof WORKLOAD_PRESETS)[number];
 const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
-const ACCOUNTS = 60;
+const ACCOUNT_COUNT = 60;
 /**
  * The tables that the `tables` workload has besides the accounts. Each table has its own thread, and the number is that thread's pause as a
  * multiple of `THINK_US`.
  */
 const TABLES = { journal: 1, audit: 3 } as const;
 /** When the workload starts. The first elections are over by then, at any distance that the presets have. */
-const START_US = 600 * US_PER_MS;
+const WORKLOAD_START_US = 600 * US_PER_MS;
 
 /** Returns which of the scenario editor's workloads a scenario has, ignoring `reads` workloads; null if it is none of them. */
 export function workloadPresetOf(scenario: ScenarioDoc): WorkloadPreset | null {
@@ -48,8 +48,8 @@ export function readPercentOf(scenario: ScenarioDoc): number | null {
 
 export function bankLoad(threads: number): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: START_US },
-    ...{ accounts: ACCOUNTS, thinkUs: THINK_US, sumPercent: 5 },
+    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: WORKLOAD_START_US },
+    ...{ accounts: ACCOUNT_COUNT, thinkUs: THINK_US, sumPercent: 5 },
   };
 }
 
@@ -59,14 +59,14 @@ export function bankLoad(threads: number): BankWorkload {
  */
 export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): EditResult {
   const threads = Math.min(nonReadWorkloadsOf(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
-  const common = { id: 'load', threads, startAtUs: START_US };
+  const sharedFields = { id: 'load', threads, startAtUs: WORKLOAD_START_US };
   const bank = bankLoad(threads);
   const workloads: Readonly<Record<WorkloadPreset, readonly WorkloadSpec[]>> = {
     none: [],
     mixed: [
       {
         ...DEFAULT_MIXED,
-        ...common,
+        ...sharedFields,
         kind: 'mixed',
         keys: 1_000,
         thinkUs: THINK_US,
@@ -78,14 +78,14 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
     tables: [
       bank,
       ...Object.entries(TABLES).map(([id, pauses]): WorkloadSpec => ({
-        ...{ ...DEFAULT_JOURNAL, kind: 'journal', id, threads: 1, startAtUs: START_US },
+        ...{ ...DEFAULT_JOURNAL, kind: 'journal', id, threads: 1, startAtUs: WORKLOAD_START_US },
         ...{ tables: [qualifiedTableName(id)], thinkUs: pauses * THINK_US },
       })),
     ],
     ycsb: [
       {
         ...DEFAULT_YCSB,
-        ...common,
+        ...sharedFields,
         kind: 'ycsb',
         records: 100,
         targetOpsPerS: threads * OPS_PER_THREAD,
@@ -93,11 +93,12 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
       },
     ],
   };
-  const loaded = { ...scenario, workload: workloads[load] };
-  const readers = readWorkloadsOf(scenario).map((reader) => fitted(reader, loaded));
-  if (readers.length > 0 && firstBankWorkload(loaded) === undefined) return 'readers-need-bank';
-  if (readers.some(({ id }) => loaded.workload.some((spec) => spec.id === id))) return 'reader-named-so';
-  if (loaded.workload.length + readers.length > LIMITS.workloads) return 'limit';
+  const scenarioWithLoad = { ...scenario, workload: workloads[load] };
+  const readers = readWorkloadsOf(scenario).map((reader) => fitted(reader, scenarioWithLoad));
+  if (readers.length > 0 && firstBankWorkload(scenarioWithLoad) === undefined) return 'readers-need-bank';
+  if (readers.some(({ id }) => scenarioWithLoad.workload.some((spec) => spec.id === id)))
+    return 'reader-named-so';
+  if (scenarioWithLoad.workload.length + readers.length > LIMITS.workloads) return 'limit';
   const plain = replaceCommands(
     scenario,
     scenario.commands.map((command) => (command.do === 'ddl' || 'filter' in command ? null : command)),
@@ -106,7 +107,7 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
     ...withClusterChanges(plain, {
       tables: load === 'tables' ? Object.keys(TABLES).map((name) => ({ name })) : undefined,
     }),
-    workload: [...loaded.workload, ...readers],
+    workload: [...scenarioWithLoad.workload, ...readers],
   });
   return typeof next === 'string' || load === 'none'
     ? next
@@ -119,7 +120,7 @@ function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   return withFieldChanges(reader, {
     firstAccount: undefined,
     accounts: undefined,
-    keys: Math.min(reader.keys, ACCOUNTS),
+    keys: Math.min(reader.keys, ACCOUNT_COUNT),
   });
 }
 

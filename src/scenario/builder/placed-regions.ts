@@ -23,15 +23,20 @@ function loaded(start: string, spec: RegionSpec | undefined, keys: LoadedRegion[
 export function divideRanges(scenario: ScenarioDoc, workload: RangesWorkload, count: number): EditResult {
   const regions = regionsUnder(scenario, workload);
   while (regions.length < count) {
-    const busiest = indexOfLeast(regions.map(({ keys, load }) => (keys.length > 1 ? -load : 0)));
-    const region = must(regions[busiest], 'a Region');
+    const busiestIndex = indexOfLeast(regions.map(({ keys, load }) => (keys.length > 1 ? -load : 0)));
+    const region = must(regions[busiestIndex], 'a Region');
     if (region.keys.length < 2) return 'limit';
-    regions.splice(busiest, 1, ...halves(region));
+    regions.splice(busiestIndex, 1, ...halves(region));
   }
   while (regions.length > count) {
-    const idlest = indexOfLeast(regions.slice(1).map(({ load }, i) => load + (regions[i]?.load ?? 0)));
-    const [left, right] = [must(regions[idlest], 'a Region'), must(regions[idlest + 1], 'its neighbour')];
-    regions.splice(idlest, 2, merged(left, right));
+    const idlestPairIndex = indexOfLeast(
+      regions.slice(1).map(({ load }, i) => load + (regions[i]?.load ?? 0)),
+    );
+    const [left, right] = [
+      must(regions[idlestPairIndex], 'a Region'),
+      must(regions[idlestPairIndex + 1], 'its neighbour'),
+    ];
+    regions.splice(idlestPairIndex, 2, merged(left, right));
   }
   return withClusterChanges(scenario, {
     splitKeys: regions.slice(1).map(({ start }) => start),
@@ -43,28 +48,28 @@ function regionsUnder({ cluster }: ScenarioDoc, { ranges, threads }: RangesWorkl
   const suffixes = Array.from({ length: threads }, (_, thread) => `!${thread}`).sort();
   const weights = new Map<string, number>();
   for (const { from, puts, gets } of ranges) weights.set(from, (weights.get(from) ?? 0) + puts + gets);
-  const starts = ['', ...cluster.splitKeys];
-  const keys = starts.map((): [string, number][] => []);
+  const startKeys = ['', ...cluster.splitKeys];
+  const keys = startKeys.map((): [string, number][] => []);
   let region = 0;
   for (const [from, weight] of [...weights].sort(([a], [b]) => (a < b ? -1 : 1)))
     for (const key of weight === 0 ? [] : suffixes.map((suffix) => from + suffix)) {
-      while (region + 1 < starts.length && key >= (starts[region + 1] ?? '')) region++;
+      while (region + 1 < startKeys.length && key >= (startKeys[region + 1] ?? '')) region++;
       keys[region]?.push([key, weight]);
     }
-  return starts.map((start, i) => loaded(start, cluster.regions?.[i], keys[i] ?? []));
+  return startKeys.map((start, i) => loaded(start, cluster.regions?.[i], keys[i] ?? []));
 }
 
 function halves({ start, spec, keys, load }: LoadedRegion): LoadedRegion[] {
-  let below = 0;
+  let loadBelowCut = 0;
   const imbalances = keys.slice(0, -1).map(([, weight]) => {
-    below += weight;
-    return Math.abs(2 * below - load);
+    loadBelowCut += weight;
+    return Math.abs(2 * loadBelowCut - load);
   });
-  const cut = 1 + indexOfLeast(imbalances);
-  const half = spec && { ...spec, mib: Math.floor(spec.mib / 2), keys: Math.floor(spec.keys / 2) };
+  const cutIndex = 1 + indexOfLeast(imbalances);
+  const halfRegion = spec && { ...spec, mib: Math.floor(spec.mib / 2), keys: Math.floor(spec.keys / 2) };
   return [
-    loaded(start, half, keys.slice(0, cut)),
-    loaded(must(keys[cut], 'a key')[0], half && withoutRealIds(half), keys.slice(cut)),
+    loaded(start, halfRegion, keys.slice(0, cutIndex)),
+    loaded(must(keys[cutIndex], 'a key')[0], halfRegion && withoutRealIds(halfRegion), keys.slice(cutIndex)),
   ];
 }
 
@@ -80,10 +85,14 @@ function merged(left: LoadedRegion, right: LoadedRegion): LoadedRegion {
 /** Returns `count` Regions that are placed like `regions`, and hold as much data in all. */
 export function resampleRegions(regions: readonly RegionSpec[], count: number): readonly RegionSpec[] {
   if (count === regions.length) return regions;
-  const share = (amount: number) => Math.floor((amount * regions.length) / count);
+  const scaleAmount = (amount: number) => Math.floor((amount * regions.length) / count);
   return Array.from({ length: count }, (_, i) => {
-    const model = must(regions[share(i)], 'a Region');
-    return withoutRealIds({ ...model, mib: share(model.mib), keys: share(model.keys) });
+    const templateRegion = must(regions[scaleAmount(i)], 'a Region');
+    return withoutRealIds({
+      ...templateRegion,
+      mib: scaleAmount(templateRegion.mib),
+      keys: scaleAmount(templateRegion.keys),
+    });
   });
 }
 
@@ -103,37 +112,46 @@ export function refitRegions(
   const { stores, regions } = scenario.cluster;
   if (regions === undefined) return scenario;
   const dead = deadStoresOf(scenario);
-  const eligible = stores.flatMap(({ learners, labels, offline }, i) =>
+  const eligibleStores = stores.flatMap(({ learners, labels, offline }, i) =>
     learners === true || labels?.['engine'] === 'tiflash' || offline === true ? [] : i + 1,
   );
-  const gained = stores.map(() => 0);
-  const refit = (region: RegionSpec): RegionSpec => {
-    const kept = (ids: readonly StoreId[] = []) => ids.flatMap((id) => idOf(id) ?? []);
-    const [voters, learners] = [kept(region.voters), kept(region.learners)];
-    const crowding = (id: StoreId) =>
+  const replicasGained = stores.map(() => 0);
+  const refitRegion = (region: RegionSpec): RegionSpec => {
+    const remapStoreIds = (ids: readonly StoreId[] = []) => ids.flatMap((id) => idOf(id) ?? []);
+    const [voters, learners] = [remapStoreIds(region.voters), remapStoreIds(region.learners)];
+    const countVotersInZone = (id: StoreId) =>
       voters.filter((each) => stores[each - 1]?.az === stores[id - 1]?.az).length;
-    const wanted = voterCount ?? region.voters.length;
-    while (voters.length > wanted)
-      voters.splice(indexOfLeast(voters.map((id) => (dead.includes(id) ? -Infinity : -crowding(id)))), 1);
-    while (voters.length < wanted) {
-      const free = eligible.filter((id) => ![...voters, ...learners, ...dead].includes(id));
+    const wantedVoterCount = voterCount ?? region.voters.length;
+    while (voters.length > wantedVoterCount)
+      voters.splice(
+        indexOfLeast(voters.map((id) => (dead.includes(id) ? -Infinity : -countVotersInZone(id)))),
+        1,
+      );
+    while (voters.length < wantedVoterCount) {
+      const freeStores = eligibleStores.filter((id) => ![...voters, ...learners, ...dead].includes(id));
       const id =
-        free[indexOfLeast(free.map((each) => crowding(each) * regions.length + (gained[each - 1] ?? 0)))];
+        freeStores[
+          indexOfLeast(
+            freeStores.map(
+              (each) => countVotersInZone(each) * regions.length + (replicasGained[each - 1] ?? 0),
+            ),
+          )
+        ];
       if (id === undefined) break;
       voters.push(id);
-      gained[id - 1] = (gained[id - 1] ?? 0) + 1;
+      replicasGained[id - 1] = (replicasGained[id - 1] ?? 0) + 1;
     }
-    const pending = kept(region.pending).filter((id) => [...voters, ...learners].includes(id));
+    const pendingStores = remapStoreIds(region.pending).filter((id) => [...voters, ...learners].includes(id));
     return withFieldChanges(region, {
       voters,
       learners: learners.length > 0 ? learners : undefined,
-      pending: pending.length > 0 ? pending : undefined,
-      leader: kept([region.leader]).find((id) => voters.includes(id)) ?? 0,
+      pending: pendingStores.length > 0 ? pendingStores : undefined,
+      leader: remapStoreIds([region.leader]).find((id) => voters.includes(id)) ?? 0,
     });
   };
-  const fitted = regions.map(refit);
+  const refittedRegions = regions.map(refitRegion);
   return withClusterChanges(scenario, {
-    regions: fitted.every(({ voters }) => voters.length > 0) ? fitted : undefined,
+    regions: refittedRegions.every(({ voters }) => voters.length > 0) ? refittedRegions : undefined,
   });
 }
 

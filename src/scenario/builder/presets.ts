@@ -13,7 +13,7 @@ export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
 
-const EMPTY: ScenarioDoc = scenarioFromDefinition({
+const EMPTY_SCENARIO: ScenarioDoc = scenarioFromDefinition({
   id: OWN_ID,
   title: '',
   shows: '',
@@ -44,12 +44,12 @@ const LAYOUT_LOAD: readonly ScenarioEdit[] = [
 
 /** Returns the starting point of a new scenario: three zones and a changefeed, on fast timers. */
 export function newScenario(title: string): ScenarioDoc {
-  return after({ ...EMPTY, title }, THREE_ZONES);
+  return after({ ...EMPTY_SCENARIO, title }, THREE_ZONES);
 }
 
 /** Returns the scenario of a preset: the empty cluster, or a deployment layout with a workload. */
 export function presetScenario(preset: Preset, title: string): ScenarioDoc {
-  if (preset === 'empty') return { ...EMPTY, title };
+  if (preset === 'empty') return { ...EMPTY_SCENARIO, title };
   return after({ ...presetLayout(preset), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 }, LAYOUT_LOAD);
 }
 

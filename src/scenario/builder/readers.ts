@@ -27,12 +27,12 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
 
 /** Removes a read client and the commands that name it. The bank workload stays. */
 export function removeReader(scenario: ScenarioDoc, id: string): EditResult {
-  const left = replaceCommands(
+  const withoutReaderCommands = replaceCommands(
     scenario,
     scenario.commands.map((each) => ('reader' in each && each.reader === id ? null : each)),
   );
   return {
-    ...applyRenaming(left, new Map([[readClientProcess(id), null]])),
+    ...applyRenaming(withoutReaderCommands, new Map([[readClientProcess(id), null]])),
     workload: scenario.workload.filter((spec) => spec.id !== id),
   };
 }
@@ -63,8 +63,8 @@ function withBank(scenario: ScenarioDoc): EditResult {
 function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
   for (let i = 0; ; i++) {
     const id = prefix + String.fromCodePoint(0x61 + (i % 26)).repeat(1 + Math.floor(i / 26));
-    const isNamed = commands.some((each) => 'reader' in each && each.reader === id);
-    if (!isNamed && !workload.some((spec) => spec.id === id)) return id;
+    const isUsedByCommand = commands.some((each) => 'reader' in each && each.reader === id);
+    if (!isUsedByCommand && !workload.some((spec) => spec.id === id)) return id;
   }
 }
 

@@ -32,10 +32,10 @@ export function replaceCommands(
   commands: readonly (ScenarioCommand | null)[],
 ): ScenarioDoc {
   const isOrphan = (id: string, index: number): boolean => {
-    const fault = scenario.commands.findLastIndex(
+    const faultIndex = scenario.commands.findLastIndex(
       (each, i) => i < index && each.do === 'fault' && each.id === id,
     );
-    return commands[fault] === null;
+    return commands[faultIndex] === null;
   };
   return {
     ...scenario,
@@ -58,17 +58,20 @@ function renamedCommand(command: ScenarioCommand, names: ProcessAndZoneRenames):
   const fields = Object.entries(command).map(([field, value]: [string, unknown]): [string, unknown] => {
     const type = params[field]?.type;
     if (type === 'faultParams' && command.do === 'fault') {
-      const given = Object.entries(command.with).map(
+      const renamedParams = Object.entries(command.with).map(
         ([name, each]) => [name, name === 'az' ? zone(each) : rename(each)] as const,
       );
-      return [field, given.some(([, each]) => each === null) ? null : Object.fromEntries(given)];
+      return [
+        field,
+        renamedParams.some(([, each]) => each === null) ? null : Object.fromEntries(renamedParams),
+      ];
     }
     if (command.do === 'removeFailedStores' && field === 'stores') {
-      const left = command.stores
+      const remainingStores = command.stores
         .split(',')
         .map(store)
         .filter((id) => id !== null);
-      return [field, left.length === 0 ? null : left.map(Number).join()];
+      return [field, remainingStores.length === 0 ? null : remainingStores.map(Number).join()];
     }
     if (type === 'store') return [field, store(value)];
     if (type === 'az') return [field, zone(value)];

@@ -28,20 +28,24 @@ export function addZone(
   const id = `az-${number}`;
   const last = zones.findIndex((zone) => zone === upstreamZones(scenario.cluster).at(-1));
   const name = nextName(zones, zones[last]?.name ?? '', number, city);
-  const grown = withClusterChanges(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
-  const placed = withDistances(grown, (a, b) => {
-    const other = a === id ? b : a;
-    return (a === id || b === id) && other !== clientZone
-      ? roundTripUs(scenario, clientZone, other)
+  const withNewZone = withClusterChanges(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
+  const withNewDistances = withDistances(withNewZone, (a, b) => {
+    const otherZone = a === id ? b : a;
+    return (a === id || b === id) && otherZone !== clientZone
+      ? roundTripUs(scenario, clientZone, otherZone)
       : roundTripUs(scenario, a, b);
   });
-  return addServer(city === undefined ? placed : moveZoneToCity(placed, id, city), 'store', id);
+  return addServer(
+    city === undefined ? withNewDistances : moveZoneToCity(withNewDistances, id, city),
+    'store',
+    id,
+  );
 }
 
 /** Adds a city with one zone. */
 export function addCity(scenario: ScenarioDoc): EditResult {
-  const named = withCityNames(scenario);
-  return addZone(named, unusedCityName(named));
+  const withNamedCities = withCityNames(scenario);
+  return addZone(withNamedCities, unusedCityName(withNamedCities));
 }
 
 /** Returns the name of a new zone: "Data centre 4" after "Data centre 3". Names such as "A1" are numbered within their city. */
@@ -57,34 +61,34 @@ function nextName(zones: ClusterSpec['azs'], last: string, number: number, city:
 /** Removes a zone and its servers. Its readers, and servers that the cluster cannot do without, move to the first remaining zone. */
 export function removeZone(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   const { azs: zones, stores, captures, etcd, clientAz: clientZone, recovery } = scenario.cluster;
-  const home = upstreamZones(scenario.cluster).find(({ id }) => id !== zone)?.id;
-  if (home === undefined) return 'last-zone';
-  const moved = (id: ZoneId): ZoneId => (id === zone ? home : id);
+  const fallbackZone = upstreamZones(scenario.cluster).find(({ id }) => id !== zone)?.id;
+  if (fallbackZone === undefined) return 'last-zone';
+  const remapZone = (id: ZoneId): ZoneId => (id === zone ? fallbackZone : id);
   const members = pdZones(scenario.cluster);
-  const isAll = (ids: readonly ZoneId[]) => ids.length > 0 && ids.every((id) => id === zone);
+  const areAllInZone = (ids: readonly ZoneId[]) => ids.length > 0 && ids.every((id) => id === zone);
   const steps: readonly ((from: ScenarioDoc) => EditResult)[] = [
     (from) => removeStores(from, (i) => stores[i]?.az === zone),
     (from) =>
-      isAll(captures.map((capture) => capture.az))
-        ? withClusterChanges(from, { captures: captures.map(() => ({ az: home })) })
+      areAllInZone(captures.map((capture) => capture.az))
+        ? withClusterChanges(from, { captures: captures.map(() => ({ az: fallbackZone })) })
         : removeCaptures(from, (i) => captures[i]?.az === zone),
     (from) =>
-      isAll(members)
+      areAllInZone(members)
         ? withClusterChanges(from, {
-            pd: { ...from.cluster.pd, az: home, otherAzs: members.slice(1).map(moved) },
+            pd: { ...from.cluster.pd, az: fallbackZone, otherAzs: members.slice(1).map(remapZone) },
           })
         : removePdMembers(from, (i) => members[i] === zone),
     (from) =>
       withClusterChanges(applyRenaming(from, new Map([[`az:${zone}`, null]])), {
         azs: zones.filter(({ id }) => id !== zone),
-        etcd: etcd === null ? null : { az: moved(etcd.az) },
-        clientAz: moved(clientZone),
-        recovery: recovery === null ? null : { ...recovery, az: moved(recovery.az) },
+        etcd: etcd === null ? null : { az: remapZone(etcd.az) },
+        clientAz: remapZone(clientZone),
+        recovery: recovery === null ? null : { ...recovery, az: remapZone(recovery.az) },
       }),
     (from) => ({
       ...from,
       workload: from.workload.map((spec) =>
-        spec.kind === 'reads' && (spec.az ?? clientZone) === zone ? { ...spec, az: home } : spec,
+        spec.kind === 'reads' && (spec.az ?? clientZone) === zone ? { ...spec, az: fallbackZone } : spec,
       ),
     }),
     (from) => withDistances(from, (a, b) => roundTripUs(scenario, a, b)),
@@ -156,18 +160,20 @@ function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boole
     stores,
     leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
   });
-  const left = scenario.cluster.stores.flatMap((_, i) => (isRemoved(i) ? [] : i + 1));
-  return refitRegions(next, (id) => (left.includes(id) ? left.indexOf(id) + 1 : null));
+  const remainingStoreIds = scenario.cluster.stores.flatMap((_, i) => (isRemoved(i) ? [] : i + 1));
+  return refitRegions(next, (id) =>
+    remainingStoreIds.includes(id) ? remainingStoreIds.indexOf(id) + 1 : null,
+  );
 }
 
 function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {
   const { captures, changefeeds } = scenario.cluster;
-  const left = captures.filter((_, i) => !isRemoved(i));
-  if (left.length === 0 && changefeeds.length > 0) return 'last-capture';
+  const remainingCaptures = captures.filter((_, i) => !isRemoved(i));
+  if (remainingCaptures.length === 0 && changefeeds.length > 0) return 'last-capture';
   return withClusterChanges(
     applyRenaming(scenario, renamingAfterRemoval(captures.length, isRemoved, captureProcess)),
     {
-      captures: left,
+      captures: remainingCaptures,
     },
   );
 }

@@ -5,7 +5,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { settleTimeUs, isContinueRunCommand } from './continuation.ts';
 import type { CaptionSpec, ScenarioDoc } from './document.ts';
 
-const ADDED = 'caption-';
+const ADDED_CAPTION_PREFIX = 'caption-';
 /**
  * How long the page waits for the event that triggers a caption, as a multiple of `settleTimeUs`. That is 64 s on fast timers, or five
  * minutes of watching at the default speed.
@@ -14,14 +14,14 @@ const AWAITED_AFTERMATHS = 8;
 
 /** True if a user added this caption on the page. */
 export function isAddedCaption({ id }: CaptionSpec): boolean {
-  return id.startsWith(ADDED);
+  return id.startsWith(ADDED_CAPTION_PREFIX);
 }
 
 export function newCaptionId(beats: readonly CaptionSpec[]): string {
   const ids = new Set(beats.map(({ id }) => id));
   let number = beats.length + 1;
-  while (ids.has(`${ADDED}${number}`)) number++;
-  return `${ADDED}${number}`;
+  while (ids.has(`${ADDED_CAPTION_PREFIX}${number}`)) number++;
+  return `${ADDED_CAPTION_PREFIX}${number}`;
 }
 
 /** The pattern of the trace events that a caption waits for. */

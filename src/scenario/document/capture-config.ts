@@ -16,7 +16,7 @@ export function captureConfig(scenario: ScenarioDoc): SystemConfig {
   const { config } = scenario;
   const { ticdc } = config;
   if (ticdc.captureRemoveTtlUs !== 0 || usesRawKeys(scenario)) return config;
-  const factor = timersInUseOf(scenario).timers === 'real' ? 1 : FAST_TIMERS_SPEEDUP;
-  const captureRemoveTtlUs = Math.ceil(Math.max(ticdc.sessionTtlUs / 2, REMOVE_TTL_MIN_US) / factor);
+  const timerSpeedup = timersInUseOf(scenario).timers === 'real' ? 1 : FAST_TIMERS_SPEEDUP;
+  const captureRemoveTtlUs = Math.ceil(Math.max(ticdc.sessionTtlUs / 2, REMOVE_TTL_MIN_US) / timerSpeedup);
   return { ...config, ticdc: { ...ticdc, captureRemoveTtlUs } };
 }

@@ -15,11 +15,15 @@ export interface City {
 export function citiesOf(scenario: ScenarioDoc): City[] {
   const cities = new Map<string, ZoneId[]>();
   const { azs } = scenario.cluster;
-  const cityOf = new Map(azs.flatMap(({ id, city }) => (city === undefined ? [] : [[id, city] as const])));
+  const cityByZone = new Map(
+    azs.flatMap(({ id, city }) => (city === undefined ? [] : [[id, city] as const])),
+  );
   for (const { id } of azs) {
-    const near = [...cityOf].find(([zone]) => roundTripUs(scenario, id, zone) < CROSS_CITY_MIN_US)?.[1];
-    const city = cityOf.get(id) ?? near ?? id;
-    cityOf.set(id, city);
+    const nearbyCity = [...cityByZone].find(
+      ([zone]) => roundTripUs(scenario, id, zone) < CROSS_CITY_MIN_US,
+    )?.[1];
+    const city = cityByZone.get(id) ?? nearbyCity ?? id;
+    cityByZone.set(id, city);
     cities.set(city, [...(cities.get(city) ?? []), id]);
   }
   return [...cities].map(([id, zones]) => ({ id, zones }));

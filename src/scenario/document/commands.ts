@@ -13,10 +13,10 @@ export function sortCommands(commands: readonly ScenarioCommand[]): ScenarioComm
 export function firstDifferingTime(a: readonly ScenarioCommand[], b: readonly ScenarioCommand[]): SimTime {
   const length = Math.max(a.length, b.length);
   for (let i = 0; i < length; i++) {
-    const left = a[i];
-    const right = b[i];
-    if (left !== undefined && right !== undefined && sameCommand(left, right)) continue;
-    return Math.min(left?.at ?? Infinity, right?.at ?? Infinity);
+    const commandA = a[i];
+    const commandB = b[i];
+    if (commandA !== undefined && commandB !== undefined && sameCommand(commandA, commandB)) continue;
+    return Math.min(commandA?.at ?? Infinity, commandB?.at ?? Infinity);
   }
   return Infinity;
 }

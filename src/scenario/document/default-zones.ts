@@ -8,7 +8,7 @@ import type { ClusterSpec } from './document.ts';
  */
 export function placeDefaultsInZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
   const { azs: zones, stores, pd, etcd, clientAz: clientZone } = cluster;
-  const own = (zone: ZoneId): ZoneId => {
+  const toExistingZone = (zone: ZoneId): ZoneId => {
     if (zones.some(({ id }) => id === zone)) return zone;
     return zones[DEFAULT_CLUSTER.azs.findIndex(({ id }) => id === zone) % zones.length]?.id ?? zone;
   };
@@ -16,9 +16,11 @@ export function placeDefaultsInZones(cluster: ClusterSpec, written: unknown): Cl
     typeof written === 'object' && written !== null && !(field in written);
   return {
     ...cluster,
-    stores: isLeftOut('stores') ? stores.map((store) => ({ ...store, az: own(store.az) })) : stores,
-    pd: isLeftOut('pd') ? { ...pd, az: own(pd.az) } : pd,
-    etcd: isLeftOut('etcd') && etcd !== null ? { az: own(etcd.az) } : etcd,
-    clientAz: isLeftOut('clientAz') ? own(clientZone) : clientZone,
+    stores: isLeftOut('stores')
+      ? stores.map((store) => ({ ...store, az: toExistingZone(store.az) }))
+      : stores,
+    pd: isLeftOut('pd') ? { ...pd, az: toExistingZone(pd.az) } : pd,
+    etcd: isLeftOut('etcd') && etcd !== null ? { az: toExistingZone(etcd.az) } : etcd,
+    clientAz: isLeftOut('clientAz') ? toExistingZone(clientZone) : clientZone,
   };
 }

@@ -8,9 +8,9 @@ import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 
 /** Returns the default handshake timers: the fast ones if the keepalive is fast, otherwise those of production. */
 export function defaultHandshakeTimers({ keepaliveTimeoutUs }: NetConfig): Partial<NetConfig> {
-  const isFast = keepaliveTimeoutUs <= FAST_TIMERS_CONFIG.net.keepaliveTimeoutUs;
+  const usesFastTimers = keepaliveTimeoutUs <= FAST_TIMERS_CONFIG.net.keepaliveTimeoutUs;
   const { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs } = (
-    isFast ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG
+    usesFastTimers ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG
   ).net;
   return { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs };
 }
@@ -20,8 +20,8 @@ export function defaultHandshakeTimers({ keepaliveTimeoutUs }: NetConfig): Parti
  * clusters set their own.
  */
 function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {
-  const isFast = storeDisconnectedUs <= FAST_TIMERS_CONFIG.pd.storeDisconnectedUs;
-  return { scheduleIntervalUs: (isFast ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
+  const usesFastTimers = storeDisconnectedUs <= FAST_TIMERS_CONFIG.pd.storeDisconnectedUs;
+  return { scheduleIntervalUs: (usesFastTimers ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
 }
 
 /** Returns the default settings for a document with this configuration, which are those that it may omit. */

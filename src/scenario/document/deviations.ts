@@ -21,15 +21,16 @@ export interface ConfigDeviations {
  * schedulers, are not compared.
  */
 export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
-  const departures = Object.entries(DEFAULT_CONFIG).flatMap(([room, standard]: [string, object]) => {
-    const own: object = config[room as keyof SystemConfig];
+  const deviations = Object.entries(DEFAULT_CONFIG).flatMap(([room, standard]: [string, object]) => {
+    const groupConfig: object = config[room as keyof SystemConfig];
     return Object.entries(standard).flatMap(([name, real]: [string, unknown]): SettingDeviation[] => {
-      const here: unknown = name in own ? own[name as keyof typeof own] : real;
-      if (!isScalar(real) || !isScalar(here) || real === here) return [];
-      return [{ path: `config.${room}.${name}`, real, here }];
+      const scenarioValue: unknown =
+        name in groupConfig ? groupConfig[name as keyof typeof groupConfig] : real;
+      if (!isScalar(real) || !isScalar(scenarioValue) || real === scenarioValue) return [];
+      return [{ path: `config.${room}.${name}`, real, here: scenarioValue }];
     });
   });
-  const factors = departures
+  const factors = deviations
     .filter(isDurationSetting)
     .flatMap(({ real, here }) =>
       typeof real === 'number' && typeof here === 'number' && here > 0 && real > here ? [real / here] : [],
@@ -38,8 +39,8 @@ export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
   return {
     factor: factors[Math.floor(factors.length / 2)] ?? 1,
     departures: [
-      ...departures.filter(isDurationSetting),
-      ...departures.filter((departure) => !isDurationSetting(departure)),
+      ...deviations.filter(isDurationSetting),
+      ...deviations.filter((departure) => !isDurationSetting(departure)),
     ],
   };
 }

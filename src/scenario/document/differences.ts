@@ -35,10 +35,10 @@ export function documentDifferences(
 
 function commandDifferences({ commands }: ScenarioDoc, after: ScenarioDoc): DocumentDifference[] {
   const isGone = absentCommandPredicate(after.commands);
-  const added = after.commands.filter(absentCommandPredicate(commands));
+  const addedCommands = after.commands.filter(absentCommandPredicate(commands));
   return commands.flatMap((command, index) => {
     if (!isGone(command) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
-    const hasSuccessor = added.some((each) => each.at === command.at && each.do === command.do);
+    const hasSuccessor = addedCommands.some((each) => each.at === command.at && each.do === command.do);
     return { path: `commands.${index}`, how: hasSuccessor ? 'changed' : 'removed' };
   });
 }

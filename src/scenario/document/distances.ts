@@ -8,8 +8,10 @@ export const CROSS_CITY_MIN_US = 5_000;
 
 export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: ZoneId): number {
   if (a === b) return 2 * config.net.intraAzUs;
-  const own = cluster.distances?.find(({ between }) => between.includes(a) && between.includes(b));
-  return own?.roundTripUs ?? 2 * config.net.crossAzUs;
+  const explicitDistance = cluster.distances?.find(
+    ({ between }) => between.includes(a) && between.includes(b),
+  );
+  return explicitDistance?.roundTripUs ?? 2 * config.net.crossAzUs;
 }
 
 /** Returns the longest round trip in `cluster.distances`; 0 without any. */

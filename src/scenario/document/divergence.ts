@@ -9,8 +9,8 @@ import { faultDelayUs } from './observation.ts';
 
 /** The first moment at which the runs of two scenarios can differ; Infinity if they never do. */
 export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
-  const rest = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
-  return isDeepEqual(rest(a), rest(b))
+  const withoutScript = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
+  return isDeepEqual(withoutScript(a), withoutScript(b))
     ? firstDifferingTime(sortCommands(a.commands), sortCommands(b.commands))
     : 0;
 }
@@ -26,6 +26,6 @@ export function endsTooSoonAfterDivergence(
 ): boolean {
   const from = firstDivergenceOf(a, b);
   const first = [...a.commands, ...b.commands].filter(({ at }) => at === from);
-  const neededUs = Math.max(MIN_OBSERVATION_US, faultDelayUs(b, first));
-  return !atRest && from !== Infinity && atMs * US_PER_MS - from < neededUs;
+  const observationUs = Math.max(MIN_OBSERVATION_US, faultDelayUs(b, first));
+  return !atRest && from !== Infinity && atMs * US_PER_MS - from < observationUs;
 }

@@ -14,7 +14,7 @@ export function filterWarnings(
     ),
   ];
   const choosesNone = (rules: readonly string[]) => !names.some((name) => filterAccepts(rules, name));
-  const remarks = (whose: string, rules: readonly string[] | undefined): readonly string[] => {
+  const remarksOn = (whose: string, rules: readonly string[] | undefined): readonly string[] => {
     if (rules === undefined) return [];
     if (choosesNone(rules))
       return [`${whose}: ${rules.join(',')} chooses no table; a table that no rule accepts is left out`];
@@ -23,14 +23,14 @@ export function filterWarnings(
       .map((rule) => `${whose}: the rule ${rule} matches no table`);
   };
   return [
-    ...cluster.changefeeds.flatMap(({ id, filter }) => remarks(`the filter of ${id}`, filter)),
+    ...cluster.changefeeds.flatMap(({ id, filter }) => remarksOn(`the filter of ${id}`, filter)),
     ...commands
       .slice(0, executed)
       .flatMap((each) =>
-        'filter' in each ? remarks(`the filter of ${each.changefeed}`, splitRules(each.filter)) : [],
+        'filter' in each ? remarksOn(`the filter of ${each.changefeed}`, splitRules(each.filter)) : [],
       ),
     ...workload.flatMap((spec) =>
-      spec.kind === 'journal' ? remarks(`the tables of workload ${spec.id}`, spec.tables) : [],
+      spec.kind === 'journal' ? remarksOn(`the tables of workload ${spec.id}`, spec.tables) : [],
     ),
   ];
 }

@@ -17,10 +17,10 @@ export function isImportedState({ stores }: ClusterSpec, command: ScenarioComman
 
 /** Returns the stores that were dead when a cluster was imported, whether or not PD counted them as down yet. */
 export function deadStoresOf({ cluster, commands }: ScenarioDoc): StoreId[] {
-  const killed = commands.flatMap((command) =>
+  const killedProcesses = commands.flatMap((command) =>
     command.do === 'kill' && isImportedState(cluster, command) ? command.process : [],
   );
   return cluster.stores.flatMap(({ down }, i) =>
-    down === true || killed.includes(`store-${i + 1}`) ? i + 1 : [],
+    down === true || killedProcesses.includes(`store-${i + 1}`) ? i + 1 : [],
   );
 }

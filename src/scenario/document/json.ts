@@ -15,7 +15,7 @@ export function parseJson(text: string): Result<unknown> {
   }
 }
 
-const EXPECTED: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+const EXPECTED_BY_ERROR: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
   InvalidSymbol: 'a value, or a name in straight double quotes',
   PropertyNameExpected: 'a name in straight double quotes',
   ColonExpected: 'a colon',
@@ -33,9 +33,9 @@ const EXPECTED: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> 
 /** Describes the first syntax error in a text that `JSON.parse` rejected. */
 function firstMistake(json: string): string {
   const onError = (code: ParseErrorCode, offset: number, length: number, line: number, column: number) => {
-    const expected = EXPECTED[printParseErrorCode(code)] ?? 'a value';
-    const got = length === 0 ? 'the end of the text' : shown(json.slice(offset, offset + length));
-    throw new SyntaxError(`expected ${expected}, got ${got} at line ${line + 1}, column ${column + 1}`);
+    const expected = EXPECTED_BY_ERROR[printParseErrorCode(code)] ?? 'a value';
+    const foundText = length === 0 ? 'the end of the text' : shown(json.slice(offset, offset + length));
+    throw new SyntaxError(`expected ${expected}, got ${foundText} at line ${line + 1}, column ${column + 1}`);
   };
   try {
     visit(json, { onError }, { disallowComments: true });

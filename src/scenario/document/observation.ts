@@ -53,9 +53,11 @@ function nodeTimeoutUs(
   { cluster: { streaming = [] } }: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): number {
-  const stopped = commands.flatMap((command) =>
+  const stoppedProcesses = commands.flatMap((command) =>
     command.do === 'kill' || command.do === 'pause' ? command.process : [],
   );
-  const hit = streaming.filter((spec) => computeProcessesOf(spec).some((node) => stopped.includes(node)));
-  return Math.max(0, ...hit.map((spec) => spec.nodeTimeoutUs));
+  const affectedStreams = streaming.filter((spec) =>
+    computeProcessesOf(spec).some((node) => stoppedProcesses.includes(node)),
+  );
+  return Math.max(0, ...affectedStreams.map((spec) => spec.nodeTimeoutUs));
 }

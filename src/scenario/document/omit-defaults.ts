@@ -68,19 +68,19 @@ export function cloneAsJson(value: object): JsonObject {
 
 /** `value` without the fields that equal `defaults`; objects are compared field by field, lists as a whole. */
 function without(value: JsonObject, defaults: JsonObject): JsonObject {
-  const kept: [string, Json][] = [];
+  const keptEntries: [string, Json][] = [];
   for (const [name, field] of Object.entries(value)) {
-    const standard = defaults[name];
-    if (standard === undefined) {
-      kept.push([name, field]);
-    } else if (isObject(field) && isObject(standard)) {
-      const differing = without(field, standard);
-      if (Object.keys(differing).length > 0) kept.push([name, differing]);
-    } else if (!isDeepEqual(field, standard)) {
-      kept.push([name, field]);
+    const defaultValue = defaults[name];
+    if (defaultValue === undefined) {
+      keptEntries.push([name, field]);
+    } else if (isObject(field) && isObject(defaultValue)) {
+      const differingFields = without(field, defaultValue);
+      if (Object.keys(differingFields).length > 0) keptEntries.push([name, differingFields]);
+    } else if (!isDeepEqual(field, defaultValue)) {
+      keptEntries.push([name, field]);
     }
   }
-  return Object.fromEntries(kept);
+  return Object.fromEntries(keptEntries);
 }
 
 function isList(value: Json): value is readonly Json[] {

@@ -27,16 +27,16 @@ export function parseScenario(json: unknown): ParsedScenario {
     return fail(`scenario: expected an object such as {"v": 2, "id": "my-run"}, got ${formatArgument(json)}`);
   }
   const { value, dropped } = dropSecrets(Object.fromEntries(Object.entries(json)));
-  const upgraded = upgrade(value);
-  if (!upgraded.ok) return upgraded;
-  const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
+  const upgradedDocument = upgrade(value);
+  if (!upgradedDocument.ok) return upgradedDocument;
+  const parsed = v.safeParse(SCENARIO_SCHEMA, upgradedDocument.value, { abortEarly: true });
   if (!parsed.success) {
     const [issue] = parsed.issues;
     return fail(formatIssue(issue, 'scenario', fieldNamesAt(issue.path ?? [])));
   }
   const { $schema: _, ...fields } = parsed.output;
-  const cluster = placeDefaultsInZones(parsed.output.cluster, upgraded.value['cluster']);
-  const config = withDependentDefaults(parsed.output.config, upgraded.value['config']);
+  const cluster = placeDefaultsInZones(parsed.output.cluster, upgradedDocument.value['cluster']);
+  const config = withDependentDefaults(parsed.output.config, upgradedDocument.value['config']);
   const scenario: ScenarioDoc = {
     ...fields,
     cluster,

@@ -19,12 +19,12 @@ export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
 export function initialPlacementRules(cluster: ClusterSpec): RulesByKeyRange | null {
   const { placement, leaderAz: leaderZone, replicas, stores } = cluster;
   if (placement?.rules !== undefined) {
-    const encoded = (key = ''): string => (key === '' ? '' : encodeRawKey(key));
+    const encodeBound = (key = ''): string => (key === '' ? '' : encodeRawKey(key));
     return buildRuleList(
       placement.rules.map((rule) => ({
         ...rule,
-        startKey: encoded(rule.startKey),
-        endKey: encoded(rule.endKey),
+        startKey: encodeBound(rule.startKey),
+        endKey: encodeBound(rule.endKey),
       })),
       placement.groups,
     );
@@ -35,9 +35,12 @@ export function initialPlacementRules(cluster: ClusterSpec): RulesByKeyRange | n
     stores.every(({ labels }) => labels === undefined)
   )
     return null;
-  const usual = defaultRule(replicas, isolationOf(cluster));
-  const voting = stores.filter(({ learners }) => learners !== true).map(withZoneLabel);
+  const baseRule = defaultRule(replicas, isolationOf(cluster));
+  const voterStores = stores.filter(({ learners }) => learners !== true).map(withZoneLabel);
   return [
-    { startKey: '', rules: leaderZone === undefined ? [usual] : leaderZoneRules(leaderZone, usual, voting) },
+    {
+      startKey: '',
+      rules: leaderZone === undefined ? [baseRule] : leaderZoneRules(leaderZone, baseRule, voterStores),
+    },
   ];
 }

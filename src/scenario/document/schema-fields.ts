@@ -21,9 +21,9 @@ export function fieldsIn(
   value: Readonly<Record<string, unknown>>,
 ): ReadonlyMap<string, Shape> {
   const shape = unwrap(wrapped);
-  const tag = shape?.type === 'variant' ? String(shape.key) : null;
+  const variantKey = shape?.type === 'variant' ? String(shape.key) : null;
   const options = shape?.options?.filter(
-    ({ entries }) => tag === null || entries?.[tag]?.literal === value[tag],
+    ({ entries }) => variantKey === null || entries?.[variantKey]?.literal === value[variantKey],
   );
   const fields = (options ?? [shape]).flatMap((each) => Object.entries(each?.entries ?? {}));
   return new Map(fields.filter(([name]) => name !== '$schema'));

@@ -70,9 +70,10 @@ export function durationSchema(min = 0, max: number = LIMITS.untilUs) {
   return scalarSchema(
     `µs from ${min} to ${max} or a duration such as "300ms"`,
     (input) => {
-      const us = typeof input === 'string' && /[a-zµ]\s*$/.test(input) ? parseDuration(input) : input;
-      if (typeof us !== 'number' || !Number.isSafeInteger(us) || Object.is(us, -0)) return undefined;
-      return us >= min && us <= max ? us : undefined;
+      const durationUs = typeof input === 'string' && /[a-zµ]\s*$/.test(input) ? parseDuration(input) : input;
+      if (typeof durationUs !== 'number' || !Number.isSafeInteger(durationUs) || Object.is(durationUs, -0))
+        return undefined;
+      return durationUs >= min && durationUs <= max ? durationUs : undefined;
     },
     {
       anyOf: [
@@ -195,9 +196,9 @@ export function withFilterRuleCheck(
   return v.pipe(
     schema,
     v.rawCheck(({ dataset, addIssue }) => {
-      const wrong = dataset.typed ? rulesOf(dataset.value).find(filterRuleError) : undefined;
-      if (wrong !== undefined)
-        addIssue({ message: `expected ${filterRuleError(wrong)}, got ${formatArgument(wrong)}` });
+      const invalidRule = dataset.typed ? rulesOf(dataset.value).find(filterRuleError) : undefined;
+      if (invalidRule !== undefined)
+        addIssue({ message: `expected ${filterRuleError(invalidRule)}, got ${formatArgument(invalidRule)}` });
     }),
   );
 }
@@ -209,22 +210,22 @@ export function formatIssue(
   fieldNames: readonly string[] = [],
 ): string {
   const path = issue.path ?? [];
-  const where = pathText(path.map((step) => step.key)) || root;
+  const fieldPath = pathText(path.map((step) => step.key)) || root;
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const unknown = path.at(-1)?.key;
-    const dotted = fieldNames.find((field) => field.startsWith(`${String(unknown)}.`));
-    if (path.at(-2)?.key === 'limits' && dotted !== undefined)
-      return `${where}: there is no such field (a limit is named in full, such as "${dotted}")`;
-    return `${where}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, fieldNames) : ''}`;
+    const nestedFieldName = fieldNames.find((field) => field.startsWith(`${String(unknown)}.`));
+    if (path.at(-2)?.key === 'limits' && nestedFieldName !== undefined)
+      return `${fieldPath}: there is no such field (a limit is named in full, such as "${nestedFieldName}")`;
+    return `${fieldPath}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, fieldNames) : ''}`;
   }
   if (issue.type === 'union')
-    return `${where}: expected {"at": …} or {"kind": …, "nth": …} with valid values, got ${formatArgument(issue.input)}`;
-  if (issue.input === undefined && issue.kind === 'schema') return `${where}: required, but missing`;
+    return `${fieldPath}: expected {"at": …} or {"kind": …, "nth": …} with valid values, got ${formatArgument(issue.input)}`;
+  if (issue.input === undefined && issue.kind === 'schema') return `${fieldPath}: required, but missing`;
   if (issue.type === 'variant')
-    return `${where}: expected one of ${alternatives(issue.expected)}, got ${formatArgument(issue.input)}`;
+    return `${fieldPath}: expected one of ${alternatives(issue.expected)}, got ${formatArgument(issue.input)}`;
   if (issue.kind === 'schema')
-    return `${where}: expected ${SHAPES[issue.expected ?? ''] ?? issue.expected}, got ${formatArgument(issue.input)}`;
-  return `${where}: ${issue.message}`;
+    return `${fieldPath}: expected ${TYPE_DESCRIPTIONS[issue.expected ?? ''] ?? issue.expected}, got ${formatArgument(issue.input)}`;
+  return `${fieldPath}: ${issue.message}`;
 }
 
 /** Turns valibot's `("counter" | "mixed")` into `counter, mixed`. */
@@ -232,7 +233,7 @@ function alternatives(expected: string | null): string {
   return (expected ?? '').replace(/["()]/g, '').replaceAll(' | ', ', ');
 }
 
-const SHAPES: Readonly<Record<string, string>> = { Array: 'a list', Object: 'an object' };
+const TYPE_DESCRIPTIONS: Readonly<Record<string, string>> = { Array: 'a list', Object: 'an object' };
 
 export const percentSchema = integerSchema(0, 100);
 

@@ -22,16 +22,16 @@ const label = patternSchema(
 
 export const labelsSchema = v.record(v.string(), label);
 
-const isolation = {
+const isolationFields = {
   locationLabels: v.exactOptional(listSchema(label, LIMITS.locationLabels)),
   isolationLevel: v.exactOptional(label),
 };
-const order = {
+const orderingFields = {
   index: v.exactOptional(integerSchema(-1_000_000, 1_000_000)),
   override: v.exactOptional(booleanSchema),
 };
 
-const constraint = strictObjectSchema({
+const constraintSchema = strictObjectSchema({
   key: label,
   op: enumSchema(CONSTRAINT_OPS),
   values: v.exactOptional(listSchema(textSchema(LIMITS.nameChars), LIMITS.stores)),
@@ -40,19 +40,19 @@ const constraint = strictObjectSchema({
 const rule = strictObjectSchema({
   group: v.exactOptional(nameSchema),
   id: nameSchema,
-  ...order,
+  ...orderingFields,
   startKey: v.exactOptional(keyBoundarySchema),
   endKey: v.exactOptional(keyBoundarySchema),
   role: enumSchema(RULE_ROLES),
   count: integerSchema(1, LIMITS.replicas),
-  constraints: v.exactOptional(listSchema(constraint, LIMITS.labels)),
-  ...isolation,
+  constraints: v.exactOptional(listSchema(constraintSchema, LIMITS.labels)),
+  ...isolationFields,
 });
 
 export const placementSchema = strictObjectSchema({
-  ...isolation,
+  ...isolationFields,
   rules: v.exactOptional(listSchema(rule, LIMITS.placementRules, 1)),
   groups: v.exactOptional(
-    listSchema(strictObjectSchema({ id: nameSchema, ...order }), LIMITS.placementRules),
+    listSchema(strictObjectSchema({ id: nameSchema, ...orderingFields }), LIMITS.placementRules),
   ),
 });

@@ -28,7 +28,7 @@ const view = strictObjectSchema({
   rowUs: withDefault(durationSchema(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
 });
 
-const cluster = strictObjectSchema({
+const streamClusterSchema = strictObjectSchema({
   id: nameSchema,
   changefeed: nameSchema,
   scope: withDefault(enumSchema(COMMIT_SCOPES), DEFAULTS.scope),
@@ -54,4 +54,4 @@ const cluster = strictObjectSchema({
 });
 
 /** The schema of a document's `cluster.streaming`. */
-export const streamingSchema = listSchema(cluster, MAX.clusters, 1);
+export const streamingSchema = listSchema(streamClusterSchema, MAX.clusters, 1);

@@ -40,7 +40,7 @@ import { DOCUMENT_VERSION } from './upgrades.ts';
 /** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
 /** The schema of an interval of at least 1 ms. A shorter one would flood the event queue and starve everything else. */
-const rhythm = durationSchema(US_PER_MS);
+const intervalSchema = durationSchema(US_PER_MS);
 const count = integerSchema(1, 1_000_000);
 
 const config = strictObjectSchema(
@@ -75,9 +75,9 @@ function mapValues<A, B>(record: Readonly<Record<string, A>>, change: (value: A)
   return Object.fromEntries(Object.entries(record).map(([field, value]) => [field, change(value)]));
 }
 
-const az = strictObjectSchema({ az: nameSchema });
-const amount = integerSchema(0, Number.MAX_SAFE_INTEGER);
-const disk = strictObjectSchema({
+const zoneRefSchema = strictObjectSchema({ az: nameSchema });
+const amountSchema = integerSchema(0, Number.MAX_SAFE_INTEGER);
+const diskSchema = strictObjectSchema({
   capacityMib: integerSchema(1, LIMITS.diskMib),
   otherMib: v.exactOptional(integerSchema(0, LIMITS.diskMib)),
   ratio: v.exactOptional(decimalSchema(0, 1_000_000)),
@@ -87,13 +87,13 @@ const store = strictObjectSchema({
   az: nameSchema,
   labels: v.exactOptional(labelsSchema),
   learners: v.exactOptional(booleanSchema),
-  disk: v.exactOptional(disk),
+  disk: v.exactOptional(diskSchema),
   regionWeight: v.exactOptional(decimalSchema(0, 1_000_000)),
   limits: v.exactOptional(strictObjectSchema({ addPeer: perMinute, removePeer: perMinute })),
   down: v.exactOptional(booleanSchema),
   offline: v.exactOptional(booleanSchema),
   rawResolvedTs: v.exactOptional(enumSchema(RAW_RESOLVED_TS)),
-  realId: v.exactOptional(amount),
+  realId: v.exactOptional(amountSchema),
 });
 const storeIds = (min: number) => listSchema(integerSchema(1, LIMITS.stores), LIMITS.replicas, min);
 const region = strictObjectSchema({
@@ -102,12 +102,12 @@ const region = strictObjectSchema({
   pending: v.exactOptional(storeIds(0)),
   leader: withDefault(integerSchema(0, LIMITS.stores), 0),
   mib: withDefault(integerSchema(0, LIMITS.regionMib), 0),
-  keys: withDefault(amount, 0),
-  realId: v.exactOptional(amount),
+  keys: withDefault(amountSchema, 0),
+  realId: v.exactOptional(amountSchema),
   standsFor: v.exactOptional(numericIdSchema),
 });
 
-const redo = strictObjectSchema({
+const redoSchema = strictObjectSchema({
   flushUs: withDefault(durationSchema(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
   metaFlushUs: withDefault(durationSchema(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
   fileBytesMax: withDefault(integerSchema(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
@@ -128,10 +128,10 @@ const changefeed = strictObjectSchema({
   syncpointRetentionUs: v.exactOptional(durationSchema(US_PER_S)),
   bdrMode: v.exactOptional(booleanSchema),
   syncpointAlign: v.exactOptional(enumSchema(SYNCPOINT_ALIGNMENTS)),
-  redo: v.exactOptional(redo),
+  redo: v.exactOptional(redoSchema),
 });
 
-const distance = strictObjectSchema({
+const distanceSchema = strictObjectSchema({
   between: listSchema(nameSchema, 2, 2),
   roundTripUs: durationSchema(2, LIMITS.roundTripUs),
 });
@@ -142,13 +142,13 @@ const zone = strictObjectSchema({
   city: v.exactOptional(nameSchema),
 });
 
-const pd = strictObjectSchema({
+const pdSchema = strictObjectSchema({
   az: withDefault(nameSchema, DEFAULT_CLUSTER.pd.az),
   otherAzs: v.optional(listSchema(nameSchema, LIMITS.pdMembers - 1), () => []),
   priorities: v.exactOptional(listSchema(integerSchema(0, 1_000), LIMITS.pdMembers)),
 });
 
-const recovery = strictObjectSchema({
+const recoverySchema = strictObjectSchema({
   stores: withDefault(integerSchema(1, LIMITS.stores), 1),
   replicas: withDefault(integerSchema(1, LIMITS.replicas), 1),
   az: nameSchema,
@@ -161,21 +161,21 @@ const table = strictObjectSchema({
   rows: v.exactOptional(integerSchema(0, 1_000_000_000)),
 });
 
-const cluster = strictObjectSchema({
+const clusterSchema = strictObjectSchema({
   azs: v.optional(listSchema(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
-  distances: v.exactOptional(listSchema(distance, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
+  distances: v.exactOptional(listSchema(distanceSchema, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
   stores: v.optional(listSchema(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
   splitKeys: v.optional(listSchema(userKeySchema, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
   regions: v.exactOptional(listSchema(region, LIMITS.regions, 1)),
   replicas: withDefault(integerSchema(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
   leaderAz: v.exactOptional(nameSchema),
   placement: v.exactOptional(placementSchema),
-  pd: v.optional(pd, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
-  etcd: v.optional(v.nullable(az), () => DEFAULT_CLUSTER.etcd),
-  captures: v.optional(listSchema(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
+  pd: v.optional(pdSchema, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
+  etcd: v.optional(v.nullable(zoneRefSchema), () => DEFAULT_CLUSTER.etcd),
+  captures: v.optional(listSchema(zoneRefSchema, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
   clientAz: withDefault(nameSchema, DEFAULT_CLUSTER.clientAz),
   clients: withDefault(integerSchema(1, 8), DEFAULT_CLUSTER.clients),
-  recovery: v.optional(v.nullable(recovery), DEFAULT_CLUSTER.recovery),
+  recovery: v.optional(v.nullable(recoverySchema), DEFAULT_CLUSTER.recovery),
   changefeeds: v.optional(listSchema(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
   tables: v.exactOptional(listSchema(table, LIMITS.tables)),
@@ -189,10 +189,10 @@ const command = v.variant(
   ),
 ) as v.GenericSchema<unknown, ScenarioCommand>;
 
-const churn = strictObjectSchema({
+const churnSchema = strictObjectSchema({
   do: enumSchema(['split', 'merge', 'transfer']),
   startAtUs: withDefault(durationSchema(), DEFAULT_CHURN.startAtUs),
-  everyUs: withDefault(rhythm, DEFAULT_CHURN.everyUs),
+  everyUs: withDefault(intervalSchema, DEFAULT_CHURN.everyUs),
   count: withDefault(integerSchema(1, LIMITS.churnCount), DEFAULT_CHURN.count),
 });
 
@@ -202,7 +202,7 @@ const traceKind = scalarSchema(
   { enum: TRACE_KINDS },
 );
 
-const reference = scalarSchema(
+const referenceSchema = scalarSchema(
   'a reference such as store:2 or region:3',
   (input) => (typeof input === 'string' && SELECTION_PATTERN.test(input) ? input : undefined),
   { type: 'string', pattern: SELECTION_PATTERN.source },
@@ -210,7 +210,7 @@ const reference = scalarSchema(
 
 const beatRole = enumSchema(['leader']);
 
-const beat = strictObjectSchema({
+const captionSchema = strictObjectSchema({
   id: nameSchema,
   caption: textSchema(),
   on: v.union([
@@ -223,12 +223,12 @@ const beat = strictObjectSchema({
       role: v.exactOptional(beatRole),
     }),
   ]),
-  points: v.exactOptional(reference),
+  points: v.exactOptional(referenceSchema),
   button: v.exactOptional(textSchema(LIMITS.nameChars)),
   tryNext: v.exactOptional(textSchema()),
 });
 
-const rate = scalarSchema(
+const rateSchema = scalarSchema(
   `simulated seconds per second, above 0 and at most ${LIMITS.rate}`,
   (input) => (typeof input === 'number' && input > 0 && input <= LIMITS.rate ? input : undefined),
   { type: 'number', exclusiveMinimum: 0, maximum: LIMITS.rate },
@@ -240,7 +240,7 @@ const ruleIds = listSchema(
   200,
 );
 
-const limits = strictObjectSchema(
+const limitsSchema = strictObjectSchema(
   Object.fromEntries(
     LIMIT_IDS.map((id) => [
       id,
@@ -263,7 +263,7 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
   title: withDefault(textSchema(LIMITS.nameChars), DEFAULT_RUN.title),
   shows: withDefault(textSchema(), DEFAULT_RUN.shows),
   seed: withDefault(integerSchema(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
-  cluster: v.optional(cluster, {}),
+  cluster: v.optional(clusterSchema, {}),
   config: v.optional(config, {}),
   rules: v.optional(
     strictObjectSchema({
@@ -272,17 +272,22 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
     }),
     {},
   ),
-  limits: v.exactOptional(limits),
+  limits: v.exactOptional(limitsSchema),
   workload: v.optional(listSchema(workloadSchema, LIMITS.workloads), () => []),
   commands: v.optional(listSchema(command, LIMITS.commands), () => []),
-  churn: v.optional(listSchema(churn, LIMITS.churn), () => []),
-  beats: v.optional(listSchema(beat, LIMITS.beats), () => []),
+  churn: v.optional(listSchema(churnSchema, LIMITS.churn), () => []),
+  beats: v.optional(listSchema(captionSchema, LIMITS.beats), () => []),
   rehearsal: v.exactOptional(
-    strictObjectSchema({ speedup: count, replicas: amount, dropped: amount, leastS: amount }),
+    strictObjectSchema({
+      speedup: count,
+      replicas: amountSchema,
+      dropped: amountSchema,
+      leastS: amountSchema,
+    }),
   ),
   waitsUs: v.exactOptional(durationSchema(1)),
   untilUs: withDefault(durationSchema(1), DEFAULT_RUN.untilUs),
   stopWhenDrained: withDefault(booleanSchema, DEFAULT_RUN.stopWhenDrained),
   stopOnViolation: withDefault(booleanSchema, DEFAULT_RUN.stopOnViolation),
-  rate: withDefault(rate, DEFAULT_RUN.rate),
+  rate: withDefault(rateSchema, DEFAULT_RUN.rate),
 }) satisfies v.GenericSchema<unknown, ScenarioDoc>;

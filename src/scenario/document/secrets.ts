@@ -8,12 +8,12 @@ const DEPTH_MAX = 8;
 
 /** A copy of a document or an action without the secrets in its URIs, and the paths of the fields that had one. */
 export function dropSecrets<T>(json: T): { readonly value: T; readonly dropped: readonly string[] } {
-  const dropped: string[] = [];
+  const droppedPaths: string[] = [];
   const visit = (value: unknown, path: readonly (string | number)[]): unknown => {
     if (typeof value === 'string') {
-      const clean = URI_FIELDS.has(path.at(-1)) ? withoutSecrets(value) : withoutSecretsInText(value);
-      if (clean !== value) dropped.push(pathText(path));
-      return clean;
+      const sanitizedText = URI_FIELDS.has(path.at(-1)) ? withoutSecrets(value) : withoutSecretsInText(value);
+      if (sanitizedText !== value) droppedPaths.push(pathText(path));
+      return sanitizedText;
     }
     if (typeof value !== 'object' || value === null || path.length > DEPTH_MAX) return value;
     if (Array.isArray(value)) return value.map((item, i) => visit(item, [...path, i]));
@@ -21,5 +21,5 @@ export function dropSecrets<T>(json: T): { readonly value: T; readonly dropped: 
       Object.entries(value).map(([name, field]) => [name, visit(field, [...path, name])]),
     );
   };
-  return { value: visit(json, []) as T, dropped };
+  return { value: visit(json, []) as T, dropped: droppedPaths };
 }

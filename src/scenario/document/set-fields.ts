@@ -34,11 +34,11 @@ export function setScenarioFields(
 
 /** Sets one field of `root`. Returns null on success, otherwise one line that says why it failed. */
 function assign(root: MutableObject, assignment: string): string | null {
-  const equals = assignment.indexOf('=');
-  const pathSource = assignment.slice(0, Math.max(equals, 0)).trim();
+  const equalsIndex = assignment.indexOf('=');
+  const pathSource = assignment.slice(0, Math.max(equalsIndex, 0)).trim();
   if (pathSource === '')
     return `expected path=value such as workload.threads=400, got ${JSON.stringify(assignment)}`;
-  return assignAt(root, stepsOf(pathSource), assignment.slice(equals + 1));
+  return assignAt(root, stepsOf(pathSource), assignment.slice(equalsIndex + 1));
 }
 
 function assignAt(root: MutableObject, steps: readonly string[], text: string): string | null {
@@ -85,9 +85,9 @@ function assignAt(root: MutableObject, steps: readonly string[], text: string): 
 /** The parameters of a sink's URI are set like fields: `cluster.changefeeds.0.sink.worker-count=4`. */
 function assignInSink(owner: MutableObject, where: string, name: string, text: string): string | null {
   const uri = typeof owner['sink'] === 'string' ? owner['sink'] : DEFAULT_SINK;
-  const changed = withSinkParameter(uri, name, String(sizeIn(name, text) ?? text.trim()));
-  if (!changed.ok) return `${where}: ${changed.error}`;
-  owner['sink'] = changed.value;
+  const changedUri = withSinkParameter(uri, name, String(sizeIn(name, text) ?? text.trim()));
+  if (!changedUri.ok) return `${where}: ${changedUri.error}`;
+  owner['sink'] = changedUri.value;
   return null;
 }
 
@@ -137,15 +137,15 @@ function unknownPath(
   path: readonly (string | number)[],
   step: string,
 ): string {
-  const where = pathText([...path, step]);
-  const near = didYouMean(step, siblings);
-  if (near !== '') return `${where}: there is no such field${near}`;
-  const elsewhere = leafPaths(root, [])
+  const fieldPath = pathText([...path, step]);
+  const spellingHint = didYouMean(step, siblings);
+  if (spellingHint !== '') return `${fieldPath}: there is no such field${spellingHint}`;
+  const pathsElsewhere = leafPaths(root, [])
     .filter((leaf) => leaf.at(-1) === step)
     .map(pathText);
-  if (elsewhere.length > 0)
-    return `${where}: there is no such field (did you mean ${elsewhere.slice(0, 3).join(' or ')}?)`;
-  return `${where}: there is no such field; ${path.length === 0 ? 'a scenario' : pathText(path)} has ${siblings.join(', ')}`;
+  if (pathsElsewhere.length > 0)
+    return `${fieldPath}: there is no such field (did you mean ${pathsElsewhere.slice(0, 3).join(' or ')}?)`;
+  return `${fieldPath}: there is no such field; ${path.length === 0 ? 'a scenario' : pathText(path)} has ${siblings.join(', ')}`;
 }
 
 function leafPaths(value: Json, path: readonly (string | number)[]): (string | number)[][] {

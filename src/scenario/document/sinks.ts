@@ -22,12 +22,12 @@ const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
 /** Returns why the sink that an action names at time `at` cannot work; null if it can, and for an action without a sink. */
 export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDoc): string | null {
   if (action.do !== 'createChangefeed' && action.do !== 'updateChangefeed') return null;
-  const earlier = changefeedsOf(
+  const earlierChangefeeds = changefeedsOf(
     scenario,
     scenario.commands.filter((command) => command.at <= at),
   );
-  const changefeed = withRange(action, earlier);
-  return whyNotCarried(changefeed, scenario) ?? whyTooManyPartitions(changefeed, earlier);
+  const changefeed = withRange(action, earlierChangefeeds);
+  return whyNotCarried(changefeed, scenario) ?? whyTooManyPartitions(changefeed, earlierChangefeeds);
 }
 
 /** Returns warnings about the sinks of a document and of its first `executed` commands. */
@@ -36,12 +36,12 @@ export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly 
   const ids = new Set(changefeeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
   const ofSinks = changefeeds.flatMap((changefeed, i) => {
     if (changefeed.sink === undefined) return [];
-    const refused =
+    const refusalReason =
       whySinkUriRefused(changefeed.sink) ?? whyTooManyPartitions(changefeed, changefeeds.slice(0, i));
     const remarks = [
       whyNotCarried(changefeed, scenario),
       ignoredParameters(changefeed.sink),
-      refused === null ? null : `TiCDC would refuse it: ${refused}`,
+      refusalReason === null ? null : `TiCDC would refuse it: ${refusalReason}`,
     ];
     return remarks.flatMap((remark) =>
       remark === null ? [] : [`the sink of ${changefeed.changefeed}: ${remark}`],
@@ -82,17 +82,17 @@ export function whyNotCarried(
 ): string | null {
   const spec = parseSinkUri(sink);
   if (!spec.ok || spec.value.kind === 'blackhole' || takesRawKeys(spec.value)) return null;
-  const encoded = (start: string, end: string) => ({
+  const encodeRange = (start: string, end: string) => ({
     startKey: start === '' ? '' : encodeRawKey(start),
     endKey: end === '' ? '' : encodeRawKey(end),
   });
   const first = recordKey(ACCOUNTS_TABLE.id, 0);
-  const table = encoded(
+  const table = encodeRange(
     first,
     recordKey(cluster.tables === undefined ? ACCOUNTS_TABLE.id + 1 : DDL_JOB_TABLE_ID, 0),
   );
   const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
-  if (!workload.some(writesRows) || !rangesOverlap(table, encoded(startKey, endKey)))
+  if (!workload.some(writesRows) || !rangesOverlap(table, encodeRange(startKey, endKey)))
     return `this format carries only tables, and the changefeed has none; ${advice}`;
   // All raw keys sort before all table keys.
   return workload.some(writesRawKeys) && !isRecordKey(startKey)

@@ -36,8 +36,9 @@ export function newTestWrite(
   range: KeyRange,
   commands: Commands,
 ): Put | undefined {
-  const fits = (key: string) => key.length <= LIMITS.typedKeyChars && rangeContains(range, encodeRawKey(key));
-  const key = unusedTestKey(decodeRawKey(range.startKey), commands, fits);
+  const isUsableKey = (key: string) =>
+    key.length <= LIMITS.typedKeyChars && rangeContains(range, encodeRawKey(key));
+  const key = unusedTestKey(decodeRawKey(range.startKey), commands, isUsableKey);
   return key === undefined ? undefined : { at, do: 'put', key, value: valueFor(operation) };
 }
 
@@ -47,10 +48,10 @@ export function unusedTestKey(
   commands: Commands,
   fits: (key: string) => boolean = () => true,
 ): string | undefined {
-  const used = new Set(commands.flatMap((each) => ('key' in each ? [each.key] : [])));
+  const usedKeys = new Set(commands.flatMap((each) => ('key' in each ? [each.key] : [])));
   for (let n = 999; n >= 100; n--) {
     const key = `${start}-test${n}`;
-    if (!used.has(key) && fits(key)) return key;
+    if (!usedKeys.has(key) && fits(key)) return key;
   }
   return undefined;
 }
@@ -79,8 +80,8 @@ export function isTestWrite(command: ScenarioCommand | undefined, commands: Comm
 
 function isSentInto(operation: Operation, write: ScenarioCommand): boolean {
   const delayUs = write.at - operation.at;
-  const isTimed = operation.do === 'mergeRegion' ? delayUs > 0 : delayUs === TEST_WRITE_DELAY_US;
-  return isTimed && write.do === 'put' && write.value === valueFor(operation);
+  const hasTestWriteDelay = operation.do === 'mergeRegion' ? delayUs > 0 : delayUs === TEST_WRITE_DELAY_US;
+  return hasTestWriteDelay && write.do === 'put' && write.value === valueFor(operation);
 }
 
 function valueFor(operation: Operation): string {

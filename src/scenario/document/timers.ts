@@ -33,16 +33,17 @@ export interface TimersInUse {
 export function timersInUseOf(scenario: ScenarioDoc): TimersInUse {
   // Ignore the timers of reads and of pessimistic transactions unless the scenario uses those features: an older document sets none of
   // them, even if it is on fast timers.
-  const used = TIMER_SETTINGS.filter(
+  const usedTimerSettings = TIMER_SETTINGS.filter(
     ({ group }) =>
       (group !== 'reads' || hasReadWorkloads(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),
   );
-  const differing = (timers: TimerPreset) =>
-    used.filter((setting) => timerValueIn(scenario.config, setting) !== setting[timers]);
-  const timers = differing('watchable').length < differing('real').length ? 'watchable' : 'real';
+  const settingsDifferingFrom = (timers: TimerPreset) =>
+    usedTimerSettings.filter((setting) => timerValueIn(scenario.config, setting) !== setting[timers]);
+  const timers =
+    settingsDifferingFrom('watchable').length < settingsDifferingFrom('real').length ? 'watchable' : 'real';
   return {
     timers,
-    changes: differing(timers).map(({ group, name }) => `config.${group}.${name}`),
+    changes: settingsDifferingFrom(timers).map(({ group, name }) => `config.${group}.${name}`),
     canSwitch: !isImportedScenario(scenario),
   };
 }

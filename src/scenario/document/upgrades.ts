@@ -57,8 +57,11 @@ function withV1Defaults(document: Fields): Fields {
 function filledIn(written: unknown, defaults: unknown): unknown {
   if (written === undefined) return defaults;
   if (!isFields(written) || !isFields(defaults)) return written;
-  const filled = Object.entries(defaults).map(([name, value]) => [name, filledIn(written[name], value)]);
-  return { ...written, ...Object.fromEntries(filled) };
+  const filledEntries = Object.entries(defaults).map(([name, value]) => [
+    name,
+    filledIn(written[name], value),
+  ]);
+  return { ...written, ...Object.fromEntries(filledEntries) };
 }
 
 function isFields(value: unknown): value is Fields {

@@ -24,28 +24,30 @@ export function clusterProblemOf(scenario: ScenarioDoc): string | null {
 function validateCluster(scenario: ScenarioDoc): string | null {
   const { cluster } = scenario;
   const zones = cluster.azs.map((zone) => zone.id);
-  const twice = firstDuplicate(zones);
-  if (twice >= 0) return expectedError(['cluster', 'azs', twice, 'id'], 'an id of its own', zones[twice]);
-  const places: { path: Path; zone: string }[] = [
+  const duplicateIndex = firstDuplicate(zones);
+  if (duplicateIndex >= 0)
+    return expectedError(['cluster', 'azs', duplicateIndex, 'id'], 'an id of its own', zones[duplicateIndex]);
+  const zoneReferences: { path: Path; zone: string }[] = [
     ...cluster.stores.map((store, i) => ({ path: ['cluster', 'stores', i, 'az'], zone: store.az })),
     { path: ['cluster', 'pd', 'az'], zone: cluster.pd.az },
-    ...cluster.pd.otherAzs.map((zone, i) => ({ path: ['cluster', 'pd', 'otherAzs', i], zone: zone })),
+    ...cluster.pd.otherAzs.map((zone, i) => ({ path: ['cluster', 'pd', 'otherAzs', i], zone })),
     ...cluster.captures.map((capture, i) => ({ path: ['cluster', 'captures', i, 'az'], zone: capture.az })),
     { path: ['cluster', 'clientAz'], zone: cluster.clientAz },
   ];
-  if (cluster.etcd !== null) places.push({ path: ['cluster', 'etcd', 'az'], zone: cluster.etcd.az });
-  if (cluster.leaderAz !== undefined) places.push({ path: ['cluster', 'leaderAz'], zone: cluster.leaderAz });
+  if (cluster.etcd !== null) zoneReferences.push({ path: ['cluster', 'etcd', 'az'], zone: cluster.etcd.az });
+  if (cluster.leaderAz !== undefined)
+    zoneReferences.push({ path: ['cluster', 'leaderAz'], zone: cluster.leaderAz });
   if (cluster.recovery !== null)
-    places.push({ path: ['cluster', 'recovery', 'az'], zone: cluster.recovery.az });
-  for (const place of places) {
+    zoneReferences.push({ path: ['cluster', 'recovery', 'az'], zone: cluster.recovery.az });
+  for (const place of zoneReferences) {
     if (!zones.includes(place.zone))
       return expectedError(place.path, `one of ${zones.join(', ')}`, place.zone);
   }
-  const voting = cluster.stores.filter((store) => store.learners !== true).length;
-  if (cluster.replicas > voting) {
+  const voterStoreCount = cluster.stores.filter((store) => store.learners !== true).length;
+  if (cluster.replicas > voterStoreCount) {
     return expectedError(
       ['cluster', 'replicas'],
-      `at most ${voting}, one per store${voting < cluster.stores.length ? ' without learners' : ''}`,
+      `at most ${voterStoreCount}, one per store${voterStoreCount < cluster.stores.length ? ' without learners' : ''}`,
       cluster.replicas,
     );
   }
@@ -75,12 +77,12 @@ function validatePriorities({ pd: { otherAzs, priorities }, etcd }: ScenarioDoc[
 
 function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): string | null {
   const zones = azs.map(({ id }) => id);
-  const twice = firstDuplicate(distances.map(({ between }) => between.toSorted().join(' ')));
+  const duplicateIndex = firstDuplicate(distances.map(({ between }) => between.toSorted().join(' ')));
   for (const [i, { between }] of distances.entries()) {
     const path = ['cluster', 'distances', i, 'between'];
     if (between[0] === between[1] || between.some((zone) => !zones.includes(zone)))
       return expectedError(path, `two different zones of ${zones.join(', ')}`, between);
-    if (i === twice) return expectedError(path, 'each pair of zones once', between);
+    if (i === duplicateIndex) return expectedError(path, 'each pair of zones once', between);
   }
   return null;
 }
@@ -104,11 +106,11 @@ function validateSpace({ cluster: { stores }, config: { pd } }: ScenarioDoc): st
 
 function validateAscending(path: Path, keys: readonly string[]): string | null {
   for (let i = 1; i < keys.length; i++) {
-    const before = keys[i - 1] ?? '';
+    const previousKey = keys[i - 1] ?? '';
     const key = keys[i] ?? '';
     // Keys are compared in encoded order, in which table records come after all raw keys.
-    if (encodeRawKey(key) <= encodeRawKey(before))
-      return expectedError([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
+    if (encodeRawKey(key) <= encodeRawKey(previousKey))
+      return expectedError([...path, i], `a key after ${JSON.stringify(previousKey)} (ascending)`, key);
   }
   return null;
 }
@@ -123,9 +125,9 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
     );
   for (const [i, { voters, learners = [], pending = [], leader }] of regions.entries()) {
     const path = ['cluster', 'regions', i];
-    const all = [...voters, ...learners];
-    if (all.some((store, k) => store > stores.length || all.indexOf(store) < k))
-      return expectedError(path, `stores from 1 to ${stores.length}, each once`, all);
+    const replicaStores = [...voters, ...learners];
+    if (replicaStores.some((store, k) => store > stores.length || replicaStores.indexOf(store) < k))
+      return expectedError(path, `stores from 1 to ${stores.length}, each once`, replicaStores);
     if (
       voters.some(
         (store) =>
@@ -135,52 +137,58 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
       return expectedError([...path, 'voters'], 'no store of learners', voters);
     if (leader !== 0 && !voters.includes(leader))
       return expectedError([...path, 'leader'], 'a voter, or 0', leader);
-    if (pending.some((store) => !all.includes(store)))
+    if (pending.some((store) => !replicaStores.includes(store)))
       return expectedError([...path, 'pending'], 'stores with a replica', pending);
   }
   return null;
 }
 
 function validateTables({ cluster: { tables, changefeeds }, workload }: ScenarioDoc): string | null {
-  const stray = workload.findIndex(({ kind }) => kind === (tables === undefined ? 'journal' : 'append'));
-  const filtered = changefeeds.findIndex(({ filter }) => filter !== undefined);
-  if (tables === undefined && filtered >= 0)
-    return `${pathText(['cluster', 'changefeeds', filtered, 'filter'])}: expected cluster.tables to choose from, such as [{"name": "journal"}]`;
+  const invalidWorkloadIndex = workload.findIndex(
+    ({ kind }) => kind === (tables === undefined ? 'journal' : 'append'),
+  );
+  const filteredFeedIndex = changefeeds.findIndex(({ filter }) => filter !== undefined);
+  if (tables === undefined && filteredFeedIndex >= 0)
+    return `${pathText(['cluster', 'changefeeds', filteredFeedIndex, 'filter'])}: expected cluster.tables to choose from, such as [{"name": "journal"}]`;
   if (tables === undefined)
-    return stray < 0
+    return invalidWorkloadIndex < 0
       ? null
-      : `${pathText(['workload', stray])}: expected cluster.tables to write to, such as [{"name": "journal"}]`;
-  if (stray >= 0)
-    return `${pathText(['workload', stray])}: expected no lists beside cluster.tables, since they have no schema`;
-  const twice = firstDuplicate(tables.map(({ name }) => name));
-  if (twice >= 0)
-    return expectedError(['cluster', 'tables', twice, 'name'], 'a name of its own', tables[twice]?.name);
-  const both = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
-  return both < 0
+      : `${pathText(['workload', invalidWorkloadIndex])}: expected cluster.tables to write to, such as [{"name": "journal"}]`;
+  if (invalidWorkloadIndex >= 0)
+    return `${pathText(['workload', invalidWorkloadIndex])}: expected no lists beside cluster.tables, since they have no schema`;
+  const duplicateIndex = firstDuplicate(tables.map(({ name }) => name));
+  if (duplicateIndex >= 0)
+    return expectedError(
+      ['cluster', 'tables', duplicateIndex, 'name'],
+      'a name of its own',
+      tables[duplicateIndex]?.name,
+    );
+  const bdrFeedIndex = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
+  return bdrFeedIndex < 0
     ? null
-    : expectedError(['cluster', 'changefeeds', both, 'bdrMode'], 'none beside cluster.tables', true);
+    : expectedError(['cluster', 'changefeeds', bdrFeedIndex, 'bdrMode'], 'none beside cluster.tables', true);
 }
 
 function validateChangefeeds(scenario: ScenarioDoc): string | null {
   const { cluster } = scenario;
-  const twice = firstDuplicate(cluster.changefeeds.map((changefeed) => changefeed.id));
-  if (twice >= 0)
+  const duplicateIndex = firstDuplicate(cluster.changefeeds.map((changefeed) => changefeed.id));
+  if (duplicateIndex >= 0)
     return expectedError(
-      ['cluster', 'changefeeds', twice, 'id'],
+      ['cluster', 'changefeeds', duplicateIndex, 'id'],
       'an id of its own',
-      cluster.changefeeds[twice]?.id,
+      cluster.changefeeds[duplicateIndex]?.id,
     );
   const servers = new Map<string, ProcessKind>();
   for (const [i, changefeed] of cluster.changefeeds.entries()) {
     const path: Path = ['cluster', 'changefeeds', i];
     const sink = parseSinkUri(changefeed.sink ?? DEFAULT_SINK);
     if (!sink.ok) return `${pathText([...path, 'sink'])}: ${sink.error}`;
-    const unfit = validateSinkOptions(changefeed, sink.value, scenario, path);
-    if (unfit !== null) return unfit;
+    const sinkOptionsError = validateSinkOptions(changefeed, sink.value, scenario, path);
+    if (sinkOptionsError !== null) return sinkOptionsError;
     const server = sinkServerOf(sink.value);
-    const known = server === null ? undefined : servers.get(server.id);
-    if (server !== null && known !== undefined && known !== server.kind)
-      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverTraitsOf(known).name} of a changefeed before`;
+    const knownServerKind = server === null ? undefined : servers.get(server.id);
+    if (server !== null && knownServerKind !== undefined && knownServerKind !== server.kind)
+      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverTraitsOf(knownServerKind).name} of a changefeed before`;
     if (server !== null) servers.set(server.id, server.kind);
     if (cluster.recovery === null && sink.value.kind === 'tikv')
       return `${pathText(path)}: expected a cluster to write to in cluster.recovery, got null`;
@@ -194,8 +202,8 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
         changefeed.endKey,
       );
     }
-    const endless = validateAfter(changefeed, scenario, path);
-    if (endless !== null) return endless;
+    const startConditionError = validateAfter(changefeed, scenario, path);
+    if (startConditionError !== null) return startConditionError;
   }
   return null;
 }
@@ -208,8 +216,8 @@ function validateSinkOptions(
   path: Path,
 ): string | null {
   // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
-  const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
-  if (changefeed.redo !== undefined && sink.kind !== recoverable && sink.kind !== 'tikv')
+  const recoverableSinkKind = cluster.recovery === null ? 'mysql' : 'tikv';
+  if (changefeed.redo !== undefined && sink.kind !== recoverableSinkKind && sink.kind !== 'tikv')
     return expectedError(
       [...path, 'sink'],
       `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a downstream cluster`,
@@ -235,6 +243,6 @@ function validateSinkOptions(
 function validateAfter({ after }: ChangefeedSpec, { workload }: ScenarioDoc, path: Path): string | null {
   if (after === undefined || workload.some(({ kind }) => after === 'workload' || kind === 'counter'))
     return null;
-  const wanted = after === 'workload' ? 'a workload to wait for' : 'a counter workload to wait for';
-  return expectedError([...path, 'after'], wanted, after);
+  const expectedText = after === 'workload' ? 'a workload to wait for' : 'a counter workload to wait for';
+  return expectedError([...path, 'after'], expectedText, after);
 }

@@ -29,23 +29,27 @@ export function validatePlacement(cluster: ClusterSpec): string | null {
   for (const [i, { labels = {} }] of stores.entries()) {
     const path = ['cluster', 'stores', i, 'labels'];
     const keys = Object.keys(labels);
-    const wrong = keys.find((key) => !LABEL_TEXT.test(key) || key.toLowerCase() === 'zone');
-    if (wrong !== undefined)
-      return expectedError(path, 'labels such as host, and no zone, since az is that label', wrong);
+    const invalidLabelKey = keys.find((key) => !LABEL_TEXT.test(key) || key.toLowerCase() === 'zone');
+    if (invalidLabelKey !== undefined)
+      return expectedError(path, 'labels such as host, and no zone, since az is that label', invalidLabelKey);
     if (keys.length > LIMITS.labels)
       return expectedError(path, `at most ${LIMITS.labels} labels`, keys.length);
   }
-  const twice = firstDuplicate(groups.map(({ id }) => id));
-  if (twice >= 0)
-    return expectedError([...PLACEMENT, 'groups', twice, 'id'], 'an id of its own', groups[twice]?.id);
+  const duplicateIndex = firstDuplicate(groups.map(({ id }) => id));
+  if (duplicateIndex >= 0)
+    return expectedError(
+      [...PLACEMENT, 'groups', duplicateIndex, 'id'],
+      'an id of its own',
+      groups[duplicateIndex]?.id,
+    );
   if (rules === undefined) return validateLevel(PLACEMENT, isolationOf(cluster)) ?? validateRanges(cluster);
   if ((placement.locationLabels ?? placement.isolationLevel) !== undefined)
     return `${pathText(PLACEMENT)}: expected locationLabels and isolationLevel in each rule, not beside the rules`;
-  const again = firstDuplicate(rules.map(ruleName));
+  const duplicateRuleIndex = firstDuplicate(rules.map(ruleName));
   for (const [i, rule] of rules.entries()) {
     const path = [...PLACEMENT, 'rules', i];
     const problem =
-      i === again
+      i === duplicateRuleIndex
         ? expectedError([...path, 'id'], 'an id of its own in its group', rule.id)
         : validateRule(path, rule);
     if (problem !== null) return problem;
@@ -63,39 +67,44 @@ function validateRule(path: Path, rule: PlacementRule): string | null {
   const { startKey = '', endKey = '', constraints = [] } = rule;
   if (startKey !== '' && endKey !== '' && encodeRawKey(endKey) <= encodeRawKey(startKey))
     return expectedError([...path, 'endKey'], `a key after ${JSON.stringify(startKey)}, or ""`, endKey);
-  const empty = constraints.findIndex(
+  const emptyConstraintIndex = constraints.findIndex(
     ({ op, values }) => values === undefined && (op === 'in' || op === 'notIn'),
   );
-  return empty < 0
+  return emptyConstraintIndex < 0
     ? validateLevel(path, rule)
-    : `${pathText([...path, 'constraints', empty])}: expected values for in and notIn`;
+    : `${pathText([...path, 'constraints', emptyConstraintIndex])}: expected values for in and notIn`;
 }
 
 function validateRanges(cluster: ClusterSpec): string | null {
-  const list = initialPlacementRules(cluster) ?? [];
+  const ruleRanges = initialPlacementRules(cluster) ?? [];
   const stores = storesWithCities(cluster)
     .filter(({ learners }) => learners !== true)
     .map(withZoneLabel);
   const path = cluster.placement?.rules === undefined ? ['cluster', 'replicas'] : [...PLACEMENT, 'rules'];
-  const bounds = new Set([...cluster.splitKeys.map(encodeRawKey), ...list.map(({ startKey }) => startKey)]);
-  if (list.length > 1 && cluster.regions === undefined && bounds.size > LIMITS.regions)
+  const bounds = new Set([
+    ...cluster.splitKeys.map(encodeRawKey),
+    ...ruleRanges.map(({ startKey }) => startKey),
+  ]);
+  if (ruleRanges.length > 1 && cluster.regions === undefined && bounds.size > LIMITS.regions)
     return expectedError(
       path,
       `at most ${LIMITS.regions} Regions between their keys and splitKeys`,
       bounds.size,
     );
-  for (const { startKey, rules } of list) {
+  for (const { startKey, rules } of ruleRanges) {
     const range =
-      list.length === 1 ? '' : ` for the keys from ${JSON.stringify(startKey && decodeRawKey(startKey))} on`;
-    const wanted = (what: string, got: number) => expectedError(path, what + range, got);
+      ruleRanges.length === 1
+        ? ''
+        : ` for the keys from ${JSON.stringify(startKey && decodeRawKey(startKey))} on`;
+    const errorExpecting = (what: string, got: number) => expectedError(path, what + range, got);
     const count = (role: string): number => replicaCountOf(rules.filter((rule) => rule.role === role));
-    if (count('leader') > 1) return wanted('at most one leader', count('leader'));
-    if (count('leader') + count('voter') === 0) return wanted('at least one leader or voter', 0);
+    if (count('leader') > 1) return errorExpecting('at most one leader', count('leader'));
+    if (count('leader') + count('voter') === 0) return errorExpecting('at least one leader or voter', 0);
     if (replicaCountOf(rules) > LIMITS.ruleReplicas)
-      return wanted(`at most ${LIMITS.ruleReplicas} replicas`, replicaCountOf(rules));
+      return errorExpecting(`at most ${LIMITS.ruleReplicas} replicas`, replicaCountOf(rules));
     for (const rule of rules) {
-      const allowed = stores.filter((store) => meetsConstraints(store, rule.constraints));
-      if (rule.role !== 'learner' && allowed.some(isTiFlash))
+      const allowedStores = stores.filter((store) => meetsConstraints(store, rule.constraints));
+      if (rule.role !== 'learner' && allowedStores.some(isTiFlash))
         return expectedError(
           path,
           `the role learner in ${ruleName(rule)}, which TiFlash stores meet`,
@@ -104,11 +113,16 @@ function validateRanges(cluster: ClusterSpec): string | null {
     }
     // Skip this check if the document lists its Regions: like those of a real cluster, they may violate the placement rules.
     if (cluster.regions !== undefined) continue;
-    const placed = placeRegion(rules, stores);
-    const short = placed.find(({ store }) => store === null)?.rule;
-    if (short === undefined) continue;
-    const found = placed.filter(({ rule, store }) => rule === short && store !== null).length;
-    return wanted(`stores whose labels allow the ${short.count} replicas of rule ${ruleName(short)}`, found);
+    const placedReplicas = placeRegion(rules, stores);
+    const unsatisfiedRule = placedReplicas.find(({ store }) => store === null)?.rule;
+    if (unsatisfiedRule === undefined) continue;
+    const placedCount = placedReplicas.filter(
+      ({ rule, store }) => rule === unsatisfiedRule && store !== null,
+    ).length;
+    return errorExpecting(
+      `stores whose labels allow the ${unsatisfiedRule.count} replicas of rule ${ruleName(unsatisfiedRule)}`,
+      placedCount,
+    );
   }
   return null;
 }

@@ -20,10 +20,10 @@ interface ResolvedStream {
 
 /** The streaming clusters of a document with their topics and plans, or the first problem as one line. */
 export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly ResolvedStream[]> {
-  const resolved: ResolvedStream[] = [];
+  const resolvedStreams: ResolvedStream[] = [];
   for (const [i, spec] of (cluster.streaming ?? []).entries()) {
     const path = ['cluster', 'streaming', i];
-    if (resolved.some((other) => other.spec.id === spec.id))
+    if (resolvedStreams.some((other) => other.spec.id === spec.id))
       return fail(expectedError([...path, 'id'], 'an id of its own', spec.id));
     const wrongChangefeed = (what: string) =>
       fail(expectedError([...path, 'changefeed'], what, spec.changefeed));
@@ -45,14 +45,16 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
       return wrongChangefeed('a changefeed that has its topic to itself');
     const definitions: ViewDefinition[] = [];
     for (const [k, view] of spec.views.entries()) {
-      const defined = defineView(view, definitions, spec.computeNodes);
-      if (!defined.ok)
-        return fail(`${pathText([...path, 'views', k])}: ${formatStatement(defined.error, streamWords)}`);
-      definitions.push(defined.value);
+      const viewDefinition = defineView(view, definitions, spec.computeNodes);
+      if (!viewDefinition.ok)
+        return fail(
+          `${pathText([...path, 'views', k])}: ${formatStatement(viewDefinition.error, streamWords)}`,
+        );
+      definitions.push(viewDefinition.value);
     }
-    resolved.push({ spec, broker: server, topic, definitions });
+    resolvedStreams.push({ spec, broker: server, topic, definitions });
   }
-  return ok(resolved);
+  return ok(resolvedStreams);
 }
 
 function queueOf({ sink = DEFAULT_SINK }: ChangefeedSpec): QueueTarget | null {

@@ -28,10 +28,14 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
   const index = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   const changefeed = changefeeds[index];
   if (changefeed === undefined) {
-    const stray = workload.findIndex((spec) => !runsOnUpstreamCluster(spec));
-    return stray < 0
+    const invalidWorkloadIndex = workload.findIndex((spec) => !runsOnUpstreamCluster(spec));
+    return invalidWorkloadIndex < 0
       ? null
-      : expectedError(['workload', stray, 'cluster'], 'upstream, or a changefeed with bdrMode', 'recovery');
+      : expectedError(
+          ['workload', invalidWorkloadIndex, 'cluster'],
+          'upstream, or a changefeed with bdrMode',
+          'recovery',
+        );
   }
   for (const field of [
     'atUs',
@@ -66,11 +70,11 @@ function validateConfig(scenario: ScenarioDoc): string | null {
       raft.heartbeatTicks,
     );
   }
-  const electionUs = raft.electionTicks * raft.tickUs;
-  if (raft.leaderLeaseUs >= electionUs) {
+  const electionTimeoutUs = raft.electionTicks * raft.tickUs;
+  if (raft.leaderLeaseUs >= electionTimeoutUs) {
     return expectedError(
       ['config', 'raft', 'leaderLeaseUs'],
-      `less than the shortest election timeout (${electionUs} µs)`,
+      `less than the shortest election timeout (${electionTimeoutUs} µs)`,
       raft.leaderLeaseUs,
     );
   }
@@ -103,10 +107,10 @@ function validateRun(scenario: ScenarioDoc): string | null {
     if (!RULE_IDS.includes(rule))
       return `${expectedError(['rules', 'off', i], 'the id of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
   }
-  const extra = RULES.filter((entry) => entry.initially === 'off').map((entry) => entry.id);
+  const offByDefaultRuleIds = RULES.filter((entry) => entry.initially === 'off').map((entry) => entry.id);
   for (const [i, rule] of (scenario.rules.on ?? []).entries()) {
-    if (!extra.includes(rule))
-      return `${expectedError(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, extra)}`;
+    if (!offByDefaultRuleIds.includes(rule))
+      return `${expectedError(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, offByDefaultRuleIds)}`;
   }
   const duplicateWorkload = firstDuplicate(scenario.workload.map((entry) => entry.id));
   if (duplicateWorkload >= 0)

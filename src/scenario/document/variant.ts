@@ -29,7 +29,7 @@ export interface VariantChanges {
   readonly do: readonly string[];
 }
 
-const KINDS = ['set', 'on', 'off', 'do'] as const;
+const CHANGE_KINDS = ['set', 'on', 'off', 'do'] as const;
 
 export const NO_VARIANT_CHANGES: VariantChanges = { set: [], on: [], off: [], do: [] };
 
@@ -37,21 +37,23 @@ export const NO_VARIANT_CHANGES: VariantChanges = { set: [], on: [], off: [], do
 export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges): Result<ScenarioDoc> {
   let scenario = start;
   if (changes.set.length > 0) {
-    const set = setScenarioFields(scenario, changes.set);
-    if (!set.ok)
+    const updatedScenario = setScenarioFields(scenario, changes.set);
+    if (!updatedScenario.ok)
       return fail(
-        withoutSecretsInText(`--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${set.error}`),
+        withoutSecretsInText(
+          `--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${updatedScenario.error}`,
+        ),
       );
-    scenario = set.value;
+    scenario = updatedScenario.value;
   }
-  for (const way of ['on', 'off'] as const) {
-    for (const rule of changes[way]) {
+  for (const ruleState of ['on', 'off'] as const) {
+    for (const rule of changes[ruleState]) {
       const rules = rule
         .split(',')
-        .reduce((set, id) => withRuleSwitched(set, id, way === 'on'), scenario.rules);
-      const checked = parseScenario(omitDefaults({ ...scenario, rules }));
-      if (!checked.ok) return fail(`--${way} ${rule}: ${checked.error}`);
-      scenario = checked.value;
+        .reduce((set, id) => withRuleSwitched(set, id, ruleState === 'on'), scenario.rules);
+      const parsedScenario = parseScenario(omitDefaults({ ...scenario, rules }));
+      if (!parsedScenario.ok) return fail(`--${ruleState} ${rule}: ${parsedScenario.error}`);
+      scenario = parsedScenario.value;
     }
   }
   for (const text of changes.do) {
@@ -82,8 +84,8 @@ export function withRoomForCommands(
   const last = changed.commands.findLast(
     (command) => command.at >= untilUs && !start.commands.some((own) => isDeepEqual(own, command)),
   );
-  const isFixed = until !== null || changed.untilUs !== start.untilUs;
-  if (last !== undefined && !isFixed)
+  const hasExplicitEnd = until !== null || changed.untilUs !== start.untilUs;
+  if (last !== undefined && !hasExplicitEnd)
     return ok({ ...changed, untilUs: Math.min(LIMITS.untilUs, last.at + settleTimeUs(changed.config)) });
   if (last === undefined || last.at === untilUs) return ok({ ...changed, untilUs });
   const text = withoutSecretsInText(formatTimedCommand({ at: last.at, action: last }));
@@ -94,23 +96,23 @@ export function withRoomForCommands(
 
 /** Returns the runs of a comparison, each lengthened to the other's end if that one has a command after its own. */
 export function withRoomForEachOther(a: ScenarioDoc, b: ScenarioDoc): [ScenarioDoc, ScenarioDoc] {
-  const beside = (own: ScenarioDoc, other: ScenarioDoc) =>
+  const extendToMatch = (own: ScenarioDoc, other: ScenarioDoc) =>
     other.commands.some(({ at }) => at >= own.untilUs && at < other.untilUs) &&
     !isDeepEqual(own.commands, other.commands)
       ? { ...own, untilUs: other.untilUs }
       : own;
-  return [beside(a, b), beside(b, a)];
+  return [extendToMatch(a, b), extendToMatch(b, a)];
 }
 
 /** Reads `--off R-SORT --set workload.threads=8`, the flags of the headless runner. */
 export function parseChanges(text: string): Result<VariantChanges> {
   const words = splitWords(text);
   if (!words.ok) return words;
-  const changes: Record<(typeof KINDS)[number], string[]> = { set: [], on: [], off: [], do: [] };
+  const changes: Record<(typeof CHANGE_KINDS)[number], string[]> = { set: [], on: [], off: [], do: [] };
   for (let i = 0; i < words.value.length; i += 2) {
     const flag = words.value[i] ?? '';
     const value = words.value[i + 1];
-    const kind = KINDS.find((each) => `--${each}` === flag);
+    const kind = CHANGE_KINDS.find((each) => `--${each}` === flag);
     if (kind === undefined) return fail(`expected --set, --on, --off or --do, got ${JSON.stringify(flag)}`);
     if (value === undefined) return fail(`${flag}: what comes behind it is missing`);
     changes[kind].push(value);
@@ -120,7 +122,9 @@ export function parseChanges(text: string): Result<VariantChanges> {
 
 /** Inverse of {@link parseChanges}. */
 export function formatChanges(changes: VariantChanges): string {
-  return KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${shellQuote(value)}`)).join(' ');
+  return CHANGE_KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${shellQuote(value)}`)).join(
+    ' ',
+  );
 }
 
 export function shellQuote(value: string): string {

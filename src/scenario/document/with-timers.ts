@@ -24,7 +24,7 @@ import { operationOfTestWrite } from './test-write.ts';
  */
 export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): ScenarioDoc {
   if (!switches(scenario, timers)) return scenario;
-  const switched: ScenarioDoc = {
+  const withNewTimers: ScenarioDoc = {
     ...scenario,
     config: configOn(scenario.config, timers),
     cluster: clusterOn(scenario.cluster, timers),
@@ -42,7 +42,7 @@ export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): Scenario
     // Round to twelve digits to remove floating-point error: 0.07 × 10 is not exactly 0.7.
     rate: Math.min(LIMITS.rate, Number(times(scenario.rate, timers).toPrecision(12))),
   };
-  return timers === 'watchable' ? restored(switched, scenario) : switched;
+  return timers === 'watchable' ? restored(withNewTimers, scenario) : withNewTimers;
 }
 
 /** Converts a simulated time in `scenario`, such as the time shown, to the matching time in `withTimers(scenario, timers)`. */
@@ -51,8 +51,8 @@ export function scaleTimeToTimers(scenario: ScenarioDoc, timers: TimerPreset, at
 }
 
 function switches(scenario: ScenarioDoc, timers: TimerPreset): boolean {
-  const own = timersInUseOf(scenario);
-  return own.canSwitch && own.timers !== timers;
+  const currentTimers = timersInUseOf(scenario);
+  return currentTimers.canSwitch && currentTimers.timers !== timers;
 }
 
 interface Range {
@@ -60,7 +60,7 @@ interface Range {
   readonly max: number;
 }
 
-const RUN: Range = { min: 0, max: LIMITS.untilUs };
+const RUN_TIME_RANGE: Range = { min: 0, max: LIMITS.untilUs };
 const MILLISECOND_UP: Range = { min: US_PER_MS, max: LIMITS.untilUs };
 const SECOND_UP: Range = { min: US_PER_S, max: LIMITS.untilUs };
 
@@ -69,7 +69,7 @@ function times(value: number, timers: TimerPreset): number {
 }
 
 /** Scales a duration for a switch between fast and production timers. A nonzero value never becomes 0, which often means "never". */
-function scaled(value: number, timers: TimerPreset, { min, max }: Range = RUN): number {
+function scaled(value: number, timers: TimerPreset, { min, max }: Range = RUN_TIME_RANGE): number {
   if (value === 0) return 0;
   return Math.min(max, Math.max(1, min, Math.round(times(value, timers))));
 }
@@ -79,15 +79,15 @@ function withScaled<T extends object>(
   spec: T,
   fields: readonly string[],
   timers: TimerPreset,
-  range = RUN,
+  range = RUN_TIME_RANGE,
 ): T {
-  const changed = Object.entries(spec).flatMap(([field, value]: [string, unknown]) =>
+  const scaledEntries = Object.entries(spec).flatMap(([field, value]: [string, unknown]) =>
     fields.includes(field) && typeof value === 'number' ? [[field, scaled(value, timers, range)]] : [],
   );
-  return { ...spec, ...Object.fromEntries(changed) };
+  return { ...spec, ...Object.fromEntries(scaledEntries) };
 }
 
-const opposite = (timers: TimerPreset): TimerPreset => (timers === 'real' ? 'watchable' : 'real');
+const otherPreset = (timers: TimerPreset): TimerPreset => (timers === 'real' ? 'watchable' : 'real');
 
 function configOn(config: SystemConfig, timers: TimerPreset): SystemConfig {
   let next = config;
@@ -110,10 +110,10 @@ function configOn(config: SystemConfig, timers: TimerPreset): SystemConfig {
  */
 function settingOn(setting: TimerSetting, value: unknown, timers: TimerPreset): unknown {
   const { kind, real, watchable } = setting;
-  if (value === setting[opposite(timers)]) return setting[timers];
+  if (value === setting[otherPreset(timers)]) return setting[timers];
   if (typeof value !== 'number' || !('min' in kind)) return value;
   const isRate = Number(watchable) > Number(real);
-  return scaled(value, isRate ? opposite(timers) : timers, kind);
+  return scaled(value, isRate ? otherPreset(timers) : timers, kind);
 }
 
 function clusterOn(cluster: ClusterSpec, timers: TimerPreset): ClusterSpec {
@@ -131,11 +131,13 @@ function clusterOn(cluster: ClusterSpec, timers: TimerPreset): ClusterSpec {
 /** Scales store limits. They are rates, so they scale inversely, and may be fractions. */
 function limitsOn(limits: StoreLimits, timers: TimerPreset): StoreLimits {
   const { min, max } = LIMITS.storeLimit;
-  const on = (limit: number): number => {
-    const rate = Number(times(limit, opposite(timers)).toPrecision(12));
+  const scaleRateLimit = (limit: number): number => {
+    const rate = Number(times(limit, otherPreset(timers)).toPrecision(12));
     return Math.min(max, Math.max(min, rate));
   };
-  return Object.fromEntries(Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, on(limit)]));
+  return Object.fromEntries(
+    Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, scaleRateLimit(limit)]),
+  );
 }
 
 /** Scales the times of commands. A put that probes a split, merge or transfer keeps its delay after that operation. */
@@ -144,7 +146,10 @@ function commandsOn(commands: readonly ScenarioCommand[], timers: TimerPreset): 
     commands.map((command) => {
       const operation = operationOfTestWrite(command, commands);
       if (operation === undefined) return commandOn(command, timers);
-      return { ...command, at: Math.min(RUN.max, scaled(operation.at, timers) + command.at - operation.at) };
+      return {
+        ...command,
+        at: Math.min(RUN_TIME_RANGE.max, scaled(operation.at, timers) + command.at - operation.at),
+      };
     }),
   );
 }
@@ -175,9 +180,9 @@ type FaultParams = Readonly<Record<string, string | number>>;
 /** Scales a fault's durations, which are the parameters whose names end in `Us`. One may be text, and a clock's offset may be negative. */
 function faultParamsOn(params: FaultParams, timers: TimerPreset): FaultParams {
   const entries = Object.entries(params).map(([name, value]): [string, string | number] => {
-    const us = typeof value === 'number' ? value : parseSignedDuration(value);
-    if (!name.endsWith('Us') || us === null) return [name, value];
-    return [name, Math.sign(us) * scaled(Math.abs(us), timers)];
+    const durationUs = typeof value === 'number' ? value : parseSignedDuration(value);
+    if (!name.endsWith('Us') || durationUs === null) return [name, value];
+    return [name, Math.sign(durationUs) * scaled(Math.abs(durationUs), timers)];
   });
   return Object.fromEntries(entries);
 }
@@ -187,8 +192,8 @@ function pdOptionOn(
   timers: TimerPreset,
 ): string {
   const range = pdOptionTimeBounds(name);
-  const us = parseDuration(value);
-  return range === null || us === null ? value : `${scaled(us, timers, range) / US_PER_S}s`;
+  const durationUs = parseDuration(value);
+  return range === null || durationUs === null ? value : `${scaled(durationUs, timers, range) / US_PER_S}s`;
 }
 
 /**

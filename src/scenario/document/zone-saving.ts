@@ -6,25 +6,27 @@ import type { ClusterSpec } from './document.ts';
  */
 export function crossZoneSavingShare({ azs, stores, replicas }: ClusterSpec): number {
   const zones = azs.map(({ id }) => {
-    const here = stores.filter((store) => store.az === id);
-    const learners = here.filter((store) => store.learners === true).length;
-    return { room: here.length - learners, voters: 0, learners };
+    const zoneStores = stores.filter((store) => store.az === id);
+    const learners = zoneStores.filter((store) => store.learners === true).length;
+    return { room: zoneStores.length - learners, voters: 0, learners };
   });
   for (let left = replicas; left > 0;) {
-    const before = left;
+    const votersLeftBefore = left;
     for (const zone of zones) {
       if (left === 0 || zone.voters >= zone.room) continue;
       zone.voters++;
       left--;
     }
-    if (left === before) break;
+    if (left === votersLeftBefore) break;
   }
   let copies = 0;
   let needed = 0;
-  for (const own of zones) {
-    const others = zones.filter((zone) => zone !== own).map(({ voters, learners }) => voters + learners);
-    copies += own.voters * others.reduce((sum, count) => sum + count, 0);
-    needed += own.voters * others.filter((count) => count > 0).length;
+  for (const ownZone of zones) {
+    const otherZoneReplicas = zones
+      .filter((zone) => zone !== ownZone)
+      .map(({ voters, learners }) => voters + learners);
+    copies += ownZone.voters * otherZoneReplicas.reduce((sum, count) => sum + count, 0);
+    needed += ownZone.voters * otherZoneReplicas.filter((count) => count > 0).length;
   }
   return copies === 0 ? 0 : 1 - needed / copies;
 }

@@ -70,9 +70,11 @@ export function layoutFailureResultOf(
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
   const runs = [first, ...others] as const;
-  const lasting = runs.filter(({ remedy }) => remedy !== null);
-  const stopped = (lasting.length > 0 ? lasting : runs).map((run) => run.stoppedRegions);
-  const remedy = lasting[0]?.remedy ?? null;
+  const runsNeedingRemedy = runs.filter(({ remedy }) => remedy !== null);
+  const stoppedRegionCounts = (runsNeedingRemedy.length > 0 ? runsNeedingRemedy : runs).map(
+    (run) => run.stoppedRegions,
+  );
+  const remedy = runsNeedingRemedy[0]?.remedy ?? null;
   const slowdowns = runs.flatMap((run) => slowdownOf(run) ?? []);
   const writeMs = minMaxOf(slowdowns.map((each) => each.writeMs));
   const lastsMs = minMaxOf(slowdowns.map((each) => each.lastsMs));
@@ -87,7 +89,7 @@ export function layoutFailureResultOf(
     slowdown: writeMs && lastsMs && { writeMs, lastsMs },
     violated: violatedIn(runs),
     remedy,
-    stoppedRegions: { min: Math.min(...stopped), max: Math.max(...stopped) },
+    stoppedRegions: { min: Math.min(...stoppedRegionCounts), max: Math.max(...stoppedRegionCounts) },
     regions: first.regions,
     withoutServiceMs: minMaxOf(runs.map((run) => run.withoutServiceMs)),
     writeMsAfter: minMaxOf(runs.map((run) => run.writeMsAfter)),
@@ -118,13 +120,13 @@ function isAbove(ms: number | null, usualMs: number | null): boolean {
 /** Returns the longest stretch of a run's curve that lies clearly above both its start and its end, outages aside; null if there is none. */
 function slowdownOf({ curve, gaps, slowestMsBefore, slowestMsAfter }: FailureRunResult) {
   if (slowestMsAfter === null) return null;
-  const usualMs = Math.max(slowestMsBefore ?? 0, slowestMsAfter);
+  const baselineLatencyMs = Math.max(slowestMsBefore ?? 0, slowestMsAfter);
   let [longest, current]: [number[], number[]] = [[], []];
   for (const [second, ms] of curve.entries()) {
     const isOutage = gaps.some(
       ([from, until]) => from < 1_000 * (second + 1) && 1_000 * second <= (until ?? Infinity),
     );
-    current = ms !== null && !isOutage && isAbove(ms, usualMs) ? [...current, ms] : [];
+    current = ms !== null && !isOutage && isAbove(ms, baselineLatencyMs) ? [...current, ms] : [];
     if (current.length > longest.length) longest = current;
   }
   return longest.length < SLOWDOWN_SECONDS_MIN
@@ -142,10 +144,10 @@ function peakMsOf(run: FailureRunResult): number {
 
 /** Returns the minimum and maximum of the values; null if there are none or any is null. */
 export function minMaxOf(values: readonly (number | null)[]): SeedMinMax | null {
-  const known = values.filter((value) => value !== null);
-  return known.length === 0 || known.length < values.length
+  const knownValues = values.filter((value) => value !== null);
+  return knownValues.length === 0 || knownValues.length < values.length
     ? null
-    : { min: Math.min(...known), max: Math.max(...known) };
+    : { min: Math.min(...knownValues), max: Math.max(...knownValues) };
 }
 
 /**
@@ -201,8 +203,10 @@ export function healthyMetricsOf(layout: ScenarioDoc, known: FinishedLayoutRuns)
 
 /** Returns the median of the values; null if there are none or any is null. */
 export function medianOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null).sort((a, b) => a - b);
-  return known.length < values.length ? null : (known[Math.floor(known.length / 2)] ?? null);
+  const knownValues = values.filter((value) => value !== null).sort((a, b) => a - b);
+  return knownValues.length < values.length
+    ? null
+    : (knownValues[Math.floor(knownValues.length / 2)] ?? null);
 }
 
 function violatedIn(runs: readonly LayoutRunResult[]): string[] {

@@ -18,7 +18,7 @@ export const cityPairKey = (a: string, b: string): string => [a, b].sort().join(
 /** Returns a layout's cities and round trips, with the cities named a, b, c … in order. */
 export function cityMapOf(layout: ScenarioDoc): CityMap {
   const cities = citiesOf(layout).map(({ zones }, i) => ({ id: String.fromCharCode(97 + i), zones }));
-  const apart = cities.flatMap((a, i) =>
+  const cityDistances = cities.flatMap((a, i) =>
     cities
       .slice(i + 1)
       .map(
@@ -27,7 +27,7 @@ export function cityMapOf(layout: ScenarioDoc): CityMap {
   );
   return {
     cityOf: new Map(cities.flatMap(({ id, zones }) => zones.map((zone) => [zone, id] as const))),
-    roundTripsUs: new Map(apart),
+    roundTripsUs: new Map(cityDistances),
   };
 }
 

@@ -42,8 +42,8 @@ export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const { azs, stores, clientAz, changefeeds } = layout.cluster;
   const cities = citiesOf(layout);
   const dead = deadStoresOf(layout);
-  const alone = (id: ZoneId) => ({ id, zones: [id] });
-  const failure = (
+  const singleZonePlace = (id: ZoneId) => ({ id, zones: [id] });
+  const makeFailure = (
     prefix: string,
     kind: FailureKind,
     ...places: (typeof cities)[number][]
@@ -55,19 +55,19 @@ export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
     home: clientAz,
     from: kind === 'zone' || kind === 'city' ? survivorOf(layout, places[0]?.zones ?? []) : clientAz,
   });
-  const zonePairs = cities.flatMap(({ zones }) => pairsOf(zones.map(alone)));
+  const zonePairs = cities.flatMap(({ zones }) => pairsOf(zones.map(singleZonePlace)));
   const cityPairs = pairsOf(cities);
   return [
     ...azs
       .filter(({ id }) => stores.some(({ az }, i) => az === id && !dead.includes(i + 1)))
-      .map(({ id }) => failure('store', 'store', alone(id))),
-    ...azs.map(({ id }) => failure('zone', 'zone', alone(id))),
-    ...cities.map((city) => failure('city', 'city', city)),
-    ...zonePairs.map((pair) => failure('cut', 'cut-zones', ...pair)),
-    ...cityPairs.map((pair) => failure('cut', 'cut-cities', ...pair)),
-    ...[...zonePairs, ...cityPairs].map((pair) => failure('slow', 'slow', ...pair)),
-    failure('pd-leader', 'pd-leader'),
-    ...(changefeeds.length > 0 ? [failure('capture', 'capture')] : []),
+      .map(({ id }) => makeFailure('store', 'store', singleZonePlace(id))),
+    ...azs.map(({ id }) => makeFailure('zone', 'zone', singleZonePlace(id))),
+    ...cities.map((city) => makeFailure('city', 'city', city)),
+    ...zonePairs.map((pair) => makeFailure('cut', 'cut-zones', ...pair)),
+    ...cityPairs.map((pair) => makeFailure('cut', 'cut-cities', ...pair)),
+    ...[...zonePairs, ...cityPairs].map((pair) => makeFailure('slow', 'slow', ...pair)),
+    makeFailure('pd-leader', 'pd-leader'),
+    ...(changefeeds.length > 0 ? [makeFailure('capture', 'capture')] : []),
   ];
 }
 
@@ -94,7 +94,7 @@ export function failureActionsOf(
   frame: Pick<Frame, 'stores'>,
 ): Action[] {
   const [here = [], there = []] = failure.zones;
-  const links = (fault: string, more: object = {}): Action[] =>
+  const linkFaults = (fault: string, more: object = {}): Action[] =>
     here.flatMap((a) =>
       there.map((b) => ({
         do: 'fault',
@@ -123,9 +123,9 @@ export function failureActionsOf(
       ];
     case 'cut-zones':
     case 'cut-cities':
-      return links('cut-link');
+      return linkFaults('cut-link');
     case 'slow':
-      return links('slow-link', { addUs: SLOW_LINK_EXTRA_US / 2 });
+      return linkFaults('slow-link', { addUs: SLOW_LINK_EXTRA_US / 2 });
     case 'pd-leader':
       return [{ do: 'kill', process: 'pd-leader' }];
     case 'capture':
@@ -135,9 +135,9 @@ export function failureActionsOf(
 
 /** Counts the Regions of an imported cluster that have no majority of live voters without `store`. */
 function regionsNeeding(layout: ScenarioDoc, store: number): number {
-  const lost = [store, ...deadStoresOf(layout)];
+  const lostStores = [store, ...deadStoresOf(layout)];
   return (layout.cluster.regions ?? []).filter(
-    ({ voters }) => 2 * voters.filter((id) => !lost.includes(id)).length <= voters.length,
+    ({ voters }) => 2 * voters.filter((id) => !lostStores.includes(id)).length <= voters.length,
   ).length;
 }
 
@@ -145,8 +145,12 @@ function regionsNeeding(layout: ScenarioDoc, store: number): number {
 function survivorOf(layout: ScenarioDoc, lost: readonly ZoneId[]): ZoneId {
   const { azs, clientAz } = layout.cluster;
   if (!lost.includes(clientAz)) return clientAz;
-  const away = ({ id }: { id: ZoneId }) => roundTripUs(layout, clientAz, id);
-  return azs.filter(({ id }) => !lost.includes(id)).sort((a, b) => away(a) - away(b))[0]?.id ?? clientAz;
+  const roundTripFromClient = ({ id }: { id: ZoneId }) => roundTripUs(layout, clientAz, id);
+  return (
+    azs
+      .filter(({ id }) => !lost.includes(id))
+      .sort((a, b) => roundTripFromClient(a) - roundTripFromClient(b))[0]?.id ?? clientAz
+  );
 }
 
 function pairsOf<T>(all: readonly T[]): [T, T][] {

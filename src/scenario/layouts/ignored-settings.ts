@@ -10,16 +10,16 @@ import { isImportedLayout } from './layout.ts';
  */
 export function settingsIgnoredByLayout(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
   const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];
-  const isPasted = isImportedLayout(scenario);
-  const replaced = ['cluster.splitKeys', ...(isPasted ? ['cluster.regions'] : [])];
-  const halted = (['replicaScheduleLimit', 'regionScheduleLimit'] as const).filter(
+  const isImported = isImportedLayout(scenario);
+  const replacedPaths = ['cluster.splitKeys', ...(isImported ? ['cluster.regions'] : [])];
+  const disabledLimits = (['replicaScheduleLimit', 'regionScheduleLimit'] as const).filter(
     (name) => scenario.config.pd[name] !== layout.config.pd[name],
   );
   return [
     ...['cluster', 'rules'].flatMap((path) => changedPaths(given[path] ?? {}, used[path] ?? {}, path)),
     ...changedPaths(given['limits'], used['limits'], 'limits'),
-    ...halted.map((name) => `config.pd.${name}`),
-  ].filter((path) => !replaced.some((each) => path.startsWith(each)));
+    ...disabledLimits.map((name) => `config.pd.${name}`),
+  ].filter((path) => !replacedPaths.some((each) => path.startsWith(each)));
 }
 
 function changedPaths(given: unknown, used: unknown, path: string): string[] {

@@ -11,7 +11,7 @@ import { formatDuration } from '../../model/time.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
-const REGIONS = 6;
+const REGION_COUNT = 6;
 
 /**
  * Reduces a document to a layout: its servers and settings on production timers, without its workload, script, Regions and switched rules.
@@ -22,9 +22,9 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const problem = whyNoLayout(cluster);
   if (problem !== null) return fail(problem);
   const { regions: _, streaming: __, tables: ___, ...places } = cluster;
-  const isPasted = isImportedLayout(scenario);
+  const isImported = isImportedLayout(scenario);
   const dead = deadStoresOf(scenario);
-  const regions = isPasted ? regionsToKeep(cluster, dead) : null;
+  const regions = isImported ? regionsToKeep(cluster, dead) : null;
   if (regions !== null && regions.length > LIMITS.workloads)
     return fail(
       `its replicas lie over its zones in ${regions.length} ways; expected at most ${LIMITS.workloads}`,
@@ -50,7 +50,7 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
       recovery: recovery && { stores: recovery.stores, replicas: recovery.replicas, az: recovery.az },
       ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
     },
-    config: isPasted ? pastedConfig(config) : withTimers(scenario, 'real').config,
+    config: isImported ? pastedConfig(config) : withTimers(scenario, 'real').config,
     commands: [
       ...dead.map((store) => ({ at: 0, do: 'kill', process: `store-${store}` }) as const),
       ...scenario.commands.filter((each) => each.do !== 'kill' && isImportedState(cluster, each)),
@@ -64,15 +64,15 @@ export function isImportedLayout({ cluster }: ScenarioDoc): boolean {
 }
 
 export function regionCount({ cluster }: ScenarioDoc): number {
-  return cluster.regions?.length ?? REGIONS;
+  return cluster.regions?.length ?? REGION_COUNT;
 }
 
 /** Returns the number of copies of the data: voters, learners and the downstream cluster's replicas. */
 export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
   const { placement, replicas, stores, recovery, changefeeds } = cluster;
-  const placed = placement?.rules?.reduce((sum, { count }) => sum + count, 0) ?? replicas;
+  const replicaCount = placement?.rules?.reduce((sum, { count }) => sum + count, 0) ?? replicas;
   const learners = stores.filter((store) => store.learners === true).length;
-  return placed + learners + (changefeeds.length > 0 ? (recovery?.replicas ?? 0) : 0);
+  return replicaCount + learners + (changefeeds.length > 0 ? (recovery?.replicas ?? 0) : 0);
 }
 
 /**
@@ -83,11 +83,11 @@ export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
 function pastedConfig(config: SystemConfig): SystemConfig {
   const groups = Object.entries(config).map(([name, group]) => {
     const fast: Record<string, unknown> = FAST_TIMERS_CONFIG[name as keyof SystemConfig];
-    const own = Object.entries(group).filter(([setting, value]) => value !== fast[setting]);
-    return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(own) }];
+    const customSettings = Object.entries(group).filter(([setting, value]) => value !== fast[setting]);
+    return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(customSettings) }];
   });
-  const slow = Object.fromEntries(groups) as SystemConfig;
-  return { ...slow, pd: { ...slow.pd, replicaScheduleLimit: 0, regionScheduleLimit: 0 } };
+  const mergedConfig = Object.fromEntries(groups) as SystemConfig;
+  return { ...mergedConfig, pd: { ...mergedConfig.pd, replicaScheduleLimit: 0, regionScheduleLimit: 0 } };
 }
 
 function whyNoLayout({ changefeeds, placement }: ClusterSpec): string | null {
@@ -123,11 +123,15 @@ function regionsToKeep({ regions = [], stores }: ClusterSpec, dead: readonly num
       .join();
   const firstOfEach = (keyOf: (region: RegionSpec) => string | number) =>
     [...new Map(regions.toReversed().map((region) => [keyOf(region), region])).values()].toReversed();
-  const ways = firstOfEach(({ voters, learners = [] }) => `${zonesOf(voters)} ${zonesOf(learners)}`);
-  const wanted = [...new Set([...ways, ...firstOfEach(({ leader }) => leader), ...regions])];
-  const kept = new Set(wanted.slice(0, Math.max(REGIONS, ways.length)));
+  const regionPerPlacement = firstOfEach(
+    ({ voters, learners = [] }) => `${zonesOf(voters)} ${zonesOf(learners)}`,
+  );
+  const regionsByPriority = [
+    ...new Set([...regionPerPlacement, ...firstOfEach(({ leader }) => leader), ...regions]),
+  ];
+  const keptRegions = new Set(regionsByPriority.slice(0, Math.max(REGION_COUNT, regionPerPlacement.length)));
   return regions
-    .filter((region) => kept.has(region))
+    .filter((region) => keptRegions.has(region))
     .map(({ voters, learners, leader }) => ({
       voters,
       ...(learners && { learners }),

@@ -44,12 +44,12 @@ function cluster(stores: readonly [string, ...string[]], others: readonly string
   const zones = [...new Set([...stores, ...others])];
   const distances = zones.flatMap((a, i) =>
     zones.slice(i + 1).flatMap((b) => {
-      const ms = ROUND_TRIPS_MS[cityOf(a) + cityOf(b)];
-      return ms === undefined ? [] : [{ between: [a, b], roundTripUs: ms * US_PER_MS }];
+      const roundTripMs = ROUND_TRIPS_MS[cityOf(a) + cityOf(b)];
+      return roundTripMs === undefined ? [] : [{ between: [a, b], roundTripUs: roundTripMs * US_PER_MS }];
     }),
   );
   const [az, ...otherAzs] = stores;
-  const isSpread = stores.some((zone) => cityOf(zone) !== 'a');
+  const spansCities = stores.some((zone) => cityOf(zone) !== 'a');
   return {
     ...DEFAULT_CLUSTER,
     azs: zones.map((id) => ({ id, name: id.toUpperCase(), city: cityOf(id) })),
@@ -59,7 +59,7 @@ function cluster(stores: readonly [string, ...string[]], others: readonly string
     pd: {
       az,
       otherAzs,
-      ...(isSpread && { priorities: stores.map((zone) => PD_PRIORITIES[cityOf(zone)] ?? 0) }),
+      ...(spansCities && { priorities: stores.map((zone) => PD_PRIORITIES[cityOf(zone)] ?? 0) }),
     },
     etcd: null,
     clientAz: az,

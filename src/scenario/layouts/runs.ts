@@ -49,7 +49,7 @@ const WAITS_US = 2 * US_PER_S;
 export const STALENESS_US = 45 * US_PER_S;
 
 /** The order in which failures are run. The largest come first, since they distinguish layouts best. */
-const URGENCY: readonly FailureKind[] = [
+const FAILURE_RUN_ORDER: readonly FailureKind[] = [
   'city',
   'zone',
   'store',
@@ -64,7 +64,7 @@ const URGENCY: readonly FailureKind[] = [
 export function layoutRunIds(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
   const failures = possibleFailuresOf(layout)
     .filter(({ id }) => only?.includes(id) ?? true)
-    .sort((a, b) => URGENCY.indexOf(a.kind) - URGENCY.indexOf(b.kind));
+    .sort((a, b) => FAILURE_RUN_ORDER.indexOf(a.kind) - FAILURE_RUN_ORDER.indexOf(b.kind));
   return [
     ...layout.cluster.azs.map(({ id }) => healthyRunId(id)),
     ...failures.map(({ id }) => id),
@@ -116,15 +116,15 @@ export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>)
   const readers = citiesOf(layout)
     .slice(0, (LIMITS.workloads - 1) / 2)
     .flatMap(({ zones }, i): ReadsWorkload[] => {
-      const common = {
+      const sharedFields = {
         ...DEFAULT_READS,
         kind: 'reads',
         az: must(zones[0], 'a zone'),
         thinkUs: US_PER_S,
       } as const;
       return [
-        { ...common, id: `leader-${i}`, startAtUs: STALENESS_US },
-        { ...common, id: `stale-${i}`, replicaRead: 'closest-replicas', stalenessUs: STALENESS_US },
+        { ...sharedFields, id: `leader-${i}`, startAtUs: STALENESS_US },
+        { ...sharedFields, id: `stale-${i}`, replicaRead: 'closest-replicas', stalenessUs: STALENESS_US },
       ];
     });
   return { ...base, workload: [bank('bank', { accounts: regionCount(layout) * ACCOUNTS_EACH }), ...readers] };
@@ -156,8 +156,8 @@ export function failureReplayScenario(
 
 /** Appends a suffix to a name, shortening the name so that the document stays valid. A suffix with long zone names is shortened too. */
 function withSuffix(name: string, suffix: string): string {
-  const room = Math.max(LIMITS.nameChars / 2, LIMITS.nameChars - suffix.length);
-  return `${name.slice(0, room)}${suffix}`.slice(0, LIMITS.nameChars);
+  const maxPrefixChars = Math.max(LIMITS.nameChars / 2, LIMITS.nameChars - suffix.length);
+  return `${name.slice(0, maxPrefixChars)}${suffix}`.slice(0, LIMITS.nameChars);
 }
 
 export const FAILURE_REPLAY_FROM = LAYOUT_FAILURE_AT - US_PER_S;

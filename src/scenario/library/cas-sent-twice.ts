@@ -3,7 +3,7 @@ import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scri
 import { STORY_CONFIG } from './story.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
-const unheard = (store: number): ScenarioCommand => ({
+const cutLinkToLeader = (store: number): ScenarioCommand => ({
   at: atSeconds(0.99),
   do: 'fault',
   id: `from-${store}`,
@@ -39,8 +39,8 @@ export const casSentTwiceStory = scriptedStory({
     },
   ],
   commands: [
-    unheard(2),
-    unheard(3),
+    cutLinkToLeader(2),
+    cutLinkToLeader(3),
     { at: atSeconds(1), do: 'cas', key: 'lock', value: 'mine' },
     healFault(6, 'from-2'),
     healFault(6, 'from-3'),

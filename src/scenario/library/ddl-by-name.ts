@@ -3,9 +3,9 @@ import { TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { defineStory, STORY_CONFIG, OPTIMISTIC_JOURNAL } from './story.ts';
 import { ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-const SINK = 'mysql://root@mysql-1:3306/';
+const MYSQL_SINK_URI = 'mysql://root@mysql-1:3306/';
 const endAtUs = 10 * US_PER_S;
-const ROWS = { ...OPTIMISTIC_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
+const JOURNAL_WORKLOAD = { ...OPTIMISTIC_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
 
 export const ddlFilterByNameStory = defineStory({
   id: 'ddl-by-name',
@@ -16,7 +16,7 @@ export const ddlFilterByNameStory = defineStory({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: {
-    ...tablesClusterWithSink(SINK),
+    ...tablesClusterWithSink(MYSQL_SINK_URI),
     splitKeys: ['t3_r0', 't4_r0', 't998_r0'],
     tables: [{ name: 'journal' }, { name: 'drafts' }],
     changefeeds: [
@@ -27,16 +27,16 @@ export const ddlFilterByNameStory = defineStory({
         endKey: '',
         spans: 1,
         filter: ['bank.*', '!bank.drafts'],
-        sink: SINK,
+        sink: MYSQL_SINK_URI,
       },
     ],
   },
   config: STORY_CONFIG,
   workload: [
     { ...TRANSFER_WORKLOAD, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
-    { ...ROWS, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },
+    { ...JOURNAL_WORKLOAD, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },
     // The table `drafts` is empty until it is renamed, so fixing the filter afterwards misses no row.
-    { ...ROWS, id: 'orders', tables: ['bank.orders'], thinkUs: 160 * US_PER_MS },
+    { ...JOURNAL_WORKLOAD, id: 'orders', tables: ['bank.orders'], thinkUs: 160 * US_PER_MS },
   ],
   commands: [
     { ...ddlAt(2_000), op: 'truncateTable', table: 'journal' },

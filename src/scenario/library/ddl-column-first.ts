@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-const TOPIC =
+const KAFKA_SINK_URI =
   'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value';
 
 export const ddlColumnFirstStory = defineStory({
@@ -13,7 +13,7 @@ export const ddlColumnFirstStory = defineStory({
   seed: 4,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesClusterWithSink(TOPIC),
+  cluster: tablesClusterWithSink(KAFKA_SINK_URI),
   config: STORY_CONFIG,
   workload: bankAndJournal(6, 40),
   commands: [

@@ -26,9 +26,9 @@ export function publishedDesignOf(scenario: ScenarioDoc | null): PublishedDesign
   const isAboutDisaster =
     cluster.changefeeds.some(hasSyncpointsOrRedo) || commands.some((each) => each.do === 'disaster');
   if (isAboutDisaster && workload.some(writesRows)) return 'undo';
-  const is = storyDiagramIdOf(scenario);
-  if (is === 'relay') return 'follower-replication';
-  if (is === 'spans') return 'ticdc';
+  const diagramId = storyDiagramIdOf(scenario);
+  if (diagramId === 'relay') return 'follower-replication';
+  if (diagramId === 'spans') return 'ticdc';
   return cluster.changefeeds.length > 0 && workload.some(({ kind }) => kind === 'ycsb') ? 'rawkv-cdc' : null;
 }
 

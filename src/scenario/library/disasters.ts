@@ -19,7 +19,7 @@ export const SYNCPOINTS_AND_REDO = { ...FAST_SYNCPOINTS, ...FAST_REDO_LOG };
 export const DOWNSTREAM_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
 /** Cuts one of the two captures off from the downstream cluster, so that it falls behind before the disaster. */
-const CUT: ScenarioCommand = {
+const CUT_LINK_COMMAND: ScenarioCommand = {
   at: 5_200 * US_PER_MS,
   do: 'fault',
   id: 'cut',
@@ -30,7 +30,7 @@ const CUT: ScenarioCommand = {
  * Heals the network cut after the disaster, too late to matter in the story. It matters when the Recovery tool replays the story without
  * the disaster, where replication then continues.
  */
-const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
+const HEAL_LINK_COMMAND = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_150 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';
 
@@ -98,7 +98,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'The upstream cluster is lost for good. Downstream has most acknowledged transactions, but lacks the newest and has only half of some. Nothing there ' +
         'records up to which moment it is consistent.',
-      commands: [CUT, DISASTER, MENDED],
+      commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
         {
@@ -124,7 +124,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'Every two seconds the changefeed holds newer transactions back until all older ones have arrived, and writes a pair of timestamps downstream. At the ' +
         'second timestamp, downstream equals upstream at the first. After a disaster, these are the only states known to be consistent.',
-      commands: [CUT, DISASTER, MENDED],
+      commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
         POINT,
@@ -152,7 +152,12 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'Upstream is lost, and a tool returns the downstream cluster to its last syncpoint. It reads that cluster’s own changes since then, with their old ' +
         'values, and writes those back. This was proposed for TiCDC (tiflow#2352) but never built.',
-      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'undo' }],
+      commands: [
+        CUT_LINK_COMMAND,
+        DISASTER,
+        HEAL_LINK_COMMAND,
+        { at: 8 * US_PER_S, do: 'recover', way: 'undo' },
+      ],
       beats: [
         START,
         POINT,
@@ -190,7 +195,12 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the downstream cluster. A tool applies them in ' +
         'commit order. Only what happened since the log’s last flush is lost, here half a second.',
-      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'redo' }],
+      commands: [
+        CUT_LINK_COMMAND,
+        DISASTER,
+        HEAL_LINK_COMMAND,
+        { at: 8 * US_PER_S, do: 'recover', way: 'redo' },
+      ],
       beats: [
         START,
         LOGGED,
@@ -290,7 +300,12 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'Upstream is lost. The downstream cluster still has the MVCC versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches ' +
         'the same state as an undo, without moving any row out of the stores.',
-      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      commands: [
+        CUT_LINK_COMMAND,
+        DISASTER,
+        HEAL_LINK_COMMAND,
+        { at: 8 * US_PER_S, do: 'recover', way: 'flashback' },
+      ],
       beats: [
         START,
         POINT,
@@ -325,7 +340,12 @@ export const DISASTER_STORIES: readonly Story[] = [
         'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
       config: { ...STORY_CONFIG, pd: { ...STORY_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
-      commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
+      commands: [
+        CUT_LINK_COMMAND,
+        DISASTER,
+        HEAL_LINK_COMMAND,
+        { at: 8 * US_PER_S, do: 'recover', way: 'flashback' },
+      ],
       beats: [
         START,
         POINT,

@@ -27,7 +27,7 @@ const THREE_AND_LEARNERS = {
 };
 
 /** A write-only workload, with values large enough to matter for the traffic bill. */
-const WRITES = { ...SCRIPTED_STORY_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
+const WRITE_WORKLOAD = { ...SCRIPTED_STORY_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
 
 export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
   scriptedStory({
@@ -39,7 +39,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'learners by a fraction of a millisecond.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
-    workload: [WRITES],
+    workload: [WRITE_WORKLOAD],
     commands: [],
     beats: [
       {
@@ -69,7 +69,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'its neighbour and the first remote replica form the majority, so commits take no longer. With the leader in zone 3, two copies do the work of four.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
-    workload: [WRITES],
+    workload: [WRITE_WORKLOAD],
     commands: [{ at: atSeconds(4), do: 'transferLeader', region: 1, store: 5 }],
     beats: [
       { id: 'start', on: { at: 0 }, caption: 'Five replicas: 2 + 2 + 1. Store 1 leads.' },
@@ -94,7 +94,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'Store 4 rejects the next append, so the leader fills the gap within two round trips and serves store 4 directly. No acknowledged write is lost.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
-    workload: [{ ...WRITES, threads: 12 }],
+    workload: [{ ...WRITE_WORKLOAD, threads: 12 }],
     commands: [
       { at: atSeconds(3), do: 'kill', process: 'store-3' },
       { at: atSeconds(5), do: 'restart', process: 'store-3' },
@@ -130,7 +130,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       replication: { ...BROADCAST.replication, afterMiss: 'again' },
     },
     cluster: TWO_TWO_ONE,
-    workload: [WRITES],
+    workload: [WRITE_WORKLOAD],
     commands: [cutBetween(3, 'silent', 1, 3), healFault(5.5, 'silent')],
     beats: [
       {
@@ -163,7 +163,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(0.002) },
     },
     cluster: THREE_AND_LEARNERS,
-    workload: [WRITES],
+    workload: [WRITE_WORKLOAD],
     commands: [
       { at: atSeconds(2), do: 'kill', process: 'store-5' },
       { at: atSeconds(4), do: 'restart', process: 'store-5' },
@@ -196,7 +196,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'really is.',
     config: BROADCAST,
     cluster: { ...TWO_TWO_ONE, stores: [...TWO_TWO_ONE.stores, { az: 'az-3' }] },
-    workload: [{ ...WRITES, endAtUs: atSeconds(9) }],
+    workload: [{ ...WRITE_WORKLOAD, endAtUs: atSeconds(9) }],
     commands: [
       { at: atSeconds(2), do: 'movePeer', region: 1, from: 4, to: 6 },
       { at: atSeconds(5), do: 'labelStore', store: 6, zone: 'az-1' },
@@ -231,7 +231,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'with half the bytes between zones. The price is freshness: learners in other zones are one local hop further away.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
-    workload: [{ ...WRITES, thinkUs: 20_000, endAtUs: atSeconds(18) }],
+    workload: [{ ...WRITE_WORKLOAD, thinkUs: 20_000, endAtUs: atSeconds(18) }],
     commands: [],
     untilUs: atSeconds(20),
     beats: [
@@ -313,7 +313,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(4) },
     },
     cluster: THREE_AND_LEARNERS,
-    workload: [WRITES],
+    workload: [WRITE_WORKLOAD],
     rate: 0.3,
     commands: [
       { at: atSeconds(1), do: 'kill', process: 'store-5' },

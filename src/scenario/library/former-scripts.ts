@@ -169,10 +169,10 @@ const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
 
 /** True if a command was in the story's script in release 0.1.0, on the story's own timers or on production timers. */
 export function wasInFirstReleaseScript(story: string, { at, do: action }: ScenarioCommand): boolean {
-  const steps = FORMER_SCRIPTS[story]?.split(', ').find((each) => each.startsWith(`${action} `)) ?? '';
-  const moments = steps
+  const scriptEntry = FORMER_SCRIPTS[story]?.split(', ').find((each) => each.startsWith(`${action} `)) ?? '';
+  const commandTimes = scriptEntry
     .split(' ')
     .slice(1)
     .map((ms) => Math.round(Number(ms) * US_PER_MS));
-  return moments.some((us) => at === us || at === us * FAST_TIMERS_SPEEDUP);
+  return commandTimes.some((us) => at === us || at === us * FAST_TIMERS_SPEEDUP);
 }

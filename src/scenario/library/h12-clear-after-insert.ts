@@ -2,7 +2,7 @@ import type { ScenarioCommand } from '../document/document.ts';
 import { ms, staleTsCacheStory } from './timestamps-setup.ts';
 
 /** Twelve writes of the key `a`, one every 10 ms from 3.11 s on. */
-const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
+const WRITE_BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
   at: ms(3_110 + 10 * i),
   do: 'put',
   key: 'a',
@@ -17,7 +17,7 @@ export const clearAfterInsertStory = staleTsCacheStory({
     'Discarding and inserting must be one step (R-CLEAR-INSERT-ATOMIC).',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
-    ...BURST,
+    ...WRITE_BURST,
     { at: ms(3_500), do: 'get', key: 'a' },
   ],
   beats: [

@@ -3,7 +3,7 @@ import { ms, timestampStory } from './timestamps-setup.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { STORY_CONFIG } from './story.ts';
 
-const slow = (from: string, to: string, addMs: number): ScenarioCommand => ({
+const slowLinkCommand = (from: string, to: string, addMs: number): ScenarioCommand => ({
   at: ms(2_900),
   do: 'fault',
   id: `to-${to}`,
@@ -30,9 +30,9 @@ export const flushTooEarlyStory = timestampStory({
   },
   untilUs: ms(7_000),
   commands: [
-    slow('store-2', 'store-1', 600),
-    slow('store-2', 'store-3', 600),
-    slow('capture-a', 'store-2', 1_000),
+    slowLinkCommand('store-2', 'store-1', 600),
+    slowLinkCommand('store-2', 'store-3', 600),
+    slowLinkCommand('capture-a', 'store-2', 1_000),
     { at: ms(3_000), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_700), do: 'transferLeader', region: 3, store: 1 },
     { at: ms(4_300), do: 'heal', id: 'to-store-1' },

@@ -309,7 +309,7 @@ export const TOPIC_KEYWORDS: Partial<Readonly<Record<StoryTopicId, readonly stri
   trouble: ['chaos', 'Jepsen', 'nemesis'],
 };
 
-const SINKS: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' };
+const SINK_NAMES: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysql: 'MySQL' };
 
 /** A story's own keywords, and those that follow from its document. */
 export function keywordsOf(id: StoryId, { cluster, config }: ScenarioDoc): readonly string[] {
@@ -317,7 +317,7 @@ export function keywordsOf(id: StoryId, { cluster, config }: ScenarioDoc): reado
   const changefeeds = cluster.streaming === undefined ? cluster.changefeeds : [];
   return [
     ...(OF_STORY[id] ?? []),
-    ...changefeeds.flatMap(({ sink = '' }) => SINKS[sink.split(':')[0] ?? ''] ?? []),
+    ...changefeeds.flatMap(({ sink = '' }) => SINK_NAMES[sink.split(':')[0] ?? ''] ?? []),
     ...(config.causalTs.generation === 'hlc' ? ['HLC', 'hybrid logical clock'] : []),
     ...(config.replication.mode === 'leader' ? [] : ['follower replication']),
   ];

@@ -91,7 +91,7 @@ export const txnLongOrLargeStory = defineStory({
   ],
 });
 
-const FEED = { atUs: 0, startKey: '', endKey: '', spans: 1 };
+const CHANGEFEED_DEFAULTS = { atUs: 0, startKey: '', endKey: '', spans: 1 };
 
 export const txnLargeSinkStory = defineStory({
   id: 'txn-large-sink',
@@ -105,8 +105,8 @@ export const txnLargeSinkStory = defineStory({
   cluster: {
     ...clusterWithMysqlSink(['t1_r8']),
     changefeeds: [
-      { id: 'pieces', ...FEED, sink: 'mysql://root@mysql-1:3306/' },
-      { id: 'whole', ...FEED, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
+      { id: 'pieces', ...CHANGEFEED_DEFAULTS, sink: 'mysql://root@mysql-1:3306/' },
+      { id: 'whole', ...CHANGEFEED_DEFAULTS, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
     ],
   },
   workload: [transferWorkload('load', 0, 8, 4), idleBankWorkload('archive', 8, 200)],

@@ -3,7 +3,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 
 /** When the workload ends. By then the random fault injector (nemesis) has injected its faults, and healed them all. */
-const LOAD_US = 30 * US_PER_S;
+const LOAD_END_US = 30 * US_PER_S;
 
 /**
  * The story for sweeps with a nemesis, which adds the splits, merges and moves. It has four stores for three replicas, so a replica can
@@ -39,7 +39,7 @@ export const nemesisTikvStory = defineStory({
       id: 'load',
       threads: 4,
       keys: 48,
-      endAtUs: LOAD_US,
+      endAtUs: LOAD_END_US,
       thinkUs: 150 * US_PER_MS,
       readPercent: 40,
       deletePercent: 10,
@@ -51,7 +51,7 @@ export const nemesisTikvStory = defineStory({
       id: 'bank',
       threads: 3,
       accounts: 8,
-      endAtUs: LOAD_US,
+      endAtUs: LOAD_END_US,
       thinkUs: 250 * US_PER_MS,
       // The lock TTL is ten times shorter, like all timers: a dead client's locks are cleaned up after a third of a second.
       lockTtlMs: 300,

@@ -15,17 +15,17 @@ import { libraryDoc } from './index.ts';
  */
 export function originalScenarioOf(scenario: ScenarioDoc, clicks?: readonly number[]): OriginalScenario {
   const story = storyOf(withCurrentWording(scenario));
-  const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
-  const script = scenario.commands.filter((_, index) => !clicked.has(index));
-  if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
+  const userCommandIndexes = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
+  const script = scenario.commands.filter((_, index) => !userCommandIndexes.has(index));
+  if (story === null) return userCommandIndexes.size === 0 ? scenario : { ...scenario, commands: script };
   // `script` also lists the story's built-in commands that a user's action has removed, since undoing that action brings them back.
-  const dropped = story.commands.filter(absentCommandPredicate(scenario.commands));
-  return { ...story, script: [...script, ...dropped] };
+  const droppedCommands = story.commands.filter(absentCommandPredicate(scenario.commands));
+  return { ...story, script: [...script, ...droppedCommands] };
 }
 
 function inferredClicks({ id, commands }: ScenarioDoc, story: ScenarioDoc): number[] {
-  const former = commands.filter((command) => wasInFirstReleaseScript(id, command));
-  return addedCommandIndexes(commands, { ...story, script: [...story.commands, ...former] });
+  const firstReleaseCommands = commands.filter((command) => wasInFirstReleaseScript(id, command));
+  return addedCommandIndexes(commands, { ...story, script: [...story.commands, ...firstReleaseCommands] });
 }
 
 function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
@@ -34,10 +34,10 @@ function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
   const hasCaptionsOf = ({ beats }: ScenarioDoc) => isDeepEqual(beats, scenario.beats);
   const { timers } = timersInUseOf(scenario);
   if (timers === timersInUseOf(story).timers) return hasCaptionsOf(story) ? story : null;
-  const switched = withTimers(story, timers);
+  const storyWithTimers = withTimers(story, timers);
   // The run uses the other timer preset than the story. Keep the story's preset, so that its captions are recognised as not fitting this
   // run. List its commands at their times under both presets, so that none is mistaken for a user's.
-  return [story, switched].some(hasCaptionsOf)
-    ? { ...story, commands: [...story.commands, ...switched.commands] }
+  return [story, storyWithTimers].some(hasCaptionsOf)
+    ? { ...story, commands: [...story.commands, ...storyWithTimers.commands] }
     : null;
 }

@@ -42,8 +42,8 @@ export function scenarioOfLesson(place: PathStepRef): ScenarioDoc | null {
   const step = learningStepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
-  const beats = step.stops.filter(({ switches }) => switches === undefined).map(captionOfStop);
-  return isResultStep(place) ? run : { ...run, beats };
+  const captions = step.stops.filter(({ switches }) => switches === undefined).map(captionOfStop);
+  return isResultStep(place) ? run : { ...run, beats: captions };
 }
 
 function runOf(step: LearningPathStep): ScenarioDoc {
@@ -53,8 +53,8 @@ function runOf(step: LearningPathStep): ScenarioDoc {
       RULES.find(({ id }) => id === step.rule),
       'the rule of a step',
     );
-    const both = withAndWithoutRule(rule, must(libraryDoc(rule.story), 'the story of a rule'));
-    return must(both.ok ? both.value.broken : null, 'the run without a rule');
+    const scenarioPair = withAndWithoutRule(rule, must(libraryDoc(rule.story), 'the story of a rule'));
+    return must(scenarioPair.ok ? scenarioPair.value.broken : null, 'the run without a rule');
   }
   const story = must(libraryDoc(step.story), 'the story of a step');
   const { off, load, drops, adds = [] } = step;

@@ -13,7 +13,7 @@ import {
 } from './pessimistic-parts.ts';
 import { defineStory } from './story.ts';
 
-const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: TIDB_CONFIG };
+const SHARED_STORY_FIELDS = { untilUs: seconds(20), stopWhenDrained: true, config: TIDB_CONFIG };
 
 export const txnFollowStory = defineStory({
   id: 'txn-follow',
@@ -21,7 +21,7 @@ export const txnFollowStory = defineStory({
   shows:
     'A transfer with TiDB’s defaults locks two rows in their leaders’ memory, and commits in one round of Raft. A second one waits for it. ' +
     'A third stays within one Region, and commits in one phase.',
-  ...COMMON,
+  ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(5),
   commands: [
     txnBeginCommand(2.2, 'pay'),
@@ -94,7 +94,7 @@ export const txnDeadlockStory = defineStory({
   shows:
     'Each of two transactions locks one account, and then wants the other’s. The deadlock detector, on the leader of the first Region, ' +
     'fails the request that closes the cycle.',
-  ...COMMON,
+  ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(4),
   commands: [
     txnBeginCommand(1, 'east'),
@@ -147,7 +147,7 @@ export const txnFairQueueStory = defineStory({
   shows:
     'With fair locking, a release hands the row to the oldest transaction that waits, and the others stay queued. ' +
     'Then eight threads crowd four rows. Compare runs the same without fair locking.',
-  ...COMMON,
+  ...SHARED_STORY_FIELDS,
   cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
   workload: [
     { ...transferWorkload('crowd', 10, 4, 6), threads: 8, thinkUs: 10_000, startAtUs: seconds(4) },
@@ -219,7 +219,7 @@ export const txnLocksMoveStory = defineStory({
   shows:
     'A transaction has locks that exist only in a leader’s memory. A split hands them to the new Region. Before a leader transfer or a merge, ' +
     'the leader writes them to the Raft log.',
-  ...COMMON,
+  ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(7),
   commands: [
     txnBeginCommand(1, 'holder'),
@@ -300,7 +300,7 @@ export const txnLockLostStory = defineStory({
   shows:
     'A store dies with two pessimistic locks in its memory. Nobody writes the first row, so its transaction still commits. ' +
     'Somebody writes the second, and that transaction fails with PessimisticLockNotFound.',
-  ...COMMON,
+  ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(7),
   commands: [
     txnBeginCommand(1, 'lucky'),

@@ -9,7 +9,7 @@ import { TWO_ACCOUNT_SPLIT_KEYS, twoAccountWorkload } from './txn-parts.ts';
 
 /** The stories of readers in a distant zone (docs/protocols/reads.md). A bank workload makes its first transfer exactly at its start time. */
 
-const FAR: Partial<ClusterSpec> = {
+const DISTANT_CLUSTER: Partial<ClusterSpec> = {
   distances: [
     { between: ['az-1', 'az-3'], roundTripUs: 30 * US_PER_MS },
     { between: ['az-2', 'az-3'], roundTripUs: 30 * US_PER_MS },
@@ -20,8 +20,13 @@ const FAR: Partial<ClusterSpec> = {
 const NOTE_BYTES = 16_000;
 
 function bank(changes: Partial<BankWorkload>): BankWorkload {
-  const pace = { threads: 1, startAtUs: 200 * US_PER_MS, thinkUs: 100 * US_PER_MS, sumPercent: 0 };
-  return { ...OPTIMISTIC_BANK, kind: 'bank', id: 'bank', ...pace, ...changes };
+  const workloadDefaults = {
+    threads: 1,
+    startAtUs: 200 * US_PER_MS,
+    thinkUs: 100 * US_PER_MS,
+    sumPercent: 0,
+  };
+  return { ...OPTIMISTIC_BANK, kind: 'bank', id: 'bank', ...workloadDefaults, ...changes };
 }
 
 function reader(id: string, changes: Partial<ReadsWorkload>): ReadsWorkload {
@@ -55,7 +60,7 @@ const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at
  * A bank workload that only creates accounts 0 to 9. In `ONE_TRANSFER`, the second client then moves money between accounts 0 and 1, in
  * Regions 1 and 2.
  */
-const OPENED = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
+const ACCOUNT_SETUP_WORKLOAD = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
 const ONE_TRANSFER = twoAccountWorkload({
   id: 'transfer',
   startAtUs: 2 * US_PER_S,
@@ -88,7 +93,7 @@ const threeWays = defineStory({
     'PD and all leaders are in zone 1, and three readers are 30 ms away in zone 3. A follower must ask its leader first, so its read is as slow as the leader’s. ' +
     'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
   untilUs: 10 * US_PER_S,
-  cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
+  cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
   workload: [
     bank({ accounts: 9, noteBytes: NOTE_BYTES }),
@@ -120,7 +125,7 @@ const threeWays = defineStory({
   rate: 0.5,
 });
 
-const transfers = (id: string, startAtUs: number, endAtUs: number) =>
+const transferWorkload = (id: string, startAtUs: number, endAtUs: number) =>
   twoAccountWorkload({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
 
 /** A short think time, so that a transfer begins promptly whatever pause is drawn. */
@@ -134,18 +139,18 @@ const followerWaits = defineStory({
     'the leader raises its max ts for the read (R-REPLICA-MAX-TS), and looks for locks that are not in the log yet (R-REPLICA-LOCKS). Only the present leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
-  cluster: FAR,
+  cluster: DISTANT_CLUSTER,
   // The safe ts is advanced rarely here. Each advance also raises the stores' max ts, which would hide a read that fails to raise it.
   config: {
     ...STORY_CONFIG,
     reads: { ...STORY_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S },
   },
   workload: [
-    transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),
-    transfers('unapplied', 1_100 * US_PER_MS, 1_500 * US_PER_MS),
-    { ...transfers('stalled', 2_100 * US_PER_MS, 2_300 * US_PER_MS), ...AT_ONCE },
-    transfers('slow', 3_100 * US_PER_MS, 4_300 * US_PER_MS),
-    { ...transfers('moved', 5_250 * US_PER_MS, 5_450 * US_PER_MS), ...AT_ONCE },
+    transferWorkload('bank', 200 * US_PER_MS, 500 * US_PER_MS),
+    transferWorkload('unapplied', 1_100 * US_PER_MS, 1_500 * US_PER_MS),
+    { ...transferWorkload('stalled', 2_100 * US_PER_MS, 2_300 * US_PER_MS), ...AT_ONCE },
+    transferWorkload('slow', 3_100 * US_PER_MS, 4_300 * US_PER_MS),
+    { ...transferWorkload('moved', 5_250 * US_PER_MS, 5_450 * US_PER_MS), ...AT_ONCE },
     reader('far', { keys: 0, threads: 3, thinkUs: 20 * US_PER_MS, endAtUs: 7 * US_PER_S }),
   ],
   commands: inOrder(
@@ -220,7 +225,7 @@ const zoneCut = defineStory({
     'A read of the present needs PD and a leader, so it stops with the cut. Reads as of 5 s ago go on until the zone’s safe ts is 5 s old. When the zone is back, ' +
     'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
   untilUs: 16 * US_PER_S,
-  cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
+  cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
   workload: [
     bank({ accounts: 9 }),
@@ -275,9 +280,13 @@ const lockHoldsSafeTs = defineStory({
     'A client dies, and leaves one lock in Region 2. The safe ts of the whole Region stays below that lock, so stale reads of other accounts soon go to the leader: ' +
     'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
   untilUs: 10 * US_PER_S,
-  cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
+  cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
   config: STORY_CONFIG,
-  workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS })],
+  workload: [
+    ACCOUNT_SETUP_WORKLOAD,
+    ONE_TRANSFER,
+    reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS }),
+  ],
   commands: inOrder(...diesHalfway(7 * US_PER_S), {
     at: 5 * US_PER_S,
     do: 'transferLeader',
@@ -325,10 +334,10 @@ const throughMerge = defineStory({
     'A safe ts speaks for a range of keys, so it must change with the range. A merged Region takes the lower of the two (R-SAFE-TS-MERGE-MIN), and the new half of a split has none. ' +
     'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
   untilUs: 14 * US_PER_S,
-  cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
+  cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
   config: STORY_CONFIG,
   workload: [
-    OPENED,
+    ACCOUNT_SETUP_WORKLOAD,
     ONE_TRANSFER,
     twoAccountWorkload({
       id: 'later',
@@ -398,7 +407,7 @@ const tooOld = defineStory({
     'Old versions are kept for 2 s here, and ten minutes in a real cluster. A reader asks for 5 s ago. The store cannot tell a collected version from one that never was, ' +
     'so the client compares its timestamp with the safe point, and fails with error 9006 (R-STALE-GC). Without the rule it finds accounts missing.',
   untilUs: 9 * US_PER_S,
-  cluster: FAR,
+  cluster: DISTANT_CLUSTER,
   config: {
     ...STORY_CONFIG,
     pd: { ...STORY_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },

@@ -3,17 +3,17 @@ import type { ScenarioCommand } from '../document/document.ts';
 import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
-const STALLED_US = 2 * US_PER_S;
-const HEALED_US = 5 * US_PER_S;
+const STALL_AT_US = 2 * US_PER_S;
+const HEAL_AT_US = 5 * US_PER_S;
 
 /** Returns commands that stop a store from applying a Region, so that a put of `key` stays in flight there. */
 function stuckWrite(store: number, region: number, key: string): ScenarioCommand[] {
   const id = `slow-apply-${region}`;
-  const where = { process: `store-${store}`, lane: 'apply', region };
+  const stallParams = { process: `store-${store}`, lane: 'apply', region };
   return [
-    { at: STALLED_US, do: 'fault', id, fault: 'stall-lane', with: where },
-    { at: STALLED_US + 200 * US_PER_MS, do: 'put', key, value: 'stuck' },
-    { at: HEALED_US, do: 'heal', id },
+    { at: STALL_AT_US, do: 'fault', id, fault: 'stall-lane', with: stallParams },
+    { at: STALL_AT_US + 200 * US_PER_MS, do: 'put', key, value: 'stuck' },
+    { at: HEAL_AT_US, do: 'heal', id },
   ];
 }
 
@@ -58,7 +58,7 @@ export const resolvedTsLockFreeStory = defineStory({
     },
     {
       id: 'healed',
-      on: { at: HEALED_US },
+      on: { at: HEAL_AT_US },
       caption:
         'Both writes are applied, and all Regions catch up. Neither way let a resolved ts pass a write in flight.',
     },

@@ -54,8 +54,22 @@ interface Match {
 }
 
 /** Stop words, which nearly every story contains. */
-const FILLERS = new Set(['a', 'an', 'and', 'by', 'for', 'from', 'in', 'is', 'of', 'on', 'the', 'to', 'with']);
-const ISSUE = /[\w-]+#\d+/g;
+const STOP_WORDS = new Set([
+  'a',
+  'an',
+  'and',
+  'by',
+  'for',
+  'from',
+  'in',
+  'is',
+  'of',
+  'on',
+  'the',
+  'to',
+  'with',
+]);
+const ISSUE_REF_PATTERN = /[\w-]+#\d+/g;
 const ISSUE_URL = /^\S*github\.com\/[\w-]+\/([\w-]+)\/(?:issues|pull)\/(\d+)\S*$/;
 /** Matches a query that is one issue number or rule id, which must not be split into words. */
 const ONE_TERM = /^(?:\S+#\d+|r-\S+)$/i;
@@ -70,11 +84,13 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
     return story === null ? [] : [{ ...listing, story, tiers: tiersOf(listing, story, translation) }];
   });
   return (query) => {
-    const typed = query.trim().replace(ISSUE_URL, '$1#$2');
-    const words = ONE_TERM.test(typed) ? [wordsOf(typed).join('')] : wordsOf(typed);
-    const full = entries.flatMap((entry) => matchOf(entry, words) ?? []);
-    const isPartial = full.length === 0;
-    return (isPartial ? partialMatches(entries, words) : full)
+    const normalizedQuery = query.trim().replace(ISSUE_URL, '$1#$2');
+    const words = ONE_TERM.test(normalizedQuery)
+      ? [wordsOf(normalizedQuery).join('')]
+      : wordsOf(normalizedQuery);
+    const fullMatches = entries.flatMap((entry) => matchOf(entry, words) ?? []);
+    const isPartial = fullMatches.length === 0;
+    return (isPartial ? partialMatches(entries, words) : fullMatches)
       .toSorted((a, b) => a.rank - b.rank)
       .map(({ entry: { id, group, level, story }, by }) => ({ id, group, level, story, by, isPartial }));
   };
@@ -85,7 +101,7 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
  * but no story.
  */
 export function actionNamedBy(query: string): ActionSpec | undefined {
-  const words = wordsOf(query).filter((word) => !FILLERS.has(word));
+  const words = wordsOf(query).filter((word) => !STOP_WORDS.has(word));
   return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));
 }
 
@@ -125,7 +141,7 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
     ]),
     rules.flatMap((rule) => [
       name(rule.id),
-      ...(rule.source.match(ISSUE) ?? []).map((issue) => text(issue, issue)),
+      ...(rule.source.match(ISSUE_REF_PATTERN) ?? []).map((issue) => text(issue, issue)),
       ...[...new Set([rule.words, translation.rule(rule)])].map((words) => text(words, rule.id)),
     ]),
     describe(story.shows),
@@ -155,9 +171,9 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
     }
   // If the query's words are spread over several of the story's texts, or match only in another form, the story ranks below every match
   // within one text.
-  const places = words.map((word) => tierWith(entry, word));
-  if (places.includes(-1)) return null;
-  return { entry, rank: places.reduce((sum, tier) => sum + tier, tiers.length), by: null };
+  const matchTiers = words.map((word) => tierWith(entry, word));
+  if (matchTiers.includes(-1)) return null;
+  return { entry, rank: matchTiers.reduce((sum, tier) => sum + tier, tiers.length), by: null };
 }
 
 /**
@@ -166,11 +182,11 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
  */
 function partialMatches(entries: readonly Entry[], words: readonly string[]): readonly Match[] {
   const weights = words
-    .filter((word) => !FILLERS.has(word))
+    .filter((word) => !STOP_WORDS.has(word))
     .map((word) => {
-      const places = entries.map((entry) => tierWith(entry, word));
-      const stories = places.filter((tier) => tier >= 0).length;
-      return places.map((tier) => (tier < 0 ? 0 : 1 / Math.sqrt(stories * (tier + 1))));
+      const matchTiers = entries.map((entry) => tierWith(entry, word));
+      const matchingStoryCount = matchTiers.filter((tier) => tier >= 0).length;
+      return matchTiers.map((tier) => (tier < 0 ? 0 : 1 / Math.sqrt(matchingStoryCount * (tier + 1))));
     });
   return entries
     .map((entry, i) => ({ entry, rank: -weights.reduce((sum, each) => sum + (each[i] ?? 0), 0), by: null }))

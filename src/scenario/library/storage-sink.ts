@@ -3,7 +3,7 @@ import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from '
 import { defineStory, STORY_CONFIG } from './story.ts';
 
 /** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
-const KILLED_US = 5_450 * US_PER_MS;
+const KILL_AT_US = 5_450 * US_PER_MS;
 
 export const storageSinkStory = defineStory({
   id: 'storage-sink',
@@ -20,7 +20,7 @@ export const storageSinkStory = defineStory({
   workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 10 * US_PER_S }],
   commands: [
     MOVE_SPAN_TO_CAPTURE_A,
-    { at: KILLED_US, do: 'kill', process: 'capture-a' },
+    { at: KILL_AT_US, do: 'kill', process: 'capture-a' },
     { at: 9 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],
   beats: [
@@ -37,7 +37,7 @@ export const storageSinkStory = defineStory({
     },
     {
       id: 'killed',
-      on: { at: KILLED_US },
+      on: { at: KILL_AT_US },
       caption: 'The writing capture is killed just after a file, before the checkpoint has moved.',
     },
     {

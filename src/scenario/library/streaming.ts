@@ -14,11 +14,11 @@ import type { Story } from './story.ts';
 const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } =
   MATERIALIZED_VIEWS;
 
-const SLOW_US = 150 * US_PER_MS;
+const SLOW_ROW_US = 150 * US_PER_MS;
 /** Slow storage, so that a restart of views lasts long enough to be seen. */
 const SLOW_STORAGE = { storeUs: 200 * US_PER_MS, commitUs: 100 * US_PER_MS };
-const SUM = 'SELECT sum(balance) FROM accounts';
-const JOINED = 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance';
+const SUM_QUERY = 'SELECT sum(balance) FROM accounts';
+const JOIN_SUM_QUERY = 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance';
 
 const seconds = (count: number) => Math.round(count * US_PER_S);
 const sql = (second: number, text: string): ScenarioCommand => ({ at: seconds(second), do: 'sql', text });
@@ -97,7 +97,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       'once, but still cannot publish. Each late view names what holds it back.',
     untilUs: seconds(18),
     commands: [
-      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
       { at: seconds(12), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
     ],
     beats: [
@@ -134,7 +134,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       'becomes slow in both. Partial checkpoints keep the other views fresh, at the price of a log.',
     untilUs: seconds(20),
     commands: [
-      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_US },
+      { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
       { at: seconds(14), do: 'slowView', view: 'alike', rowUs: DEFAULT_VIEW.rowUs },
     ],
     beats: [
@@ -342,19 +342,19 @@ export const STREAMING_STORIES: readonly Story[] = [
       'policies: consistent but old, fresh but wrong, or after a wait. Each result names the epoch that it read, and why.',
     untilUs: seconds(25),
     commands: [
-      { at: seconds(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_US },
-      sql(5.5, SUM),
-      sql(7.5, JOINED),
+      { at: seconds(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_ROW_US },
+      sql(5.5, SUM_QUERY),
+      sql(7.5, JOIN_SUM_QUERY),
       sql(9.5, "SET query_policy = 'latest'"),
-      sql(9.5, JOINED),
+      sql(9.5, JOIN_SUM_QUERY),
       sql(11.5, "SET query_policy = 'global-min'"),
-      sql(11.5, SUM),
+      sql(11.5, SUM_QUERY),
       sql(13.5, "SET query_policy = 'monotone'"),
-      sql(13.5, JOINED),
+      sql(13.5, JOIN_SUM_QUERY),
       { at: seconds(15.5), do: 'slowView', view: 'levels', rowUs: DEFAULT_VIEW.rowUs },
       sql(17.5, "SET query_policy = 'pinned'"),
-      sql(17.5, SUM),
-      sql(19.5, SUM),
+      sql(17.5, SUM_QUERY),
+      sql(19.5, SUM_QUERY),
     ],
     beats: [
       {

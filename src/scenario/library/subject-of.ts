@@ -20,11 +20,13 @@ export function declaredDiagramIdOf({ id, basedOn = id }: ScenarioDoc): StoryDia
  * that has a special diagram.
  */
 export function withStoryDiagramKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
-  const is = storyDiagramIdOf(before);
-  const isKept =
-    is === 'cluster' ? guessed(before) === guessed(after) : canDraw(is, after) || !canDraw(is, before);
+  const diagramId = storyDiagramIdOf(before);
+  const keepsDiagram =
+    diagramId === 'cluster'
+      ? guessed(before) === guessed(after)
+      : canDraw(diagramId, after) || !canDraw(diagramId, before);
   const { basedOn: _basedOn, ...own } = after;
-  return isKept ? after : own;
+  return keepsDiagram ? after : own;
 }
 
 function canDraw(is: StoryDiagramId, { cluster, workload }: ScenarioDoc): boolean {
@@ -55,7 +57,7 @@ function guessed(scenario: ScenarioDoc): StoryDiagramId {
  * scenario drawn at random.
  */
 function isAboutCaptures({ id, cluster, commands }: ScenarioDoc): boolean {
-  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
-  if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || has('ddl')) return false;
-  return cluster.captures.length > 2 || has('addCapture', 'moveSpan');
+  const hasAnyCommand = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
+  if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || hasAnyCommand('ddl')) return false;
+  return cluster.captures.length > 2 || hasAnyCommand('addCapture', 'moveSpan');
 }

@@ -3,7 +3,7 @@ import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const at = (seconds: number) => ({ at: seconds * US_PER_S });
-const refusing = (id: string, given: Readonly<Record<string, string | number>>) =>
+const targetErrorFault = (id: string, given: Readonly<Record<string, string | number>>) =>
   ({ do: 'fault', id, fault: 'target-error', with: { process: 'mysql-1', ...given } }) as const;
 
 export const targetRefusesStory = defineStory({
@@ -21,9 +21,9 @@ export const targetRefusesStory = defineStory({
   },
   workload: bankAndJournal(20, 250),
   commands: [
-    { ...at(2), ...refusing('deadlocks', { error: 'deadlock', percent: 20 }) },
+    { ...at(2), ...targetErrorFault('deadlocks', { error: 'deadlock', percent: 20 }) },
     { ...at(5), do: 'heal', id: 'deadlocks' },
-    { ...at(7), ...refusing('no-alter', { error: 'access-denied', on: 'schema-changes' }) },
+    { ...at(7), ...targetErrorFault('no-alter', { error: 'access-denied', on: 'schema-changes' }) },
     { ...ddlAt(7_000), op: 'addColumn', table: 'journal', column: 'fee', default: 0 },
     { ...at(18), do: 'heal', id: 'no-alter' },
     { ...at(21), do: 'resumeChangefeed', changefeed: 'cf-1' },

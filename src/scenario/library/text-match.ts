@@ -14,7 +14,7 @@ const INNER_EDGE = /(?<=\p{Ll})(?=\p{Lu})|(?=\p{Script=Han})|(?<=\p{Script=Han})
 const RUNS_ON_FROM = 6;
 
 /** Matches the suffix that stemming removes, including a doubled letter as in "splitting". */
-const ENDING = /(?:(?<=([bdgmnpt]))\1)?(?:ing|ed|ions?|e?s|al|ment|cy|ure)$/;
+const WORD_SUFFIX_PATTERN = /(?:(?<=([bdgmnpt]))\1)?(?:ing|ed|ions?|e?s|al|ment|cy|ure)$/;
 const SHORTEST_STEM = 4;
 
 /** Groups of words that other systems and manuals use for the same thing. */
@@ -31,13 +31,13 @@ const SYNONYMS: readonly (readonly string[])[] = [
 ];
 
 export function toSearchableText(text: string): Searchable {
-  const edges = new Set([0]);
+  const wordBoundaries = new Set([0]);
   let letters = '';
   for (const word of text.split(NO_LETTER).flatMap((each) => each.split(INNER_EDGE))) {
     letters += word.toLowerCase();
-    edges.add(letters.length);
+    wordBoundaries.add(letters.length);
   }
-  return { letters, edges };
+  return { letters, edges: wordBoundaries };
 }
 
 /** Splits a query into words. A run of Chinese characters is one word, separate from adjacent Latin letters. */
@@ -64,7 +64,7 @@ export function hasWordPrefix(text: Searchable, word: string): boolean {
 
 /** True if the text has the word, another form of it, or a synonym. */
 export function hasSimilarWord(text: Searchable, word: string): boolean {
-  const stem = word.replace(ENDING, '');
+  const stem = word.replace(WORD_SUFFIX_PATTERN, '');
   return (
     hasWordPrefix(text, word) ||
     (stem.length >= SHORTEST_STEM && hasWordPrefix(text, stem)) ||

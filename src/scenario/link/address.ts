@@ -106,8 +106,8 @@ async function readLink(route: Route): Promise<Result<Link>> {
   const release = releaseInParams(route.params);
   if (release !== undefined)
     return ok({ address: address.value, origin: { ...UNKNOWN_LINK_ORIGIN, release }, ignored: [] });
-  const ignored = paramOf(route.params, 'r') === undefined ? [] : ['r'];
-  return ok({ address: address.value, origin: UNKNOWN_LINK_ORIGIN, ignored });
+  const ignoredParams = paramOf(route.params, 'r') === undefined ? [] : ['r'];
+  return ok({ address: address.value, origin: UNKNOWN_LINK_ORIGIN, ignored: ignoredParams });
 }
 
 async function readScreen({ kind, path, params }: Route): Promise<Result<PageAddress>> {
@@ -135,8 +135,8 @@ function readChapter(path: string, params: Route['params']): Result<PageAddress>
   const { design, watch, predict } = chapter;
   const part = paramOf(params, 'part');
   if (part === 'predict') return readStep(`${design}/${predict}`, [['question', '']]);
-  const watched = watch[Math.min(Number(paramOf(params, 'stop')), watch.length) - 1] ?? watch[0];
-  const [step, stop] = part === 'do' || part === 'break' ? chapter[part] : watched;
+  const watchStop = watch[Math.min(Number(paramOf(params, 'stop')), watch.length) - 1] ?? watch[0];
+  const [step, stop] = part === 'do' || part === 'break' ? chapter[part] : watchStop;
   return readStep(`${design}/${step}`, [['stop', String(stop)]]);
 }
 
@@ -149,8 +149,8 @@ function readLessonParams(params: Route['params']) {
 
 function readStep(path: string, params: Route['params']): Result<PageAddress> {
   const [id, ...rest] = path.split('/');
-  const design = LEARNING_PATH_IDS.find((each) => each === id);
-  if (design === undefined)
+  const learningPathId = LEARNING_PATH_IDS.find((each) => each === id);
+  if (learningPathId === undefined)
     return fail(`link: expected one of ${LEARNING_PATH_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
   const lessonParams = readLessonParams(params);
@@ -158,12 +158,12 @@ function readStep(path: string, params: Route['params']): Result<PageAddress> {
   return withStory(
     {
       kind: 'path',
-      design,
+      design: learningPathId,
       step,
       viewpoint: lessonParams.value.viewpoint,
       ...(paramOf(params, 'question') !== undefined && { isQuestion: true }),
     },
-    `a step from 1 to ${stepsOfLearningPath(design).length} after #/design/${design}/`,
+    `a step from 1 to ${stepsOfLearningPath(learningPathId).length} after #/design/${learningPathId}/`,
   );
 }
 

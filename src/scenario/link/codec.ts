@@ -88,13 +88,13 @@ export async function encodeLink(
       `#/${scenario.id}${queryString([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...releaseParams])}`,
     );
   }
-  const inside = packsOrigin ? { params: [...clicksParam(viewpoint), ...releaseParams].join('&') } : {};
-  const outside = packsOrigin
+  const packedFields = packsOrigin ? { params: [...clicksParam(viewpoint), ...releaseParams].join('&') } : {};
+  const urlParams = packsOrigin
     ? viewpointParams({ ...viewpoint, clicks: [] })
     : [...viewpointParams(viewpoint), ...releaseParams];
-  const payload = await encodePayload(scenario, story, { fp, ...inside });
+  const payload = await encodePayload(scenario, story, { fp, ...packedFields });
   if (!payload.ok) return payload;
-  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(outside)}`;
+  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(urlParams)}`;
   return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
 }
 
@@ -206,16 +206,16 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   if (version > DOCUMENT_VERSION)
     return fail(`link: made by a newer Raftide (v${version}); this one reads up to v${DOCUMENT_VERSION}`);
   if (version < 1) return fail(`link: there is no version v${version}`);
-  const inflated = await unpackPayload(match[2] ?? '', LIMITS.linkJsonBytes);
-  if (!inflated.ok) {
-    const problems = {
+  const inflatedJson = await unpackPayload(match[2] ?? '', LIMITS.linkJsonBytes);
+  if (!inflatedJson.ok) {
+    const errorMessages = {
       'not-base64': damaged('it is incomplete or has characters that do not belong there'),
       'not-deflate': damaged('it does not unpack'),
       'too-large': `link: its contents are larger than ${LIMITS.linkJsonBytes} bytes`,
     };
-    return fail(problems[inflated.error]);
+    return fail(errorMessages[inflatedJson.error]);
   }
-  const envelope = openEnvelope(inflated.value);
+  const envelope = openEnvelope(inflatedJson.value);
   if (!envelope.ok) return envelope;
   const { scenario, words: wordsFrom, fp, params } = envelope.value;
   if (typeof scenario !== 'object' || scenario === null || !('v' in scenario) || scenario.v !== version) {
@@ -278,8 +278,8 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
   let at: SimTime | null = null;
   let selection: string | null = null;
   let otherFields: Partial<Viewpoint> = {};
-  let fp = '';
-  const ignored: string[] = [];
+  let fingerprint = '';
+  const ignoredParams: string[] = [];
   for (const [name, value] of params) {
     if (name === 'seed') {
       if (!/^\d{1,16}$/.test(value) || !Number.isSafeInteger(Number(value)))
@@ -300,14 +300,14 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
         return fail(`link: vs: expected changes such as --off R-SORT, got ${formatArgument(value)}`);
       otherFields = { ...otherFields, versus: value };
     } else if (name === 'fp') {
-      fp = value;
+      fingerprint = value;
     } else if (name !== 'r' || !isReleaseName(value)) {
       const displayChoice = readShown(name, value) ?? parseDisplayChoiceParam(name, value);
-      if (displayChoice === null) ignored.push(name);
+      if (displayChoice === null) ignoredParams.push(name);
       else otherFields = { ...otherFields, ...displayChoice };
     }
   }
-  return ok({ seed, viewpoint: { at, selection, ...otherFields }, fp, ignored });
+  return ok({ seed, viewpoint: { at, selection, ...otherFields }, fp: fingerprint, ignored: ignoredParams });
 }
 
 /** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */

@@ -46,8 +46,8 @@ interface Choice<T> {
   readonly read: (text: string) => T | undefined;
 }
 
-const NAME = /^[\w@./-]{1,128}$/;
-const readName = (text: string) => (NAME.test(text) ? text : undefined);
+const NAME_PATTERN = /^[\w@./-]{1,128}$/;
+const readName = (text: string) => (NAME_PATTERN.test(text) ? text : undefined);
 
 /** How a time range is written in a link, such as `3.8s-5.5s`. */
 const RANGE = {
@@ -124,9 +124,9 @@ export function parseDisplayChoiceParam(param: string, text: string): PartialDis
 export function displayChoicesToParams(
   source: PartialDisplayChoices,
 ): (readonly [param: string, text: string])[] {
-  const chosen = nonDefaultDisplayChoices(source);
-  return DISPLAY_CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
+  const nonDefaultChoices = nonDefaultDisplayChoices(source);
+  return DISPLAY_CHOICE_KEYS.filter((key) => key in nonDefaultChoices).map((key) => {
     const choice: Choice<unknown> = CHOICES[key];
-    return [choice.param, (choice.write ?? String)(chosen[key] ?? '')];
+    return [choice.param, (choice.write ?? String)(nonDefaultChoices[key] ?? '')];
   });
 }

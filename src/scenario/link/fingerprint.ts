@@ -2,10 +2,10 @@ import { hash32 } from '../../base/hash.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** The digits of a fingerprint: the URL-safe Base64 alphabet (RFC 4648 §5). */
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-const digitChar = (digit: number): string => DIGITS.charAt(digit);
+const BASE64URL_DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+const digitChar = (digit: number): string => BASE64URL_DIGITS.charAt(digit);
 /** Returns the value of one digit; −1 for any other character. */
-const digitOf = (char: string): number => DIGITS.indexOf(char);
+const digitOf = (char: string): number => BASE64URL_DIGITS.indexOf(char);
 
 /**
  * A run's short fingerprint for links: one digit of its running fingerprint at up to sixteen moments. Whoever replays the link with another
@@ -26,7 +26,7 @@ export interface LinkFingerprint {
  * below, so they must not change.
  */
 export const FINGERPRINT_STEP_US: SimTime = 100_000;
-const MOMENTS = 16;
+const SAMPLE_COUNT = 16;
 const STEPS_CHARS = 3;
 const SUM_CHARS = 2;
 
@@ -35,12 +35,12 @@ const SUM_CHARS = 2;
  * `FINGERPRINT_STEP_US`.
  */
 export function fingerprintSteps(steps: number): readonly number[] {
-  const places: number[] = [];
-  for (let i = 1; i <= MOMENTS && steps > 0; i++) {
-    const place = Math.ceil((steps * i * i) / (MOMENTS * MOMENTS));
-    if (place !== places[places.length - 1]) places.push(place);
+  const sampledSteps: number[] = [];
+  for (let i = 1; i <= SAMPLE_COUNT && steps > 0; i++) {
+    const sampledStep = Math.ceil((steps * i * i) / (SAMPLE_COUNT * SAMPLE_COUNT));
+    if (sampledStep !== sampledSteps[sampledSteps.length - 1]) sampledSteps.push(sampledStep);
   }
-  return places;
+  return sampledSteps;
 }
 
 /**
@@ -55,12 +55,13 @@ export function formatLinkFingerprint({ steps, digits }: LinkFingerprint, of: st
 /** Parses a `LinkFingerprint` from a link; null if it is corrupt, or belongs to another scenario or seed than `of`. */
 export function parseLinkFingerprint(text: string, of: string): LinkFingerprint | null {
   const rest = text.slice(SUM_CHARS);
-  if (text.length > SUM_CHARS + STEPS_CHARS + MOMENTS || text !== sumOf(rest, of) + rest) return null;
+  if (text.length > SUM_CHARS + STEPS_CHARS + SAMPLE_COUNT || text !== sumOf(rest, of) + rest) return null;
   let steps = 0;
   for (const char of rest.slice(0, STEPS_CHARS)) steps = steps * 64 + digitOf(char);
   const digits = Array.from(rest.slice(STEPS_CHARS), digitOf);
-  const isWhole = !Array.from(rest, digitOf).includes(-1) && digits.length === fingerprintSteps(steps).length;
-  return isWhole ? { steps, digits } : null;
+  const isWellFormed =
+    !Array.from(rest, digitOf).includes(-1) && digits.length === fingerprintSteps(steps).length;
+  return isWellFormed ? { steps, digits } : null;
 }
 
 function sumOf(text: string, of: string): string {

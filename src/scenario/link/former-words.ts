@@ -136,16 +136,19 @@ export function withCurrentWording(scenario: ScenarioDoc): ScenarioDoc {
   const story = libraryDoc(scenario.id);
   if (story === null) return scenario;
   const former = FORMER_TEXT_CHECKSUMS[story.id] ?? [];
-  const current = (text: string, today = text) => (former.includes(checksum(text)) ? today : text);
+  const updateWording = (text: string, today = text) => (former.includes(checksum(text)) ? today : text);
   const captionOf = (beat: CaptionSpec) => story.beats.find(({ id }) => id === beat.id)?.caption;
-  const beats = scenario.beats.map((beat) => ({ ...beat, caption: current(beat.caption, captionOf(beat)) }));
+  const beats = scenario.beats.map((beat) => ({
+    ...beat,
+    caption: updateWording(beat.caption, captionOf(beat)),
+  }));
   const hasFormerTiming =
     FORMER_CAPTION_TIMING_CHECKSUMS[story.id]?.includes(captionTimingChecksum(beats)) === true;
   const isOutdated = hasFormerTiming && beats.every((beat) => beat.caption === captionOf(beat));
   return {
     ...scenario,
-    title: current(scenario.title, story.title),
-    shows: current(scenario.shows, story.shows),
+    title: updateWording(scenario.title, story.title),
+    shows: updateWording(scenario.shows, story.shows),
     beats: isOutdated ? withTimers(story, timersInUseOf(scenario).timers).beats : beats,
   };
 }

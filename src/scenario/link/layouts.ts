@@ -8,7 +8,7 @@ import { decodeLink, encodeLink } from './codec.ts';
 import { paramOf } from './route.ts';
 import type { QueryParam } from './route.ts';
 
-const RUN = '#/run/';
+const RUN_LINK_PREFIX = '#/run/';
 
 /**
  * Returns the link parameters of a layouts request, such as `of=three-zones,v2.PAYLOAD` and `load=raw`. A document is encoded as in the
@@ -29,18 +29,18 @@ export async function layoutsParams(request: LayoutsRequest): Promise<Result<str
 export async function readLayouts(params: readonly QueryParam[]): Promise<Result<LayoutsRequest>> {
   const load = LAYOUT_WORKLOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
   if (load === undefined) return fail('link: expected load=txn or load=raw');
-  const words = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;
-  if (words.length > LAYOUTS_MAX)
-    return fail(`link: expected at most ${LAYOUTS_MAX} layouts, got ${words.length}`);
-  const of: LayoutsRequest['of'][number][] = [];
-  for (const word of words) {
+  const layoutTokens = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;
+  if (layoutTokens.length > LAYOUTS_MAX)
+    return fail(`link: expected at most ${LAYOUTS_MAX} layouts, got ${layoutTokens.length}`);
+  const layoutChoices: LayoutsRequest['of'][number][] = [];
+  for (const word of layoutTokens) {
     if (isPreset(word)) {
-      of.push(word);
+      layoutChoices.push(word);
       continue;
     }
     const isDocument = /^v\d+\./.test(word);
-    const link = await decodeLink(`${isDocument ? RUN : '#/'}${word}`);
-    if (link.ok) of.push(link.value.doc);
+    const link = await decodeLink(`${isDocument ? RUN_LINK_PREFIX : '#/'}${word}`);
+    if (link.ok) layoutChoices.push(link.value.doc);
     else
       return isDocument
         ? link
@@ -48,5 +48,5 @@ export async function readLayouts(params: readonly QueryParam[]): Promise<Result
             `link: no layout ${JSON.stringify(word.slice(0, 40))}; the presets are ${PRESET_IDS.join(', ')}`,
           );
   }
-  return ok({ of, load });
+  return ok({ of: layoutChoices, load });
 }

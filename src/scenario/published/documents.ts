@@ -22,7 +22,7 @@ export interface ValidationExperiment {
 
 export const EXPERIMENT_FAULT_AT_US = 10 * US_PER_S;
 
-const BANK = {
+const BANK_WORKLOAD = {
   ...{ kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0 },
   ...{ mode: 'optimistic', onePc: false },
 };
@@ -38,7 +38,7 @@ export const BASIC_THREE_ZONE_SETUP: ValidationSetup = {
     clientAz: 'az-2',
     splitKeys: upTo(5).map((i) => `t1_r${10 * (i + 1)}`),
   },
-  workload: upTo(6).map((i) => ({ ...BANK, id: `r${i + 1}`, firstAccount: 10 * i })),
+  workload: upTo(6).map((i) => ({ ...BANK_WORKLOAD, id: `r${i + 1}`, firstAccount: 10 * i })),
 };
 
 /** The plain setup with the leader lease that was PD's default before 8.5.2. */
@@ -49,7 +49,7 @@ export const OLD_PD_LEASE_SETUP: ValidationSetup = {
 
 export const MANY_REGIONS_SETUP: ValidationSetup = {
   cluster: { ...BASIC_THREE_ZONE_SETUP.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
-  workload: [{ ...BANK, threads: 2, accounts: 150 }],
+  workload: [{ ...BANK_WORKLOAD, threads: 2, accounts: 150 }],
 };
 
 export const CHANGEFEED_SETUP: ValidationSetup = {
@@ -63,7 +63,7 @@ export const CHANGEFEED_SETUP: ValidationSetup = {
 };
 
 /** A bank whose threads hardly pause, so that some hold locks at the moment of the fault. */
-const BUSY_BANK = { ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' };
+const BUSY_BANK = { ...BANK_WORKLOAD, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' };
 
 export const BUSY_CLIENT_SETUP: ValidationSetup = {
   ...CHANGEFEED_SETUP,
@@ -77,7 +77,7 @@ export const BUSY_PESSIMISTIC_SETUP: ValidationSetup = {
 
 export const DISTANT_READER_SETUP: ValidationSetup = {
   cluster: { distances: ['az-1', 'az-2'].map((az) => ({ between: [az, 'az-3'], roundTripUs: '100ms' })) },
-  workload: [{ ...BANK, thinkUs: '10s' }, READER],
+  workload: [{ ...BANK_WORKLOAD, thinkUs: '10s' }, READER],
 };
 
 /** A setup in which the reader's zone has a second store, on which PD can rebuild its replica. */
@@ -89,7 +89,7 @@ export const SPARE_STORE_SETUP: ValidationSetup = {
 /** A setup for follower replication: three replicas in the leader's zone, and two in another. */
 export const FOLLOWER_REPLICATION_SETUP: ValidationSetup = {
   cluster: { stores: storesIn(1, 1, 1, 2, 2), replicas: 5, leaderAz: 'az-1' },
-  workload: [{ ...BANK, thinkUs: '100ms' }],
+  workload: [{ ...BANK_WORKLOAD, thinkUs: '100ms' }],
   config: { replication: { mode: 'broadcast' } },
 };
 

@@ -53,20 +53,20 @@ const writerOf = (from: string) => ({
 });
 
 /** A setup in which each of six Regions takes two raw writes a second. PD evicts no slow store, as in the measured cluster. */
-const STEADY: ValidationSetup = {
+const STEADY_SETUP: ValidationSetup = {
   cluster: CLUSTER,
   workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf),
   config: { pd: { schedulers: ['joint-state-checker'] } },
 };
 
-const IDLE: ValidationSetup = {
-  ...STEADY,
-  workload: STEADY.workload.map((writer) => ({ ...writer, endAtUs: '16s' })),
+const IDLE_SETUP: ValidationSetup = {
+  ...STEADY_SETUP,
+  workload: STEADY_SETUP.workload.map((writer) => ({ ...writer, endAtUs: '16s' })),
 };
 
 /** A setup for a merge: store 1 leads Region 3, [i, k), and store 3 leads Region 4, [k, m). */
-const HALVES: ValidationSetup = {
-  ...STEADY,
+const MERGE_SETUP: ValidationSetup = {
+  ...STEADY_SETUP,
   cluster: {
     ...CLUSTER,
     splitKeys: ['e', 'i', 'k', 'm', 'q', 'u'],
@@ -75,27 +75,30 @@ const HALVES: ValidationSetup = {
 };
 
 /** A setup with a burst of writes that uses up store 1's cached timestamps, which would last for minutes under the steady load. */
-const BURST: ValidationSetup = {
-  ...STEADY,
-  workload: [...STEADY.workload, { ...writerOf('a'), thinkUs: '5ms', startAtUs: '22s', endAtUs: '32s' }],
+const BURST_SETUP: ValidationSetup = {
+  ...STEADY_SETUP,
+  workload: [
+    ...STEADY_SETUP.workload,
+    { ...writerOf('a'), thinkUs: '5ms', startAtUs: '22s', endAtUs: '32s' },
+  ],
 };
 
 const STORE_FROZEN = {
-  setup: STEADY,
+  setup: STEADY_SETUP,
   faults: ['pause process=store-3'],
   recovery: [30, 'resume process=store-3'],
   seconds: 55,
 } as const;
 
-const PD_KILLED = { setup: STEADY, faults: ['kill process=pd-leader'], seconds: 45 };
+const PD_KILLED = { setup: STEADY_SETUP, faults: ['kill process=pd-leader'], seconds: 45 };
 
-const ROWS = {
+const MEASURED_ROWS = {
   'timestamp-age': {
     title: 'Steady writes: median age of a write’s cached timestamp',
     figure: 'timestampAge',
     real: [3, 3.03, 2.98],
     predicted: [2.97, 2.97, 2.96, 2.96, 2.97],
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: [],
     seconds: 30,
   },
@@ -104,7 +107,7 @@ const ROWS = {
     figure: 'medianLag',
     real: [7.83, 8.02, 8.1],
     predicted: [7.33, 7.33, 7.32, 7.32, 7.33],
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: [],
     seconds: 45,
   },
@@ -113,7 +116,7 @@ const ROWS = {
     figure: 'newLeaders',
     real: [14.38, 14.2, 11.7],
     predicted: [12.51, 12.19, 15.81, 11.22, 12.75],
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: ['kill process=store-3'],
     seconds: 45,
   },
@@ -122,7 +125,7 @@ const ROWS = {
     figure: 'newOwner',
     real: [8.86, 7.26, 6.58],
     predicted: [7.4, 10, 9.45, 8.63, 7.69],
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: ['kill process=cdc-owner'],
     seconds: 35,
   },
@@ -138,7 +141,7 @@ const ROWS = {
     figure: 'writes',
     real: [1_493, 1_494, 1_493],
     predicted: [1_496, 1_495, 1_495, 1_496, 1_496],
-    setup: BURST,
+    setup: BURST_SETUP,
     faults: ['kill process=pd-1', 'kill process=pd-2', 'kill process=pd-3'],
     seconds: 35,
   },
@@ -164,7 +167,7 @@ const ROWS = {
     real: [1.53, 3.56, 2.33],
     predicted: [11.18, 13.18, 15.98, 10.18, 13.38],
     corrected: 'The sink retries for 40 s, and a Region’s only replica campaigns as soon as it starts.',
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: ['kill process=r-store-101'],
     recovery: [30, 'restart process=r-store-101'],
     seconds: 55,
@@ -175,7 +178,7 @@ const ROWS = {
     real: [2.59, 3.25, 2.41],
     predicted: [1, 1, 1, 1, 1],
     corrected: 'Every replica flushes its store’s timestamps, so the checkpoint jumps ahead and then waits.',
-    setup: HALVES,
+    setup: MERGE_SETUP,
     faults: ['mergeRegion region=3 target=4'],
     seconds: 30,
   },
@@ -185,7 +188,7 @@ const ROWS = {
     real: [7.83, 8.05, 8],
     predicted: [6.78, 6.78, 6.77, 6.77, 6.78],
     differs: 'Kinder here. The stores’ resolved-ts rounds are in step, which explains only a part.',
-    setup: IDLE,
+    setup: IDLE_SETUP,
     faults: [],
     seconds: 45,
   },
@@ -204,16 +207,16 @@ const ROWS = {
     predicted: [0, 0, 0, 0, 0],
     differs:
       'Kinder here. Raftide has no SIGTERM, so the owner resigns. TiKV-CDC’s owner is replaced only after its lease.',
-    setup: STEADY,
+    setup: STEADY_SETUP,
     faults: ['resignOwner'],
     seconds: 25,
   },
 } satisfies Record<string, RealClusterMeasurement>;
 
-export type MeasuredId = keyof typeof ROWS;
+export type MeasuredId = keyof typeof MEASURED_ROWS;
 
-export const REAL_CLUSTER_MEASUREMENTS: Readonly<Record<MeasuredId, RealClusterMeasurement>> = ROWS;
-export const MEASURED_IDS = Object.keys(ROWS) as readonly MeasuredId[];
+export const REAL_CLUSTER_MEASUREMENTS: Readonly<Record<MeasuredId, RealClusterMeasurement>> = MEASURED_ROWS;
+export const MEASURED_IDS = Object.keys(MEASURED_ROWS) as readonly MeasuredId[];
 
 export function scenarioOfMeasurement(id: MeasuredId, seed: number): ScenarioDoc {
   return {

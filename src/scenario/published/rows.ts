@@ -69,9 +69,9 @@ export interface PublishedRow extends ValidationExperiment {
 export const PUBLISHED_SEEDS = [1, 2, 3] as const;
 
 /** A single measurement has no spread of its own, so a quarter either way counts as agreement. */
-const about = (figure: number) => [0.75 * figure, 1.25 * figure] as const;
+const toleranceRange = (figure: number) => [0.75 * figure, 1.25 * figure] as const;
 
-const ROWS = {
+const PUBLISHED_ROWS = {
   'store-killed': {
     title: 'A store is killed',
     sources: [
@@ -84,7 +84,7 @@ const ROWS = {
     kind: 'measurement',
     published: 'about 15 s without I/O',
     figure: 'outage',
-    range: about(15),
+    range: toleranceRange(15),
     setup: BASIC_THREE_ZONE_SETUP,
     faults: ['kill process=store-1'],
     seconds: 50,
@@ -116,7 +116,7 @@ const ROWS = {
     kind: 'measurement',
     published: '200 ms',
     figure: 'read',
-    range: about(200),
+    range: toleranceRange(200),
     setup: DISTANT_READER_SETUP,
     faults: [],
     seconds: 30,
@@ -133,7 +133,7 @@ const ROWS = {
     kind: 'measurement',
     published: '50 % of the messages between cities, in a prototype',
     figure: 'copies',
-    range: about(50),
+    range: toleranceRange(50),
     setup: FOLLOWER_REPLICATION_SETUP,
     faults: [],
     seconds: 30,
@@ -282,7 +282,7 @@ const ROWS = {
     kind: 'measurement',
     published: '7 s to recover',
     figure: 'outage',
-    range: about(7),
+    range: toleranceRange(7),
     differs:
       'Harsher here. The report does not say how the process was stopped; a graceful stop would spare etcd’s election timeout.',
     setup: OLD_PD_LEASE_SETUP,
@@ -326,7 +326,7 @@ const ROWS = {
     kind: 'measurement',
     published: 'lag of about 7 min',
     figure: 'lag',
-    range: about(420),
+    range: toleranceRange(420),
     differs:
       'Kinder here: the store leads two Regions, not 85,000, and the report was of a defect that 6.5.3 fixed.',
     setup: CHANGEFEED_SETUP,
@@ -335,7 +335,7 @@ const ROWS = {
   },
 } satisfies Record<string, PublishedRow>;
 
-export type PublishedId = keyof typeof ROWS;
+export type PublishedId = keyof typeof PUBLISHED_ROWS;
 
-export const PUBLISHED_MEASUREMENTS: Readonly<Record<PublishedId, PublishedRow>> = ROWS;
-export const PUBLISHED_IDS = Object.keys(ROWS) as readonly PublishedId[];
+export const PUBLISHED_MEASUREMENTS: Readonly<Record<PublishedId, PublishedRow>> = PUBLISHED_ROWS;
+export const PUBLISHED_IDS = Object.keys(PUBLISHED_ROWS) as readonly PublishedId[];

@@ -6,8 +6,8 @@ export const roundToTenth = (value: number): number => Math.round(10 * value) / 
 
 /** Formats the range of a metric over seeds or passes: `11.2–17.9 s`. */
 export function rangeText(values: readonly number[], figure: ValidationMetric): string {
-  const ends = new Set([Math.min(...values), Math.max(...values)].map(roundToTenth));
-  return `${[...ends].join('–')} ${METRIC_UNITS[figure]}`;
+  const roundedExtremes = new Set([Math.min(...values), Math.max(...values)].map(roundToTenth));
+  return `${[...roundedExtremes].join('–')} ${METRIC_UNITS[figure]}`;
 }
 
 export function simulatedRangeText(id: PublishedId): string {

@@ -4,10 +4,10 @@ import type { RuleSpec } from './rule.ts';
 const RESOLVED = 'resolved-ts-safety';
 const CHECKPOINT = 'checkpoint-soundness';
 const DOWNSTREAM = 'downstream-equality';
-const CUT = 'snapshot-cut';
+const SNAPSHOT_CUT_CHECK = 'snapshot-cut';
 const PROGRESS = 'resolved-ts-progress';
 const QUORUM = 'resolved-ts-quorum';
-const QUOTA = 'sink-memory';
+const SINK_MEMORY_CHECK = 'sink-memory';
 
 /** The protocol rules of change data capture inside a store. */
 export const CDC_RULES: readonly RuleSpec[] = [
@@ -70,7 +70,7 @@ export const CDC_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-SNAPSHOT-ATOMIC',
     'The incremental scan takes its snapshot at the log index where the store starts to observe changes.',
-    [CUT],
+    [SNAPSHOT_CUT_CHECK],
     'tikv: components/cdc/src/initializer.rs',
     'late-feed',
   ),
@@ -105,14 +105,14 @@ export const CDC_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-KEEP-OBSERVING',
     'A store keeps observing a Region until its last subscriber leaves.',
-    [CUT, DOWNSTREAM],
+    [SNAPSHOT_CUT_CHECK, DOWNSTREAM],
     'tikv#12262',
     'two-feeds',
   ),
   defineRule(
     'R-CONGESTION',
     'When the event feeds have used up their memory quota, the store ends a Region’s subscription with Congested.',
-    [QUOTA],
+    [SINK_MEMORY_CHECK],
     'tikv#10135; tikv#17507',
     'slow-capture',
   ),

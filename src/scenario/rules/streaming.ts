@@ -2,7 +2,7 @@ import { defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
-const PARTIAL = 'risingwave#14041';
+const PARTIAL_CHECKPOINT_ISSUE = 'risingwave#14041';
 
 export const STREAM_RULES: readonly RuleSpec[] = [
   defineRule(
@@ -37,14 +37,14 @@ export const STREAM_RULES: readonly RuleSpec[] = [
     'R-STREAM-UPSTREAM-FIRST',
     'A view that reads the log of another view in its database gets a barrier only after its upstream views have committed that epoch.',
     ['stream-upstream-first', 'stream-created-below'],
-    PARTIAL,
+    PARTIAL_CHECKPOINT_ISSUE,
     'ckpt-query-epoch',
   ),
   defineRule(
     'R-STREAM-PIN-LOG',
     'Meta keeps a view’s log until every view in the same database that reads it has committed that part.',
     ['stream-log-kept'],
-    PARTIAL,
+    PARTIAL_CHECKPOINT_ISSUE,
     'ckpt-backfill',
   ),
 ];

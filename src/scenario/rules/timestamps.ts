@@ -2,7 +2,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { rulesNeedingFeature, ruleWithCommands, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
-const TSO = 'tso-monotonic';
+const TSO_MONOTONIC_CHECK = 'tso-monotonic';
 const TSO_WINDOW = 'tso-window';
 const TSO_ISSUER = 'tso-single-issuer';
 const PROVIDER = 'provider-order';
@@ -17,28 +17,28 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-TSO-SYNC-FIRST',
     'A new PD leader allocates timestamps only after it has read the upper bound that the previous leader saved.',
-    [TSO, TSO_WINDOW, CAUSALITY],
+    [TSO_MONOTONIC_CHECK, TSO_WINDOW, CAUSALITY],
     'pd: pkg/tso/tso.go; pd#4885',
     'h11-pd-falls-back',
   ),
   defineRule(
     'R-TSO-CLEAR',
     'A PD member that loses leadership clears the timestamps that it holds in memory.',
-    [TSO],
+    [TSO_MONOTONIC_CHECK],
     'pd: pkg/tso/tso.go; pd#572',
     'pd-failover-and-back',
   ),
   defineRule(
     'R-TSO-SAVE-GUARDED',
     'A PD member can save the timestamp upper bound only while it still holds the leader key in etcd.',
-    [TSO_WINDOW, TSO],
+    [TSO_WINDOW, TSO_MONOTONIC_CHECK],
     'pd#9171',
     'pd-late-save',
   ),
   defineRule(
     'R-TSO-POSTCHECK',
     'Before PD returns a timestamp, it checks again that its lease has not expired.',
-    [TSO_ISSUER, TSO],
+    [TSO_ISSUER, TSO_MONOTONIC_CHECK],
     'pd: pkg/tso/tso.go',
     'pd-leader-paused',
   ),

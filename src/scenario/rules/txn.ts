@@ -3,7 +3,7 @@ import type { RuleSpec } from './rule.ts';
 
 const ATOMICITY = 'txn-atomicity';
 const SNAPSHOT = 'snapshot-isolation';
-const SUM = 'bank-sum';
+const BANK_SUM_CHECK = 'bank-sum';
 const EXCLUSIVE = 'lock-exclusive';
 const RESOLVED = 'resolved-ts-safety';
 
@@ -12,14 +12,14 @@ export const TXN_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-TXN-CONFLICT-CHECK',
     'A prewrite fails (WriteConflict) if another transaction committed the key after this one began.',
-    [SNAPSHOT, SUM],
+    [SNAPSHOT, BANK_SUM_CHECK],
     'Percolator paper, 2.2; tikv: src/storage/txn/actions/prewrite.rs',
     'txn-bank',
   ),
   defineRule(
     'R-TXN-READ-LOCKS',
     'A read waits for any lock whose transaction could still commit below the read’s timestamp.',
-    [SNAPSHOT, SUM],
+    [SNAPSHOT, BANK_SUM_CHECK],
     'Percolator paper, 2.2; tikv: components/txn_types/src/lock.rs (check_ts_conflict)',
     'txn-bank',
   ),
@@ -82,7 +82,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-TXN-LOCK-NEWEST',
     'If the key has a version newer than the for-update ts, a pessimistic lock request reports the conflict, and the statement is repeated.',
-    [SNAPSHOT, SUM],
+    [SNAPSHOT, BANK_SUM_CHECK],
     'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
     'txn-follow',
   ),
@@ -124,7 +124,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-TXN-LOST-LOCK',
     'If a pessimistic lock is lost and its key has been written since the start ts, the prewrite fails (PessimisticLockNotFound).',
-    [SNAPSHOT, SUM],
+    [SNAPSHOT, BANK_SUM_CHECK],
     'tikv: src/storage/txn/actions/prewrite.rs (amend_pessimistic_lock)',
     'txn-lock-lost',
   ),
@@ -138,7 +138,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-FAIR-SAME-LOCK',
     'A prewrite fails (PessimisticLockNotFound) if a fair lock has another for-update ts than its client was told: a delayed request has taken it again.',
-    [SNAPSHOT, SUM],
+    [SNAPSHOT, BANK_SUM_CHECK],
     'tikv: src/storage/txn/actions/prewrite.rs (expected_for_update_ts)',
   ),
 ];

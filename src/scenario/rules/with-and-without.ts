@@ -14,17 +14,20 @@ export function withAndWithoutRule(
   rule: RuleSpec,
   scenario: ScenarioDoc,
 ): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {
-  const set = rule.given === undefined ? ok(scenario) : setScenarioFields(scenario, rule.given);
-  if (!set.ok) return set;
-  const { commands } = set.value;
-  const added = (rule.provoke ?? []).filter(
+  const updatedScenario = rule.given === undefined ? ok(scenario) : setScenarioFields(scenario, rule.given);
+  if (!updatedScenario.ok) return updatedScenario;
+  const { commands } = updatedScenario.value;
+  const provokingCommands = (rule.provoke ?? []).filter(
     (wanted) => !commands.some((each) => each.at === wanted.at && each.do === wanted.do),
   );
-  const side = (on: boolean): ScenarioDoc => ({
-    ...set.value,
-    rules: withRuleSwitched(set.value.rules, rule.id, on),
-    commands: added.length === 0 ? commands : [...commands, ...added].sort((a, b) => a.at - b.at),
+  const scenarioWithRule = (on: boolean): ScenarioDoc => ({
+    ...updatedScenario.value,
+    rules: withRuleSwitched(updatedScenario.value.rules, rule.id, on),
+    commands:
+      provokingCommands.length === 0
+        ? commands
+        : [...commands, ...provokingCommands].sort((a, b) => a.at - b.at),
     stopOnViolation: false,
   });
-  return ok({ safe: side(true), broken: side(false) });
+  return ok({ safe: scenarioWithRule(true), broken: scenarioWithRule(false) });
 }

@@ -46,7 +46,7 @@ const UNDO_DELAY_US = 20 * US_PER_S;
 const loadUntil = ({ workload }: ScenarioDoc, endAtUs: SimTime) =>
   workload.map((spec) => ({ ...spec, endAtUs }));
 
-const kills = (command: ScenarioCommand, process: string) =>
+const isKillOf = (command: ScenarioCommand, process: string) =>
   command.do === 'kill' && command.process === process;
 
 export const TRADE_OFF_DIALS = {
@@ -79,13 +79,16 @@ export const TRADE_OFF_DIALS = {
     opensOn: '3s',
     showsAt: 9_500_000,
     figures: ['worstLagMs', 'sessionsLost'],
-    prepare: (story) => ({ ...story, commands: story.commands.filter((each) => !kills(each, 'capture-a')) }),
+    prepare: (story) => ({
+      ...story,
+      commands: story.commands.filter((each) => !isKillOf(each, 'capture-a')),
+    }),
     alternatives: {
       baseline: (own) => ({
         ...own,
         commands: sortCommands(
           own.commands.flatMap((each): ScenarioCommand[] =>
-            kills(each, 'capture-b')
+            isKillOf(each, 'capture-b')
               ? [
                   { at: each.at, do: 'pause', process: 'etcd-1' },
                   { at: each.at + ETCD_PAUSE_US, do: 'resume', process: 'etcd-1' },

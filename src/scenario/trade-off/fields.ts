@@ -28,10 +28,10 @@ const MEANINGS: Readonly<Record<string, string>> = meanings;
 const PROPOSED_MAX = 6;
 
 /** Matches the numeric fields that are ids, over which a curve would mean nothing. */
-const IDS = /^(region|store|node|from|to|into|table)$/;
+const ID_FIELD_PATTERN = /^(region|store|node|from|to|into|table)$/;
 
 /** The round values to propose: 1, 2, 5, 10 and so on, up to the largest setting. */
-const ROUND = Array.from({ length: 13 }, (_, zeros) =>
+const ROUND_VALUES = Array.from({ length: 13 }, (_, zeros) =>
   [1, 2, 5].map((digit) => Number(`${digit}e${zeros}`)),
 ).flat();
 
@@ -54,16 +54,16 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
         setting,
       })),
   );
-  const of = (kind: string) => (name: string) => MEANINGS[`${kind}.${name}`] ?? '';
+  const meaningLookupFor = (kind: string) => (name: string) => MEANINGS[`${kind}.${name}`] ?? '';
   return [
     ...roundTrips,
     ...settings.filter(({ path }) => !hasAllPairs || path !== 'config.net.crossAzUs'),
-    ...workload.flatMap((spec, i) => numbersIn(spec, `workload.${i}`, of(spec.kind))),
+    ...workload.flatMap((spec, i) => numbersIn(spec, `workload.${i}`, meaningLookupFor(spec.kind))),
     ...cluster.changefeeds.flatMap((spec, i) =>
-      numbersIn(spec, `cluster.changefeeds.${i}`, of('changefeeds')),
+      numbersIn(spec, `cluster.changefeeds.${i}`, meaningLookupFor('changefeeds')),
     ),
     ...(cluster.streaming ?? []).flatMap((spec, i) =>
-      numbersIn(spec, `cluster.streaming.${i}`, of('streaming')),
+      numbersIn(spec, `cluster.streaming.${i}`, meaningLookupFor('streaming')),
     ),
     ...commands.flatMap((command, i) =>
       isContinueRunCommand(command) || isImportedState(cluster, command)
@@ -85,7 +85,7 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
     // A fault keeps its durations as the text that was typed, so they are parsed here.
     const value = typeof given === 'string' && isTimeField(path) ? parseDuration(given) : given;
     if (typeof value === 'number' || typeof value === 'boolean')
-      return IDS.test(name) ? [] : { path, value, meaning: meaningOf(name) };
+      return ID_FIELD_PATTERN.test(name) ? [] : { path, value, meaning: meaningOf(name) };
     return typeof value === 'object' && value !== null && !Array.isArray(value)
       ? numbersIn(value, path, (inner) => meaningOf(`${name}.${inner}`) || meaningOf(name))
       : [];
@@ -113,8 +113,8 @@ export function setFieldsAndClampLease(
       assignments,
     );
   };
-  const plain = setScenarioFields(scenario, assignments);
-  if (plain.ok) return plain;
+  const unclampedResult = setScenarioFields(scenario, assignments);
+  if (unclampedResult.ok) return unclampedResult;
   const trial = withLease(1);
   if (!trial.ok) return trial;
   const { electionTicks, tickUs } = trial.value.config.raft;
@@ -134,17 +134,19 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
   };
   if (typeof value !== 'number')
     return (setting?.kind.type === 'one' ? setting.kind.of : ['false', 'true']).filter(isValid);
-  const least = value === 0 && isTimeField(path) ? 5 * US_PER_MS : value * 1.2;
-  const below = ROUND.filter((each) => each < value / 1.2)
+  const lowerBound = value === 0 && isTimeField(path) ? 5 * US_PER_MS : value * 1.2;
+  const valuesBelow = ROUND_VALUES.filter((each) => each < value / 1.2)
     .slice(-PROPOSED_MAX)
     .filter(isValid);
   // The election timeout is capped, since an election takes up to two timeouts and must end within the run.
-  const most = /raft\.(electionTicks|tickUs)$/.test(path) ? 5 * value : Infinity;
-  const above = ROUND.filter((each) => each > least && each <= most)
+  const upperBound = /raft\.(electionTicks|tickUs)$/.test(path) ? 5 * value : Infinity;
+  const valuesAbove = ROUND_VALUES.filter((each) => each > lowerBound && each <= upperBound)
     .slice(0, PROPOSED_MAX)
     .filter(isValid);
-  const lower = below.slice(-Math.max(2, PROPOSED_MAX - 1 - above.length));
-  return [...lower, value, ...above].slice(0, PROPOSED_MAX).map((each) => fieldText(path, each));
+  const proposedBelow = valuesBelow.slice(-Math.max(2, PROPOSED_MAX - 1 - valuesAbove.length));
+  return [...proposedBelow, value, ...valuesAbove]
+    .slice(0, PROPOSED_MAX)
+    .map((each) => fieldText(path, each));
 }
 
 /** Returns the fields that match every word of the query, best first. `nameOf` gives the page's own name of a field, or ''. */
@@ -178,11 +180,11 @@ export function addFieldPathHintToError(
 ): string {
   const [, before, field] = /^(|.*: )(\S+): there is no such field/s.exec(error) ?? [];
   if (field === undefined) return error;
-  const typed =
+  const failingAssignment =
     assignments.length === 1
       ? assignments[0]
       : assignments.find((each) => error.includes(`${each}: ${field}:`));
-  const name = typed?.split('=')[0]?.trim() ?? '';
+  const name = failingAssignment?.split('=')[0]?.trim() ?? '';
   const endsWithName = (text: string) => `.${text}`.endsWith(`.${name.replace(/^config\./, '')}`);
   const paths = variableFieldsOf(scenario)
     .filter(({ path, meaning }) => [path, ...(meaning.match(REAL_NAMES) ?? [])].some(endsWithName))

@@ -16,24 +16,24 @@ const ownRuns = ({ points }: VaryPlan) => points.flatMap(({ line, run }) => (lin
 /** Returns the caveats of a trade-off that follow from its plan, whatever its runs measure. */
 export function notesOnTradeOff(plan: VaryPlan): TradeOffRemark[] {
   const runs = ownRuns(plan);
-  const varies = (name: string) => plan.over.some((path) => path.endsWith(name));
+  const isVaried = (name: string) => plan.over.some((path) => path.endsWith(name));
   const hasShortSyncpoints = ({ cluster }: ScenarioDoc) =>
     cluster.changefeeds.some(({ syncpointIntervalUs = Infinity }) => syncpointIntervalUs < SYNCPOINT_MIN_US);
   const throttle = throttleOf(plan);
   const notes: TradeOffRemark[] = [];
-  const add = (is: TradeOffRemark['is'], about = '') => notes.push({ is, about });
-  const ignored = ignoredIn(runs);
-  if (ignored.length > 0) add('ignored', ignored.join(', '));
-  if (throttle !== null) add('throttled', String(throttle));
+  const addNote = (is: TradeOffRemark['is'], about = '') => notes.push({ is, about });
+  const ignoredParameters = ignoredIn(runs);
+  if (ignoredParameters.length > 0) addNote('ignored', ignoredParameters.join(', '));
+  if (throttle !== null) addNote('throttled', String(throttle));
   if (
     plan.figures.includes('rpoMs') &&
     runs.some(({ commands }) => commands.some((each) => each.do === 'disaster'))
   )
-    add('rpoMoment');
-  if (varies('.syncpointIntervalUs') && runs.some(hasShortSyncpoints)) add('shortSyncpoints');
-  if (varies('.sessionTtlUs') && runs.some(({ config }) => config.ticdc.sessionTtlUs < SESSION_TTL_MIN_US))
-    add('shortSession');
-  if (plan.shortensLease) add('leaseShortened');
+    addNote('rpoMoment');
+  if (isVaried('.syncpointIntervalUs') && runs.some(hasShortSyncpoints)) addNote('shortSyncpoints');
+  if (isVaried('.sessionTtlUs') && runs.some(({ config }) => config.ticdc.sessionTtlUs < SESSION_TTL_MIN_US))
+    addNote('shortSession');
+  if (plan.shortensLease) addNote('leaseShortened');
   return notes;
 }
 
@@ -51,12 +51,12 @@ function ignoredIn(runs: readonly ScenarioDoc[]): string[] {
 function throttleOf(plan: VaryPlan): number | null {
   const [first, second] = ownRuns(plan);
   for (const [i, spec] of first?.workload.entries() ?? []) {
-    const other = second?.workload[i];
+    const otherWorkload = second?.workload[i];
     if (
       spec.kind === 'ycsb' &&
-      other?.kind === 'ycsb' &&
-      spec.threads !== other.threads &&
-      spec.targetOpsPerS === other.targetOpsPerS &&
+      otherWorkload?.kind === 'ycsb' &&
+      spec.threads !== otherWorkload.threads &&
+      spec.targetOpsPerS === otherWorkload.targetOpsPerS &&
       spec.targetOpsPerS > 0
     )
       return spec.targetOpsPerS;

@@ -83,19 +83,21 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
       ? ok(dial?.figures ?? defaultPlottedMetrics(scenario))
       : parseMetricPair(request.figures);
   if (!figures.ok) return figures;
-  const varied = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
-  if (!varied.ok) return varied;
-  const { over, values, warnings, shortensLease } = varied.value;
+  const variedRuns = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
+  if (!variedRuns.ok) return variedRuns;
+  const { over, values, warnings, shortensLease } = variedRuns.value;
   const against = againstOf(scenario, clicks, request, dial);
   const runs: ScenarioDoc[] = [];
   const points: PlannedChartPoint[] = [];
-  for (const [i, each] of varied.value.runs.entries()) {
-    const own = { ...each, untilUs: request.until ?? headlessEndTime(each, null) };
-    const isClick = clickTest(scenario, clicks, own);
-    const others =
-      against === 'flags' ? withFlags(own, request.against ?? '') : ok(othersOf(against, own, dial, isClick));
-    if (!others.ok) return others;
-    for (const [line, made] of Object.entries({ own, ...others.value }) as [
+  for (const [i, each] of variedRuns.value.runs.entries()) {
+    const ownScenario = { ...each, untilUs: request.until ?? headlessEndTime(each, null) };
+    const isUserCommand = clickTest(scenario, clicks, ownScenario);
+    const comparisonRuns =
+      against === 'flags'
+        ? withFlags(ownScenario, request.against ?? '')
+        : ok(othersOf(against, ownScenario, dial, isUserCommand));
+    if (!comparisonRuns.ok) return comparisonRuns;
+    for (const [line, made] of Object.entries({ own: ownScenario, ...comparisonRuns.value }) as [
       CurveKind,
       ScenarioDoc | null | undefined,
     ][]) {
@@ -107,7 +109,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
         line,
         run,
         stream: streamOf(run, against === 'scopes' && line === 'baseline'),
-        clicks: run.commands.flatMap((command, index) => (isClick(command) ? index : [])),
+        clicks: run.commands.flatMap((command, index) => (isUserCommand(command) ? index : [])),
       });
     }
   }
@@ -129,8 +131,8 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
 /** Returns the distinct warnings that `raftide run` would print for these documents. */
 function runWarnings(runs: readonly ScenarioDoc[]): TradeOffRemark[] {
   const all = runs.flatMap((run) => {
-    const executed = run.commands.filter(({ at }) => at <= run.untilUs).length;
-    return [...sinkWarnings(run, executed), ...filterWarnings(run, executed)];
+    const executedCount = run.commands.filter(({ at }) => at <= run.untilUs).length;
+    return [...sinkWarnings(run, executedCount), ...filterWarnings(run, executedCount)];
   });
   return [...new Set(all)].map((about) => ({ is: 'runWarning', about }));
 }
@@ -149,9 +151,11 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
   if (!lists.ok) return lists;
   const [first] = lists.value;
   if (first !== undefined) return withValues(scenario, lists.value, first.values);
-  const why = Object.hasOwn(TRADE_OFF_DIALS, scenario.id) ? ' with other timers, stores or commands' : '';
+  const qualifierText = Object.hasOwn(TRADE_OFF_DIALS, scenario.id)
+    ? ' with other timers, stores or commands'
+    : '';
   return fail(
-    `${scenario.id} has no dial${why}; expected --over with a path and values, such as workload.threads=1,2,4`,
+    `${scenario.id} has no dial${qualifierText}; expected --over with a path and values, such as workload.threads=1,2,4`,
   );
 }
 
@@ -161,16 +165,19 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
  */
 function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: TradeOffDial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
-  const added = scenario.commands.filter(absentCommandPredicate(commands));
-  const lists = over.map((path, i) => ({
+  const addedCommands = scenario.commands.filter(absentCommandPredicate(commands));
+  const valueLists = over.map((path, i) => ({
     path,
     values: values.map((value) => textsOf?.(value)[i] ?? value),
   }));
-  const varied = withValues(prepare({ ...scenario, commands }), lists, values);
-  if (!varied.ok) return varied;
+  const variedRuns = withValues(prepare({ ...scenario, commands }), valueLists, values);
+  if (!variedRuns.ok) return variedRuns;
   return ok({
-    ...varied.value,
-    runs: varied.value.runs.map((run) => ({ ...run, commands: sortCommands([...run.commands, ...added]) })),
+    ...variedRuns.value,
+    runs: variedRuns.value.runs.map((run) => ({
+      ...run,
+      commands: sortCommands([...run.commands, ...addedCommands]),
+    })),
   });
 }
 
@@ -179,34 +186,42 @@ function withValues(
   lists: readonly ValueList[],
   values: readonly string[],
 ): Result<Varied> {
-  const over = lists.map(({ path }) => path);
+  const variedPaths = lists.map(({ path }) => path);
   const runs: ScenarioDoc[] = [];
   let shortensLease = false;
   for (const [i, value] of values.entries()) {
     const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
-    const plain = setScenarioFields(scenario, assignments);
-    const run = plain.ok ? plain : setFieldsAndClampLease(scenario, assignments);
-    shortensLease ||= !plain.ok;
+    const unclampedResult = setScenarioFields(scenario, assignments);
+    const run = unclampedResult.ok ? unclampedResult : setFieldsAndClampLease(scenario, assignments);
+    shortensLease ||= !unclampedResult.ok;
     if (!run.ok)
       return fail(`--over ${assignments[0]}: ${addFieldPathHintToError(scenario, assignments, run.error)}`);
-    const earlier = values.slice(0, i).find((other, j) => other === value || isDeepEqual(runs[j], run.value));
-    if (earlier !== undefined)
+    const duplicateValue = values
+      .slice(0, i)
+      .find((other, j) => other === value || isDeepEqual(runs[j], run.value));
+    if (duplicateValue !== undefined)
       return fail(
-        `--over ${over[0]}: ${value} ${earlier === value ? 'is given twice' : `is the same as ${earlier}`}; expected different values`,
+        `--over ${variedPaths[0]}: ${value} ${duplicateValue === value ? 'is given twice' : `is the same as ${duplicateValue}`}; expected different values`,
       );
     runs.push(run.value);
   }
-  return ok({ over, values, runs, shortensLease, warnings: lists.flatMap(({ warning }) => warning ?? []) });
+  return ok({
+    over: variedPaths,
+    values,
+    runs,
+    shortensLease,
+    warnings: lists.flatMap(({ warning }) => warning ?? []),
+  });
 }
 
 /** Returns a predicate for whether the user added a command. It stays true for a command in which the trade-off varies a field. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
-  const clicked = commands.filter((_, i) => clicks.includes(i));
-  const changed = clicked.some(absentCommandPredicate(own.commands))
+  const userCommands = commands.filter((_, i) => clicks.includes(i));
+  const changedUserCommands = userCommands.some(absentCommandPredicate(own.commands))
     ? own.commands.filter(absentCommandPredicate(commands))
     : [];
-  const isScript = absentCommandPredicate([...clicked, ...changed]);
-  return (command: ScenarioCommand) => !isScript(command);
+  const isScriptCommand = absentCommandPredicate([...userCommands, ...changedUserCommands]);
+  return (command: ScenarioCommand) => !isScriptCommand(command);
 }
 
 function againstOf(
@@ -253,8 +268,10 @@ function othersOf(
 
 function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: ScenarioDoc }> {
   const changes = parseChanges(flags);
-  const changed = changes.ok ? applyVariantChanges(own, changes.value) : changes;
-  const baseline = changed.ok ? withRoomForCommands(own, changed.value, changed.value.untilUs) : changed;
+  const changedScenario = changes.ok ? applyVariantChanges(own, changes.value) : changes;
+  const baseline = changedScenario.ok
+    ? withRoomForCommands(own, changedScenario.value, changedScenario.value.untilUs)
+    : changedScenario;
   return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
 }
 
@@ -284,12 +301,12 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
 export function defaultPlottedMetrics(scenario: ScenarioDoc): PlottedFigurePair {
   const design = publishedDesignOf(scenario);
   const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
-  const second = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
+  const secondFigureId = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
   if (design === 'ticdc' || (failure !== undefined && isCaptureFaultOrRepair(failure)))
     return ['worstLagMs', 'writeP50Ms'];
   if (design !== null) return TRADE_OFF_DIALS[PUBLISHED_DESIGNS[design].stories[0]].figures;
   if (hasReadWorkloads(scenario)) return ['readP50Ms', 'readP99Ms'];
-  return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
+  return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', secondFigureId];
 }
 
 /** Returns the name of a trade-off chart's point as in a link, such as `own:5ms`. */

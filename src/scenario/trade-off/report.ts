@@ -50,12 +50,12 @@ export function resultOfPoint(
  * applies only to non-default values, so the curve dips at the default.
  */
 function skipsDefault({ points }: VaryPlan, { run, line }: PlannedChartPoint): boolean {
-  const own = rawKvLagSourcesOf(run);
+  const lagSources = rawKvLagSourcesOf(run);
   const others = points.filter((other) => other.line === line).map((other) => rawKvLagSourcesOf(other.run));
   return (
-    own.safeIntervalFor === 'none' &&
+    lagSources.safeIntervalFor === 'none' &&
     others.some(
-      (other) => other.safeIntervalFor === 'all' || (other.cachesTimestamps && !own.cachesTimestamps),
+      (other) => other.safeIntervalFor === 'all' || (other.cachesTimestamps && !lagSources.cachesTimestamps),
     )
   );
 }
@@ -111,7 +111,7 @@ export function varyCsv({ points }: VaryReport): string {
 
 /** Escapes a CSV cell. A leading apostrophe keeps a spreadsheet from treating text as a formula. */
 function csvCell(cell: string | number | null): string {
-  const plain = String(cell ?? '');
-  const text = /^[=+\-@\t\r]/.test(plain) && Number.isNaN(Number(plain)) ? `'${plain}` : plain;
+  const cellText = String(cell ?? '');
+  const text = /^[=+\-@\t\r]/.test(cellText) && Number.isNaN(Number(cellText)) ? `'${cellText}` : cellText;
   return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -71,10 +71,13 @@ export function parseValueLists(over: readonly string[]): Result<readonly ValueL
       return fail(
         `--over: expected a path and values such as workload.threads=1,2,4, got ${JSON.stringify(text)}`,
       );
-    const typed = splitValues(text.slice(text.indexOf('=') + 1));
-    const given = typed.map((value) => value.trim());
+    const rawValues = splitValues(text.slice(text.indexOf('=') + 1));
+    const trimmedValues = rawValues.map((value) => value.trim());
     // An `--over` list after the first may have a single value, which then applies to every run.
-    const values = given.length === 1 ? (lists[0]?.values.flatMap(() => given) ?? given) : given;
+    const values =
+      trimmedValues.length === 1
+        ? (lists[0]?.values.flatMap(() => trimmedValues) ?? trimmedValues)
+        : trimmedValues;
     const [first = { path, values }] = lists;
     if (values.length < 2 || values.length > VALUES_MAX)
       return fail(`--over ${path}: expected 2 to ${VALUES_MAX} values, got ${values.length}`);
@@ -84,7 +87,7 @@ export function parseValueLists(over: readonly string[]): Result<readonly ValueL
         `--over ${path}: expected ${first.values.length} values, as for ${first.path}, got ${values.length}`,
       );
     if (lists.some((list) => list.path === path)) return fail(`--over ${path}: this path is given twice`);
-    lists.push({ path, values, warning: warningAbout(path, typed) });
+    lists.push({ path, values, warning: warningAbout(path, rawValues) });
   }
   return ok(lists);
 }
@@ -95,12 +98,13 @@ export function parseValueLists(over: readonly string[]): Result<readonly ValueL
  */
 function warningAbout(path: string, typed: readonly string[]): TradeOffRemark | undefined {
   const lacksUnit = (value: string) => isTimeField(path) && Number(value) > 0;
-  const about = typed
+  const valuesText = typed
     .map((value) => fieldText(path, lacksUnit(value) ? Number(value) : value.trim()))
     .join(' | ');
-  if (new Set(typed.slice(1).map((value) => /^\s/.test(value))).size > 1) return { is: 'mixedCommas', about };
+  if (new Set(typed.slice(1).map((value) => /^\s/.test(value))).size > 1)
+    return { is: 'mixedCommas', about: valuesText };
   const hasUnit = (value: string) => Number.isNaN(Number(value));
-  return typed.some(lacksUnit) && typed.some(hasUnit) ? { is: 'mixedUnits', about } : undefined;
+  return typed.some(lacksUnit) && typed.some(hasUnit) ? { is: 'mixedUnits', about: valuesText } : undefined;
 }
 
 /** Splits a list of values at commas, except those inside JSON. */
@@ -118,10 +122,10 @@ function splitValues(text: string): string[] {
 
 export function parseMetricPair(text: string): Result<PlottedFigurePair> {
   const names = text.split(',').map((name) => name.trim());
-  const unknown = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
-  if (unknown !== undefined)
+  const unknownFigure = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
+  if (unknownFigure !== undefined)
     return fail(
-      `--figures: no figure ${JSON.stringify(unknown)}${didYouMean(unknown, PLOTTED_FIGURE_IDS) || `; there are ${PLOTTED_FIGURE_IDS.join(', ')}`}`,
+      `--figures: no figure ${JSON.stringify(unknownFigure)}${didYouMean(unknownFigure, PLOTTED_FIGURE_IDS) || `; there are ${PLOTTED_FIGURE_IDS.join(', ')}`}`,
     );
   const [upper, lower, third] = names as PlottedFigureId[];
   return upper !== undefined && lower !== undefined && third === undefined

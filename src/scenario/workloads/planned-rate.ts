@@ -4,8 +4,8 @@ import type { WorkloadSpec } from './index.ts';
 import { fallbackWorkloadOf, steadyWorkloadsOf } from './steady.ts';
 
 /** About how long a raw operation and a transaction take in a healthy cluster. */
-const RAW_US = 3 * US_PER_MS;
-const TXN_US = 12 * US_PER_MS;
+const RAW_OP_LATENCY_US = 3 * US_PER_MS;
+const TXN_LATENCY_US = 12 * US_PER_MS;
 /** What a raw read and a transaction cost the simulator, in raw writes. */
 const READ_COST = 0.25;
 const TXN_COST = 2;
@@ -21,22 +21,25 @@ export function plannedWritesPerS(scenario: ScenarioDoc): number {
 }
 
 function rateOf(spec: WorkloadSpec): number {
-  const everyUs = (us: number) => (spec.threads * US_PER_S) / us;
+  const rateForInterval = (us: number) => (spec.threads * US_PER_S) / us;
   switch (spec.kind) {
     case 'reads':
       return 0;
     case 'mixed':
-      return everyUs(Math.max(spec.thinkUs, RAW_US)) * (1 - ((1 - READ_COST) * spec.readPercent) / 100);
+      return (
+        rateForInterval(Math.max(spec.thinkUs, RAW_OP_LATENCY_US)) *
+        (1 - ((1 - READ_COST) * spec.readPercent) / 100)
+      );
     case 'ranges':
-      return everyUs(Math.max(spec.thinkUs, RAW_US));
+      return rateForInterval(Math.max(spec.thinkUs, RAW_OP_LATENCY_US));
     case 'ycsb':
-      return Math.min(spec.targetOpsPerS || Infinity, everyUs(RAW_US));
+      return Math.min(spec.targetOpsPerS || Infinity, rateForInterval(RAW_OP_LATENCY_US));
     case 'counter':
     case 'locks':
-      return everyUs(spec.thinkUs + RAW_US);
+      return rateForInterval(spec.thinkUs + RAW_OP_LATENCY_US);
     case 'bank':
     case 'journal':
     case 'append':
-      return TXN_COST * everyUs(spec.thinkUs + TXN_US);
+      return TXN_COST * rateForInterval(spec.thinkUs + TXN_LATENCY_US);
   }
 }

@@ -48,8 +48,8 @@ export const DEFAULT_RANGES = {
   valueBytes: 128,
 } as const;
 
-const weight = withDefault(integerSchema(0, 1_000_000), 0);
-const range = strictObjectSchema({ from: keyBoundarySchema, puts: weight, gets: weight });
+const weightSchema = withDefault(integerSchema(0, 1_000_000), 0);
+const range = strictObjectSchema({ from: keyBoundarySchema, puts: weightSchema, gets: weightSchema });
 
 export const rangesSchema = strictObjectSchema({
   kind: v.literal('ranges'),

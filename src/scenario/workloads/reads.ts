@@ -82,10 +82,11 @@ export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Worklo
     return { field: 'az', expected: `one of ${zones.join(', ')}`, got: spec.az };
   const { firstAccount: first = 0 } = bank;
   const { firstAccount, accounts } = accountRangeOfReader(spec, bank);
-  const left = first + bank.accounts - firstAccount;
-  if (firstAccount < first || left < 1)
+  const accountsLeft = first + bank.accounts - firstAccount;
+  if (firstAccount < first || accountsLeft < 1)
     return { field: 'firstAccount', expected: `${first} to ${first + bank.accounts - 1}`, got: firstAccount };
-  if (accounts > left) return { field: 'accounts', expected: `at most ${left}`, got: accounts };
+  if (accounts > accountsLeft)
+    return { field: 'accounts', expected: `at most ${accountsLeft}`, got: accounts };
   if (spec.keys > accounts) return { field: 'keys', expected: `at most ${accounts}`, got: spec.keys };
   if (spec.bounded && spec.stalenessUs === 0)
     return { field: 'stalenessUs', expected: 'a bound above 0 with bounded', got: 0 };

@@ -87,23 +87,25 @@ export class BrokerActor implements Actor {
   written(work: QueuedWork, ctx: ActorContext): void {
     const { from, request } = work as Append;
     const { id, topic, partitions, changefeed, ddl } = request;
-    const logs =
+    const partitionLogs =
       this.topics.get(topic) ?? Array.from({ length: partitions }, () => SharedLog.empty<QueueRecord>());
-    this.topics.set(topic, logs);
+    this.topics.set(topic, partitionLogs);
     const response: ProduceResponse = { kind: 'mq.produce-response', bytes: HEADER_BYTES, id };
-    const usable = request.partitionsGiven ? Math.min(partitions, logs.length) : logs.length;
+    const usablePartitions = request.partitionsGiven
+      ? Math.min(partitions, partitionLogs.length)
+      : partitionLogs.length;
     const records = request.batches[0]?.records ?? [];
     // A broadcast (a watermark, or a schema change for all partitions) is accepted even if the producer assumed a wrong partition count.
     const isBroadcast = ddl?.everywhere ?? records.some(({ watermark }) => watermark > TS_ZERO);
-    if (usable !== partitions && !isBroadcast && ddl === undefined) {
-      const refusal: ProduceResponse = { ...response, partitions: usable };
+    if (usablePartitions !== partitions && !isBroadcast && ddl === undefined) {
+      const refusal: ProduceResponse = { ...response, partitions: usablePartitions };
       ctx.send(from, refusal);
       return;
     }
     const batches = isBroadcast
-      ? Array.from({ length: usable }, (_, partition) => ({ partition, records }))
+      ? Array.from({ length: usablePartitions }, (_, partition) => ({ partition, records }))
       : request.batches;
-    for (const batch of batches) this.append(logs, batch, request, ctx);
+    for (const batch of batches) this.append(partitionLogs, batch, request, ctx);
     if (ddl !== undefined)
       ctx.trace({
         kind: 'ddl.applied',
@@ -129,16 +131,20 @@ export class BrokerActor implements Actor {
 
   parts(topic: string): readonly SinkPartitionProgress[] {
     const upToTs = this.watermarks.get(topic) ?? TS_ZERO;
-    const logs = this.topics.get(topic) ?? [];
-    return logs.map((log, partition) => ({ name: `${topic} ${partition}`, count: log.length, upToTs }));
+    const partitionLogs = this.topics.get(topic) ?? [];
+    return partitionLogs.map((log, partition) => ({
+      name: `${topic} ${partition}`,
+      count: log.length,
+      upToTs,
+    }));
   }
 
   /** Returns the time at which the first watermark at or above `ts` was appended, if there is one. */
   coveredAt(topic: string, ts: Ts): number | undefined {
-    const rises = this.watermarkHistory.get(topic);
-    let place = rises?.length ?? 0;
-    while ((rises?.at(place - 1)?.ts ?? -1) >= ts) place--;
-    return rises?.at(place)?.atUs;
+    const watermarkAdvances = this.watermarkHistory.get(topic);
+    let historyIndex = watermarkAdvances?.length ?? 0;
+    while ((watermarkAdvances?.at(historyIndex - 1)?.ts ?? -1) >= ts) historyIndex--;
+    return watermarkAdvances?.at(historyIndex)?.atUs;
   }
 
   clone(): BrokerActor {
@@ -166,13 +172,13 @@ export class BrokerActor implements Actor {
   ): void {
     const log = logs[partition];
     if (log === undefined) return;
-    const where = { process: ctx.self, changefeed, topic, partition };
+    const partitionFields = { process: ctx.self, changefeed, topic, partition };
     const offset = log.length;
     for (const record of records) log.push(record);
     const changes = records.flatMap((record) => record.changes);
     if (changes.length > 0)
       ctx.trace({
-        ...{ kind: 'queue.appended', ...where, offset, messages: records.length },
+        ...{ kind: 'queue.appended', ...partitionFields, offset, messages: records.length },
         messageKeys: records.map(({ key }) => key),
         messageValues: records.map(({ value }) => value),
         keys: changes.map(({ key }) => key),
@@ -181,16 +187,16 @@ export class BrokerActor implements Actor {
     for (const [i, { watermark: ts }] of records.entries())
       if (ts > TS_ZERO) {
         this.watermarks.set(topic, ts);
-        const rises = this.watermarkHistory.get(topic) ?? SharedLog.empty();
-        if (this.coveredAt(topic, ts) === undefined) rises.push({ ts, atUs: ctx.monotonicUs() });
-        this.watermarkHistory.set(topic, rises);
-        ctx.trace({ kind: 'queue.watermark', ...where, offset: offset + i, ts });
+        const watermarkAdvances = this.watermarkHistory.get(topic) ?? SharedLog.empty();
+        if (this.coveredAt(topic, ts) === undefined) watermarkAdvances.push({ ts, atUs: ctx.monotonicUs() });
+        this.watermarkHistory.set(topic, watermarkAdvances);
+        ctx.trace({ kind: 'queue.watermark', ...partitionFields, offset: offset + i, ts });
       }
   }
 
   private fetched({ id, topic, offsets }: Fetch, ctx: ActorContext): FetchResponse {
-    const logs = this.topics.get(topic) ?? [];
-    const partitions = logs.map((log, i) => {
+    const partitionLogs = this.topics.get(topic) ?? [];
+    const partitions = partitionLogs.map((log, i) => {
       const from = offsets[i] ?? 0;
       ctx.reaches('broker.fetch', log.length - from);
       return log.slice(from, from + ctx.limit('broker.fetch'));

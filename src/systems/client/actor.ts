@@ -335,8 +335,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private addWorkload(spec: WorkloadSpec, ctx: ActorContext): void {
     const index = this.workloads.length;
-    const place = { firstThread: this.threadsAt(1), run: this.run, tables: this.options.tables };
-    this.workloads.push(makeWorkload(spec, place));
+    const workloadContext = { firstThread: this.threadsAt(1), run: this.run, tables: this.options.tables };
+    this.workloads.push(makeWorkload(spec, workloadContext));
     this.slots.addThreads(index, spec.threads);
     this.onBegin(index, ctx);
   }
@@ -552,8 +552,11 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.sweeping = true;
     // The scan for timeouts must also run in the second half of a PD request's timeout, to set the timer that ends the request
     // (`PdLink.checkOverdue`).
-    const everyUs = Math.min(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT, pdTimeoutUs(this.client) / 2);
-    ctx.setTimer(Math.ceil(everyUs), SWEEP);
+    const sweepIntervalUs = Math.min(
+      this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT,
+      pdTimeoutUs(this.client) / 2,
+    );
+    ctx.setTimer(Math.ceil(sweepIntervalUs), SWEEP);
   }
 
   private onSweep(ctx: ActorContext): void {
@@ -569,14 +572,14 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
    * as old as the GC life time.
    */
   private holdGc(ctx: ActorContext): void {
-    const beforeUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
-    if (beforeUs < 0) return;
-    let oldest = TS_MAX;
+    const cutoffUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
+    if (cutoffUs < 0) return;
+    let oldestTs = TS_MAX;
     for (const slot of this.slots.transactions()) {
       const { startTs, startedUs } = workOf(slot);
-      if (startTs !== TS_ZERO && startedUs <= beforeUs) oldest = minTs(oldest, startTs);
+      if (startTs !== TS_ZERO && startedUs <= cutoffUs) oldestTs = minTs(oldestTs, startTs);
     }
-    if (oldest !== TS_MAX) this.tikv.holdGc(oldest, this.client.rpcTimeoutUs, ctx);
+    if (oldestTs !== TS_MAX) this.tikv.holdGc(oldestTs, this.client.rpcTimeoutUs, ctx);
   }
 
   /* ---- helpers --------------------------------------------------------------------------------------- */

@@ -4,7 +4,7 @@ import type { RangesSpec } from './workloads/ranges.ts';
 
 /** The id prefix of a workload that makes a Region hot with a burst of writes. No scenario document can give a workload such an id. */
 const ID_PREFIX = 'hot#';
-const THREADS = 16;
+const THREAD_COUNT = 16;
 
 export function isBurst(workload: string): boolean {
   return workload.startsWith(ID_PREFIX);
@@ -19,11 +19,11 @@ export function burstSpec(
   return {
     kind: 'ranges',
     id: `${ID_PREFIX}${index}`,
-    threads: THREADS,
+    threads: THREAD_COUNT,
     ranges: [{ from: prefix, puts: 1, gets: 0 }],
     startAtUs: nowUs,
     endAtUs: nowUs + forUs,
-    thinkUs: Math.round((THREADS * US_PER_S) / perSecond),
+    thinkUs: Math.round((THREAD_COUNT * US_PER_S) / perSecond),
     valueBytes: 128,
   };
 }

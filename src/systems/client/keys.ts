@@ -1,6 +1,6 @@
 import { paddedValue } from '../../model/value.ts';
 
-const LETTERS = 26;
+const LETTER_COUNT = 26;
 const LOWER_A = 97;
 /**
  * How far the first letter of a key advances from one key of a thread to the next, and from one thread to the next. Both strides are
@@ -15,9 +15,9 @@ const THREAD_STRIDE = 7;
  * make the key unique. It does not depend on the seed.
  */
 export function keyOf(thread: number, i: number): string {
-  const first = (thread * THREAD_STRIDE + i * KEY_STRIDE) % LETTERS;
-  const second = (Math.floor(i / LETTERS) + thread) % LETTERS;
-  const letters = String.fromCharCode(LOWER_A + first, LOWER_A + second);
+  const first = (thread * THREAD_STRIDE + i * KEY_STRIDE) % LETTER_COUNT;
+  const secondLetterIndex = (Math.floor(i / LETTER_COUNT) + thread) % LETTER_COUNT;
+  const letters = String.fromCharCode(LOWER_A + first, LOWER_A + secondLetterIndex);
   return `${letters}-t${String(thread).padStart(3, '0')}k${String(i).padStart(4, '0')}`;
 }
 

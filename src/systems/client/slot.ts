@@ -9,7 +9,7 @@ export interface OpSpec {
   readonly op: string;
 }
 
-const NOTHING: OpSpec = { op: '' };
+const EMPTY_OP: OpSpec = { op: '' };
 
 /** One logical thread of a client, and the operation it has outstanding. */
 export class Slot {
@@ -34,7 +34,7 @@ export class Slot {
   isIdle = false;
   /** True if this thread cleans up in the background after an operation that has ended. Such a thread is not `busy`. */
   isBackground = false;
-  spec: OpSpec = NOTHING;
+  spec: OpSpec = EMPTY_OP;
   /** The operation's state, whose type depends on its kind. It is replaced, never mutated. */
   work: object | null = null;
   /** The operation's number in the trace, unique in the run. */

@@ -20,18 +20,18 @@ export type ThreadTimer =
   | { readonly kind: 'client.next'; readonly slot: number; readonly changes: number };
 
 /** How often an idle thread checks whether the data that it needs has been written, or its workload has ended. */
-const IDLE_US = 100 * US_PER_MS;
+const IDLE_POLL_US = 100 * US_PER_MS;
 
 /** Asks the workload what a client thread does next, and does it: start an operation, wait at the barrier, idle or finish. */
 export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   slot.isPausing = false;
-  const move = workload.nextStepOf(slot.thread, slot.opsStarted, ctx.monotonicUs(), () =>
+  const nextStep = workload.nextStepOf(slot.thread, slot.opsStarted, ctx.monotonicUs(), () =>
     rngOf(slot, workload, ctx),
   );
-  switch (move.type) {
+  switch (nextStep.type) {
     case 'op':
       slot.opsStarted++;
-      host.begin(slot, move.op, '', ctx);
+      host.begin(slot, nextStep.op, '', ctx);
       return;
     case 'meet':
       workload.threadsAtBarrier++;
@@ -41,8 +41,8 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
       }
       return;
     case 'idle':
-      slot.dueUs = ctx.monotonicUs() + IDLE_US;
-      sleep(slot, workload, IDLE_US, ctx);
+      slot.dueUs = ctx.monotonicUs() + IDLE_POLL_US;
+      sleep(slot, workload, IDLE_POLL_US, ctx);
       return;
     case 'done':
       slot.isDone = true;

@@ -121,11 +121,11 @@ export abstract class Workload {
 
   /** Returns the next step like `next`, except that a thread that the load factor does not need is idle or done. */
   nextStepOf(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep | typeof IDLE {
-    const isAdded = thread >= this.threads;
-    if ((isAdded || this.loadFactor === 0) && !this.mustContinue(thread)) {
-      if (isAdded && (thread >= this.threadsAt(this.loadFactor) || this.active === this.activeAdded))
+    const isAddedThread = thread >= this.threads;
+    if ((isAddedThread || this.loadFactor === 0) && !this.mustContinue(thread)) {
+      if (isAddedThread && (thread >= this.threadsAt(this.loadFactor) || this.active === this.activeAdded))
         return DONE;
-      const isWaiting = isAdded ? !this.isPrepared : !this.isOver(this.plan.endAtUs ?? 0, nowUs);
+      const isWaiting = isAddedThread ? !this.isPrepared : !this.isOver(this.plan.endAtUs ?? 0, nowUs);
       if (isWaiting) return IDLE;
     }
     return this.next(thread, opsStarted, nowUs, rng);
@@ -141,8 +141,8 @@ export abstract class Workload {
 
   /** Returns the number of threads under the load factor `times`. It is a multiple of `threads`. */
   threadsAt(times: number): number {
-    const leastUs = this.hasArrivals ? ARRIVAL_GAP_MIN_US : PAUSE_MIN_US;
-    const shorterMax = Math.max(1, Math.floor(this.plannedPauseUs / leastUs));
+    const minPauseUs = this.hasArrivals ? ARRIVAL_GAP_MIN_US : PAUSE_MIN_US;
+    const shorterMax = Math.max(1, Math.floor(this.plannedPauseUs / minPauseUs));
     return this.threads * Math.max(1, Math.ceil(times / shorterMax));
   }
 

@@ -8,27 +8,27 @@ import type { Rng } from '../../base/rng.ts';
  */
 
 /** The exclusive upper bound of a random draw, which is an integer. */
-const SCALE = 1_073_741_824;
+const DRAW_RANGE = 1_073_741_824;
 /** Σ 1/i^0.99 over the 10¹⁰ ranks that YCSB's scrambled generator draws from. */
 const ZETA_OF_ALL_RANKS = 26.46902820178302;
 /** The number of ranks in the table. Later ranks are so rare that their hashes spread them evenly. */
-const RANKS = 10_000;
+const TABLE_RANK_COUNT = 10_000;
 
 /**
- * Returns a table whose entry `i` is the total weight of ranks 0 … i. The weights are scaled so that a total of `of` becomes `SCALE`. If
+ * Returns a table whose entry `i` is the total weight of ranks 0 … i. The weights are scaled so that a total of `of` becomes `DRAW_RANGE`. If
  * `of` is null, the total of all `ranks` does.
  */
 function cumulative(ranks: number, of: number | null): Int32Array {
-  const sums = new Float64Array(ranks);
+  const cumulativeWeights = new Float64Array(ranks);
   let sum = 0;
   let root = 1;
   for (let i = 1; i <= ranks; i++) {
     root = hundredthRoot(i, root);
     sum += root / i;
-    sums[i - 1] = sum;
+    cumulativeWeights[i - 1] = sum;
   }
   const totalWeight = of ?? sum;
-  return Int32Array.from(sums, (each) => Math.floor((each / totalWeight) * SCALE));
+  return Int32Array.from(cumulativeWeights, (each) => Math.floor((each / totalWeight) * DRAW_RANGE));
 }
 
 /** Returns `x^(1/100)`, by Newton's method from a guess below it. The weight 1/i^0.99 is that root of i, divided by i. */
@@ -69,7 +69,7 @@ function find(table: Int32Array, end: number, draw: number): number {
  * A Zipfian distribution whose popular records are scattered by a hash. The first rank gets 3.78 % of the draws, for any number of records.
  */
 export class ScrambledZipfian {
-  private readonly table = cumulative(RANKS, ZETA_OF_ALL_RANKS);
+  private readonly table = cumulative(TABLE_RANK_COUNT, ZETA_OF_ALL_RANKS);
   private readonly records: number;
 
   constructor(records: number) {
@@ -78,10 +78,10 @@ export class ScrambledZipfian {
 
   /** Returns a random record number. It always consumes two random draws. */
   next(rng: Rng): number {
-    const draw = rng.below(SCALE);
-    const other = rng.below(this.records);
-    if (draw >= must(this.table[RANKS - 1], 'last rank')) return other;
-    return hashOf(find(this.table, RANKS, draw)).modulo(this.records);
+    const draw = rng.below(DRAW_RANGE);
+    const uniformRecord = rng.below(this.records);
+    if (draw >= must(this.table[TABLE_RANK_COUNT - 1], 'last rank')) return uniformRecord;
+    return hashOf(find(this.table, TABLE_RANK_COUNT, draw)).modulo(this.records);
   }
 }
 
@@ -95,9 +95,9 @@ export class SkewedLatest {
 
   /** Returns a random record number below `count`. */
   next(count: number, rng: Rng): number {
-    const ranks = Math.min(count, this.table.length);
-    const draw = rng.below(must(this.table[ranks - 1], 'weight'));
-    return count - 1 - find(this.table, ranks, draw);
+    const rankCount = Math.min(count, this.table.length);
+    const draw = rng.below(must(this.table[rankCount - 1], 'weight'));
+    return count - 1 - find(this.table, rankCount, draw);
   }
 }
 
@@ -145,6 +145,6 @@ export function hashOf(value: number): Hash63 {
     low = product % TWO32;
   }
   if (high < 0x80000000) return new Hash63(high, low);
-  const negated = low === 0 ? 0 : TWO32 - low;
-  return new Hash63((TWO32 - high - (low === 0 ? 0 : 1)) % 0x80000000, negated);
+  const negatedLow = low === 0 ? 0 : TWO32 - low;
+  return new Hash63((TWO32 - high - (low === 0 ? 0 : 1)) % 0x80000000, negatedLow);
 }

@@ -4,7 +4,7 @@ import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import type { Fetch, FetchResponse, QueueRecord } from '../broker/msg.ts';
 
 /** The interval between polls of the broker. */
-const POLL_US = 100_000;
+const POLL_INTERVAL_US = 100_000;
 const POLL: Timer = { kind: 'consumer.poll' };
 const REQUEST_BYTES = 48;
 const TIMEOUT_POLLS = 20;
@@ -69,7 +69,7 @@ export class ConsumerActor implements Actor {
   ) {}
 
   start(ctx: ActorContext): void {
-    ctx.setTimer(POLL_US, POLL);
+    ctx.setTimer(POLL_INTERVAL_US, POLL);
   }
 
   receive(_from: ProcessId, message: Message, ctx: ActorContext): void {
@@ -91,7 +91,7 @@ export class ConsumerActor implements Actor {
     const { polls } = this.pendingFetch;
     if (polls === 0 || polls > TIMEOUT_POLLS) this.sendFetch(ctx);
     else this.pendingFetch = { ...this.pendingFetch, polls: polls + 1 };
-    ctx.setTimer(POLL_US, POLL);
+    ctx.setTimer(POLL_INTERVAL_US, POLL);
   }
 
   written(): void {
@@ -153,10 +153,10 @@ export class ConsumerActor implements Actor {
     const event = JSON.parse(value) as Event;
     if (event.type === 'TIDB_WATERMARK') {
       this.watermarks.set(partition, ts);
-      const beyond = this.seenVersions
+      const laterVersions = this.seenVersions
         .get(partition)
         ?.filter((version) => isLater(version.split('@')[1] ?? '', ts));
-      this.seenVersions.set(partition, beyond ?? []);
+      this.seenVersions.set(partition, laterVersions ?? []);
       if (partition === 0)
         this.rowsAboveDdlWatermark = this.rowsAboveDdlWatermark.filter((row) => isLater(row.ts, ts));
       return;
@@ -188,9 +188,9 @@ export class ConsumerActor implements Actor {
     }
     this.ddlTs = ts;
     const table = `${database}.${name}`;
-    const added = / ADD COLUMN `(\w+)`/.exec(sql)?.[1] ?? '';
+    const addedColumn = / ADD COLUMN `(\w+)`/.exec(sql)?.[1] ?? '';
     for (const row of this.rowsAboveDdlWatermark)
-      if (row.table === table && isLater(row.ts, ts) && row.columns.includes(added)) this.beforeDdl++;
+      if (row.table === table && isLater(row.ts, ts) && row.columns.includes(addedColumn)) this.beforeDdl++;
     // The `table` field of a RENAME message is the new name. The old name appears only in the SQL text.
     const oldName = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
     if (oldName !== undefined) this.move({ ts, table: oldName, to: table });
@@ -200,12 +200,12 @@ export class ConsumerActor implements Actor {
   private move(move: TableMove): void {
     this.moves = [...this.moves, move];
     for (const record of [...this.records.values()]) {
-      const after = moved(record, move);
-      if (after === record) continue;
+      const recordAfterMove = moved(record, move);
+      if (recordAfterMove === record) continue;
       this.records.delete(keyOf(record));
       // Keep a row that already arrived under the new table name, if it was committed after the rename.
-      if (after !== null && !isLater(this.records.get(keyOf(after))?.ts ?? '', move.ts))
-        this.records.set(keyOf(after), after);
+      if (recordAfterMove !== null && !isLater(this.records.get(keyOf(recordAfterMove))?.ts ?? '', move.ts))
+        this.records.set(keyOf(recordAfterMove), recordAfterMove);
     }
   }
 }

@@ -57,13 +57,13 @@ export class LeaseTable {
 
   /** Marks the expired leases as ending, and returns them in order of id. */
   takeExpired(nowUs: number): readonly Lease[] {
-    const expired: Lease[] = [];
+    const expiredLeases: Lease[] = [];
     for (const lease of this.leases.values()) {
       if (lease.ending || lease.expiresAtUs > nowUs) continue;
-      expired.push(lease);
+      expiredLeases.push(lease);
     }
-    for (const lease of expired) this.leases.set(lease.id, { ...lease, ending: true });
-    return expired;
+    for (const lease of expiredLeases) this.leases.set(lease.id, { ...lease, ending: true });
+    return expiredLeases;
   }
 
   remove(id: number): Lease | null {

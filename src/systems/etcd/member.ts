@@ -231,9 +231,9 @@ export class EtcdMember {
 
   /** Transfers leadership to a random other member. */
   resign(ctx: ActorContext): void {
-    const others = this.options.members.filter((member) => member !== this.options.process);
-    if (!this.leads || others.length === 0) return;
-    const next = others[ctx.rng('etcd').below(others.length)] ?? '';
+    const otherMembers = this.options.members.filter((member) => member !== this.options.process);
+    if (!this.leads || otherMembers.length === 0) return;
+    const next = otherMembers[ctx.rng('etcd').below(otherMembers.length)] ?? '';
     this.node.transferLeader(this.options.members.indexOf(next) + 1);
     this.handleReadies(ctx);
   }
@@ -285,7 +285,7 @@ export class EtcdMember {
     if (this.unsent.length > 0 && this.node.lead !== NONE) {
       const { unsent } = this;
       this.unsent = [];
-      for (const ask of unsent) this.submit(ask, ctx);
+      for (const requestId of unsent) this.submit(requestId, ctx);
     }
     while (!this.writing && this.node.hasReady()) {
       const ready = this.node.ready();
@@ -342,16 +342,16 @@ export class EtcdMember {
       return;
     }
     const { member, ask, change } = data as Proposal;
-    const answers = member === this.id && this.pending.delete(ask);
-    this.state.apply(change, { replies: answers, traces: index <= this.committedAsLeader }, ctx);
+    const shouldReply = member === this.id && this.pending.delete(ask);
+    this.state.apply(change, { replies: shouldReply, traces: index <= this.committedAsLeader }, ctx);
   }
 
   private send(messages: readonly RaftMessage[], ctx: ActorContext): void {
     for (const message of messages) {
       const bytes = HEADER_BYTES + entriesSize(message.entries);
       if (message.entries.length > 0) this.markLimits(message, ctx);
-      const out: EtcdPeerMessage = { kind: 'etcd.raft', bytes, message };
-      ctx.send(this.processOf(message.to), out);
+      const raftMessage: EtcdPeerMessage = { kind: 'etcd.raft', bytes, message };
+      ctx.send(this.processOf(message.to), raftMessage);
     }
   }
 
@@ -365,9 +365,9 @@ export class EtcdMember {
   /* ---- requests --------------------------------------------------------------------------------------- */
 
   private submit(ask: number, ctx: ActorContext): void {
-    const waiting = this.pending.get(ask);
-    if (waiting === undefined) return;
-    const { from, request } = waiting;
+    const pendingRequest = this.pending.get(ask);
+    if (pendingRequest === undefined) return;
+    const { from, request } = pendingRequest;
     if (request.kind === 'etcd.range') this.node.readIndex(String(ask));
     else if (request.kind === 'etcd.keep-alive') this.renew(ask, request.lease, ctx);
     else if (!this.propose({ type: 'request', from, request }, ask, request.bytes)) this.unsent.push(ask);
@@ -382,10 +382,10 @@ export class EtcdMember {
     for (const [ask, index] of this.reads) {
       if (index > this.applied) continue;
       this.reads.delete(ask);
-      const waiting = this.pending.get(ask);
-      if (waiting?.request.kind !== 'etcd.range') continue;
+      const pendingRequest = this.pending.get(ask);
+      if (pendingRequest?.request.kind !== 'etcd.range') continue;
       this.pending.delete(ask);
-      this.state.onRange(waiting.from, waiting.request, ctx);
+      this.state.onRange(pendingRequest.from, pendingRequest.request, ctx);
     }
   }
 
@@ -409,16 +409,25 @@ export class EtcdMember {
       this.onRenewed(ask, ttlUs, ctx);
       return;
     }
-    const answered: EtcdPeerMessage = { kind: 'etcd.renew-response', bytes: HEADER_BYTES, id: ask, ttlUs };
-    ctx.send(from, answered);
+    const renewResponse: EtcdPeerMessage = {
+      kind: 'etcd.renew-response',
+      bytes: HEADER_BYTES,
+      id: ask,
+      ttlUs,
+    };
+    ctx.send(from, renewResponse);
   }
 
   private onRenewed(ask: number, ttlUs: number, ctx: ActorContext): void {
-    const waiting = this.pending.get(ask);
-    if (waiting?.request.kind !== 'etcd.keep-alive') return;
+    const pendingRequest = this.pending.get(ask);
+    if (pendingRequest?.request.kind !== 'etcd.keep-alive') return;
     this.pending.delete(ask);
-    const { id, lease } = waiting.request;
-    answer(waiting.from, { kind: 'etcd.keep-alive-response', bytes: HEADER_BYTES, id, lease, ttlUs }, ctx);
+    const { id, lease } = pendingRequest.request;
+    answer(
+      pendingRequest.from,
+      { kind: 'etcd.keep-alive-response', bytes: HEADER_BYTES, id, lease, ttlUs },
+      ctx,
+    );
   }
 
   /** Retries pending reads and keep-alives, which is safe because they do not change the log. */
@@ -439,11 +448,11 @@ export class EtcdMember {
       if (leaderless || this.ticks >= untilTick) timedOutClients.add(from);
     if (leaderless) for (const process of this.state.watching()) timedOutClients.add(process);
     const error = leaderless ? 'etcdserver: no leader' : 'etcdserver: request timed out';
-    const failed: EtcdFailed = { kind: 'etcd.failed', bytes: HEADER_BYTES, error };
+    const failureResponse: EtcdFailed = { kind: 'etcd.failed', bytes: HEADER_BYTES, error };
     for (const process of timedOutClients) {
       ctx.sometimes('etcd.request-given-up');
       this.forget(process);
-      answer(process, failed, ctx);
+      answer(process, failureResponse, ctx);
     }
   }
 

@@ -102,9 +102,9 @@ export class EtcdState {
       return;
     }
     this.watchers.set(watcherKey(from, watch), { process: from, watch, prefix, startRevision });
-    const missed = startRevision === 0 ? [] : this.store.eventsSince(prefix, startRevision);
-    ctx.sometimes('etcd.watch-catches-up', missed.length > 0);
-    this.sendEvents(from, watch, missed, 0, ctx);
+    const missedEvents = startRevision === 0 ? [] : this.store.eventsSince(prefix, startRevision);
+    ctx.sometimes('etcd.watch-catches-up', missedEvents.length > 0);
+    this.sendEvents(from, watch, missedEvents, 0, ctx);
   }
 
   cancelWatch(from: ProcessId, watch: number): void {
@@ -157,13 +157,13 @@ export class EtcdState {
 
   private applyTxn(from: ProcessId, request: EtcdTxn, duties: ApplyDuties, ctx: ActorContext): void {
     const { id, compares, success, failure } = request;
-    const missing = this.missingLease(success) || this.missingLease(failure);
-    const result = missing
+    const hasMissingLease = this.missingLease(success) || this.missingLease(failure);
+    const result = hasMissingLease
       ? { succeeded: false, ranges: [], events: [] }
       : this.store.txn(compares, success, failure);
     const { revision } = this.store;
     const { succeeded, ranges } = result;
-    const error = missing ? 'requested lease not found' : '';
+    const error = hasMissingLease ? 'requested lease not found' : '';
     if (duties.traces)
       for (const event of result.events) if (event.type === 'put') this.tap?.onPut(from, event.kv, ctx);
     if (duties.replies)
@@ -183,10 +183,10 @@ export class EtcdState {
     if (events.length === 0) return;
     if (ctx.reaches('etcd.history', this.store.revision)) this.store.compact(ctx.limit('etcd.history'));
     for (const { process, watch, prefix, startRevision } of this.watchers.values()) {
-      const matching = events.filter(
+      const matchingEvents = events.filter(
         ({ kv }) => kv.modRevision >= startRevision && kv.key.startsWith(prefix),
       );
-      if (matching.length > 0) this.sendEvents(process, watch, matching, 0, ctx);
+      if (matchingEvents.length > 0) this.sendEvents(process, watch, matchingEvents, 0, ctx);
     }
   }
 

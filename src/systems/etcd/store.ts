@@ -54,10 +54,10 @@ export class EtcdStore {
 
   /** Deletes every key attached to `lease`, in one revision and in key order. */
   deleteLeased(lease: number): readonly EtcdEvent[] {
-    const attached: EtcdKeyValue[] = [];
-    for (const kv of this.keys.values()) if (kv.lease === lease) attached.push(kv);
-    attached.sort((a, b) => (a.key < b.key ? -1 : 1));
-    const events = attached.map((kv) => this.delete(kv, this.currentRevision + 1));
+    const attachedEntries: EtcdKeyValue[] = [];
+    for (const kv of this.keys.values()) if (kv.lease === lease) attachedEntries.push(kv);
+    attachedEntries.sort((a, b) => (a.key < b.key ? -1 : 1));
+    const events = attachedEntries.map((kv) => this.delete(kv, this.currentRevision + 1));
     this.finish(events);
     return events;
   }
@@ -79,8 +79,8 @@ export class EtcdStore {
   }
 
   private put(key: string, value: string, lease: number, revision: number): EtcdEvent {
-    const old = this.keys.get(key);
-    const createRevision = old === undefined ? revision : old.createRevision;
+    const previousEntry = this.keys.get(key);
+    const createRevision = previousEntry === undefined ? revision : previousEntry.createRevision;
     const kv: EtcdKeyValue = { key, value, createRevision, modRevision: revision, lease };
     this.keys.set(key, kv);
     return { type: 'put', kv };

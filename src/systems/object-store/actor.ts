@@ -121,8 +121,8 @@ export class ObjectStoreActor implements Actor {
   }
 
   bodyOf(path: string): string | null {
-    const place = this.bodyIndexByPath.get(path);
-    return place === undefined ? null : must(this.bodies.at(place), 'body of an object');
+    const bodyIndex = this.bodyIndexByPath.get(path);
+    return bodyIndex === undefined ? null : must(this.bodies.at(bodyIndex), 'body of an object');
   }
 
   /** Returns the number of data files in each table's folder under `root`, with the checkpoint from the changefeed's `metadata` file. */

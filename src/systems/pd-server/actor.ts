@@ -132,14 +132,14 @@ export class PdServer implements Actor {
   /** Runs one event, then delivers messages between the PD and etcd parts until none are left. */
   private dispatch(ctx: ActorContext, handle: (pd: ActorContext, etcd: ActorContext) => void): void {
     const localMessages: LocalMessage[] = [];
-    const pd = new PartContext(ctx, 'etcd', localMessages);
-    const etcd = new PartContext(ctx, 'pd', localMessages);
-    handle(pd, etcd);
-    this.pd.onEtcdLeaderChanged(this.etcd.leads, pd);
+    const pdContext = new PartContext(ctx, 'etcd', localMessages);
+    const etcdContext = new PartContext(ctx, 'pd', localMessages);
+    handle(pdContext, etcdContext);
+    this.pd.onEtcdLeaderChanged(this.etcd.leads, pdContext);
     for (let next = localMessages.shift(); next !== undefined; next = localMessages.shift()) {
-      if (next.for === 'etcd') this.etcd.receive(ctx.self, next.message, etcd);
-      else this.pd.receive(ctx.self, next.message, pd);
-      this.pd.onEtcdLeaderChanged(this.etcd.leads, pd);
+      if (next.for === 'etcd') this.etcd.receive(ctx.self, next.message, etcdContext);
+      else this.pd.receive(ctx.self, next.message, pdContext);
+      this.pd.onEtcdLeaderChanged(this.etcd.leads, pdContext);
     }
     if (this.earlyRequests !== null && this.pd.knowsLeader) this.open(ctx);
   }

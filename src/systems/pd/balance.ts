@@ -74,7 +74,7 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
   const { peers, movingMib } = info.load();
   const tolerance = sizeTolerance(info, Math.max(0, ...peers.values()));
   const inFlightMib = (store: StoreId): number => movingMib.get(store) ?? 0;
-  const margin = (store: StoreId): number => MOVING_WEIGHT * Math.abs(inFlightMib(store)) + tolerance;
+  const marginMibOf = (store: StoreId): number => MOVING_WEIGHT * Math.abs(inFlightMib(store)) + tolerance;
   const scores = new Map(info.stores.map(({ store }) => [store, info.score(store)]));
   const sources = ranked(info, scores, ({ state }) => state === 'up').reverse();
   const targets = ranked(
@@ -82,18 +82,18 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
     scores,
     (each) => takesReplicas(each) && !isSpecialUseStore(each) && !info.isLowOnSpace(each.store),
   );
-  const raised = new Map(targets.map((store) => [store, info.score(store, margin(store))]));
+  const raisedTargetScores = new Map(targets.map((store) => [store, info.score(store, marginMibOf(store))]));
   for (const from of sources) {
     if (!info.mayChange('remove', from)) continue;
-    const lowered = info.score(from, -margin(from));
+    const loweredSourceScore = info.score(from, -marginMibOf(from));
     const regionsOnStore = info.regions.filter(({ region }) => peerOnStore(region, from) !== null);
     for (const to of targets) {
-      if (lowered <= (raised.get(to) ?? 0) || !info.mayChange('add', to)) continue;
+      if (loweredSourceScore <= (raisedTargetScores.get(to) ?? 0) || !info.mayChange('add', to)) continue;
       const rows = regionsOnStore.filter((row) => mayMove(info, row, from, to));
       // Prefer followers, because moving a leader costs a leader transfer.
       const followers = rows.filter((row) => row.leaderStore !== from);
-      const choice = followers.length > 0 ? followers : rows;
-      const row = choice[pick(choice.length)];
+      const candidateRegions = followers.length > 0 ? followers : rows;
+      const row = candidateRegions[pick(candidateRegions.length)];
       if (row === undefined) continue;
       return {
         kind: 'region',
@@ -120,28 +120,30 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
  */
 function sizeTolerance({ config, regions }: ClusterInfo, mostPeers: number): number {
   const total = regions.reduce((sum, row) => sum + sizeOf(row), 0);
-  const average = Math.floor(total / Math.max(1, regions.length));
-  if (config.tolerantSizeRatio > 0) return average * config.tolerantSizeRatio;
-  return Math.floor(Math.max(average, (average * mostPeers * SIZE_TOLERANCE_PERMILLE) / 1_000));
+  const averageRegionSize = Math.floor(total / Math.max(1, regions.length));
+  if (config.tolerantSizeRatio > 0) return averageRegionSize * config.tolerantSizeRatio;
+  return Math.floor(
+    Math.max(averageRegionSize, (averageRegionSize * mostPeers * SIZE_TOLERANCE_PERMILLE) / 1_000),
+  );
 }
 
 /** Spreads the leaders of hot Regions across stores. */
 const balanceHot: BalanceScheduler = (info) => {
-  const hot = info.regions.filter((row) => info.flow(row.region.id).hotDegree >= HOT_DEGREE_MIN);
-  if (hot.length === 0) return ['rest.no-hot-region'];
+  const hotRegions = info.regions.filter((row) => info.flow(row.region.id).hotDegree >= HOT_DEGREE_MIN);
+  if (hotRegions.length === 0) return ['rest.no-hot-region'];
   const loads = new Map<StoreId, number>(info.stores.map(({ store }) => [store, 0]));
   for (const row of info.regions)
     loads.set(row.leaderStore, (loads.get(row.leaderStore) ?? 0) + info.flow(row.region.id).opsPerS);
   for (const from of ranked(info, loads, ({ state }) => state === 'up').reverse()) {
-    const ledRegions = hot
+    const ledRegions = hotRegions
       .filter((row) => row.leaderStore === from && isFree(info, row, PRIORITY.high))
       .sort((a, b) => info.flow(b.region.id).opsPerS - info.flow(a.region.id).opsPerS);
     for (const row of ledRegions) {
-      const rate = info.flow(row.region.id).opsPerS;
+      const opsPerS = info.flow(row.region.id).opsPerS;
       const to = ranked(info, loads, takesLeaders).find(
         (store) =>
           // Transfer only if that narrows the gap between the two stores' loads.
-          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && mayBalanceLeader(info, row, store),
+          (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > opsPerS && mayBalanceLeader(info, row, store),
       );
       if (to === undefined) continue;
       return {

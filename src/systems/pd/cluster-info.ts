@@ -102,16 +102,16 @@ export class Load {
 
   private expect(operator: Operator, row: RegionRow | undefined): void {
     if (row === undefined) return;
-    const move = (store: StoreId, delta: 1 | -1): void => {
+    const adjustCount = (store: StoreId, delta: 1 | -1): void => {
       add(this.peers, store, delta);
       add(this.sizes, store, delta * sizeOf(row));
       add(this.movingMib, store, delta * sizeOf(row));
     };
     for (const step of [operator.step, ...operator.then]) {
       if (step.type === 'change-peer' && step.change === 'add-learner') {
-        if (peerOnStore(row.region, step.store) === null) move(step.store, 1);
+        if (peerOnStore(row.region, step.store) === null) adjustCount(step.store, 1);
       } else if (step.type === 'change-peer' && step.change === 'remove') {
-        if (peerOnStore(row.region, step.store) !== null) move(step.store, -1);
+        if (peerOnStore(row.region, step.store) !== null) adjustCount(step.store, -1);
       } else if (step.type === 'transfer-leader' && row.leaderStore !== step.toStore) {
         if (step.awayFrom !== undefined && step.awayFrom !== row.leaderStore) continue;
         add(this.leaders, row.leaderStore, -1);

@@ -46,7 +46,7 @@ const LEADER_KEY = '/pd/leader';
 const DATA_PREFIX = '/pd/data/';
 /** The delay before a broken connection to etcd, or a failed campaign, is retried. */
 const ETCD_RETRY_US = 200_000;
-const WATCH = 1;
+const WATCH_ID = 1;
 
 /**
  * One PD member's part in the leader election. The leader holds a key in etcd under a lease. It also saves its state in etcd, on the
@@ -131,7 +131,7 @@ export class Election {
   }
 
   start(ctx: ActorContext): void {
-    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
+    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH_ID, prefix: LEADER_KEY, startRevision: 0 }, ctx);
     this.readLeaderKey(ctx);
   }
 
@@ -140,22 +140,22 @@ export class Election {
    * window is saved unconditionally.
    */
   save(work: PdWork, bytes: number, ctx: ActorContext): void {
-    const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
+    const isGuarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
     const leaderGuard: EtcdCompare = {
       target: 'create',
       key: LEADER_KEY,
       op: '=',
       revision: this.leaderKeyRevision,
     };
-    const put = { type: 'put', key: keyOf(work), value: JSON.stringify(work), lease: 0 } as const;
+    const putOp = { type: 'put', key: keyOf(work), value: JSON.stringify(work), lease: 0 } as const;
     const id = this.expect({
       for: 'save',
       work,
       leaderRevision: this.leaderKeyRevision,
       askedUs: ctx.monotonicUs(),
     });
-    const compares = guarded ? [leaderGuard] : [];
-    this.send({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [put], failure: [] }, ctx);
+    const compares = isGuarded ? [leaderGuard] : [];
+    this.send({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [putOp], failure: [] }, ctx);
   }
 
   /** Resigns by revoking the lease, which deletes the leader key. This member then waits one lease period, so that another can win. */
@@ -258,12 +258,12 @@ export class Election {
   }
 
   private onReconnect(ctx: ActorContext): void {
-    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
+    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH_ID, prefix: LEADER_KEY, startRevision: 0 }, ctx);
     if (this.phase === 'leading') {
       this.keepAlive(ctx);
-      const unsure = [...this.pending.values()];
+      const inDoubtRequests = [...this.pending.values()];
       this.pending.clear();
-      for (const purpose of unsure)
+      for (const purpose of inDoubtRequests)
         if (purpose.for === 'save' && purpose.leaderRevision === this.leaderKeyRevision) {
           ctx.sometimes('pd.save-repeated');
           this.save(purpose.work, 0, ctx);
@@ -299,10 +299,10 @@ export class Election {
       op: '=',
       value: this.options.process,
     };
-    const clear = { type: 'delete', key: LEADER_KEY, prefix: false } as const;
+    const deleteLeaderKeyOp = { type: 'delete', key: LEADER_KEY, prefix: false } as const;
     const id = this.expect({ for: 'clear' });
     this.send(
-      { kind: 'etcd.txn', bytes: 64, id, compares: [leaderGuard], success: [clear], failure: [] },
+      { kind: 'etcd.txn', bytes: 64, id, compares: [leaderGuard], success: [deleteLeaderKeyOp], failure: [] },
       ctx,
     );
   }
@@ -324,12 +324,19 @@ export class Election {
     this.lease = lease;
     this.leaseUntil = untilUs;
     this.arm('pd.keep-alive', Math.floor(this.options.leaseUs / 3), ctx);
-    const absent: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: 0 };
-    const put = { type: 'put', key: LEADER_KEY, value: this.options.process, lease } as const;
+    const noLeaderKeyCompare: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: 0 };
+    const putOp = { type: 'put', key: LEADER_KEY, value: this.options.process, lease } as const;
     const readLeaderKey = { type: 'range', key: LEADER_KEY, prefix: false } as const;
     const id = this.expect({ for: 'campaign' });
     this.send(
-      { kind: 'etcd.txn', bytes: 96, id, compares: [absent], success: [put], failure: [readLeaderKey] },
+      {
+        kind: 'etcd.txn',
+        bytes: 96,
+        id,
+        compares: [noLeaderKeyCompare],
+        success: [putOp],
+        failure: [readLeaderKey],
+      },
       ctx,
     );
   }

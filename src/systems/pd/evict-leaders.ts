@@ -10,22 +10,22 @@ import type { RegionRow } from './operators.ts';
  * pkg/schedule/schedulers/evict_leader.go).
  */
 export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
-  const led = info.regions.filter((row) => row.leaderStore === store);
-  if (led.length === 0) return ['rest.no-leaders-left', store];
+  const ledRegions = info.regions.filter((row) => row.leaderStore === store);
+  if (ledRegions.length === 0) return ['rest.no-leaders-left', store];
   // A running operator may depend on the stuck leader, so an eviction replaces that operator instead of waiting for it (tikv#17363).
-  const free = led.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
-  const [busy] = led;
-  if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
+  const idleRegions = ledRegions.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
+  const [busy] = ledRegions;
+  if (idleRegions.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
   const candidates = (row: RegionRow): StoreId[] =>
     row.region.peers.map((peer) => peer.storeId).filter((other) => canLead(info, row, other));
-  const [row] = free.filter((each) => candidates(each).length > 0);
-  if (row === undefined) return ['rest.no-heir', free[0]?.region.id ?? 0];
-  const all = candidates(row);
-  const to = all[pick(all.length)] ?? 0;
+  const [row] = idleRegions.filter((each) => candidates(each).length > 0);
+  if (row === undefined) return ['rest.no-heir', idleRegions[0]?.region.id ?? 0];
+  const candidateStores = candidates(row);
+  const to = candidateStores[pick(candidateStores.length)] ?? 0;
   return {
     kind: 'leader',
     region: row.region.id,
-    step: { type: 'transfer-leader', toStore: to, candidates: all },
+    step: { type: 'transfer-leader', toStore: to, candidates: candidateStores },
     says: ['operator.evict-leader', row.region.id, store],
   };
 }

@@ -8,7 +8,7 @@ import type { RegionRow } from './operators.ts';
  * refitting them took half the time of a large run. The cache is not part of PD's state: an entry is used only while all its inputs are
  * unchanged, so the simulation's saved states (keyframes) need not hold it.
  */
-const FITS = new WeakMap<Region, Entry>();
+const FIT_CACHE = new WeakMap<Region, Entry>();
 
 interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending'> {
   readonly cacheKey: string;
@@ -25,7 +25,7 @@ export function cachedFit(
   compute: () => RegionFit<Member>,
 ): RegionFit<Member> {
   const { region, leaderStore, pending } = row;
-  const cachedEntry = FITS.get(region);
+  const cachedEntry = FIT_CACHE.get(region);
   if (
     cachedEntry?.cacheKey === cacheKey &&
     cachedEntry.leaderStore === leaderStore &&
@@ -33,6 +33,6 @@ export function cachedFit(
   )
     return cachedEntry.fit;
   const fit = compute();
-  if (fit.orphans.length === 0) FITS.set(region, { cacheKey, leaderStore, pending, fit });
+  if (fit.orphans.length === 0) FIT_CACHE.set(region, { cacheKey, leaderStore, pending, fit });
   return fit;
 }

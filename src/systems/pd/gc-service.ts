@@ -55,11 +55,12 @@ export class GcService {
     const { id, service, ts, ttlUs } = request;
     const nowMs = ctx.wallMs();
     const safePoint = this.safePoints.update(service, ts, ttlUs, nowMs);
-    const refused = safePoint === null;
-    ctx.sometimes('gc.service-safe-point-refused', refused);
-    if (!refused) save({ kind: 'pd.save-safe-point', safePoint }, ctx);
+    const isRefused = safePoint === null;
+    ctx.sometimes('gc.service-safe-point-refused', isRefused);
+    if (!isRefused) save({ kind: 'pd.save-safe-point', safePoint }, ctx);
     const min = this.safePoints.min(nowMs);
-    if (ttlUs > 0) ctx.trace({ kind: 'pd.service-safe-point', ...this.place, service, ts, min, refused });
+    if (ttlUs > 0)
+      ctx.trace({ kind: 'pd.service-safe-point', ...this.place, service, ts, min, refused: isRefused });
     if (id === undefined) return;
     const response: UpdateSafePointResponse = {
       kind: 'pd.update-safe-point-response',
@@ -67,7 +68,7 @@ export class GcService {
       id,
       service,
       min,
-      refused,
+      refused: isRefused,
     };
     ctx.send(from, response);
   }

@@ -61,8 +61,8 @@ export class GcWorker {
 
   /** Returns the safe point that the GC life time allows, or TS_ZERO while the cluster is younger than that. */
   wanted(ctx: ActorContext): Ts {
-    const ms = ctx.wallMs() - Math.ceil(this.config.gcLifeTimeUs / 1_000);
-    return ms <= 0 ? TS_ZERO : composeTs(ms, 0);
+    const safePointMs = ctx.wallMs() - Math.ceil(this.config.gcLifeTimeUs / 1_000);
+    return safePointMs <= 0 ? TS_ZERO : composeTs(safePointMs, 0);
   }
 
   /**
@@ -70,11 +70,11 @@ export class GcWorker {
    * `current`.
    */
   allowed(current: Ts, services: Ts, ctx: ActorContext): Ts {
-    const since = ctx.monotonicUs() - this.config.storeDisconnectedUs;
+    const disconnectCutoffUs = ctx.monotonicUs() - this.config.storeDisconnectedUs;
     let limit = services;
     for (const { oldestLock, atUs } of this.locks.values()) {
       // Ignore a disconnected store's report, because other stores have replicas of its locks.
-      if (oldestLock !== TS_MAX && atUs >= since) limit = minTs(limit, (oldestLock - 1) as Ts);
+      if (oldestLock !== TS_MAX && atUs >= disconnectCutoffUs) limit = minTs(limit, (oldestLock - 1) as Ts);
     }
     ctx.sometimes('gc.held-by-lock', limit < services);
     return maxTs(current, limit);

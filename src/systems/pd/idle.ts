@@ -42,13 +42,15 @@ export function idleCheckers(
   if (row === null) return [];
   const info = picture.info(around, nowUs);
   const rules = picture.keepsReplicas || touchesLeaving(info, row);
-  const ask = (name: string, on: boolean, check: () => Advice): readonly [string, Advice] => {
+  const runChecker = (name: string, on: boolean, check: () => Advice): readonly [string, Advice] => {
     if (!on) return [name, ['rest.off', name]];
     return [name, info.busy(region) ? ['rest.busy', region] : check()];
   };
   return idleOf([
-    ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), info)),
-    ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), info)),
+    runChecker('rule-checker', rules, () => checkRules(rowToCheck(row, around), info)),
+    runChecker('merge-checker', picture.isOn('merge-checker'), () =>
+      checkMerge(rowToCheck(row, around), info),
+    ),
   ]);
 }
 
@@ -91,9 +93,9 @@ export function obstacleOf(
   nowUs: number,
 ): PdIdleReason | null {
   const info = picture.info(around, nowUs);
-  const leaving = info.regions.filter((row) => touchesLeaving(info, row));
+  const regionsOnLeavingStores = info.regions.filter((row) => touchesLeaving(info, row));
   let obstacle: PdIdleReason | null = null;
-  for (const row of leaving.length > 0 ? leaving : info.regions) {
+  for (const row of regionsOnLeavingStores.length > 0 ? regionsOnLeavingStores : info.regions) {
     if (info.busy(row.region.id)) return null;
     const advice = checkRules(rowToCheck(row, around), info);
     if (isProposal(advice) || advice[0] === 'rest.store-limit') return null;

@@ -21,14 +21,16 @@ const KEYS_PER_MIB = 10_000;
  */
 export function checkMerge(row: RegionRow, info: ClusterInfo): Advice {
   const { region } = row;
-  const why = whyNotMerge(row, info);
-  if (why !== null) return why;
+  const idleReason = whyNotMerge(row, info);
+  if (idleReason !== null) return idleReason;
   const index = info.regions.findIndex((each) => each.region.id === region.id);
-  const adjacent = [info.regions[index + 1], info.regions[index - 1]].filter(
+  const adjacentRegions = [info.regions[index + 1], info.regions[index - 1]].filter(
     (each) => each !== undefined && (rangesTouch(region, each.region) || rangesTouch(each.region, region)),
   ) as RegionRow[];
-  const reasons = adjacent.map((each) => whyNotInto(each, row, info));
-  const [target] = adjacent.filter((_, i) => reasons[i] === null).sort((a, b) => sizeOf(a) - sizeOf(b));
+  const reasons = adjacentRegions.map((each) => whyNotInto(each, row, info));
+  const [target] = adjacentRegions
+    .filter((_, i) => reasons[i] === null)
+    .sort((a, b) => sizeOf(a) - sizeOf(b));
   if (target === undefined) {
     const [reason] = reasons;
     return reason === undefined || reason === null
@@ -66,10 +68,10 @@ function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): PdIdl
     return ['rest.other-rules', id];
   if (!info.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // The merge would move a replica of the source to a store that is being emptied.
-  const leaving = peers.find(
+  const leavingPeer = peers.find(
     ({ storeId }) => info.leaving.includes(storeId) && peerOnStore(row.region, storeId) === null,
   );
-  if (leaving !== undefined) return ['rest.offline-peer', id, leaving.storeId];
+  if (leavingPeer !== undefined) return ['rest.offline-peer', id, leavingPeer.storeId];
   return whyUnfit(target, info);
 }
 
@@ -85,9 +87,9 @@ function whyUnfit(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(info, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
   const rules = rulesForRange(info.rules, region);
-  const wanted = replicaCountOf(rules);
-  if (rules.length > 0 && region.peers.length !== wanted)
-    return ['rest.replicas', region.id, region.peers.length, wanted];
+  const wantedReplicaCount = replicaCountOf(rules);
+  if (rules.length > 0 && region.peers.length !== wantedReplicaCount)
+    return ['rest.replicas', region.id, region.peers.length, wantedReplicaCount];
   if (!areAllRulesSatisfied(info.fit(row))) return ['rest.rules-unmet', region.id];
   if (!region.peers.every(staysVoter)) return ['rest.learner', region.id];
   return info.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;

@@ -95,8 +95,8 @@ export function refusal(
     }
     case 'split':
       for (const key of step.splitKeys) {
-        const inside = key > region.startKey && (region.endKey === '' || key < region.endKey);
-        if (!inside) return keyOutside(key, region);
+        const isKeyInside = key > region.startKey && (region.endKey === '' || key < region.endKey);
+        if (!isKeyInside) return keyOutside(key, region);
       }
       return null;
     case 'merge': {
@@ -125,8 +125,8 @@ function mergeRefusal(source: Region, target: Region): RefusalStatement | null {
   if (isInJointConsensus(source) || isInJointConsensus(target))
     return ['no.stable-peers', isInJointConsensus(source) ? source.id : target.id];
   // The stores may differ, since PD first moves the source's replicas to the target's stores. But Regions with learners are not merged.
-  const learner = [source, target].find(({ peers }) => !peers.every(staysVoter));
-  return learner === undefined ? null : ['no.learners', learner.id];
+  const regionWithNonVoter = [source, target].find(({ peers }) => !peers.every(staysVoter));
+  return regionWithNonVoter === undefined ? null : ['no.learners', regionWithNonVoter.id];
 }
 
 function changePeerRefusal(
@@ -183,10 +183,10 @@ function splitProgress(origin: Region, region: Region): Progress {
     return region.epoch.confVer === origin.epoch.confVer
       ? RUNNING
       : cancelled('cancel.region-changed', origin.id);
-  const smaller =
+  const hasShrunk =
     region.startKey > origin.startKey ||
     (origin.endKey === '' ? region.endKey !== '' : region.endKey < origin.endKey && region.endKey !== '');
-  return smaller ? FINISHED : cancelled('cancel.region-changed', origin.id);
+  return hasShrunk ? FINISHED : cancelled('cancel.region-changed', origin.id);
 }
 
 function changePeerProgress(
@@ -199,8 +199,8 @@ function changePeerProgress(
     if (step.peer !== 0 && peer.id !== step.peer) return cancelled('cancel.peer-replaced');
     return pending.includes(peer.id) ? RUNNING : FINISHED;
   }
-  const done = step.change === 'remove' ? peer === null : peer?.role === 'voter';
-  return done ? FINISHED : unfinished(origin, region);
+  const isDone = step.change === 'remove' ? peer === null : peer?.role === 'voter';
+  return isDone ? FINISHED : unfinished(origin, region);
 }
 
 function hasEnteredJoint(
@@ -208,9 +208,9 @@ function hasEnteredJoint(
   { promote, demote }: Extract<Step, { type: 'enter-joint' }>,
 ): boolean {
   const roleOf = (id: PeerId): string => region.peers.find((peer) => peer.id === id)?.role ?? 'gone';
-  const votes = ({ peer }: { readonly peer: PeerId }): boolean =>
+  const isVoter = ({ peer }: { readonly peer: PeerId }): boolean =>
     ['incoming', 'voter'].includes(roleOf(peer));
-  return promote.every(votes) && !demote.some(votes);
+  return promote.every(isVoter) && !demote.some(isVoter);
 }
 
 function changed(origin: Region, now: Region): boolean {
@@ -237,7 +237,9 @@ function mergeProgress(
   }
   if (source === null) return RUNNING;
   if (source.epoch.version >= origin.epoch.version + 2) return cancelled('cancel.merge-rolled-back');
-  const prepared =
+  const isMergePrepared =
     source.epoch.version === origin.epoch.version + 1 && source.epoch.confVer === origin.epoch.confVer + 1;
-  return prepared || !changed(origin, source) ? RUNNING : cancelled('cancel.region-changed', origin.id);
+  return isMergePrepared || !changed(origin, source)
+    ? RUNNING
+    : cancelled('cancel.region-changed', origin.id);
 }

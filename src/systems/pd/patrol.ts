@@ -73,13 +73,13 @@ export class Patrol {
   }
 
   switched(name: PdSchedulerName, on: boolean): Partial<Schedule> {
-    const others = this.picture.schedule.schedulers.filter((each) => each !== name);
-    return { schedulers: on ? [...others, name] : others };
+    const otherSchedulers = this.picture.schedule.schedulers.filter((each) => each !== name);
+    return { schedulers: on ? [...otherSchedulers, name] : otherSchedulers };
   }
 
   evicting(store: StoreId, on: boolean): Partial<Schedule> {
-    const others = this.picture.schedule.evicted.filter((each) => each !== store);
-    return { evicted: on ? [...others, store] : others };
+    const otherEvictedStores = this.picture.schedule.evicted.filter((each) => each !== store);
+    return { evicted: on ? [...otherEvictedStores, store] : otherEvictedStores };
   }
 
   configured(settings: Partial<PdConfig>): Partial<Schedule> {
@@ -150,11 +150,11 @@ export class Patrol {
     if (picture.keepsReplicas || leaving.length > 0)
       this.forEachIdleRegion(around, (row) => {
         const now = info();
-        const leaves = touchesLeaving(now, row);
-        if (!picture.keepsReplicas && !leaves) return;
+        const touchesLeavingStore = touchesLeaving(now, row);
+        if (!picture.keepsReplicas && !touchesLeavingStore) return;
         const advice = checkRules(rowToCheck(row, around), now);
         if (isProposal(advice)) this.propose(advice, around, ctx);
-        else if (leaves) this.traceIdle('rule-checker', advice, ctx);
+        else if (touchesLeavingStore) this.traceIdle('rule-checker', advice, ctx);
       });
     if (picture.isOn('merge-checker'))
       this.forEachIdleRegion(around, (row) => {
@@ -172,18 +172,18 @@ export class Patrol {
     const { picture } = this;
     this.hasWork = false;
     const rng = ctx.rng('patrol');
-    const pick = (count: number): number => (count === 0 ? 0 : rng.below(count));
+    const pickIndex = (count: number): number => (count === 0 ? 0 : rng.below(count));
     for (const [name, balance] of balancers())
       // The hot-region scheduler runs only in patrols, since PD's shortest interval for it is a second
       // (pd: pkg/schedule/schedulers/hot_region.go).
       if (picture.isOn(name) && (isPatrol || name !== 'hot-region'))
-        this.actOn(name, balance(info(), pick), around, ctx);
+        this.actOn(name, balance(info(), pickIndex), around, ctx);
     if (picture.isOn('evict-slow-store') && picture.slow === null)
       this.traceIdle('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
       const name = picture.schedule.evicted.includes(store) ? 'evict-leader' : 'evict-slow-store';
       // Evict as many leaders at once as the schedule limit allows.
-      while (this.actOn(name, evictLeader(store, info(), pick), around, ctx));
+      while (this.actOn(name, evictLeader(store, info(), pickIndex), around, ctx));
     }
   }
 

@@ -33,8 +33,8 @@ export function rulesNow(
         }));
   const baseRule = defaultRule(maxReplicas, isolation);
   if (leaderZone === undefined) return [{ startKey: '', rules: [baseRule] }];
-  const staying = stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
-  return [{ startKey: '', rules: leaderZoneRules(leaderZone, baseRule, staying) }];
+  const stayingStores = stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
+  return [{ startKey: '', rules: leaderZoneRules(leaderZone, baseRule, stayingStores) }];
 }
 
 /** True if there is a default rule, whose count max-replicas sets (pd: server/server.go). */

@@ -72,9 +72,9 @@ export function changesOf(order: Order): PeerChanges {
 
 /** Returns the changes that move the replicas of `region` to the stores of `like`. */
 export function changesTowards(region: Region, like: Region): PeerChanges {
-  const missing = (from: Region, other: Region): StoreId[] =>
+  const storesMissingFrom = (from: Region, other: Region): StoreId[] =>
     from.peers.map((peer) => peer.storeId).filter((store) => peerOnStore(other, store) === null);
-  return { added: missing(like, region), removed: missing(region, like) };
+  return { added: storesMissingFrom(like, region), removed: storesMissingFrom(region, like) };
 }
 
 /** Returns the steps for the changes, with `ids` as the new peers' ids. Returns null if no replica could lead afterwards. */
@@ -85,39 +85,40 @@ export function planChanges(
   ids: readonly PeerId[],
   mayLead: MayLead,
 ): readonly Step[] | null {
-  const leaving = removed.flatMap((store) => peerOnStore(region, store) ?? []);
-  const demoted = leaving.filter(staysVoter);
-  const learners = asLearners || (leaving.length > 0 && demoted.length === 0);
-  const arriving = added.map((store, i): PeerLocation => ({ peer: ids[i] ?? 0, store }));
-  const adds = arriving.map(({ peer, store }): Step => {
+  const leavingPeers = removed.flatMap((store) => peerOnStore(region, store) ?? []);
+  const demotedPeers = leavingPeers.filter(staysVoter);
+  const learners = asLearners || (leavingPeers.length > 0 && demotedPeers.length === 0);
+  const newPeers = added.map((store, i): PeerLocation => ({ peer: ids[i] ?? 0, store }));
+  const addSteps = newPeers.map(({ peer, store }): Step => {
     return { type: 'change-peer', change: 'add-learner', store, peer };
   });
-  const removes = leaving.map(({ id, storeId }): Step => {
+  const removeSteps = leavingPeers.map(({ id, storeId }): Step => {
     return { type: 'change-peer', change: 'remove', store: storeId, peer: id };
   });
   // A replica that replaces a learner stays a learner.
-  const promoted = learners ? [] : arriving;
-  if (promoted.length + demoted.length === 0) return [...adds, ...removes];
+  const promotedPeers = learners ? [] : newPeers;
+  if (promotedPeers.length + demotedPeers.length === 0) return [...addSteps, ...removeSteps];
 
-  const staying = region.peers.filter((peer) => staysVoter(peer) && !leaving.includes(peer));
-  const old = staying.map((peer) => peer.storeId);
-  const candidate = nextLeaderOf(old, promoted, leader, mayLead);
+  const stayingVoters = region.peers.filter((peer) => staysVoter(peer) && !leavingPeers.includes(peer));
+  const stayingStoreIds = stayingVoters.map((peer) => peer.storeId);
+  const candidate = nextLeaderOf(stayingStoreIds, promotedPeers, leader, mayLead);
   if (candidate === null) return null;
-  const transfer: Step[] =
+  const transferSteps: Step[] =
     candidate === leader ? [] : [{ type: 'transfer-leader', toStore: candidate, awayFrom: leader }];
-  const first = old.includes(candidate) ? transfer : [];
-  const transferInJoint = old.includes(candidate) ? [] : transfer;
+  const first = stayingStoreIds.includes(candidate) ? transferSteps : [];
+  const transferInJoint = stayingStoreIds.includes(candidate) ? [] : transferSteps;
 
-  const [only] = promoted;
-  if (demoted.length === 0 && promoted.length === 1 && only !== undefined)
-    return [...adds, { type: 'change-peer', change: 'promote', ...only }, ...first, ...removes];
+  const [only] = promotedPeers;
+  if (demotedPeers.length === 0 && promotedPeers.length === 1 && only !== undefined)
+    return [...addSteps, { type: 'change-peer', change: 'promote', ...only }, ...first, ...removeSteps];
   // If at least two voters stay, one voter is removed directly, without being demoted first (tikv/pd#4411).
-  if (promoted.length === 0 && demoted.length === 1 && staying.length > 1) return [...first, ...removes];
-  const demote = demoted.map(({ id, storeId }): PeerLocation => ({ peer: id, store: storeId }));
-  const enter: Step = { type: 'enter-joint', promote: promoted, demote };
+  if (promotedPeers.length === 0 && demotedPeers.length === 1 && stayingVoters.length > 1)
+    return [...first, ...removeSteps];
+  const demote = demotedPeers.map(({ id, storeId }): PeerLocation => ({ peer: id, store: storeId }));
+  const enter: Step = { type: 'enter-joint', promote: promotedPeers, demote };
   // A single change needs no joint state.
-  const leave: Step[] = promoted.length + demote.length === 1 ? [] : [{ type: 'leave-joint' }];
-  return [...adds, ...first, enter, ...transferInJoint, ...leave, ...removes];
+  const leave: Step[] = promotedPeers.length + demote.length === 1 ? [] : [{ type: 'leave-joint' }];
+  return [...addSteps, ...first, enter, ...transferInJoint, ...leave, ...removeSteps];
 }
 
 /** Chooses the leader after the change: the current one if possible, else an old voter, else a new one. Ties go to the lowest store id. */
@@ -136,20 +137,20 @@ function nextLeaderOf(
 
 /** Returns the steps that take a Region out of a joint state in which a PD restart or a cancelled operator left it. */
 export function planLeave(region: Region, attempt: number): readonly Step[] {
-  const demoting = region.peers.find((peer) => peer.role === 'demoting');
-  if (demoting === undefined) return [{ type: 'leave-joint' }];
-  const toStore = otherVoter(region, demoting, attempt);
+  const demotingPeer = region.peers.find((peer) => peer.role === 'demoting');
+  if (demotingPeer === undefined) return [{ type: 'leave-joint' }];
+  const toStore = otherVoter(region, demotingPeer, attempt);
   return [
-    { type: 'transfer-leader', toStore, awayFrom: demoting.storeId },
+    { type: 'transfer-leader', toStore, awayFrom: demotingPeer.storeId },
     { type: 'leave-joint' },
-    { type: 'change-peer', change: 'remove', store: demoting.storeId, peer: demoting.id },
+    { type: 'change-peer', change: 'remove', store: demotingPeer.storeId, peer: demotingPeer.id },
   ];
 }
 
 /** Picks a voter other than `not`. Each attempt picks a different one, so that a store that is down cannot block progress forever. */
 function otherVoter(region: Region, not: Peer, attempt: number): StoreId {
-  const others = region.peers.filter((peer) => peer.id !== not.id && staysVoter(peer));
-  return others[attempt % Math.max(1, others.length)]?.storeId ?? 0;
+  const otherVoters = region.peers.filter((peer) => peer.id !== not.id && staysVoter(peer));
+  return otherVoters[attempt % Math.max(1, otherVoters.length)]?.storeId ?? 0;
 }
 
 /** Returns the store that gains a peer and the store that loses one. Either may be null. */

@@ -48,31 +48,33 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     .all()
     .map(({ region }) => region)
     .filter((region) => !canElect(region));
-  const unforced = (regions: readonly Region[]) =>
+  const withoutForcedLeader = (regions: readonly Region[]) =>
     regions.filter((region) => !members(region).some(({ forced }) => forced));
-  const bestOf = (region: Region) =>
+  const bestSurvivorOf = (region: Region) =>
     members(region).reduce((best, peer) => (isBetterLeader(peer, best) ? peer : best));
-  const columnar = unforced(lostRegions)
-    .map(bestOf)
+  const tiflashSurvivors = withoutForcedLeader(lostRegions)
+    .map(bestSurvivorOf)
     .filter(({ onTiFlash }) => onTiFlash);
-  if (columnar.length > 0) return { stage: 'destroy-tiflash', peers: columnar };
+  if (tiflashSurvivors.length > 0) return { stage: 'destroy-tiflash', peers: tiflashSurvivors };
 
   // Recover merge targets first. A source that got a leader first would overwrite the PrepareMerge that its target is about to send it
   // (tikv#12627).
-  const targets = lostRegions.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
-  const leaders = unforced(targets.length > 0 ? targets : lostRegions).map((region) => {
+  const mergeTargets = lostRegions.filter((region) =>
+    members(region).some(({ commitsMerge }) => commitsMerge),
+  );
+  const leaders = withoutForcedLeader(mergeTargets.length > 0 ? mergeTargets : lostRegions).map((region) => {
     const replicas = members(region);
-    const absent = region.peers
+    const storesWithoutReplica = region.peers
       .map(({ storeId }) => storeId)
       .filter((store) => !failed.includes(store) && !replicas.some((each) => each.store === store));
-    return { ...bestOf(region), absent };
+    return { ...bestSurvivorOf(region), absent: storesWithoutReplica };
   });
   if (leaders.length > 0) return { stage: 'force', leaders };
   if (lostRegions.length > 0 || peers.some(({ forced }) => forced)) return { stage: 'wait' };
 
   const isObsolete = (peer: Survivor): boolean => {
-    const current = newest.byId(peer.region.id)?.region;
-    if (canElect(peer.region) || (current !== undefined && isMember(peer, current))) return false;
+    const currentRegion = newest.byId(peer.region.id)?.region;
+    if (canElect(peer.region) || (currentRegion !== undefined && isMember(peer, currentRegion))) return false;
     // Keep the replica if its store has yet to apply a merge or a snapshot that will absorb it.
     const successor = newest.find(peer.region.startKey)?.region;
     return (
@@ -97,14 +99,14 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
 /** Returns each Region at its newest epoch, omitting Regions that overlap a newer one. */
 function newestOf(peers: readonly Survivor[]): RegionTable<Survivor> {
   const table = new RegionTable<Survivor>();
-  const seen = new Set<RegionId>();
+  const seenRegionIds = new Set<RegionId>();
   const newestFirst = peers.toSorted(
     ({ region: { epoch: a } }, { region: { epoch: b } }) => b.version - a.version || b.confVer - a.confVer,
   );
   for (const peer of newestFirst) {
     const { id, startKey, endKey } = peer.region;
-    if (!seen.has(id) && table.scan(startKey, endKey, 1).length === 0) table.upsert(peer);
-    seen.add(id);
+    if (!seenRegionIds.has(id) && table.scan(startKey, endKey, 1).length === 0) table.upsert(peer);
+    seenRegionIds.add(id);
   }
   return table;
 }
@@ -118,19 +120,21 @@ function isMember({ store, peer }: Survivor, region: Region): boolean {
  * higher commit index, TiKV over TiFlash, and a voter over a learner.
  */
 function isBetterLeader(a: Survivor, b: Survivor): boolean {
-  const votes = ({ region, peer }: Survivor) =>
+  const isVoter = ({ region, peer }: Survivor) =>
     region.peers.some((each) => each.id === peer && staysVoter(each)) ? 1 : 0;
   const engine = Number(b.onTiFlash) - Number(a.onTiFlash);
-  return (a.term - b.term || a.last - b.last || a.commit - b.commit || engine || votes(a) - votes(b)) > 0;
+  return (a.term - b.term || a.last - b.last || a.commit - b.commit || engine || isVoter(a) - isVoter(b)) > 0;
 }
 
 /** Returns the parts of the key space that `ranges` do not cover. `ranges` must be in key order. */
 function holesOf(ranges: readonly KeyRange[]): KeyRange[] {
   const holes: KeyRange[] = [];
-  let reached = '';
+  let coveredUpToKey = '';
   for (const { startKey, endKey } of ranges) {
-    if (startKey !== reached) holes.push({ startKey: reached, endKey: startKey });
-    reached = endKey;
+    if (startKey !== coveredUpToKey) holes.push({ startKey: coveredUpToKey, endKey: startKey });
+    coveredUpToKey = endKey;
   }
-  return reached !== '' || ranges.length === 0 ? [...holes, { startKey: reached, endKey: '' }] : holes;
+  return coveredUpToKey !== '' || ranges.length === 0
+    ? [...holes, { startKey: coveredUpToKey, endKey: '' }]
+    : holes;
 }

@@ -26,10 +26,10 @@ export class RegionFlow {
   onHeartbeat(beat: RegionHeartbeat): void {
     if (beat.intervalUs < SAMPLE_MIN_US) return;
     const now = Math.floor(((beat.keysWritten + beat.keysRead) * 1_000_000) / beat.intervalUs);
-    const before = this.flows.get(beat.region.id);
+    const previousFlow = this.flows.get(beat.region.id);
     // The rate is smoothed, so that a single burst does not cause a move.
-    const opsPerS = before === undefined ? now : Math.floor((before.opsPerS + now) / 2);
-    const hotDegree = opsPerS >= this.hotOpsPerS ? (before?.hotDegree ?? 0) + 1 : 0;
+    const opsPerS = previousFlow === undefined ? now : Math.floor((previousFlow.opsPerS + now) / 2);
+    const hotDegree = opsPerS >= this.hotOpsPerS ? (previousFlow?.hotDegree ?? 0) + 1 : 0;
     this.flows.set(beat.region.id, { opsPerS, hotDegree, writtenKeys: beat.keysWritten });
   }
 

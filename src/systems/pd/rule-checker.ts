@@ -40,20 +40,20 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
   const fit = info.fit(row);
   if (SATISFIED_FITS.has(fit)) return ['rest.nothing-wrong'];
-  const others = info.stores.filter(
+  const otherStores = info.stores.filter(
     (each) =>
       each.state !== 'down' &&
       !each.leaving &&
       !isSpecialUseStore(each) &&
       peerOnStore(region, each.store) === null,
   );
-  const full = others.filter(({ store }) => info.isLowOnSpace(store));
-  const stores = others.filter((each) => !full.includes(each));
+  const lowSpaceStores = otherStores.filter(({ store }) => info.isLowOnSpace(store));
+  const stores = otherStores.filter((each) => !lowSpaceStores.includes(each));
   const advice = checkFit({ row, info, fit, stores });
   // Do not cache the verdict while a store is low on space: it may have room later, and then offer a replica better isolation.
-  if (advice === null && full.length === 0) SATISFIED_FITS.add(fit);
+  if (advice === null && lowSpaceStores.length === 0) SATISFIED_FITS.add(fit);
   if (advice === null || !lacksStore(advice)) return advice ?? ['rest.nothing-wrong'];
-  const neededStore = full.find(
+  const neededStore = lowSpaceStores.find(
     (each) => !lacksStore(checkFit({ row, info, fit, stores: [...stores, each] })),
   );
   return neededStore === undefined ? advice : ['rest.low-space', region.id, neededStore.store];
@@ -95,8 +95,8 @@ function propose(row: RegionRow, step: Proposal['step'], says: Proposal['says'])
 function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
   const [first] = best;
   if (first === undefined) return ['rest.no-store', row.region.id];
-  const free = best.filter((each) => takesReplicas(each) && info.mayChange('add', each.store));
-  const [to] = free.sort((a, b) => info.score(a.store) - info.score(b.store));
+  const availableStores = best.filter((each) => takesReplicas(each) && info.mayChange('add', each.store));
+  const [to] = availableStores.sort((a, b) => info.score(a.store) - info.score(b.store));
   if (to !== undefined) return act(to);
   return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];
 }
@@ -142,22 +142,22 @@ function checkOrphans(check: Check): Advice | null {
   if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isHealthyMember)))
     return remove(check, last);
   // An operator that was cancelled halfway may have left a learner that can replace the unreachable replica.
-  const silent = fits
+  const silentReplica = fits
     .flatMap(({ replicas }) => replicas)
     .find(({ state, role }) => state !== 'up' && role !== 'learner');
-  const spare = orphans.find(
+  const spareLearner = orphans.find(
     (each) =>
-      silent !== undefined &&
+      silentReplica !== undefined &&
       each.role === 'learner' &&
       takesReplicas(each) &&
-      mayReplaceReplica(fit, silent, each),
+      mayReplaceReplica(fit, silentReplica, each),
   );
-  if (spare !== undefined && !spare.pending) return promote(row, spare);
+  if (spareLearner !== undefined && !spareLearner.pending) return promote(row, spareLearner);
   // One spare is enough (tikv/pd#4045). A learner on an Offline or down store is useless as a spare.
-  const useless = orphans.find(
+  const unusableLearner = orphans.find(
     ({ role, leaving, state }) => role === 'learner' && (leaving || state === 'down'),
   );
-  if (useless !== undefined) return remove(check, useless);
+  if (unusableLearner !== undefined) return remove(check, unusableLearner);
   return orphans.length > 1 ? remove(check, last) : ['rest.spare-replica', row.region.id, last.store];
 }
 
@@ -190,11 +190,11 @@ function checkCount(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, stores } = check;
   const { rule, replicas } = own;
   if (replicas.length >= rule.count) return null;
-  const best = storesToAdd(rule, replicas, stores);
+  const bestStores = storesToAdd(rule, replicas, stores);
   const role = rule.role === 'learner' ? ({ learner: true } as const) : {};
   return (
-    (best.length === 0 ? makeRoom(check, own) : null) ??
-    onBest(check, best, ({ store }) =>
+    (bestStores.length === 0 ? makeRoom(check, own) : null) ??
+    onBest(check, bestStores, ({ store }) =>
       propose(row, { type: 'add-peer', store, ...role }, [
         'operator.add-missing-replica',
         row.region.id,
@@ -207,12 +207,12 @@ function checkCount(check: Check, own: RuleFit<Member>): Advice | null {
 /** Moves another rule's replica away when it occupies the only stores that this rule allows (tikv/pd#7185). */
 function makeRoom(check: Check, { rule, replicas }: RuleFit<Member>): Advice | null {
   const { row, fit, stores } = check;
-  for (const other of fit.fits.filter(isRuleSatisfied))
-    for (const inTheWay of storesToAdd(rule, replicas, other.replicas.filter(takesReplicas))) {
-      const best = storesToReplace(other, inTheWay, stores);
+  for (const otherRuleFit of fit.fits.filter(isRuleSatisfied))
+    for (const inTheWay of storesToAdd(rule, replicas, otherRuleFit.replicas.filter(takesReplicas))) {
+      const bestStores = storesToReplace(otherRuleFit, inTheWay, stores);
       const from = inTheWay.store;
-      if (best.length > 0)
-        return onBest(check, best, ({ store: to }) =>
+      if (bestStores.length > 0)
+        return onBest(check, bestStores, ({ store: to }) =>
           removing(check, from, { type: 'move-peer', from, to }, [
             'operator.make-room',
             row.region.id,
@@ -227,7 +227,7 @@ function makeRoom(check: Check, { rule, replicas }: RuleFit<Member>): Advice | n
 
 function checkRoles({ row, info }: Check, { rule, wrongRole }: RuleFit<Member>): Advice | null {
   const { region, leaderStore } = row;
-  const transfer = (toStore: StoreId): Advice =>
+  const proposeTransfer = (toStore: StoreId): Advice =>
     propose(row, { type: 'transfer-leader', toStore }, [
       'operator.leader-by-rule',
       region.id,
@@ -238,10 +238,10 @@ function checkRoles({ row, info }: Check, { rule, wrongRole }: RuleFit<Member>):
   if (wrong === undefined) return null;
   const { store, peer } = wrong;
   if (rule.role === 'leader')
-    return canLead(info, row, store) ? transfer(store) : ['rest.cannot-lead', region.id, store];
+    return canLead(info, row, store) ? proposeTransfer(store) : ['rest.cannot-lead', region.id, store];
   if (wrong.role === 'leader') {
     const candidate = region.peers.find(({ storeId }) => canLead(info, row, storeId));
-    return candidate === undefined ? ['rest.no-heir', region.id] : transfer(candidate.storeId);
+    return candidate === undefined ? ['rest.no-heir', region.id] : proposeTransfer(candidate.storeId);
   }
   const step = { type: 'enter-joint', promote: [], demote: [{ peer, store }] } as const;
   return propose(row, step, ['operator.demote-voter', region.id, store]);
@@ -256,12 +256,12 @@ function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
   for (const from of own.replicas.toSorted(
     (a, b) => Number(a.role === 'leader') - Number(b.role === 'leader') || a.peer - b.peer,
   )) {
-    const best = storesToImprove(fit, own, from, stores);
-    if (best.length === 0) continue;
+    const bestStores = storesToImprove(fit, own, from, stores);
+    if (bestStores.length === 0) continue;
     if (!isHealthy(info, row)) return ['rest.unhealthy', id];
     const advice: Advice = !info.mayChange('remove', from.store)
       ? ['rest.store-limit', id, from.store]
-      : onBest(check, best, (to) => {
+      : onBest(check, bestStores, (to) => {
           const says = ['operator.isolate-replica', id, from.store, from.zone, to.store, to.zone] as const;
           return propose(row, { type: 'move-peer', from: from.store, to: to.store }, says);
         });
@@ -269,8 +269,8 @@ function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
     reason ??= advice;
   }
   const { locationLabels, isolationLevel } = own.rule;
-  const isApart = own.replicas.every((each, i) =>
+  const meetsIsolationLevel = own.replicas.every((each, i) =>
     keepsIsolationLevel(each, own.replicas.slice(0, i), locationLabels, isolationLevel),
   );
-  return reason ?? (isApart ? null : ['rest.no-store', id]);
+  return reason ?? (meetsIsolationLevel ? null : ['rest.no-store', id]);
 }

@@ -102,10 +102,11 @@ export class Scheduler {
     world: OperatorContext,
     priority: Priority = PRIORITY.urgent,
   ): RefusalStatement | null {
-    const involved = step.type === 'merge' ? [region, step.target.id] : [region];
-    for (const id of involved) {
-      const busy = this.table.of(id);
-      if (busy !== null && this.isBusy(id, priority)) return ['no.region-busy', id, busy.says];
+    const involvedRegionIds = step.type === 'merge' ? [region, step.target.id] : [region];
+    for (const id of involvedRegionIds) {
+      const runningOperator = this.table.of(id);
+      if (runningOperator !== null && this.isBusy(id, priority))
+        return ['no.region-busy', id, runningOperator.says];
     }
     if (isOrder(step)) {
       const gone = changesOf(step).added.find((store) => world.isGone(store));
@@ -172,8 +173,8 @@ export class Scheduler {
     if (step === undefined) return;
     const operator: Operator = { id, kind, origin, step, then: nextSteps, says };
     for (const region of occupied(operator)) {
-      const lesser = this.table.of(region);
-      if (lesser !== null) this.cancel(lesser, ['cancel.replaced', id], ctx);
+      const replacedOperator = this.table.of(region);
+      if (replacedOperator !== null) this.cancel(replacedOperator, ['cancel.replaced', id], ctx);
     }
     this.table.add(operator);
     ctx.trace({ kind: 'pd.operator-created', pd: ctx.self, operator: id, region: origin.id, says });
@@ -187,9 +188,9 @@ export class Scheduler {
     const timer: OperatorTimer = { kind: 'pd.operator-timeout', operator: id, left: then.length };
     const movesData =
       step.type === 'change-peer' && step.change === 'add-learner' && (then.length > 0 || kind !== 'admin');
-    const slow = movesData || step.type === 'merge';
+    const isSlowOperator = movesData || step.type === 'merge';
     const bySize = Math.ceil((world.regions.table.byId(origin.id)?.bytes ?? 0) / SLOW_STEP_BYTES);
-    ctx.setTimer(this.timeoutUs * (slow ? Math.max(SLOW_STEP_FACTOR, bySize) : 1), timer);
+    ctx.setTimer(this.timeoutUs * (isSlowOperator ? Math.max(SLOW_STEP_FACTOR, bySize) : 1), timer);
   }
 
   /** Handles a new report of a Region: advances, finishes or cancels its operator, or sends the current step again. */
@@ -201,8 +202,8 @@ export class Scheduler {
     }
     let now = progress(operator, world.regions.table);
     while (now.state === 'finished') {
-      const following: readonly Step[] = operator.then;
-      const [step, ...nextSteps] = following;
+      const remainingSteps: readonly Step[] = operator.then;
+      const [step, ...nextSteps] = remainingSteps;
       const row = world.regions.table.byId(operator.origin.id);
       if (step === undefined || row === null) {
         this.finish(operator, ctx);

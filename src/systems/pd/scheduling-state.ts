@@ -55,8 +55,8 @@ export function rowToCheck(row: RegionRow, { records }: Pick<SchedulingContext, 
 function withoutPeersOn(stores: readonly StoreId[], row: RegionRow): RegionRow {
   if (stores.length === 0) return row;
   const peers = row.region.peers.filter(({ storeId }) => !stores.includes(storeId));
-  const pending = row.pending.filter((id) => peers.some((peer) => peer.id === id));
-  return { ...row, pending, region: { ...row.region, peers } };
+  const pendingPeerIds = row.pending.filter((id) => peers.some((peer) => peer.id === id));
+  return { ...row, pending: pendingPeerIds, region: { ...row.region, peers } };
 }
 
 /** The inputs of schedulers and checkers: the configuration, and the statistics gathered from heartbeats. */
@@ -159,12 +159,14 @@ export class SchedulingState {
       return true;
     }
     const rows = world.regions.table.all();
-    const enough = (regionRows: readonly RegionRow[]): boolean =>
+    const hasEnoughLeaders = (regionRows: readonly RegionRow[]): boolean =>
       regionRows.filter(({ leaderStore }) => leaderStore !== 0).length >= COLLECT_FACTOR * regionRows.length;
     const stores = records.filter(({ leaving }) => leaving === undefined);
     this.prepared =
-      enough(rows) &&
-      stores.every(({ store }) => enough(rows.filter(({ region }) => peerOnStore(region, store) !== null)));
+      hasEnoughLeaders(rows) &&
+      stores.every(({ store }) =>
+        hasEnoughLeaders(rows.filter(({ region }) => peerOnStore(region, store) !== null)),
+      );
     return this.prepared;
   }
 
@@ -209,21 +211,21 @@ export class SchedulingState {
     const learnerStores = learnerOnlyStores(records);
     const stores = this.facts(records, nowUs);
     const rows = world.regions.table.all();
-    const leaving = stores.filter((each) => each.leaving).map(({ store }) => store);
+    const leavingStoreIds = stores.filter((each) => each.leaving).map(({ store }) => store);
     const { splitMergeIntervalUs } = config;
     const fitsByRow = new Map<RegionRow, RegionFit<Member>>();
-    const circumstances = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
+    const fitCacheKey = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
     const record = (store: StoreId) => recordOf(store, records);
     let load: Load | undefined;
     const info: ClusterInfo = {
-      ...{ config, stores, leaving },
+      ...{ config, stores, leaving: leavingStoreIds },
       rules: this.rules(stores),
       load: () => {
         load ??= new Load(info);
         return load;
       },
       fit: (row) => {
-        const fit = fitsByRow.get(row) ?? cachedFit(row, circumstances, () => fitOf(info, row));
+        const fit = fitsByRow.get(row) ?? cachedFit(row, fitCacheKey, () => fitOf(info, row));
         fitsByRow.set(row, fit);
         return fit;
       },
@@ -236,8 +238,8 @@ export class SchedulingState {
       isWeighted: records.some(({ disk, regionWeight = 1 }) => disk !== undefined || regionWeight !== 1),
       score: (store, deltaMib) => {
         const { sizes, movingMib } = info.load();
-        const under = movingMib.get(store) ?? 0;
-        return scoreOf(record(store), (sizes.get(store) ?? 0) - under, deltaMib ?? under, config);
+        const inFlightMib = movingMib.get(store) ?? 0;
+        return scoreOf(record(store), (sizes.get(store) ?? 0) - inFlightMib, deltaMib ?? inFlightMib, config);
       },
       isLowOnSpace: (store) => {
         if (record(store).disk === undefined) return false;

@@ -24,8 +24,8 @@ export function scoreOf(
     lowSpaceRatio: config.lowSpacePermille / PERMILLE,
     highSpaceRatio: config.highSpacePermille / PERMILLE,
   };
-  const scored = { regionMib, weight, disk: disk === undefined ? null : diskUsageOf(disk, regionMib) };
-  return regionScore(scored, settings, deltaMib);
+  const scoreInput = { regionMib, weight, disk: disk === undefined ? null : diskUsageOf(disk, regionMib) };
+  return regionScore(scoreInput, settings, deltaMib);
 }
 
 /** True if the store is low on space. A store with few replicas is exempt while over 8 GiB is free (pd: pkg/core/store.go, IsLowSpace). */

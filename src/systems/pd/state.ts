@@ -165,10 +165,10 @@ export class PdState {
   storeStatus(store: StoreId): StoreStatus | null {
     const record = this.stores.get(store);
     if (record === null) return null;
-    const evicted = this.patrol.picture.withoutLeaders.includes(store);
+    const isEvicted = this.patrol.picture.withoutLeaders.includes(store);
     return {
       state: record.leaving === undefined ? 'Up' : STATES[record.leaving],
-      evicted,
+      evicted: isEvicted,
       labels: record.labels ?? {},
     };
   }

@@ -112,9 +112,14 @@ export class StoreRegistry {
     const record = this.records.get(store);
     if (record === undefined) return ['no.store', store];
     if (record.leaving !== undefined) return ['no.store-stays', store, STATES[record.leaving]];
-    const others = [...this.records.values()].filter((each) => each !== record && each.leaving === undefined);
-    if (others.length < maxReplicas) return ['no.stores-left', store, others.length, maxReplicas];
-    return others.every((each) => evicted.includes(each.store)) ? ['no.store-leads', store] : null;
+    const otherStayingStores = [...this.records.values()].filter(
+      (each) => each !== record && each.leaving === undefined,
+    );
+    if (otherStayingStores.length < maxReplicas)
+      return ['no.stores-left', store, otherStayingStores.length, maxReplicas];
+    return otherStayingStores.every((each) => evicted.includes(each.store))
+      ? ['no.store-leads', store]
+      : null;
   }
 
   whyNotStay(store: StoreId): RefusalStatement | null {
@@ -157,8 +162,11 @@ export class StoreRegistry {
       if (record.leaving !== 'offline') continue;
       const { store } = record;
       const replicas = regions.filter(({ region }) => peerOnStore(region, store) !== null).length;
-      const before = this.emptying.get(store);
-      const sinceUs = before === undefined || replicas < before.replicas ? ctx.monotonicUs() : before.sinceUs;
+      const previousProgress = this.emptying.get(store);
+      const sinceUs =
+        previousProgress === undefined || replicas < previousProgress.replicas
+          ? ctx.monotonicUs()
+          : previousProgress.sinceUs;
       this.emptying.set(store, { store, replicas, sinceUs });
       if (replicas > 0) continue;
       this.save({ ...record, leaving: 'tombstone' }, ctx);

@@ -128,8 +128,8 @@ export class StoreStats {
     const regionUs = regionUsOf(kind, record, config);
     const costUs = sizeMib === undefined ? regionUs : this.costUs(kind, record, sizeMib, nowUs, config);
     // The limit allows a burst of one second's worth, and always at least one Region.
-    const aheadUs = Math.max(US_PER_S, regionUs) - costUs;
-    return costUs === 0 || (this.fullUs.get(`${kind} ${record.store}`) ?? 0) <= nowUs + aheadUs;
+    const burstAllowanceUs = Math.max(US_PER_S, regionUs) - costUs;
+    return costUs === 0 || (this.fullUs.get(`${kind} ${record.store}`) ?? 0) <= nowUs + burstAllowanceUs;
   }
 
   changed(kind: LimitKind, record: Entry, sizeMib: number, nowUs: number, config: PdConfig): void {

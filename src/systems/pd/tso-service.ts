@@ -66,10 +66,11 @@ export class TsoService {
 
   /** Stops serving when leadership ends, and fails the waiting requests so that their clients ask another member. */
   stop(ctx: ActorContext): void {
-    const waiting = this.waiting;
+    const waitingRequests = this.waiting;
     this.waiting = [];
     this.allocator.stop();
-    for (const entry of waiting) this.answer(entry.from, entry.id, TS_ZERO, 0, ['tso.not-leader'], ctx);
+    for (const entry of waitingRequests)
+      this.answer(entry.from, entry.id, TS_ZERO, 0, ['tso.not-leader'], ctx);
   }
 
   onTick(timer: TsoTimer, leads: boolean, ctx: ActorContext): void {
@@ -129,9 +130,9 @@ export class TsoService {
 
   private serveWaiting(ctx: ActorContext): void {
     if (this.waiting.length === 0 || !this.allocator.serving) return;
-    const waiting = this.waiting;
+    const waitingRequests = this.waiting;
     this.waiting = [];
-    for (const entry of waiting) {
+    for (const entry of waitingRequests) {
       if (this.waiting.length === 0 && this.grant(entry.from, entry.id, entry.count, ctx)) continue;
       if (!ctx.reaches('pd.tso-tries', entry.attempts + 1))
         this.waiting.push({ ...entry, attempts: entry.attempts + 1 });

@@ -59,8 +59,16 @@ export function beginRecovery(
     return null;
   }
   const nowUs = ctx.monotonicUs();
-  const untilUs = nowUs + TIMEOUT_STEPS * config.operatorTimeoutUs;
-  return { named, failed, survivors: living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
+  const deadlineUs = nowUs + TIMEOUT_STEPS * config.operatorTimeoutUs;
+  return {
+    named,
+    failed,
+    survivors: living,
+    round: 1,
+    roundBeganUs: nowUs,
+    reports: new Map(),
+    untilUs: deadlineUs,
+  };
 }
 
 /** Checks the recovery's deadline. Returns null if it has timed out. */
@@ -68,9 +76,9 @@ export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: ActorCon
   const { survivors, reports, roundBeganUs, untilUs } = recovery;
   const nowUs = ctx.monotonicUs();
   if (nowUs < untilUs) return recovery;
-  const silent = survivors.filter((store) => !reports.has(store)).join(', ');
+  const silentStoresText = survivors.filter((store) => !reports.has(store)).join(', ');
   const isOverdue = nowUs - roundBeganUs > config.storeDisconnectedUs;
-  trace(isOverdue ? ['recovery.no-report', silent] : ['recovery.timed-out'], ctx);
+  trace(isOverdue ? ['recovery.no-report', silentStoresText] : ['recovery.timed-out'], ctx);
   return null;
 }
 
@@ -115,8 +123,13 @@ export function onReports(
     case 'force':
       trace(['recovery.forced', regionsOf(plan.leaders)], ctx);
       for (const { store: to, region, absent } of plan.leaders) {
-        const without = [...failed, ...absent];
-        send(to, { kind: 'pd.force-leader', bytes: 64, region: region.id, without }, pd.stores, ctx);
+        const excludedStores = [...failed, ...absent];
+        send(
+          to,
+          { kind: 'pd.force-leader', bytes: 64, region: region.id, without: excludedStores },
+          pd.stores,
+          ctx,
+        );
       }
       break;
     case 'destroy-tiflash':
@@ -132,12 +145,12 @@ export function onReports(
         send(to, { kind: 'pd.destroy-peer', bytes: 32, region: region.id, peer }, pd.stores, ctx);
       break;
     case 'create': {
-      const hosts = survivors.filter((each) => !isColumnar(each, pd.stores));
-      if (hosts.length === 0) {
+      const hostStores = survivors.filter((each) => !isColumnar(each, pd.stores));
+      if (hostStores.length === 0) {
         trace(['recovery.only-tiflash'], ctx);
         return null;
       }
-      create(plan.holes, hosts, pd, ctx);
+      create(plan.holes, hostStores, pd, ctx);
       break;
     }
     case 'wait':

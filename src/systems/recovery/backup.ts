@@ -93,9 +93,9 @@ export class Backup extends Br<BackupOptions, BackupState> {
   }
 
   private onListed(paths: readonly string[], context: CaptureContext): void {
-    const has = (file: string): boolean => paths.includes(this.options.folder + file);
-    if (has(BACKUP_META)) this.giveUp('refused', ['tool.backup-exists', this.storage], context);
-    else if (has(LOCK_FILE) && paths.some((path) => path.endsWith('.sst')))
+    const hasFile = (file: string): boolean => paths.includes(this.options.folder + file);
+    if (hasFile(BACKUP_META)) this.giveUp('refused', ['tool.backup-exists', this.storage], context);
+    else if (hasFile(LOCK_FILE) && paths.some((path) => path.endsWith('.sst')))
       this.giveUp('refused', ['tool.backup-locked', this.storage], context);
     else this.transact([], [], context);
   }

@@ -18,19 +18,19 @@ export function inversesOf(
   mode: UndoMode,
   batch: number,
 ): readonly (readonly Inverse[])[] {
-  const net = new Map<string, Inverse>();
+  const netInverseByKey = new Map<string, Inverse>();
   const txns = new Map<Ts, Map<string, Inverse>>();
   for (const { key, value, oldValue = null, ts } of changes) {
     const inverse = { key, value: oldValue, oldValue: value, ts };
-    net.set(key, { ...(net.get(key) ?? inverse), oldValue: value });
+    netInverseByKey.set(key, { ...(netInverseByKey.get(key) ?? inverse), oldValue: value });
     // Deduplicate by key, since a Region that is resubscribed sends its changes again.
     if (value !== oldValue) txns.set(ts, (txns.get(ts) ?? new Map<string, Inverse>()).set(key, inverse));
   }
-  const changed = [...net.values()].filter(({ value, oldValue }) => value !== oldValue);
-  if (mode === 'reverse' && changed.length > 0)
+  const netChanges = [...netInverseByKey.values()].filter(({ value, oldValue }) => value !== oldValue);
+  if (mode === 'reverse' && netChanges.length > 0)
     return [...txns.values()].map((rows) => [...rows.values()].toReversed()).toReversed();
-  return Array.from({ length: Math.ceil(changed.length / batch) }, (_, i) =>
-    changed.slice(i * batch, (i + 1) * batch),
+  return Array.from({ length: Math.ceil(netChanges.length / batch) }, (_, i) =>
+    netChanges.slice(i * batch, (i + 1) * batch),
   );
 }
 

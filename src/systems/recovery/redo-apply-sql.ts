@@ -104,9 +104,11 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
 function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
   for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {
-    const logged = { key, value, oldValue, ts: commitTs };
+    const loggedChange = { key, value, oldValue, ts: commitTs };
     const row =
-      table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY_CATALOGUE) : { ...logged, table };
+      table === undefined
+        ? withTableDefinition(loggedChange, ACCOUNTS_ONLY_CATALOGUE)
+        : { ...loggedChange, table };
     const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;

@@ -105,13 +105,13 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     if (metaFiles.length === 0) {
       const limit = ruleOn(rules, 'R-REDO-APPLY-ALL') ? TS_MAX : meta.resolvedTs;
       const logFiles = this.state.logFiles.filter((path) => {
-        const newest = maxCommitTsOfFile(path) ?? TS_ZERO;
-        if (isDdlFile(path)) return newest >= meta.checkpointTs && newest <= meta.resolvedTs;
-        return newest > meta.checkpointTs && newest <= limit;
+        const maxCommitTs = maxCommitTsOfFile(path) ?? TS_ZERO;
+        if (isDdlFile(path)) return maxCommitTs >= meta.checkpointTs && maxCommitTs <= meta.resolvedTs;
+        return maxCommitTs > meta.checkpointTs && maxCommitTs <= limit;
       });
-      const ddl = logFiles.find(isDdlFile);
-      if (drill && ddl !== undefined) {
-        this.giveUp('refused', ['tool.drill-ddl', maxCommitTsOfFile(ddl) ?? TS_ZERO], context);
+      const ddlFile = logFiles.find(isDdlFile);
+      if (drill && ddlFile !== undefined) {
+        this.giveUp('refused', ['tool.drill-ddl', maxCommitTsOfFile(ddlFile) ?? TS_ZERO], context);
         return;
       }
       this.update({ logFiles });
@@ -215,29 +215,34 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   private takeBatch(limit: Ts, { ctx, env }: CaptureContext): readonly RedoRow[] {
     const { rows } = this.state;
     const quota = env.config.ticdc.memoryQuotaBytes;
-    const bounded = ruleOn(env.rules, 'R-REDO-APPLY-QUOTA');
+    const enforcesQuota = ruleOn(env.rules, 'R-REDO-APPLY-QUOTA');
     let count = 0;
-    let used = 0;
+    let usedBytes = 0;
     let ofTxn = 0;
-    let largest = 0;
+    let largestBytes = 0;
     for (const { key, value, commitTs: ts } of rows) {
       const opensTxn = ts !== rows[count - 1]?.commitTs;
       if (ts > limit) break;
-      if (bounded && opensTxn && count > 0 && (ctx.reaches('recovery.redo-batch', count) || used >= quota))
+      if (
+        enforcesQuota &&
+        opensTxn &&
+        count > 0 &&
+        (ctx.reaches('recovery.redo-batch', count) || usedBytes >= quota)
+      )
         break;
       const bytes = rowBytes({ key, value, ts });
       ofTxn = opensTxn ? bytes : ofTxn + bytes;
-      largest = Math.max(largest, ofTxn);
-      used += bytes;
+      largestBytes = Math.max(largestBytes, ofTxn);
+      usedBytes += bytes;
       count++;
     }
     ctx.trace({
       kind: 'sink.memory',
       capture: env.capture,
       changefeed: this.changefeed,
-      used,
+      used: usedBytes,
       quota,
-      largest,
+      largest: largestBytes,
     });
     this.update({ rows: rows.slice(count) });
     return rows.slice(0, count);

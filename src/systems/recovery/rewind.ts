@@ -95,9 +95,9 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     else if (step === 'rows') this.choose(reply.values, reply.startTs, context);
     else {
       this.state = { ...this.state, step: 'rows' };
-      const newest = readIndexRow(reply.values[0] ?? null).slice(-FLASHBACK_SYNCPOINTS_MAX);
+      const recentSyncpointsMs = readIndexRow(reply.values[0] ?? null).slice(-FLASHBACK_SYNCPOINTS_MAX);
       const jobs = Array.from({ length: schemaVersion }, (_, i) => ddlJobKey(i + 1));
-      this.transact([...jobs, ...newest.map((ms) => pointKey(changefeed, ms))], [], context);
+      this.transact([...jobs, ...recentSyncpointsMs.map((ms) => pointKey(changefeed, ms))], [], context);
     }
   }
 
@@ -124,14 +124,15 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
       .filter((job) => carriesJob(span, job))
       .toSorted((a, b) => a.ts - b.ts);
     const pairs = rows.slice(schemaVersion).flatMap((value) => readSyncpoint(value ?? '') ?? []);
-    const newest = pairs.at(-1)?.secondaryTs;
-    const tso = this.tso ?? newest ?? TS_ZERO;
+    const newestSecondaryTs = pairs.at(-1)?.secondaryTs;
+    const tso = this.tso ?? newestSecondaryTs ?? TS_ZERO;
     const pair = pairs.find(({ secondaryTs }) => secondaryTs === tso);
-    const reason = pair === undefined ? null : this.ddlConflict(pair, jobs);
+    const conflictError = pair === undefined ? null : this.ddlConflict(pair, jobs);
     if (tso > startTs) this.giveUp('refused', ['tool.future'], context);
-    else if (newest === undefined) this.giveUp('refused', ['tool.no-syncpoint'], context);
-    else if (pair === undefined) this.giveUp('refused', ['tool.not-a-syncpoint', tso, newest], context);
-    else if (reason !== null) this.giveUp('refused', reason, context);
+    else if (newestSecondaryTs === undefined) this.giveUp('refused', ['tool.no-syncpoint'], context);
+    else if (pair === undefined)
+      this.giveUp('refused', ['tool.not-a-syncpoint', tso, newestSecondaryTs], context);
+    else if (conflictError !== null) this.giveUp('refused', conflictError, context);
     else {
       this.state = { ...this.state, step: 'hold', pair, startTs, jobs };
       this.setServiceSafePoint(tso, SAFE_POINT_TTL_US, context);

@@ -30,7 +30,7 @@ export interface UndoOptions extends RewindOptions {
 }
 
 /** The number of inverse transactions that the page shows, and the number of rows of each. */
-const SHOWN = { txns: 4, rows: 10 };
+const DISPLAY_LIMITS = { txns: 4, rows: 10 };
 
 interface UndoState extends RewindState {
   readonly txns: readonly (readonly Inverse[])[];
@@ -68,18 +68,18 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   progress(isWorking: boolean): UndoRecoveryRow | null {
     const { txns, begun, since } = this.state;
     if (since === null) return null;
-    const first = Math.max(0, Math.min(begun - 2, txns.length - SHOWN.txns));
+    const first = Math.max(0, Math.min(begun - 2, txns.length - DISPLAY_LIMITS.txns));
     const inverses = txns
-      .slice(first, first + SHOWN.txns)
+      .slice(first, first + DISPLAY_LIMITS.txns)
       .map((rows, i): UndoRecoveryRow['inverses'][number] => {
         const number = first + i + 1;
-        const open = number === begun && isWorking ? 'running' : 'next';
+        const unfinishedState = number === begun && isWorking ? 'running' : 'next';
         return {
           number,
-          state: number < begun ? 'done' : open,
+          state: number < begun ? 'done' : unfinishedState,
           ts: rows[0]?.ts ?? TS_ZERO,
           count: rows.length,
-          rows: rows.slice(0, SHOWN.rows).map(({ key, value, oldValue }) => ({
+          rows: rows.slice(0, DISPLAY_LIMITS.rows).map(({ key, value, oldValue }) => ({
             key,
             value: readableValue(key, value),
             oldValue: readableValue(key, oldValue),

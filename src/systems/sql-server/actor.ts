@@ -22,7 +22,7 @@ const RESPONSE_BYTES = 40;
 /** The time that building an index takes per row (modelled). */
 const INDEX_US_PER_ROW = 10;
 /** The length of one step of building an index. After a restart TiDB repeats only the last step. */
-const STEP_US = 1_000_000;
+const INDEX_BUILD_STEP_US = 1_000_000;
 /** The default of `innodb_lock_wait_timeout`. */
 const LOCK_WAIT_US = 50_000_000;
 
@@ -139,25 +139,25 @@ export class SqlServerActor implements Actor {
     if (timer.kind === 'sql.lock-timeout') return this.timeOut(timer as LockTimeout, ctx);
     const step = timer as Step;
     const job = must(this.firstOf(step.table), 'running job');
-    const leftUs = Math.max(0, (job.leftUs ?? 0) - STEP_US);
+    const leftUs = Math.max(0, (job.leftUs ?? 0) - INDEX_BUILD_STEP_US);
     this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs } : each));
     if (leftUs > 0) this.work(step.table, ctx);
     else ctx.write(step, job.request.bytes);
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
-    const done = work as Commit | Step;
-    if (done.kind === 'sql.commit') {
-      answer(done.from, done.request, { error: this.commit(done, ctx) }, ctx);
-      const released = this.locksOf(done.from, done.request.id);
-      this.locks = this.locks.filter((each) => each !== released);
+    const finishedWork = work as Commit | Step;
+    if (finishedWork.kind === 'sql.commit') {
+      answer(finishedWork.from, finishedWork.request, { error: this.commit(finishedWork, ctx) }, ctx);
+      const releasedLocks = this.locksOf(finishedWork.from, finishedWork.request.id);
+      this.locks = this.locks.filter((each) => each !== releasedLocks);
       return this.grant(ctx);
     }
-    const job = must(this.firstOf(done.table), 'running job');
+    const job = must(this.firstOf(finishedWork.table), 'running job');
     this.jobs = this.jobs.filter((each) => each !== job);
     const error = this.commitDdl(job.request, ctx);
     if (job.from !== null) answer(job.from, job.request, { error }, ctx);
-    this.work(done.table, ctx);
+    this.work(finishedWork.table, ctx);
   }
 
   worked(): void {
@@ -179,10 +179,14 @@ export class SqlServerActor implements Actor {
 
   /** Runs CREATE TABLE IF NOT EXISTS, as an operator does before adding tables to a changefeed. */
   create(tables: readonly Table[]): void {
-    const missing = tables.filter(({ name }) => !this.tables.has(name));
-    if (missing.length === 0) return;
-    this.tables = new Map([...this.tables, ...missing.map((each) => [each.name, emptyTable(each)] as const)]);
-    for (const statement of createSchemaStatements(missing)) this.appendToLog([statement], { isDdl: true });
+    const missingTables = tables.filter(({ name }) => !this.tables.has(name));
+    if (missingTables.length === 0) return;
+    this.tables = new Map([
+      ...this.tables,
+      ...missingTables.map((each) => [each.name, emptyTable(each)] as const),
+    ]);
+    for (const statement of createSchemaStatements(missingTables))
+      this.appendToLog([statement], { isDdl: true });
   }
 
   /** Every transaction that took effect, in order. */
@@ -241,16 +245,21 @@ export class SqlServerActor implements Actor {
       this.rollBack(from, txn);
       this.open = [...this.open, { from, txn, snapshot: this.committed.length }];
     }
-    const open = this.open.find((each) => each.from === from && each.txn === txn);
-    if (open === undefined) return answer(from, request, { error: '2013 (lost connection)' }, ctx);
+    const openTxn = this.open.find((each) => each.from === from && each.txn === txn);
+    if (openTxn === undefined) return answer(from, request, { error: '2013 (lost connection)' }, ctx);
     if (kind === 'sql.execute') {
-      this.open = this.open.map((each) => (each === open ? { ...open, request } : each));
+      this.open = this.open.map((each) => (each === openTxn ? { ...openTxn, request } : each));
       if (this.tidb) this.execute(from, request, ctx);
       else this.lock(from, request, ctx);
     } else if (kind === 'sql.commit') {
-      const { snapshot } = open;
-      const work: Commit = { kind, from, snapshot, request: must(open.request, 'statements before COMMIT') };
-      this.open = this.open.filter((each) => each !== open);
+      const { snapshot } = openTxn;
+      const work: Commit = {
+        kind,
+        from,
+        snapshot,
+        request: must(openTxn.request, 'statements before COMMIT'),
+      };
+      this.open = this.open.filter((each) => each !== openTxn);
       if (!this.tidb) this.setState(must(this.locksOf(from, id), 'locks before COMMIT'), 'committing');
       ctx.write(work, work.request.bytes);
     } else answer(from, request, {}, ctx);
@@ -315,8 +324,8 @@ export class SqlServerActor implements Actor {
 
   private commit({ from, request, snapshot }: Commit, ctx: ActorContext): SqlError | null {
     const { changefeed, statements, changes } = request;
-    const unlocked = this.tidb ? rowsOf(request) : [];
-    if (unlocked.some((row) => (this.versions.get(row) ?? 0) > snapshot)) {
+    const unlockedRows = this.tidb ? rowsOf(request) : [];
+    if (unlockedRows.some((row) => (this.versions.get(row) ?? 0) > snapshot)) {
       const error = '9007 (write conflict)';
       ctx.trace({ kind: 'target.refused', process: ctx.self, changefeed, write: 'rows', error });
       return error;
@@ -326,7 +335,7 @@ export class SqlServerActor implements Actor {
     this.tables = after.value;
     const texts = statements.map(({ text }) => text);
     if (texts.length > 0) this.appendToLog(texts);
-    for (const row of unlocked) this.versions.set(row, this.committed.length);
+    for (const row of unlockedRows) this.versions.set(row, this.committed.length);
     ctx.trace({
       ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
       ...{ from, texts },
@@ -360,15 +369,15 @@ export class SqlServerActor implements Actor {
     const leftUs = job.leftUs ?? this.durationUs(job);
     this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs } : each));
     const step: Step = { kind: 'sql.step', table };
-    ctx.setTimer(Math.min(leftUs, STEP_US), step);
+    ctx.setTimer(Math.min(leftUs, INDEX_BUILD_STEP_US), step);
   }
 
   /** Returns the time that a schema change takes. Only building an index takes any, since the other changes rewrite no rows. */
   private durationUs(job: Job): number {
     const table = this.tables.get(tableOf(job));
     const change = job.request.job;
-    const builds = table !== undefined && change.op === 'addIndex' && afterDdl(this.tables, change).ok;
-    return builds ? (table.rows.size + table.otherRows) * INDEX_US_PER_ROW : 0;
+    const buildsIndex = table !== undefined && change.op === 'addIndex' && afterDdl(this.tables, change).ok;
+    return buildsIndex ? (table.rows.size + table.otherRows) * INDEX_US_PER_ROW : 0;
   }
 
   private commitDdl({ changefeed, job }: ExecuteDdl, ctx: ActorContext): SqlError | null {
@@ -384,8 +393,8 @@ export class SqlServerActor implements Actor {
   }
 
   private appendToLog(statements: readonly string[], kind: Pick<CommittedTxn, 'isDdl'> = {}): void {
-    const before = this.committed.at(this.committed.length - 1)?.digest ?? 0;
-    this.committed.push({ statements, ...kind, digest: hash32(statements.join(';'), before) });
+    const previousDigest = this.committed.at(this.committed.length - 1)?.digest ?? 0;
+    this.committed.push({ statements, ...kind, digest: hash32(statements.join(';'), previousDigest) });
   }
 }
 

@@ -26,13 +26,13 @@ export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn)
   const { changefeed } = request;
   const last: RowLocks = { from, request, rows: new Set(rowsOf(request)), state: 'waiting', blocks: [] };
   // A request that queues behind a waiter also waits for everything that blocks that waiter.
-  const chain = [last];
+  const conflictChain = [last];
   for (const each of queue.toReversed())
-    if (chain.some((laterLocks) => conflict(each, laterLocks))) chain.push(each);
-  const marked = queue.map((each) =>
-    chain.includes(each) ? { ...each, blocks: [...new Set([...each.blocks, changefeed])] } : each,
+    if (conflictChain.some((laterLocks) => conflict(each, laterLocks))) conflictChain.push(each);
+  const markedQueue = queue.map((each) =>
+    conflictChain.includes(each) ? { ...each, blocks: [...new Set([...each.blocks, changefeed])] } : each,
   );
-  return [...marked, last];
+  return [...markedQueue, last];
 }
 
 /** Returns the first waiting request that shares no row with any request ahead of it. */

@@ -60,7 +60,7 @@ export type SqlError =
   | '2013 (lost connection)'
   | '9007 (write conflict)';
 
-const IGNORABLE: readonly SqlError[] = [
+const IGNORABLE_ERRORS: readonly SqlError[] = [
   '1050 (table exists)',
   '1051 (unknown table)',
   '1054 (unknown column)',
@@ -71,7 +71,7 @@ const IGNORABLE: readonly SqlError[] = [
 
 /** True for the errors of a schema change that was already executed. A sink treats them as success (tiflow: pkg/errorutil/util.go). */
 export function isIgnorable(error: SqlError): boolean {
-  return IGNORABLE.includes(error);
+  return IGNORABLE_ERRORS.includes(error);
 }
 
 export interface ExecuteTxnResponse extends Message {

@@ -36,29 +36,29 @@ export function afterStatements(
   tables: SqlTables,
   statements: readonly SqlStatement[],
 ): Result<SqlTables, SqlError> {
-  const after = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
+  const tablesAfter = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
   for (const { does, table: name, columns: givenColumns, rows } of statements) {
-    const before = tables.get(name);
-    if (before === undefined) return fail('1146 (no such table)');
-    const table = after.get(name) ?? { ...before, rows: new Map(before.rows) };
-    after.set(name, table);
-    const places = table.columns.map((column) => givenColumns.indexOf(column.name));
-    if (does !== 'delete' && places.filter((place) => place >= 0).length < givenColumns.length)
+    const tableBefore = tables.get(name);
+    if (tableBefore === undefined) return fail('1146 (no such table)');
+    const table = tablesAfter.get(name) ?? { ...tableBefore, rows: new Map(tableBefore.rows) };
+    tablesAfter.set(name, table);
+    const columnIndexes = table.columns.map((column) => givenColumns.indexOf(column.name));
+    if (does !== 'delete' && columnIndexes.filter((place) => place >= 0).length < givenColumns.length)
       return fail('1054 (unknown column)');
     for (const { id, cells } of rows) {
-      const existing = table.rows.get(id);
-      if (does === 'insert' && existing !== undefined) return fail('ErrMySQLDuplicateEntry');
-      const others = does === 'update' ? existing : table.columns.map(defaultOf);
+      const existingCells = table.rows.get(id);
+      if (does === 'insert' && existingCells !== undefined) return fail('ErrMySQLDuplicateEntry');
+      const fallbackCells = does === 'update' ? existingCells : table.columns.map(defaultOf);
       if (does === 'delete') table.rows.delete(id);
       // An UPDATE of a missing row changes nothing.
-      else if (others !== undefined)
+      else if (fallbackCells !== undefined)
         table.rows.set(
           id,
-          places.map((place, i) => (place < 0 ? others[i] : cells[place]) ?? null),
+          columnIndexes.map((place, i) => (place < 0 ? fallbackCells[i] : cells[place]) ?? null),
         );
     }
   }
-  return ok(new Map([...tables, ...after]));
+  return ok(new Map([...tables, ...tablesAfter]));
 }
 
 /** Returns the error that the statements would cause, or null. It copies only the rows that they name. */
@@ -67,11 +67,11 @@ export function errorOfStatements(tables: SqlTables, statements: readonly SqlSta
   for (const { table: name, rows } of statements) {
     const fullTable = tables.get(name);
     if (fullTable === undefined) continue;
-    const part = tablesByName.get(name) ?? { ...fullTable, rows: new Map<string, SqlRow['cells']>() };
-    tablesByName.set(name, part);
+    const partialTable = tablesByName.get(name) ?? { ...fullTable, rows: new Map<string, SqlRow['cells']>() };
+    tablesByName.set(name, partialTable);
     for (const { id } of rows) {
       const cells = fullTable.rows.get(id);
-      if (cells !== undefined) part.rows.set(id, cells);
+      if (cells !== undefined) partialTable.rows.set(id, cells);
     }
   }
   const after = afterStatements(tablesByName, statements);
@@ -88,20 +88,20 @@ export function afterDdl(tables: SqlTables, job: DdlJob): Result<SqlTables, SqlE
     return ok(next.set(must(after, 'created table').name, emptyTable(must(after, 'created table'))));
   const table = tables.get(before.name);
   if (table === undefined) return fail(op === 'dropTable' ? '1051 (unknown table)' : '1146 (no such table)');
-  const changed = altered(table, job);
-  if (!changed.ok) return changed;
+  const alteredTable = altered(table, job);
+  if (!alteredTable.ok) return alteredTable;
   if (before.name !== after?.name) next.delete(before.name);
-  return ok(after === null ? next : next.set(after.name, changed.value));
+  return ok(after === null ? next : next.set(after.name, alteredTable.value));
 }
 
 function altered(table: SqlTable, { op, column: name = '', after }: DdlJob): Result<SqlTable, SqlError> {
   const { columns, indexes } = table;
-  const place = columns.findIndex((column) => column.name === name);
+  const columnIndex = columns.findIndex((column) => column.name === name);
   const rows = (change: (cells: SqlRow['cells']) => SqlRow['cells']) =>
     new Map([...table.rows].map(([id, cells]) => [id, change(cells)]));
   switch (op) {
     case 'addColumn': {
-      if (place >= 0) return fail('1060 (duplicate column)');
+      if (columnIndex >= 0) return fail('1060 (duplicate column)');
       const column = must(columnsOf(must(after, 'altered table')).at(-1), 'added column');
       return ok({
         ...table,
@@ -110,17 +110,17 @@ function altered(table: SqlTable, { op, column: name = '', after }: DdlJob): Res
       });
     }
     case 'dropColumn':
-      if (place < 0) return fail('1091 (cannot drop)');
+      if (columnIndex < 0) return fail('1091 (cannot drop)');
       return ok({
         ...{
           ...table,
-          columns: columns.toSpliced(place, 1),
-          rows: rows((cells) => cells.toSpliced(place, 1)),
+          columns: columns.toSpliced(columnIndex, 1),
+          rows: rows((cells) => cells.toSpliced(columnIndex, 1)),
         },
         indexes: indexes.filter((column) => column !== name),
       });
     case 'addIndex':
-      if (place < 0) return fail('1072 (no such key column)');
+      if (columnIndex < 0) return fail('1072 (no such key column)');
       return indexes.includes(name)
         ? fail('1061 (duplicate index)')
         : ok({ ...table, indexes: [...indexes, name] });

@@ -47,10 +47,10 @@ export class Operators {
   countWithinJoinLimit(input: number, changes: readonly Change[], pairs: number): number {
     const column = this.plan.on?.[input];
     if (column === undefined) return changes.length;
-    const other = this.table(input === 0 ? 'right' : 'left');
+    const otherSideTable = this.table(input === 0 ? 'right' : 'left');
     let pairsLeft = pairs;
     const overflowIndex = changes.findIndex(({ row }) => {
-      pairsLeft -= other.matches([row[column] ?? null]);
+      pairsLeft -= otherSideTable.matches([row[column] ?? null]);
       return pairsLeft < 0;
     });
     return overflowIndex < 0 ? changes.length : Math.max(1, overflowIndex);
@@ -62,10 +62,10 @@ export class Operators {
    */
   take(input: number, changes: readonly Change[]): Change[] | null {
     const { where, groupBy, columns } = this.plan;
-    const places = columns.map(({ of }) => of);
-    const out = new Bag();
+    const columnIndexes = columns.map(({ of }) => of);
+    const outputChanges = new Bag();
     const emit = (result: Change): void => {
-      out.add(result);
+      outputChanges.add(result);
       this.rows.add(result);
     };
     // A join can put millions of rows into one group, so the state of a group is written once for all of them.
@@ -76,7 +76,7 @@ export class Operators {
     };
     const consume = (row: Row, weight: number): void => {
       for (const test of where) if (!passes(row, test)) return;
-      if (groupBy === null) emit({ row: cellsOf(row, places), weight });
+      if (groupBy === null) emit({ row: cellsOf(row, columnIndexes), weight });
       else this.accumulate(deltas, cellsOf(row, groupBy), row, weight);
     };
     for (const change of changes) {
@@ -86,12 +86,12 @@ export class Operators {
       if (this.isTooLarge) return null;
     }
     flush();
-    return this.isTooLarge ? null : out.all;
+    return this.isTooLarge ? null : outputChanges.all;
   }
 
   private get isTooLarge(): boolean {
-    const pairs = this.plan.on === null ? 0 : this.table('left').count * this.table('right').count;
-    return this.rows.count > STREAM_LIMITS.rows || pairs > STREAM_LIMITS.pairs;
+    const joinPairCount = this.plan.on === null ? 0 : this.table('left').count * this.table('right').count;
+    return this.rows.count > STREAM_LIMITS.rows || joinPairCount > STREAM_LIMITS.pairs;
   }
 
   /** Calls `consume` with each joined row. All calls share one array, since there may be millions. */
@@ -132,11 +132,11 @@ export class Operators {
    */
   private updateGroup({ key, terms }: GroupDelta): Change[] {
     const groups = this.table('groups');
-    const before = groups.find(key)[0]?.row.slice(key.length) ?? [];
-    const after = terms.map((term, i) => Number(before[i] ?? 0) + term);
-    if (before.length > 0) groups.add({ row: [...key, ...before], weight: -1 });
-    if (after[0] !== 0) groups.add({ row: [...key, ...after], weight: 1 });
-    return [...this.results(key, before, -1), ...this.results(key, after, 1)];
+    const previousAggregates = groups.find(key)[0]?.row.slice(key.length) ?? [];
+    const updatedAggregates = terms.map((term, i) => Number(previousAggregates[i] ?? 0) + term);
+    if (previousAggregates.length > 0) groups.add({ row: [...key, ...previousAggregates], weight: -1 });
+    if (updatedAggregates[0] !== 0) groups.add({ row: [...key, ...updatedAggregates], weight: 1 });
+    return [...this.results(key, previousAggregates, -1), ...this.results(key, updatedAggregates, 1)];
   }
 
   private results(key: Row, [count = 0, ...sums]: Row, weight: number): Change[] {
@@ -157,7 +157,7 @@ export class Operators {
 function passes(row: Row, { column, op, value }: Plan['where'][number]): boolean {
   const cell = row[column] ?? null;
   if (cell === null) return false;
-  const accepted = op === '!=' ? '<>' : op;
-  if (cell < value) return accepted.includes('<');
-  return accepted.includes(cell > value ? '>' : '=');
+  const normalizedOp = op === '!=' ? '<>' : op;
+  if (cell < value) return normalizedOp.includes('<');
+  return normalizedOp.includes(cell > value ? '>' : '=');
 }

@@ -8,8 +8,8 @@ export function groupsOf(views: readonly StoredView[], scope: CommitScope): Stor
   let groups: StoredView[][] = [];
   for (const view of views) {
     const relatedGroups = groups.filter((group) => group.some((other) => belongTogether(other, view, scope)));
-    const merged = [...relatedGroups.flat(), view].sort((a, b) => a.id - b.id);
-    groups = [...groups.filter((group) => !relatedGroups.includes(group)), merged];
+    const mergedGroup = [...relatedGroups.flat(), view].sort((a, b) => a.id - b.id);
+    groups = [...groups.filter((group) => !relatedGroups.includes(group)), mergedGroup];
   }
   return groups;
 }

@@ -36,8 +36,8 @@ export const REQUEST_BYTES = 200;
  * The timeout of one object store request, and the backoff between attempts. They are RisingWave's defaults
  * (risingwave: src/config/example.toml, `storage.object_store.retry`).
  */
-const ATTEMPT_US = 8 * US_PER_S;
-const BACKOFF_US = US_PER_S;
+const ATTEMPT_TIMEOUT_US = 8 * US_PER_S;
+const BACKOFF_BASE_US = US_PER_S;
 const BACKOFF_MAX_US = 10 * US_PER_S;
 
 /** Fires when the object store request with this id is due to be sent, or has timed out. */
@@ -90,11 +90,11 @@ export class StorageClient {
 
   /** Requests the objects that are neither fetched nor already requested. Returns true if all have been fetched. */
   fetch(paths: readonly string[], ctx: ActorContext): boolean {
-    const missing = paths.filter((path) => !this.bodies.has(path));
-    for (const path of missing)
+    const missingPaths = paths.filter((path) => !this.bodies.has(path));
+    for (const path of missingPaths)
       if (!this.hasRequestFor(path))
         this.scheduleRequest({ kind: 's3.get', bytes: REQUEST_BYTES, id: requestId(ctx), path }, ctx);
-    return missing.length === 0;
+    return missingPaths.length === 0;
   }
 
   /** Returns the fetched objects at `paths`, or null if one of them does not exist. */
@@ -117,7 +117,7 @@ export class StorageClient {
     if (attempt.sent) return this.retry(attempt, ctx);
     this.requests.set(timer.id, { ...attempt, sent: true });
     ctx.send(storageProcessOf(this.spec.id), attempt.request);
-    ctx.setTimer(ATTEMPT_US, timer);
+    ctx.setTimer(ATTEMPT_TIMEOUT_US, timer);
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
@@ -137,7 +137,7 @@ export class StorageClient {
       return;
     }
     this.requests.delete(request.id);
-    const waitUs = Math.min(BACKOFF_MAX_US, BACKOFF_US << Math.min(failures, 4));
+    const waitUs = Math.min(BACKOFF_MAX_US, BACKOFF_BASE_US << Math.min(failures, 4));
     this.scheduleRequest({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
   }
 

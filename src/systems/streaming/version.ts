@@ -122,18 +122,18 @@ export function logBytesOf(view: StoredView): number {
 
 /** Returns the ts up to which the view contains every change of the changefeed. */
 export function upToTsOf({ history }: StoredView): Ts {
-  const lowest = (position: FeedPosition[number]): Ts => {
+  const minTsOf = (position: FeedPosition[number]): Ts => {
     if (position === null) return TS_ZERO;
-    return typeof position === 'number' ? position : position.map(lowest).reduce(minTs);
+    return typeof position === 'number' ? position : position.map(minTsOf).reduce(minTs);
   };
-  return lowest(history.at(-1)?.position ?? null);
+  return minTsOf(history.at(-1)?.position ?? null);
 }
 
 export function epochsBehind(view: StoredView, version: Version): number {
-  const followed = upstreamsOf(view, version).filter(({ name }) => !view.lost.includes(name));
+  const followedUpstreams = upstreamsOf(view, version).filter(({ name }) => !view.lost.includes(name));
   return Math.max(
     0,
-    ...followed.map((upstream) => checkpointsAfter(upstream, cursorOn(upstream, view)).length),
+    ...followedUpstreams.map((upstream) => checkpointsAfter(upstream, cursorOn(upstream, view)).length),
   );
 }
 

@@ -80,43 +80,43 @@ export class ScriptedPd implements Actor {
 
   start(): void {}
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    const ask = message as PdMessage;
-    if (ask.kind === 'pd.tso-request') {
+    const request = message as PdMessage;
+    if (request.kind === 'pd.tso-request') {
       const last = composeTs(1 + Math.floor(ctx.monotonicUs() / 1_000), 0);
       const answer: PdMessage = {
         kind: 'pd.tso-response',
         bytes: 1,
-        id: ask.id,
+        id: request.id,
         last,
         count: 1,
         error: null,
       };
       ctx.send(from, answer);
-    } else if (ask.kind === 'pd.scan-regions') {
+    } else if (request.kind === 'pd.scan-regions') {
       const routes = this.routes
-        .filter(({ region }) => region.endKey === '' || region.endKey > ask.startKey)
-        .filter(({ region }) => ask.endKey === '' || region.startKey < ask.endKey)
-        .slice(0, ask.limit);
+        .filter(({ region }) => region.endKey === '' || region.endKey > request.startKey)
+        .filter(({ region }) => request.endKey === '' || region.startKey < request.endKey)
+        .slice(0, request.limit);
       const answer: PdMessage = {
         kind: 'pd.scan-regions-response',
         bytes: 1,
-        id: ask.id,
+        id: request.id,
         routes,
         stores: this.stores,
       };
       ctx.send(from, answer);
-    } else if (ask.kind === 'pd.update-safe-point') {
-      if (ask.ttlUs > 0) this.safePoints.push(ask.ts);
-      const { id = 0, service } = ask;
+    } else if (request.kind === 'pd.update-safe-point') {
+      if (request.ttlUs > 0) this.safePoints.push(request.ts);
+      const { id = 0, service } = request;
       const min = this.collected;
-      const refused = ask.ts < min;
+      const isRefused = request.ts < min;
       const answer: PdMessage = {
         kind: 'pd.update-safe-point-response',
         bytes: 1,
         id,
         service,
         min,
-        refused,
+        refused: isRefused,
       };
       ctx.send(from, answer);
     }
@@ -155,27 +155,29 @@ export class ScriptedStore implements Actor {
     ctx.setTimer(100_000, { kind: 'store.resolve' });
   }
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    const ask = message as TikvMessage;
-    if (ask.kind === 'cdc.register') {
-      this.subscribers.push({ process: from, register: ask });
-      const newest = new Map<string, CdcRow>();
-      for (const row of this.rows) newest.set(row.key, row);
-      const rows = [...newest.values()].filter((row) => row.ts > ask.checkpointTs && inRange(row.key, ask));
-      this.sendRows(from, ask, rows, true, ctx);
-    } else if (ask.kind === 'kv.health') {
+    const request = message as TikvMessage;
+    if (request.kind === 'cdc.register') {
+      this.subscribers.push({ process: from, register: request });
+      const newestRowByKey = new Map<string, CdcRow>();
+      for (const row of this.rows) newestRowByKey.set(row.key, row);
+      const rows = [...newestRowByKey.values()].filter(
+        (row) => row.ts > request.checkpointTs && inRange(row.key, request),
+      );
+      this.sendRows(from, request, rows, true, ctx);
+    } else if (request.kind === 'kv.health') {
       ctx.send(from, { kind: 'kv.health-response', bytes: 1 });
-    } else if (ask.kind === 'cdc.deregister') {
-      this.subscribers = this.subscribers.filter((each) => each.register.requestId !== ask.requestId);
+    } else if (request.kind === 'cdc.deregister') {
+      this.subscribers = this.subscribers.filter((each) => each.register.requestId !== request.requestId);
     } else if (message.kind === 'test.commit') {
       this.commit((message as CommitRow).row, ctx);
-    } else if (ask.kind === 'raw.write') {
+    } else if (request.kind === 'raw.write') {
       const error = this.errors.shift() ?? null;
-      if (error === null) this.pairs.push(...ask.pairs);
+      if (error === null) this.pairs.push(...request.pairs);
       const answer: TikvMessage = {
         kind: 'raw.write-response',
         bytes: 1,
-        request: ask.request,
-        call: ask.call,
+        request: request.request,
+        call: request.call,
         ts: 0 as Ts,
         error,
       };
@@ -186,14 +188,14 @@ export class ScriptedStore implements Actor {
     ctx.setTimer(100_000, { kind: 'store.resolve' });
     const ts = composeTs(1 + Math.floor(ctx.monotonicUs() / 1_000), 0);
     for (const { process, register } of this.subscribers) {
-      const resolved: TikvMessage = {
+      const resolvedTsMessage: TikvMessage = {
         kind: 'cdc.resolved',
         bytes: 1,
         ts,
         regions: [register.region],
         requestIds: [register.requestId],
       };
-      ctx.send(process, resolved);
+      ctx.send(process, resolvedTsMessage);
     }
   }
   written(): void {}
@@ -238,8 +240,8 @@ export class ScriptedStore implements Actor {
 }
 
 function inRange(key: string, range: { readonly startKey: string; readonly endKey: string }): boolean {
-  const encoded = encodeRawKey(key);
-  return encoded >= range.startKey && (range.endKey === '' || encoded < range.endKey);
+  const encodedKey = encodeRawKey(key);
+  return encodedKey >= range.startKey && (range.endKey === '' || encodedKey < range.endKey);
 }
 
 /** A test's wrapper around the simulation kernel. It runs the world, and collects the trace. */
@@ -288,22 +290,26 @@ export function captureCluster(
   const recoveryPd = new ScriptedPd([{ store: 101, process: 'r-store-101' }]);
   recoveryPd.routes = regionsBetween([], 1_001, 101);
   const store = new ScriptedStore();
-  const recovery = new ScriptedStore();
-  const add = (id: ProcessId, kind: ProcessKind, actor: Actor): void => {
+  const recoveryStore = new ScriptedStore();
+  const addProcess = (id: ProcessId, kind: ProcessKind, actor: Actor): void => {
     world.addProcess({ id, kind, cluster: 'upstream', zone: 'az-1', actor, clockOffsetUs: 0 });
   };
-  add('etcd-1', 'etcd', new EtcdActor('etcd-1'));
-  add('pd-1', 'pd', pd);
-  add('r-pd-1', 'pd', recoveryPd);
-  add('store-1', 'store', store);
-  add('r-store-101', 'store', recovery);
+  addProcess('etcd-1', 'etcd', new EtcdActor('etcd-1'));
+  addProcess('pd-1', 'pd', pd);
+  addProcess('r-pd-1', 'pd', recoveryPd);
+  addProcess('store-1', 'store', store);
+  addProcess('r-store-101', 'store', recoveryStore);
   for (const letter of ['a', 'b', 'c'].slice(0, options.captures ?? 2)) {
     const id = `capture-${letter}`;
     const rules = options.rules ?? ALL_RULES_ON;
     const sharedOptions = { etcd: 'etcd-1', upstreamPd: 'pd-1', recoveryPd: 'r-pd-1', changefeeds };
-    add(id, 'capture', new CaptureActor({ process: id, zone: 'az-1', config, rules, ...sharedOptions }));
+    addProcess(
+      id,
+      'capture',
+      new CaptureActor({ process: id, zone: 'az-1', config, rules, ...sharedOptions }),
+    );
   }
-  return { bench: new Bench(world), world, pd, store, recovery };
+  return { bench: new Bench(world), world, pd, store, recovery: recoveryStore };
 }
 
 /** Returns the capture actor that now runs as `process`. */

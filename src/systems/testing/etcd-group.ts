@@ -139,21 +139,21 @@ export class EtcdTestClient implements Actor {
   private next(): EtcdRequest {
     const id = ++this.id;
     const key = must(KEYS[this.rng.below(KEYS.length)], 'key');
-    const dice = this.rng.below(10);
+    const diceRoll = this.rng.below(10);
     if (this.lease === 0) return { kind: 'etcd.grant', bytes: 16, id, ttlUs: 1_000_000 };
-    if (dice === 0) return { kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease };
-    if (dice < 4) return { kind: 'etcd.range', bytes: 16, id, key: '', prefix: true };
+    if (diceRoll === 0) return { kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease };
+    if (diceRoll < 4) return { kind: 'etcd.range', bytes: 16, id, key: '', prefix: true };
     const compares: EtcdCompare[] = [
       { target: 'mod', key, op: '=', revision: this.knownRevisions.get(key) ?? 0 },
     ];
-    const put = {
+    const putOp = {
       type: 'put',
       key,
       value: `${this.process}/${id}`,
-      lease: dice === 4 ? this.lease : 0,
+      lease: diceRoll === 4 ? this.lease : 0,
     } as const;
     const readOp = { type: 'range', key, prefix: false } as const;
-    return { kind: 'etcd.txn', bytes: 64, id, compares, success: [put, readOp], failure: [readOp] };
+    return { kind: 'etcd.txn', bytes: 64, id, compares, success: [putOp, readOp], failure: [readOp] };
   }
 
   private ask(request: EtcdRequest, ctx: ActorContext): void {

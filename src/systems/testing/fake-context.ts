@@ -91,9 +91,9 @@ export class FakeContext implements ActorContext {
 
   /** Takes the messages recorded so far, optionally only those to `to`. */
   takeSent(to?: ProcessId): Message[] {
-    const taken = this.sent.filter((entry) => to === undefined || entry.to === to);
-    for (const entry of taken) this.sent.splice(this.sent.indexOf(entry), 1);
-    return taken.map((entry) => entry.message);
+    const takenMessages = this.sent.filter((entry) => to === undefined || entry.to === to);
+    for (const entry of takenMessages) this.sent.splice(this.sent.indexOf(entry), 1);
+    return takenMessages.map((entry) => entry.message);
   }
 
   takeWrites(): QueuedWork[] {

@@ -52,9 +52,9 @@ export function clusterWithListener(options: MiniOptions): {
   ear: Listener;
   violations: Violation[];
 } {
-  const c = new MiniCluster(options);
+  const cluster = new MiniCluster(options);
   const listener = new Listener();
-  c.world.addProcess({
+  cluster.world.addProcess({
     id: 'ear',
     kind: 'capture',
     cluster: 'upstream',
@@ -64,11 +64,11 @@ export function clusterWithListener(options: MiniOptions): {
   });
   const checks = createChecks(['resolved-ts-safety', 'causality']);
   const violations: Violation[] = [];
-  c.world.onRecord = (record) => {
-    c.trace.push(record);
+  cluster.world.onRecord = (record) => {
+    cluster.trace.push(record);
     for (const check of checks) check.observe(record, (v) => violations.push(v));
   };
-  return { c, ear: listener, violations };
+  return { c: cluster, ear: listener, violations };
 }
 
 /** Subscribes the listener to a whole Region, with the Region epoch that `store` knows. */
@@ -79,14 +79,14 @@ export function subscribe(
   requestId: number,
   checkpointTs = 0 as Ts,
 ): void {
-  const meta = c.regionOn(store, region);
-  if (meta === null) throw new Error(`no region ${region} on store ${store}`);
+  const regionMeta = c.regionOn(store, region);
+  if (regionMeta === null) throw new Error(`no region ${region} on store ${store}`);
   const register: CdcRegister = {
     kind: 'cdc.register',
     bytes: 64,
     requestId,
     region,
-    epoch: meta.epoch,
+    epoch: regionMeta.epoch,
     checkpointTs,
     startKey: '',
     endKey: '',

@@ -32,36 +32,36 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
     for (const check of checks) check.observe(record, (violation) => violations.push(violation));
   };
   const { world } = cluster;
-  const down = new Set<string>();
+  const downProcesses = new Set<string>();
   cluster.run(1.2);
   for (let step = 0; step < 40; step++) {
     world.external(() => {
-      const dice = rng.below(changesReplicas ? 16 : 10);
+      const diceRoll = rng.below(changesReplicas ? 16 : 10);
       const store = `store-${1 + rng.below(stores)}`;
       const regions = cluster
         .store(1 + rng.below(stores))
         .status(world.now)
         .regions.map((r) => r.region);
       const region = regions[rng.below(Math.max(1, regions.length))];
-      if (dice < 2 && region !== undefined) {
+      if (diceRoll < 2 && region !== undefined) {
         cluster.adminNow(region.id, { type: 'split', splitKeys: [] });
-      } else if (dice < 4 && region !== undefined) {
+      } else if (diceRoll < 4 && region !== undefined) {
         const target = regions.find((r) => r.startKey === region.endKey && region.endKey !== '');
         if (target !== undefined) cluster.adminNow(region.id, { type: 'merge', target });
-      } else if (dice < 7 && region !== undefined) {
+      } else if (diceRoll < 7 && region !== undefined) {
         cluster.adminNow(region.id, { type: 'transfer-leader', toStore: 1 + rng.below(stores) });
-      } else if (dice === 7) {
-        if (down.has(store)) {
+      } else if (diceRoll === 7) {
+        if (downProcesses.has(store)) {
           world.restart(store);
-          down.delete(store);
-        } else if (down.size === 0) {
+          downProcesses.delete(store);
+        } else if (downProcesses.size === 0) {
           world.kill(store);
-          down.add(store);
+          downProcesses.add(store);
         }
-      } else if (dice === 8) {
+      } else if (diceRoll === 8) {
         const from = `az:az-${1 + rng.below(stores)}` as const;
         world.beginFault('cut', [{ type: 'link-cut', from, to: store }]);
-      } else if (dice >= 10 && region !== undefined) {
+      } else if (diceRoll >= 10 && region !== undefined) {
         const order = changeOfPeers(region, stores, rng);
         if (order !== null) cluster.adminNow(region.id, order);
       } else {
@@ -72,7 +72,7 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
   }
   world.external(() => {
     world.healFault('cut');
-    for (const store of down) world.restart(store);
+    for (const store of downProcesses) world.restart(store);
   });
   cluster.run(25);
   return { cluster, violations, checks };
@@ -81,9 +81,11 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
 /** Returns a random replica change: a move or an addition to a store without a replica, or a removal if every store has one. */
 function changeOfPeers(region: Region, stores: number, rng: Rng): Order | null {
   const usedStores = region.peers.map((peer) => peer.storeId);
-  const free = Array.from({ length: stores }, (_, i) => i + 1).filter((store) => !usedStores.includes(store));
+  const freeStores = Array.from({ length: stores }, (_, i) => i + 1).filter(
+    (store) => !usedStores.includes(store),
+  );
   const from = usedStores[rng.below(usedStores.length)];
-  const to = free[rng.below(Math.max(1, free.length))];
+  const to = freeStores[rng.below(Math.max(1, freeStores.length))];
   if (from === undefined) return null;
   if (to === undefined) return { type: 'remove-peer', store: from };
   return rng.below(3) === 0 ? { type: 'add-peer', store: to } : { type: 'move-peer', from, to };

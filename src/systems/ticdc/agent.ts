@@ -62,9 +62,12 @@ export class Agent {
     this.processorEpoch = context === null ? 0 : context.ids.next();
     this.durable = spec.redo === undefined ? TS_MAX : TS_ZERO;
     this.log = spec.redo === undefined ? null : new RedoWriter(changefeed, spec.redo);
-    const initial = context?.env.tables;
-    if (context === null || initial === undefined) return;
-    this.puller = new JobPuller(`${changefeed}/ddl#${context.ids.next()}`, changefeed, { initial, jobs: [] });
+    const initialTables = context?.env.tables;
+    if (context === null || initialTables === undefined) return;
+    this.puller = new JobPuller(`${changefeed}/ddl#${context.ids.next()}`, changefeed, {
+      initial: initialTables,
+      jobs: [],
+    });
     this.puller.client.start(context);
   }
 
@@ -93,7 +96,7 @@ export class Agent {
 
   /** Handles the messages received since the last tick, and advances each task and table. Returns the responses and the owner's process. */
   tick(context: CaptureContext): { readonly to: ProcessId; readonly messages: readonly AgentToOwner[] } {
-    const out: AgentToOwner[] = [];
+    const outgoingMessages: AgentToOwner[] = [];
     const inbox = this.inbox;
     this.inbox = [];
     let heartbeat: Heartbeat | null = null;
@@ -113,28 +116,28 @@ export class Agent {
     for (const [span, task] of [...this.tasks]) {
       if (!this.advanceTask(task, context)) continue;
       this.tasks.delete(span);
-      out.push(this.dispatchResponse(this.statusOf(span, context), context));
+      outgoingMessages.push(this.dispatchResponse(this.statusOf(span, context), context));
     }
-    if (heartbeat !== null) out.push(this.heartbeatResponse(heartbeat, context));
+    if (heartbeat !== null) outgoingMessages.push(this.heartbeatResponse(heartbeat, context));
     this.dropStopped();
-    return { to: this.ownerProcess, messages: out };
+    return { to: this.ownerProcess, messages: outgoingMessages };
   }
 
   /** Passes sorted rows to the sinks. Together, the sinks hold at most the memory quota plus one transaction. */
   flushSorters(context: CaptureContext): void {
     const quota = context.env.config.ticdc.memoryQuotaBytes;
     if (this.log !== null) for (const table of this.tablesBySpan.values()) table.log(this.log, context);
-    const before = Math.floor((this.sinkBytes * 8) / quota);
+    const previousQuotaEighths = Math.floor((this.sinkBytes * 8) / quota);
     for (const table of this.tablesBySpan.values())
       this.largest = Math.max(
         this.largest,
         table.flushSorter(() => this.sinkBytes < quota, context),
       );
-    const used = this.sinkBytes;
-    if (Math.floor((used * 8) / quota) === before) return;
+    const usedBytes = this.sinkBytes;
+    if (Math.floor((usedBytes * 8) / quota) === previousQuotaEighths) return;
     const { capture } = context.env;
     const { changefeed, largest } = this;
-    context.ctx.trace({ kind: 'sink.memory', capture, changefeed, used, quota, largest });
+    context.ctx.trace({ kind: 'sink.memory', capture, changefeed, used: usedBytes, quota, largest });
   }
 
   /**
@@ -146,13 +149,13 @@ export class Agent {
     // Rows in the redo writer wait only for the object store, so backpressure on them cannot deadlock.
     if (this.log !== null && this.log.bytes >= quota) return false;
     if (this.sinkBytes < quota) return true;
-    let sorted = 0;
-    let ready = false;
+    let sorterBytes = 0;
+    let hasReadyRows = false;
     for (const table of this.tablesBySpan.values()) {
-      sorted += table.sorterBytes;
-      ready ||= table.hasReady(context);
+      sorterBytes += table.sorterBytes;
+      hasReadyRows ||= table.hasReady(context);
     }
-    return sorted < quota || !ready;
+    return sorterBytes < quota || !hasReadyRows;
   }
 
   private get sinkBytes(): number {
@@ -287,16 +290,20 @@ export class Agent {
    */
   private withLog({ key }: Table, status: TableStatus): TableStatus {
     if (this.log === null) return status;
-    const resolved = maxTs(status.checkpoint, this.log.durable(key));
-    return { ...status, resolved, ...(this.log.failure === null ? {} : { error: this.log.failure }) };
+    const resolvedTs = maxTs(status.checkpoint, this.log.durable(key));
+    return {
+      ...status,
+      resolved: resolvedTs,
+      ...(this.log.failure === null ? {} : { error: this.log.failure }),
+    };
   }
 
   private heartbeatResponse(heartbeat: Heartbeat, context: CaptureContext): AgentToOwner {
     const spans = new Set([...this.tablesBySpan.keys(), ...heartbeat.spans]);
     const tables = [...spans].map((span) => this.statusOf(span, context));
     const bytes = HEADER_BYTES + tables.length * STATUS_BYTES;
-    const drained = context.drained === true ? { drained: true as const } : {};
-    return { kind: 'ticdc.heartbeat-response', bytes, ...this.header(context), tables, ...drained };
+    const drainedField = context.drained === true ? { drained: true as const } : {};
+    return { kind: 'ticdc.heartbeat-response', bytes, ...this.header(context), tables, ...drainedField };
   }
 
   private dispatchResponse(table: TableStatus, context: CaptureContext): AgentToOwner {

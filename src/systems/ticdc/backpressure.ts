@@ -23,9 +23,9 @@ export class Backpressure {
     const changefeed = message.stream;
     if (changefeed === undefined) return false;
     const name = `${from}/${changefeed}`;
-    const waiting = this.streams.get(name);
-    if (waiting === undefined && hasRoom(changefeed)) return false;
-    this.streams.set(name, { from, changefeed, messages: [...(waiting?.messages ?? []), message] });
+    const waitingStream = this.streams.get(name);
+    if (waitingStream === undefined && hasRoom(changefeed)) return false;
+    this.streams.set(name, { from, changefeed, messages: [...(waitingStream?.messages ?? []), message] });
     return true;
   }
 

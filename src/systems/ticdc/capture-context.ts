@@ -50,8 +50,8 @@ export class IdSource {
   private constructor(private last: number) {}
 
   static forIncarnation(incarnation: number, process: ProcessId = ''): IdSource {
-    const base = process === '' ? 0 : (hash32(process) % 4_000) * IDS_PER_PROCESS;
-    return new IdSource(base + incarnation * IDS_PER_INCARNATION);
+    const idBase = process === '' ? 0 : (hash32(process) % 4_000) * IDS_PER_PROCESS;
+    return new IdSource(idBase + incarnation * IDS_PER_INCARNATION);
   }
 
   next(): number {

@@ -7,7 +7,7 @@ import type { CaptureContext } from './capture-context.ts';
 import type { HeartbeatResponse, TableStatus } from './msg.ts';
 
 /** A capture is reported as silent after this long without a response, which is several heartbeats. */
-const SILENT_US = 1_000_000;
+const SILENCE_THRESHOLD_US = 1_000_000;
 
 /** The coordinator's record of a capture. `epoch` is the capture's processor epoch, or 0 until it first answers a heartbeat. */
 export interface Member {
@@ -68,12 +68,12 @@ export class CaptureManager {
 
   /** Returns the captures that may be assigned spans. */
   ready(): readonly CaptureId[] {
-    const able = [...this.knownMembers]
+    const usableCaptures = [...this.knownMembers]
       .filter(([capture, member]) => member.epoch !== 0 && !this.lostCaptures.has(capture))
       .map(([capture]) => capture);
-    const undrainedCaptures = able.filter((capture) => !this.drained.has(capture));
+    const undrainedCaptures = usableCaptures.filter((capture) => !this.drained.has(capture));
     // If a scenario drains every capture, the drained ones keep taking spans, because the spans must run somewhere.
-    return undrainedCaptures.length === 0 ? able : undrainedCaptures;
+    return undrainedCaptures.length === 0 ? usableCaptures : undrainedCaptures;
   }
 
   /** Returns each capture's last report of a span. */
@@ -87,7 +87,7 @@ export class CaptureManager {
   whyUnresponsive(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
     if (this.lostCaptures.has(capture)) return ['held.capture-gone', capture];
     const silentUs = nowUs - (this.knownMembers.get(capture)?.lastResponseAtUs ?? nowUs);
-    return silentUs > SILENT_US ? ['held.capture-silent', capture, silentUs] : null;
+    return silentUs > SILENCE_THRESHOLD_US ? ['held.capture-silent', capture, silentUs] : null;
   }
 
   clone(): CaptureManager {
@@ -105,9 +105,9 @@ export class CaptureManager {
    */
   private isInGracePeriod(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
     const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;
-    const fenced = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
-    const since = this.lostCaptures.get(capture) ?? nowUs;
-    this.lostCaptures.set(capture, since);
-    return nowUs - since < Math.max(captureRemoveTtlUs, fenced ? sessionTtlUs : 0);
+    const waitsForLease = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
+    const lostSinceUs = this.lostCaptures.get(capture) ?? nowUs;
+    this.lostCaptures.set(capture, lostSinceUs);
+    return nowUs - lostSinceUs < Math.max(captureRemoveTtlUs, waitsForLease ? sessionTtlUs : 0);
   }
 }

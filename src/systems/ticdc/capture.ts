@@ -426,9 +426,9 @@ export class CaptureActor implements Actor {
   }
 
   private onMirrorChanged(context: CaptureContext): void {
-    const before = this.incarnation;
+    const previousIncarnation = this.incarnation;
     this.maybeLost(context);
-    if (this.incarnation !== before || !this.session.live) return;
+    if (this.incarnation !== previousIncarnation || !this.session.live) return;
     const revision = ownedRevision(this.session.lease, this.mirror);
     if (this.resigned && this.mirror.has(ownerKey(this.session.lease))) return;
     this.resigned = false;
@@ -471,9 +471,9 @@ export class CaptureActor implements Actor {
   /* ---- ticks and messages ---------------------------------------------------------------------------------- */
 
   private onProcessorTick(context: CaptureContext): void {
-    const before = this.incarnation;
+    const previousIncarnation = this.incarnation;
     this.maybeLost(context);
-    if (this.incarnation !== before) return;
+    if (this.incarnation !== previousIncarnation) return;
     this.creation.tick(this.mirror, this.etcd, context);
     for (const { to, messages } of this.processor.tick(this.mirror, context)) {
       this.deliver(

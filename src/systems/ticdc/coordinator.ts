@@ -138,16 +138,16 @@ export class Coordinator {
     if (!this.initialized) this.maybeInitialize(context);
     if (this.initialized) this.replicate(answers, context);
     this.log?.tick(this.checkpoint, this.logged(context), context);
-    const refusal = this.log?.failure ?? this.ddl?.log?.failure ?? null;
-    if (refusal !== null) this.failureNow = ['feed.sink-failed', context.env.capture, refusal];
-    const out = this.dispatchMessages(revision);
+    const redoLogError = this.log?.failure ?? this.ddl?.log?.failure ?? null;
+    if (redoLogError !== null) this.failureNow = ['feed.sink-failed', context.env.capture, redoLogError];
+    const outgoingMessages = this.dispatchMessages(revision);
     const isHeartbeatDue = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
     if (isHeartbeatDue) this.heartbeatAtUs = nowUs;
     for (const [capture, { process }] of this.captures.members) {
       if (isHeartbeatDue || newcomers.includes(capture))
-        out.push({ to: process, message: this.heartbeat(capture, context) });
+        outgoingMessages.push({ to: process, message: this.heartbeat(capture, context) });
     }
-    return out;
+    return outgoingMessages;
   }
 
   /** Returns the chain of reasons that hold back the checkpoint, outermost first. */
@@ -159,12 +159,12 @@ export class Coordinator {
       return this.ddl.blame(this.tickedAtUs);
     if (slowest === null) return [['held.no-span']];
     const span: ResolvedTsHoldReason = ['held.span', slowest.span.id];
-    const holder = slowest.primary ?? slowest.secondary;
-    if (holder === null) return [span, ['held.on-no-capture']];
-    const unresponsive = this.captures.whyUnresponsive(holder, this.tickedAtUs);
+    const holdingCapture = slowest.primary ?? slowest.secondary;
+    if (holdingCapture === null) return [span, ['held.on-no-capture']];
+    const unresponsive = this.captures.whyUnresponsive(holdingCapture, this.tickedAtUs);
     // The capture is gone or silent, so the reasons that it last reported are out of date.
     if (unresponsive !== null) return [span, unresponsive];
-    return [span, ['held.capture', holder], ...this.replication.blame(slowest.span.id)];
+    return [span, ['held.capture', holdingCapture], ...this.replication.blame(slowest.span.id)];
   }
 
   get waits(): OwnerWaits {
@@ -192,8 +192,8 @@ export class Coordinator {
   }
 
   clone(): Coordinator {
-    const ddl = this.ddl?.clone() ?? null;
-    const copy = new Coordinator(this.spec, this, this.ownerRevision, 0, this.balanceIntervalUs, ddl);
+    const ddlManager = this.ddl?.clone() ?? null;
+    const copy = new Coordinator(this.spec, this, this.ownerRevision, 0, this.balanceIntervalUs, ddlManager);
     copy.captures = this.captures.clone();
     copy.replication = this.replication.clone();
     copy.inbox = this.inbox.slice();
@@ -213,11 +213,11 @@ export class Coordinator {
   private takeAnswers(context: CaptureContext): readonly AgentToOwner[] {
     const inbox = this.inbox;
     this.inbox = [];
-    const filtered = ruleOn(context.env.rules, R_EPOCH_FILTER);
+    const filtersByEpoch = ruleOn(context.env.rules, R_EPOCH_FILTER);
     return inbox.filter((answer) => {
       const member = this.captures.members.get(answer.capture);
       if (member === undefined) return false;
-      if (filtered) {
+      if (filtersByEpoch) {
         if (answer.ownerRevision !== this.ownerRevision || answer.changefeedEpoch !== this.epoch)
           return false;
         if (member.epoch !== 0 && member.epoch !== answer.processorEpoch) return false;
@@ -258,9 +258,10 @@ export class Coordinator {
     );
     this.moves = [];
     for (const { span, to: process } of moves) {
-      const set = replication.setOf(span);
+      const replicationSet = replication.setOf(span);
       const to = ready.find((capture) => captures.members.get(capture)?.process === process);
-      if (set !== undefined && to !== undefined) replication.move([{ set, to }], context);
+      if (replicationSet !== undefined && to !== undefined)
+        replication.move([{ set: replicationSet, to }], context);
     }
     if (this.tickedAtUs < this.balanceAtUs) return;
     this.balanceAtUs = this.tickedAtUs + this.balanceIntervalUs;
@@ -278,7 +279,7 @@ export class Coordinator {
   }
 
   private dispatchMessages(revision: number): OwnerMessage[] {
-    const out: OwnerMessage[] = [];
+    const outgoingMessages: OwnerMessage[] = [];
     for (const { to, span, action, secondary, checkpoint } of this.replication.takeDispatches()) {
       const member = this.captures.members.get(to);
       if (member === undefined) continue;
@@ -293,19 +294,27 @@ export class Coordinator {
         checkpoint,
         token: revision,
       };
-      out.push({ to: member.process, message });
+      outgoingMessages.push({ to: member.process, message });
     }
-    return out;
+    return outgoingMessages;
   }
 
   private heartbeat(capture: CaptureId, context: CaptureContext): OwnerToAgent {
     const spans = this.replication.spansOn(capture);
     const bytes = HEADER_BYTES + 16 * spans.length;
     const barrier = this.syncpoints === null ? {} : { barrier: this.syncpoints.barrier };
-    const reach = this.log?.durable ?? null;
-    const durable = reach === null ? {} : { durable: reach };
-    const ddl = this.ddl === null ? {} : { ddl: this.ddl.barriers(context) };
-    return { kind: 'ticdc.heartbeat', bytes, ...this.header(capture), spans, ...barrier, ...durable, ...ddl };
+    const durableTs = this.log?.durable ?? null;
+    const durable = durableTs === null ? {} : { durable: durableTs };
+    const ddlField = this.ddl === null ? {} : { ddl: this.ddl.barriers(context) };
+    return {
+      kind: 'ticdc.heartbeat',
+      bytes,
+      ...this.header(capture),
+      spans,
+      ...barrier,
+      ...durable,
+      ...ddlField,
+    };
   }
 
   private header(capture: CaptureId) {

@@ -44,10 +44,10 @@ export class Creation {
     this.createAtUs = nowUs + CREATE_AGAIN_US;
     for (const spec of this.pendingSpecs) {
       const key = infoKey(spec.id);
-      const absent = { target: 'create', key, op: '=', revision: 0 } as const;
+      const keyAbsentCompare = { target: 'create', key, op: '=', revision: 0 } as const;
       etcd.txn(
         { for: 'create' },
-        [absent],
+        [keyAbsentCompare],
         [{ type: 'put', key, value: encodeInfo(spec), lease: 0 }],
         context,
       );

@@ -12,8 +12,13 @@ export const CAMPAIGN_EVERY_US = 1_000_000;
  */
 export function campaign(lease: number, etcd: EtcdClient, context: CaptureContext): void {
   const key = ownerKey(lease);
-  const absent = { target: 'create', key, op: '=', revision: 0 } as const;
-  etcd.txn({ for: 'campaign' }, [absent], [{ type: 'put', key, value: context.env.capture, lease }], context);
+  const keyAbsentCompare = { target: 'create', key, op: '=', revision: 0 } as const;
+  etcd.txn(
+    { for: 'campaign' },
+    [keyAbsentCompare],
+    [{ type: 'put', key, value: context.env.capture, lease }],
+    context,
+  );
 }
 
 export function resign(lease: number, etcd: EtcdClient, context: CaptureContext): void {

@@ -146,9 +146,9 @@ export class SpanFrontier {
     if (node.ts === ts) return;
     if (node.ts === TS_ZERO) this.uninitializedPieces--;
     if (ts === TS_ZERO) this.uninitializedPieces++;
-    const rising = ts > node.ts;
+    const isRising = ts > node.ts;
     node.ts = ts;
-    if (rising) this.siftDown(node);
+    if (isRising) this.siftDown(node);
     else this.siftUp(node);
   }
 

@@ -38,17 +38,17 @@ export class Gaps {
     const from = 1 + lastIndexWhere(this.list, (gap) => gap.endKey !== '' && gap.endKey <= startKey);
     const to = 1 + lastIndexWhere(this.list, (gap) => gap.startKey < startKey || rangesOverlap(gap, range));
     const overlappingGaps = this.list.slice(from, to);
-    const before = overlappingGaps
+    const gapsBefore = overlappingGaps
       .filter((gap) => gap.startKey < startKey)
       .map((gap) => ({ ...gap, endKey: startKey }));
-    const after = overlappingGaps
+    const gapsAfter = overlappingGaps
       .filter((gap) => smallerEnd(gap.endKey, endKey) !== gap.endKey)
       .map((gap) => ({ ...gap, startKey: endKey }));
-    const inside = overlappingGaps.map((gap) => ({
+    const gapsInside = overlappingGaps.map((gap) => ({
       ...gap,
       startKey: gap.startKey > startKey ? gap.startKey : startKey,
       endKey: smallerEnd(gap.endKey, endKey),
     }));
-    this.list.splice(from, overlappingGaps.length, ...before, ...by(inside), ...after);
+    this.list.splice(from, overlappingGaps.length, ...gapsBefore, ...by(gapsInside), ...gapsAfter);
   }
 }

@@ -10,7 +10,7 @@ import type { CaptureContext } from './capture-context.ts';
 
 export const R_GC_SAFEPOINT = 'R-GC-SAFEPOINT';
 
-const SERVICE = 'tikvcdc';
+const GC_SERVICE_ID = 'tikvcdc';
 /** The TTL of the service safe point for a changefeed that is being created or resumed (TiCDC, ensureTTL). */
 const ENSURE_TTL_US = 3_600 * US_PER_S;
 
@@ -95,13 +95,13 @@ export class GcManager {
   tick(checkpoints: readonly Ts[], context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT) || nowUs < this.updateAtUs) return;
-    let oldest = TS_MAX;
-    for (const checkpoint of checkpoints) if (checkpoint < oldest) oldest = checkpoint;
+    let oldestTs = TS_MAX;
+    for (const checkpoint of checkpoints) if (checkpoint < oldestTs) oldestTs = checkpoint;
     const { gcTtlUs, gcUpdateUs } = context.env.config.ticdc;
     this.updateAtUs = nowUs + gcUpdateUs;
     // Without any changefeed, the safe point is TS_MAX, which holds nothing back.
-    this.lastRequest = { id: context.ids.next(), ts: before(oldest) };
-    this.ask(SERVICE, oldest, gcTtlUs, this.lastRequest.id, context);
+    this.lastRequest = { id: context.ids.next(), ts: before(oldestTs) };
+    this.ask(GC_SERVICE_ID, oldestTs, gcTtlUs, this.lastRequest.id, context);
     for (const service of this.toRelease) this.ask(service, TS_ZERO, 0, context.ids.next(), context);
     this.toRelease = [];
   }
@@ -166,7 +166,7 @@ export class GcManager {
 
 /** Returns the service name of a changefeed's own safe point. */
 export function serviceOf(reason: EnsureReason, changefeed: ChangefeedId): string {
-  return `${SERVICE}-${reason}-${changefeed}`;
+  return `${GC_SERVICE_ID}-${reason}-${changefeed}`;
 }
 
 function before(start: Ts): Ts {

@@ -164,18 +164,20 @@ export class KvClient {
     const { rules } = context.env;
     if (subscription === undefined || (!subscription.initialized && ruleOn(rules, R_NO_RTS_BEFORE_INIT)))
       return;
-    const lowered = lowerTs(ts, this.safeIntervalUs(context.env));
-    if (lowered <= subscription.resolved || this.failure !== null) return;
+    const loweredTs = lowerTs(ts, this.safeIntervalUs(context.env));
+    if (loweredTs <= subscription.resolved || this.failure !== null) return;
     subscription.published = ts;
-    subscription.resolved = lowered;
+    subscription.resolved = loweredTs;
     subscription.advancedAtUs = context.ctx.monotonicUs();
-    this.spanFrontier.forward(subscription.lock, lowered);
+    this.spanFrontier.forward(subscription.lock, loweredTs);
   }
 
   /** Handles a broken stream to a store: its ranges are subscribed again from their last resolved ts. */
   onDisconnected(process: ProcessId, context: CaptureContext): void {
-    const broken = [...this.byRequest.values()].filter((subscription) => subscription.process === process);
-    for (const subscription of broken) {
+    const brokenSubscriptions = [...this.byRequest.values()].filter(
+      (subscription) => subscription.process === process,
+    );
+    for (const subscription of brokenSubscriptions) {
       this.unsubscribed.open(subscription.lock, null);
       this.release(subscription, context);
       this.retryLater({ type: 'range', range: subscription.lock }, context.env.config.ticdc.retryUs, context);
@@ -194,11 +196,11 @@ export class KvClient {
   }
 
   onRetry(id: number, context: CaptureContext): void {
-    const queued = this.retries.get(id);
-    if (queued === undefined) return;
+    const queuedRetry = this.retries.get(id);
+    if (queuedRetry === undefined) return;
     this.retries.delete(id);
-    if (queued.limitedBy === 0) this.carryOut(queued.retry, context);
-    else this.retryRateLimited(queued.limitedBy, queued.retry, context);
+    if (queuedRetry.limitedBy === 0) this.carryOut(queuedRetry.retry, context);
+    else this.retryRateLimited(queuedRetry.limitedBy, queuedRetry.retry, context);
   }
 
   /** Returns the reasons that hold back the slowest piece of the frontier. */
@@ -218,7 +220,7 @@ export class KvClient {
   }
 
   get awaited(): RangeAwaitingResolvedTs[] {
-    const retried = [...this.retries.values()].map(({ retry }) =>
+    const retryTasks = [...this.retries.values()].map(({ retry }) =>
       retry.type === 'range' ? retry : retry.task,
     );
     return [
@@ -226,7 +228,7 @@ export class KvClient {
         range: lock,
         subscription: { store: process, requestId, region: lock.region, resolved, since: sinceUs },
       })),
-      ...[...this.waiting, ...this.scans.values(), ...retried].map(({ range }) => ({
+      ...[...this.waiting, ...this.scans.values(), ...retryTasks].map(({ range }) => ({
         range,
         subscription: null,
       })),
@@ -265,8 +267,9 @@ export class KvClient {
 
   /** Returns the safe interval for this span, or 0. R-SAFE-INTERVAL comes from TiKV-CDC; TiCDC, which replicates tables, has none. */
   private safeIntervalUs({ rules, config, safeIntervalFor = 'all' }: Env): number {
-    const applies = safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
-    return applies && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
+    const usesSafeInterval =
+      safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
+    return usesSafeInterval && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
   }
 
   /** True if the span contains the user key. Keys are compared in the store's order, where table records follow all raw keys. */
@@ -293,8 +296,8 @@ export class KvClient {
     this.scans.set(id, { range, sentAtUs: context.ctx.monotonicUs() });
     const { startKey, endKey } = range;
     const limit = context.ctx.limit('ticdc.region-page');
-    const ask: ScanRegions = { kind: 'pd.scan-regions', bytes: 64, id, startKey, endKey, limit };
-    context.ctx.send(context.env.upstreamPd, ask);
+    const request: ScanRegions = { kind: 'pd.scan-regions', bytes: 64, id, startKey, endKey, limit };
+    context.ctx.send(context.env.upstreamPd, request);
   }
 
   private subscribe(task: RegionTask, context: CaptureContext): void {
@@ -304,8 +307,8 @@ export class KvClient {
       this.retryLater({ type: 'range', range }, context.env.config.ticdc.retryUs, context);
       return;
     }
-    const wanted: LockedRange = { ...range, region: region.id, version: region.epoch.version };
-    const result = this.lock.tryLock(wanted, ruleOn(context.env.rules, R_RANGE_LOCK));
+    const wantedRange: LockedRange = { ...range, region: region.id, version: region.epoch.version };
+    const result = this.lock.tryLock(wantedRange, ruleOn(context.env.rules, R_RANGE_LOCK));
     if (result.type === 'wait') {
       context.ctx.sometimes('ticdc.range-still-locked', true, region.id);
       this.waiting.push(task);
@@ -313,8 +316,8 @@ export class KvClient {
     }
     if (result.type === 'stale') {
       context.ctx.sometimes('ticdc.range-of-stale-region', true, region.id);
-      for (const uncovered of result.uncovered)
-        this.retryRateLimited(region.id, { type: 'range', range: uncovered }, context);
+      for (const uncoveredRange of result.uncovered)
+        this.retryRateLimited(region.id, { type: 'range', range: uncoveredRange }, context);
       return;
     }
     const { checkpoint } = result;
@@ -323,7 +326,7 @@ export class KvClient {
     this.byRequest.set(requestId, {
       requestId,
       task,
-      lock: wanted,
+      lock: wantedRange,
       process,
       sinceUs,
       initialized: false,
@@ -334,7 +337,7 @@ export class KvClient {
     });
     context.router.set(requestId, this.table);
     // Update the frontier now: if this range restarts from a lower ts, it must hold back the span's resolved ts from this moment on.
-    this.spanFrontier.forward(wanted, checkpoint);
+    this.spanFrontier.forward(wantedRange, checkpoint);
     const register: CdcRegister = {
       kind: 'cdc.register',
       bytes: 96 + range.startKey.length + range.endKey.length,
@@ -355,23 +358,23 @@ export class KvClient {
     this.unsubscribed.open(subscription.lock, error.type);
     this.release(subscription, context);
     const { task } = subscription;
-    const divide: Retry = { type: 'range', range: task.range };
+    const rangeRetry: Retry = { type: 'range', range: task.range };
     switch (error.type) {
       case 'NotLeader': {
         const { leaderStore } = error;
-        if (leaderStore === 0) this.retryLater(divide, context.env.config.ticdc.retryUs, context);
+        if (leaderStore === 0) this.retryLater(rangeRetry, context.env.config.ticdc.retryUs, context);
         else
           this.retryRateLimited(task.region.id, { type: 'region', task: { ...task, leaderStore } }, context);
         return;
       }
       case 'EpochNotMatch':
       case 'RegionNotFound':
-        this.retryRateLimited(task.region.id, divide, context);
+        this.retryRateLimited(task.region.id, rangeRetry, context);
         return;
       case 'DuplicateRequest':
       case 'ServerIsBusy':
       case 'Congested':
-        this.retryLater(divide, context.env.config.ticdc.retryUs, context);
+        this.retryLater(rangeRetry, context.env.config.ticdc.retryUs, context);
         return;
       default:
         unreachable(error);
@@ -383,9 +386,9 @@ export class KvClient {
     this.byRequest.delete(subscription.requestId);
     context.router.delete(subscription.requestId);
     this.lock.unlock(subscription.lock, subscription.resolved);
-    const waiting = this.waiting;
+    const waitingTasks = this.waiting;
     this.waiting = [];
-    for (const task of waiting) this.subscribe(task, context);
+    for (const task of waitingTasks) this.subscribe(task, context);
   }
 
   private deregister(subscription: Subscription, context: CaptureContext): void {

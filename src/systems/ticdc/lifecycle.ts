@@ -126,12 +126,12 @@ export class Lifecycle {
     this.pendingOrders.delete(changefeed);
     this.retries.forget(changefeed);
     const state = lost === null ? 'normal' : 'failed';
-    const moved =
+    const checkpointOverride =
       checkpoint === undefined || lost !== null
         ? {}
         : ({ checkpoint: start, resolved: start, barrier: undefined, overwritten: true } as const);
     return {
-      status: { ...status, state, resumable: undefined, ...moved },
+      status: { ...status, state, resumable: undefined, ...checkpointOverride },
       reason: lost ?? ['feed.resumed-by-operator'],
     };
   }

@@ -25,9 +25,9 @@ export const R_RESOLVE_STUCK_LOCKS = 'R-RESOLVE-STUCK-LOCKS';
 const REQUEST_BYTES = 64;
 
 /** The `Caller.index` that identifies this resolver's timestamp requests to PD. Its requests to stores have higher indexes. */
-const TIME = 0;
+const TSO_CALLER_INDEX = 0;
 const TSO_REQUEST: ResolverRequest = {
-  ...{ index: TIME, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
+  ...{ index: TSO_CALLER_INDEX, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
   ...{ scan: null, startTs: TS_ZERO },
 };
 
@@ -88,7 +88,7 @@ export class LockResolver {
     if (this.askedTime || this.stuck(subscriptions, context).length === 0) return;
     this.askedTime = true;
     this.tikv ??= new TikvClient(context.env.upstreamPdMembers, context.env.config.client);
-    this.tikv.askTs(TIME, host, context.ctx);
+    this.tikv.askTs(TSO_CALLER_INDEX, host, context.ctx);
   }
 
   /** Handles a response from a store or PD. Returns false if the message is not for this resolver. */
@@ -123,7 +123,7 @@ export class LockResolver {
   }
 
   pendingRequest(index: number): ResolverRequest {
-    return index === TIME ? TSO_REQUEST : must(this.requests.get(index), 'question');
+    return index === TSO_CALLER_INDEX ? TSO_REQUEST : must(this.requests.get(index), 'question');
   }
 
   /**
@@ -149,9 +149,9 @@ export class LockResolver {
       if (scan !== null) this.onLocks(scan, message, context);
       return;
     }
-    const known = this.resolutions.get(startTs);
-    if (known === undefined) return;
-    const { resolution, nowTs } = known;
+    const existingResolution = this.resolutions.get(startTs);
+    if (existingResolution === undefined) return;
+    const { resolution, nowTs } = existingResolution;
     if (message.kind === 'kv.check-txn-status-response') {
       const step = resolution.phase === 'status' ? onStatus(resolution, message, nowTs) : null;
       if (step !== null) this.take(step, nowTs, context);
@@ -159,9 +159,9 @@ export class LockResolver {
     } else if (message.kind === 'kv.check-secondary-locks-response') {
       if (resolution.phase === 'secondaries') this.take(onSecondary(resolution, message), nowTs, context);
     } else if (message.kind === 'kv.resolve-lock-response') {
-      const resolved = onKeyResolved(resolution);
-      if (resolved.pendingResponses === 0) this.resolutions.delete(startTs);
-      else this.resolutions.set(startTs, { resolution: resolved, nowTs });
+      const updatedResolution = onKeyResolved(resolution);
+      if (updatedResolution.pendingResponses === 0) this.resolutions.delete(startTs);
+      else this.resolutions.set(startTs, { resolution: updatedResolution, nowTs });
     }
   }
 
@@ -200,16 +200,16 @@ export class LockResolver {
   }
 
   private onLock(lock: LockInfo, nowTs: Ts, context: CaptureContext): void {
-    const known = this.resolutions.get(lock.startTs);
-    if (known === undefined) {
+    const existingResolution = this.resolutions.get(lock.startTs);
+    if (existingResolution === undefined) {
       this.take(beginResolution(lock, TS_ZERO, nowTs), nowTs, context);
       return;
     }
-    const { resolution } = known;
+    const { resolution } = existingResolution;
     // If the transaction is already being resolved without this key, a later scan finds the lock again.
     if (resolution.phase === 'resolving' || resolution.keys.includes(lock.key)) return;
     const keys = [...resolution.keys, lock.key];
-    this.resolutions.set(lock.startTs, { ...known, resolution: { ...resolution, keys } });
+    this.resolutions.set(lock.startTs, { ...existingResolution, resolution: { ...resolution, keys } });
   }
 
   /** Records the next step of resolving a transaction, and sends that step's requests. */

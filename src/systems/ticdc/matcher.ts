@@ -27,11 +27,11 @@ export class Matcher {
 
   /** Returns the waiting prewrite with the lowest start ts, or null. It takes O(locks) time. */
   oldest(): CdcTxnRow | null {
-    let oldest: CdcTxnRow | null = null;
+    let oldestRow: CdcTxnRow | null = null;
     for (const lock of this.pendingPrewrites.values()) {
-      if (oldest === null || lock.startTs < oldest.startTs) oldest = lock;
+      if (oldestRow === null || lock.startTs < oldestRow.startTs) oldestRow = lock;
     }
-    return oldest;
+    return oldestRow;
   }
 
   /** Handles one transaction event. Returns the committed row if the event completes one, or else null. */

@@ -78,39 +78,44 @@ export class Owner {
     this.clock.tick(context);
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
-    const alive = mirror.captures();
+    const liveCaptures = mirror.captures();
     this.noticeGone(
-      alive.map((record) => record.capture),
+      liveCaptures.map((record) => record.capture),
       context,
     );
-    const out: OwnerMessage[] = [];
-    if (this.writer.isAheadOf(mirror)) return out;
+    const outgoingMessages: OwnerMessage[] = [];
+    if (this.writer.isAheadOf(mirror)) return outgoingMessages;
     for (const spec of mirror.changefeeds()) {
       this.knownChangefeeds.set(spec.id, spec);
-      const stored = mirror.status(spec.id);
-      if (stored === null) {
+      const storedStatus = mirror.status(spec.id);
+      if (storedStatus === null) {
         this.initialize(spec, etcd, context);
         continue;
       }
       if (!this.writer.isSaving(spec.id))
-        this.save(stored, this.lifecycle.next(spec, stored, this.reached(stored), context), etcd, context);
-      const { status } = stored;
+        this.save(
+          storedStatus,
+          this.lifecycle.next(spec, storedStatus, this.reached(storedStatus), context),
+          etcd,
+          context,
+        );
+      const { status } = storedStatus;
       if (!isRunning(status.state)) {
         this.retire(spec.id);
         if (status.state === 'pending')
-          this.save(stored, this.retries.whilePending(stored, context), etcd, context);
+          this.save(storedStatus, this.retries.whilePending(storedStatus, context), etcd, context);
         continue;
       }
       const coordinator = this.coordinatorOf(spec, status, context);
       coordinator.tickSyncpoints(status, context);
       coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context, coordinator.redo?.checkpoint);
-      out.push(...coordinator.tick(alive, mirror.revision, context));
+      outgoingMessages.push(...coordinator.tick(liveCaptures, mirror.revision, context));
       const write =
-        this.retries.whileRunning(stored, coordinator, context) ?? progressOf(coordinator, status);
-      this.save(stored, write, etcd, context);
+        this.retries.whileRunning(storedStatus, coordinator, context) ?? progressOf(coordinator, status);
+      this.save(storedStatus, write, etcd, context);
     }
     this.gc.tick(checkpointsToKeep(mirror), context);
-    return out;
+    return outgoingMessages;
   }
 
   /**
@@ -139,10 +144,15 @@ export class Owner {
     const changefeed = this.gc.onAnswer(message);
     const spec = mirror.changefeeds().find(({ id }) => id === changefeed);
     if (spec === undefined) return;
-    const stored = mirror.status(spec.id);
-    if (stored === null) this.initialize(spec, etcd, context);
+    const storedStatus = mirror.status(spec.id);
+    if (storedStatus === null) this.initialize(spec, etcd, context);
     else if (!this.writer.isSaving(spec.id))
-      this.save(stored, this.lifecycle.ordered(stored, this.reached(stored), context), etcd, context);
+      this.save(
+        storedStatus,
+        this.lifecycle.ordered(storedStatus, this.reached(storedStatus), context),
+        etcd,
+        context,
+      );
   }
 
   /** Handles a response from a changefeed's target or the redo log's storage. Returns false if it is not for this owner. */
@@ -267,8 +277,8 @@ export class Owner {
   }
 
   private retire(changefeed: ChangefeedId): void {
-    const ddl = this.coordinators.get(changefeed)?.ddl ?? null;
-    if (ddl !== null) this.retired.set(changefeed, ddl);
+    const ddlManager = this.coordinators.get(changefeed)?.ddl ?? null;
+    if (ddlManager !== null) this.retired.set(changefeed, ddlManager);
     this.coordinators.delete(changefeed);
   }
 
@@ -298,13 +308,15 @@ export class Owner {
     status: ChangefeedStatus,
     context: CaptureContext,
   ): Coordinator {
-    const existing = this.coordinators.get(spec.id);
-    if (existing !== undefined && existing.epoch === status.epoch) return existing;
+    const existingCoordinator = this.coordinators.get(spec.id);
+    if (existingCoordinator !== undefined && existingCoordinator.epoch === status.epoch)
+      return existingCoordinator;
     const nowUs = context.ctx.monotonicUs();
-    const balanceUs = context.env.config.ticdc.balanceIntervalUs;
+    const balanceIntervalUs = context.env.config.ticdc.balanceIntervalUs;
     const retiredDdl = this.retired.get(spec.id) ?? null;
-    const ddl = context.env.tables === undefined ? null : DdlManager.from(spec, status, retiredDdl, context);
-    const newCoordinator = new Coordinator(spec, status, this.revision, nowUs, balanceUs, ddl);
+    const ddlManager =
+      context.env.tables === undefined ? null : DdlManager.from(spec, status, retiredDdl, context);
+    const newCoordinator = new Coordinator(spec, status, this.revision, nowUs, balanceIntervalUs, ddlManager);
     this.coordinators.set(spec.id, newCoordinator);
     return newCoordinator;
   }

@@ -31,8 +31,8 @@ export class PdClock {
     if (this.requestId !== 0 && !this.isOverdue(context)) return;
     this.requestId = context.ids.next();
     this.sentAtUs = context.ctx.monotonicUs();
-    const ask: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.requestId, count: 1 };
-    context.ctx.send(context.env.upstreamPd, ask);
+    const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.requestId, count: 1 };
+    context.ctx.send(context.env.upstreamPd, request);
   }
 
   onTso(message: TsoResponse): void {

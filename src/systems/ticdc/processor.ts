@@ -136,7 +136,7 @@ export class Processor {
   }
 
   onResolved(message: CdcResolved, context: CaptureContext): void {
-    const touched = new Set<Puller>();
+    const touchedPullers = new Set<Puller>();
     let key: string | undefined;
     let table: Puller | null = null;
     for (const requestId of message.requestIds) {
@@ -146,9 +146,9 @@ export class Processor {
       key = owner;
       if (table === null) continue;
       table.onResolved(requestId, message.ts, context);
-      touched.add(table);
+      touchedPullers.add(table);
     }
-    for (const each of touched) each.publish(context);
+    for (const each of touchedPullers) each.publish(context);
   }
 
   /** Passes a server's response to the redo writer, lock resolver or table sink that made the request. */
@@ -211,9 +211,9 @@ export class Processor {
         agent.abandon(context);
         this.agents.delete(id);
       }
-      const goal = { sink, targetTs, bdrMode, filter, ...(redo === undefined ? {} : { redo }) };
+      const sinkOptions = { sink, targetTs, bdrMode, filter, ...(redo === undefined ? {} : { redo }) };
       if (isRunning(status.state) && !this.agents.has(id))
-        this.agents.set(id, new Agent(id, status.epoch, goal, context));
+        this.agents.set(id, new Agent(id, status.epoch, sinkOptions, context));
     }
   }
 

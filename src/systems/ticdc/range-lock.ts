@@ -34,13 +34,13 @@ export class RangeLock {
 
   /** Tries to lock a Region's range. With `exclusive` false, R-RANGE-LOCK is off and the lock always succeeds. */
   tryLock(wanted: LockedRange, exclusive: boolean): LockResult {
-    const overlapping = exclusive ? this.locked.filter((heldRange) => conflicts(heldRange, wanted)) : [];
-    if (overlapping.length === 0) {
+    const overlappingLocks = exclusive ? this.locked.filter((heldRange) => conflicts(heldRange, wanted)) : [];
+    if (overlappingLocks.length === 0) {
       this.locked = [...this.locked, wanted];
       return { type: 'success', checkpoint: this.checkpoints.minIn(wanted) };
     }
-    if (overlapping.some((held) => held.version >= wanted.version)) {
-      return { type: 'stale', uncovered: subtract(wanted, overlapping) };
+    if (overlappingLocks.some((held) => held.version >= wanted.version)) {
+      return { type: 'stale', uncovered: subtract(wanted, overlappingLocks) };
     }
     return { type: 'wait' };
   }
@@ -76,17 +76,17 @@ function sameLock(a: LockedRange, b: LockedRange): boolean {
 
 /** Returns the parts of `range` that are outside all of `covers`, in key order. */
 function subtract(range: KeyRange, covers: readonly KeyRange[]): readonly KeyRange[] {
-  const sorted = [...covers].sort((a, b) => compareStrings(a.startKey, b.startKey));
-  const free: KeyRange[] = [];
+  const sortedRanges = [...covers].sort((a, b) => compareStrings(a.startKey, b.startKey));
+  const uncoveredRanges: KeyRange[] = [];
   let cursor = range.startKey;
-  for (const cover of sorted) {
+  for (const cover of sortedRanges) {
     if (!rangesOverlap({ startKey: cursor, endKey: range.endKey }, cover)) continue;
     if (cover.startKey > cursor)
-      free.push({ startKey: cursor, endKey: smallerEnd(cover.startKey, range.endKey) });
-    if (cover.endKey === '') return free;
+      uncoveredRanges.push({ startKey: cursor, endKey: smallerEnd(cover.startKey, range.endKey) });
+    if (cover.endKey === '') return uncoveredRanges;
     if (cover.endKey > cursor) cursor = cover.endKey;
-    if (range.endKey !== '' && cursor >= range.endKey) return free;
+    if (range.endKey !== '' && cursor >= range.endKey) return uncoveredRanges;
   }
-  free.push({ startKey: cursor, endKey: range.endKey });
-  return free;
+  uncoveredRanges.push({ startKey: cursor, endKey: range.endKey });
+  return uncoveredRanges;
 }

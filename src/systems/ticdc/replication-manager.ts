@@ -70,10 +70,11 @@ export class ReplicationManager {
 
   /** Returns the set with the lowest checkpoint, or null if there are no spans. */
   slowest(): ReplicationSet | null {
-    let slowest: ReplicationSet | null = null;
-    for (const set of this.sets.values())
-      if (slowest === null || set.checkpoint < slowest.checkpoint) slowest = set;
-    return slowest;
+    let slowestSet: ReplicationSet | null = null;
+    for (const replicationSet of this.sets.values())
+      if (slowestSet === null || replicationSet.checkpoint < slowestSet.checkpoint)
+        slowestSet = replicationSet;
+    return slowestSet;
   }
 
   /** Returns the reasons that hold back a span, as its capture last reported them. */
@@ -84,7 +85,8 @@ export class ReplicationManager {
   /** Returns the ids of the spans in which a capture has a role. */
   spansOn(capture: CaptureId): readonly string[] {
     const spans: string[] = [];
-    for (const set of this.sets.values()) if (set.roleOf(capture) !== null) spans.push(set.span.id);
+    for (const replicationSet of this.sets.values())
+      if (replicationSet.roleOf(capture) !== null) spans.push(replicationSet.span.id);
     return spans;
   }
 
@@ -92,16 +94,16 @@ export class ReplicationManager {
   addSets(captures: CaptureManager, context: CaptureContext): void {
     for (const span of this.spans) {
       if (this.sets.has(span.id)) continue;
-      const set = this.newSet(span, context);
-      this.change(set, context, () => {
-        set.rebuild(captures.reportsOf(span.id));
+      const replicationSet = this.newSet(span, context);
+      this.change(replicationSet, context, () => {
+        replicationSet.rebuild(captures.reportsOf(span.id));
         return [];
       });
       context.ctx.sometimes(
         'ticdc.new-owner-finds-span-in-transit',
-        set.state !== 'Absent' && set.state !== 'Replicating',
+        replicationSet.state !== 'Absent' && replicationSet.state !== 'Replicating',
       );
-      this.sets.set(span.id, set);
+      this.sets.set(span.id, replicationSet);
     }
   }
 
@@ -121,27 +123,27 @@ export class ReplicationManager {
 
   /** Removes departed captures from each set, collects failures, and lets fully removed spans be added again. */
   followSets(captures: CaptureManager, context: CaptureContext): void {
-    for (const set of this.sets.values()) {
-      for (const capture of [...set.captures])
+    for (const replicationSet of this.sets.values()) {
+      for (const capture of [...replicationSet.captures])
         if (!captures.members.has(capture)) {
           context.ctx.sometimes(
             'ticdc.capture-gone-during-move',
-            set.primary !== null && set.secondary !== null,
+            replicationSet.primary !== null && replicationSet.secondary !== null,
           );
-          this.carryOut(set, context, () => set.captureGone(capture));
+          this.carryOut(replicationSet, context, () => replicationSet.captureGone(capture));
         }
-      if (set.failure !== null) this.failure = set.failure;
-      if (set.removed) this.change(set, context, () => set.becomeAddable());
+      if (replicationSet.failure !== null) this.failure = replicationSet.failure;
+      if (replicationSet.removed) this.change(replicationSet, context, () => replicationSet.becomeAddable());
     }
   }
 
   onReport(capture: CaptureId, table: TableStatus, ddl: DdlManager | null, context: CaptureContext): void {
-    const set = this.sets.get(table.span);
-    if (set === undefined) {
+    const replicationSet = this.sets.get(table.span);
+    if (replicationSet === undefined) {
       this.removeIfGone(capture, table, ddl, context);
       return;
     }
-    if (capture === (set.primary ?? set.secondary)) {
+    if (capture === (replicationSet.primary ?? replicationSet.secondary)) {
       this.heldBy.set(table.span, table.heldBy);
       if (table.warning === undefined) this.warnings.delete(table.span);
       else this.warnings.set(table.span, ['feed.sink-failed', capture, table.warning]);
@@ -149,7 +151,7 @@ export class ReplicationManager {
     if (table.state === 'Replicating' && !ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
       this.reported.set(table.span, table.resolved);
     if (table.error !== undefined) this.failure = ['feed.sink-failed', capture, table.error];
-    this.carryOut(set, context, () => set.onReport(capture, table));
+    this.carryOut(replicationSet, context, () => replicationSet.onReport(capture, table));
   }
 
   add(placements: readonly Placement[], context: CaptureContext): void {
@@ -175,43 +177,44 @@ export class ReplicationManager {
 
   /** Sets the checkpoint and resolved ts to the minimum over all spans, including those that no capture has (R-CKPT-MIN). */
   advance(ddl: DdlManager | null, context: CaptureContext, syncpoint: Ts = TS_MAX): void {
-    const all = ruleOn(context.env.rules, R_CKPT_MIN);
+    const countsAllSpans = ruleOn(context.env.rules, R_CKPT_MIN);
     let checkpoint = ddl?.checkpointMax ?? TS_MAX;
-    let resolved = ddl?.coveredTs ?? TS_MAX;
-    for (const set of this.sets.values()) {
-      if (!all && set.state !== 'Replicating') continue;
-      checkpoint = minTs(checkpoint, set.checkpoint);
-      resolved = minTs(resolved, set.resolved);
+    let resolvedTs = ddl?.coveredTs ?? TS_MAX;
+    for (const replicationSet of this.sets.values()) {
+      if (!countsAllSpans && replicationSet.state !== 'Replicating') continue;
+      checkpoint = minTs(checkpoint, replicationSet.checkpoint);
+      resolvedTs = minTs(resolvedTs, replicationSet.resolved);
     }
     if (checkpoint === TS_MAX) return;
     // Spans stop at a syncpoint by themselves. With no spans, the checkpoint would pass the syncpoint, which would then never be written.
     if (this.sets.size === 0) checkpoint = minTs(checkpoint, maxTs(syncpoint, this.checkpointTs));
     this.checkpointTs = checkpoint;
-    this.resolvedTs = maxTs(this.resolvedTs, resolved);
+    this.resolvedTs = maxTs(this.resolvedTs, resolvedTs);
   }
 
   /** Returns the ts up to which every span's rows are in the redo log. */
   logged(ddl: DdlManager | null, { env }: CaptureContext): Ts {
-    const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
+    const countsAllSpans = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
     // The rows of a table that has no span yet are not being logged, so stop at the DDL job that creates the table (R-REDO-DDL).
-    let logged = (ruleOn(env.rules, 'R-REDO-DDL') ? ddl?.coveredTs : ddl?.resolvedTs) ?? TS_MAX;
+    let loggedTs = (ruleOn(env.rules, 'R-REDO-DDL') ? ddl?.coveredTs : ddl?.resolvedTs) ?? TS_MAX;
     for (const [span, set] of this.sets)
-      if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);
-    return logged === TS_MAX ? this.resolvedTs : logged;
+      if (countsAllSpans || set.state === 'Replicating')
+        loggedTs = minTs(loggedTs, this.reported.get(span) ?? set.resolved);
+    return loggedTs === TS_MAX ? this.resolvedTs : loggedTs;
   }
 
   rows(): ChangefeedRow['spans'] {
     return this.spans.map((span) => {
-      const set = this.sets.get(span.id);
+      const replicationSet = this.sets.get(span.id);
       const table = this.tables.find(({ id }) => id === span.table);
       return {
         span: span.id,
         startWords: span.startKey === '' ? '−∞' : span.startKey,
         endWords: span.endKey === '' ? '+∞' : span.endKey,
-        state: set?.state ?? 'Absent',
-        primary: set?.primary ?? null,
-        secondary: set?.secondary ?? null,
-        checkpointTs: set?.checkpoint ?? this.checkpointTs,
+        state: replicationSet?.state ?? 'Absent',
+        primary: replicationSet?.primary ?? null,
+        secondary: replicationSet?.secondary ?? null,
+        checkpointTs: replicationSet?.checkpoint ?? this.checkpointTs,
         ...(table === undefined ? {} : { table: { id: table.id, name: table.name } }),
       };
     });

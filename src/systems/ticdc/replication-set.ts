@@ -87,8 +87,8 @@ export class ReplicationSet {
 
   /** Rebuilds the set from what the captures reported to a new owner. */
   rebuild(reports: readonly { readonly capture: CaptureId; readonly report: Report }[]): void {
-    let prepared = false;
-    let secondary = false;
+    let isPrepared = false;
+    let hasSecondary = false;
     for (const { capture, report } of reports) {
       if (report.state === 'Replicating') {
         this.take(report);
@@ -97,15 +97,15 @@ export class ReplicationSet {
         this.roles.set(capture, 'Primary');
       } else if (report.state === 'Preparing' || report.state === 'Prepared') {
         this.roles.set(capture, 'Secondary');
-        secondary = true;
-        if (report.state === 'Prepared') prepared = true;
+        hasSecondary = true;
+        if (report.state === 'Prepared') isPrepared = true;
       } else if (report.state === 'Stopping') {
         this.take(report);
         this.roles.set(capture, 'Undetermined');
       }
     }
-    if (prepared) this.stateNow = 'Commit';
-    else if (secondary) this.stateNow = 'Prepare';
+    if (isPrepared) this.stateNow = 'Commit';
+    else if (hasSecondary) this.stateNow = 'Prepare';
     else if (this.primaryNow !== null) this.stateNow = 'Replicating';
     else this.stateNow = this.roles.size === 0 ? 'Absent' : 'Removing';
   }

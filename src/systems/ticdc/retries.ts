@@ -49,8 +49,8 @@ export class Retries {
 
   whilePending({ id, status }: StoredStatus, context: CaptureContext): Transition | null {
     const errors = this.errors.get(id) ?? this.restart(id, status, context);
-    const failed = giveUp(errors.sinceUs, status, context);
-    if (failed !== null || context.ctx.monotonicUs() < errors.untilUs) return failed;
+    const failTransition = giveUp(errors.sinceUs, status, context);
+    if (failTransition !== null || context.ctx.monotonicUs() < errors.untilUs) return failTransition;
     return { status: { ...status, state: 'warning' }, reason: ['feed.starts-over'] };
   }
 

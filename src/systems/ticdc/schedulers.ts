@@ -12,10 +12,10 @@ export function placeAbsent(
   captures: readonly CaptureId[],
 ): readonly Placement[] {
   const placements: Placement[] = [];
-  for (const set of sets) {
-    if (set.state !== 'Absent') continue;
+  for (const replicationSet of sets) {
+    if (replicationSet.state !== 'Absent') continue;
     const to = captures[placements.length % captures.length];
-    if (to !== undefined) placements.push({ set, to });
+    if (to !== undefined) placements.push({ set: replicationSet, to });
   }
   return placements;
 }
@@ -28,10 +28,15 @@ export function drainMoves(
 ): readonly Placement[] {
   const moves: Placement[] = [];
   if (draining.size === 0) return moves;
-  for (const set of sets) {
-    if (set.state !== 'Replicating' || set.primary === null || !draining.has(set.primary)) continue;
+  for (const replicationSet of sets) {
+    if (
+      replicationSet.state !== 'Replicating' ||
+      replicationSet.primary === null ||
+      !draining.has(replicationSet.primary)
+    )
+      continue;
     const to = captures[moves.length % captures.length];
-    if (to !== undefined && !draining.has(to)) moves.push({ set, to });
+    if (to !== undefined && !draining.has(to)) moves.push({ set: replicationSet, to });
   }
   return moves;
 }
@@ -42,25 +47,27 @@ export function balance(
   captures: readonly CaptureId[],
 ): readonly Placement[] {
   if (captures.length < 2 || sets.some((set) => set.state !== 'Replicating')) return [];
-  const load = new Map<CaptureId, number>();
-  for (const capture of captures) load.set(capture, 0);
-  for (const { primary } of sets) if (primary !== null) load.set(primary, (load.get(primary) ?? 0) + 1);
-  const share = Math.ceil(sets.length / captures.length);
+  const spanCountByCapture = new Map<CaptureId, number>();
+  for (const capture of captures) spanCountByCapture.set(capture, 0);
+  for (const { primary } of sets)
+    if (primary !== null) spanCountByCapture.set(primary, (spanCountByCapture.get(primary) ?? 0) + 1);
+  const spansPerCapture = Math.ceil(sets.length / captures.length);
   const placements: Placement[] = [];
   // Move spans from the end of the list, so that the first ones in key order stay.
-  for (const set of [...sets].reverse()) {
-    const { primary } = set;
+  for (const replicationSet of [...sets].reverse()) {
+    const { primary } = replicationSet;
     if (primary === null) continue;
-    const primaryLoad = load.get(primary) ?? 0;
-    if (primaryLoad <= share) continue;
+    const primaryLoad = spanCountByCapture.get(primary) ?? 0;
+    if (primaryLoad <= spansPerCapture) continue;
     let to: CaptureId | null = null;
     for (const capture of captures) {
-      if (to === null || (load.get(capture) ?? 0) < (load.get(to) ?? 0)) to = capture;
+      if (to === null || (spanCountByCapture.get(capture) ?? 0) < (spanCountByCapture.get(to) ?? 0))
+        to = capture;
     }
     if (to === null || to === primary) continue;
-    load.set(primary, primaryLoad - 1);
-    load.set(to, (load.get(to) ?? 0) + 1);
-    placements.push({ set, to });
+    spanCountByCapture.set(primary, primaryLoad - 1);
+    spanCountByCapture.set(to, (spanCountByCapture.get(to) ?? 0) + 1);
+    placements.push({ set: replicationSet, to });
   }
   return placements;
 }

@@ -123,8 +123,8 @@ export class Session {
     else if (this.phase === 'loading') etcd.load(context);
     else if (this.phase === 'registering') {
       const value = encodeCapture({ capture, process });
-      const put = { type: 'put', key: captureKey(capture), value, lease: this.leaseNow } as const;
-      etcd.txn({ for: 'register' }, [], [put], context);
+      const putOp = { type: 'put', key: captureKey(capture), value, lease: this.leaseNow } as const;
+      etcd.txn({ for: 'register' }, [], [putOp], context);
     }
   }
 

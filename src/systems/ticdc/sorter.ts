@@ -53,8 +53,8 @@ export class Sorter {
     const key = ruleOn(rules, R_SORT) ? row.ts : arrival;
     // With the rule R-STABLE-TIE off, rows with the same ts are reversed, which models a heap that returns equal keys in any order
     // (migration#194).
-    const tie = ruleOn(rules, R_STABLE_TIE) ? arrival : -arrival;
-    this.heap.push(key, tie, row);
+    const tieBreaker = ruleOn(rules, R_STABLE_TIE) ? arrival : -arrival;
+    this.heap.push(key, tieBreaker, row);
   }
 
   /** Raises the gate to the puller's resolved ts. A lower value is ignored. */

@@ -16,10 +16,10 @@ export function divideRange(startKey: string, endKey: string, count: number): re
     // An unbounded start is treated as 'a', so the first possible cut is at 'b'.
     if (isInside(letter, startKey === '' ? 'a' : startKey, endKey)) letters.push(letter);
   }
-  const pieces = Math.max(1, Math.min(count, letters.length + 1));
+  const pieceCount = Math.max(1, Math.min(count, letters.length + 1));
   const bounds = [startKey];
-  for (let i = 1; i < pieces; i++) {
-    const letter = letters[Math.floor(((letters.length + 1) * i) / pieces) - 1];
+  for (let i = 1; i < pieceCount; i++) {
+    const letter = letters[Math.floor(((letters.length + 1) * i) / pieceCount) - 1];
     if (letter !== undefined) bounds.push(letter);
   }
   return bounds.map((start, i) => makeSpan(start, bounds[i + 1] ?? endKey));
@@ -27,20 +27,21 @@ export function divideRange(startKey: string, endKey: string, count: number): re
 
 /** Returns the spans, further divided at these user keys. */
 export function divideAt(spans: readonly Span[], keys: readonly string[]): readonly Span[] {
-  let divided = spans;
+  let dividedSpans = spans;
   for (const key of keys)
-    divided = divided.flatMap((span) => {
+    dividedSpans = dividedSpans.flatMap((span) => {
       const { startKey, endKey } = span;
       return isInside(key, startKey, endKey) ? [makeSpan(startKey, key), makeSpan(key, endKey)] : [span];
     });
-  return divided;
+  return dividedSpans;
 }
 
 /** True if `key` is strictly inside the range. Keys are compared in the store's order, where table records follow all raw keys. */
 function isInside(key: string, startKey: string, endKey: string): boolean {
-  const encoded = encodeRawKey(key);
+  const encodedKey = encodeRawKey(key);
   return (
-    (startKey === '' || encoded > encodeRawKey(startKey)) && (endKey === '' || encoded < encodeRawKey(endKey))
+    (startKey === '' || encodedKey > encodeRawKey(startKey)) &&
+    (endKey === '' || encodedKey < encodeRawKey(endKey))
   );
 }
 
@@ -56,10 +57,10 @@ export function spansOfTable(
   const bounds = [startKey, endKey].filter((key) => key !== '');
   return divideAt([spanOfTable(table)], [...bounds, ...splitKeys])
     .filter((span) => {
-      const encoded = encodeRawKey(span.startKey);
+      const encodedKey = encodeRawKey(span.startKey);
       return (
-        (startKey === '' || encoded >= encodeRawKey(startKey)) &&
-        (endKey === '' || encoded < encodeRawKey(endKey))
+        (startKey === '' || encodedKey >= encodeRawKey(startKey)) &&
+        (endKey === '' || encodedKey < encodeRawKey(endKey))
       );
     })
     .map((span) => ({ ...span, table }));
@@ -72,12 +73,12 @@ export function carriesJob(range: Pick<Span, 'startKey' | 'endKey'>, { before, a
 
 /** Returns a changefeed's spans. With `tables`, each table has its own spans, and raw keys are included only if the sink accepts them. */
 export function spansOf(spec: ChangefeedSpec, tables?: readonly Table[]): readonly Span[] {
-  const all = divideAt(divideRange(spec.startKey, spec.endKey, spec.spans), spec.splitKeys ?? []);
-  if (tables === undefined) return all;
+  const allSpans = divideAt(divideRange(spec.startKey, spec.endKey, spec.spans), spec.splitKeys ?? []);
+  if (tables === undefined) return allSpans;
   const sink = parseSinkUri(spec.sink ?? DEFAULT_SINK);
-  const raw = sink.ok && takesRawKeys(sink.value) ? divideAt(all, [recordKey(0, 0)]) : [];
+  const rawKeySpans = sink.ok && takesRawKeys(sink.value) ? divideAt(allSpans, [recordKey(0, 0)]) : [];
   return [
-    ...raw.filter(({ startKey }) => !isRecordKey(startKey)),
+    ...rawKeySpans.filter(({ startKey }) => !isRecordKey(startKey)),
     ...tables.flatMap(({ id }) => spansOfTable(id, spec)),
   ];
 }

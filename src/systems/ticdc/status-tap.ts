@@ -8,12 +8,12 @@ export class StatusTap implements EtcdTap {
   constructor(private readonly hasTables = false) {}
 
   onPut(from: ProcessId, { key, value, createRevision, modRevision }: EtcdKeyValue, ctx: ActorContext): void {
-    const described = changefeedOfInfo(key);
-    if (described !== null) {
+    const changefeedId = changefeedOfInfo(key);
+    if (changefeedId !== null) {
       const { sink, startKey, endKey, filter } = decodeInfo(value);
-      if (sink !== undefined) ctx.trace({ kind: 'changefeed.writes-to', changefeed: described, sink });
+      if (sink !== undefined) ctx.trace({ kind: 'changefeed.writes-to', changefeed: changefeedId, sink });
       const tables = { startKey, endKey, ...(filter === undefined ? {} : { filter }) };
-      if (this.hasTables) ctx.trace({ kind: 'ddl.followed', changefeed: described, ...tables });
+      if (this.hasTables) ctx.trace({ kind: 'ddl.followed', changefeed: changefeedId, ...tables });
       return;
     }
     const changefeed = changefeedOfStatus(key);

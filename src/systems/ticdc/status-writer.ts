@@ -85,7 +85,7 @@ function opsOf(changefeed: ChangefeedId, { status, info }: StatusWrite): EtcdOp[
   const key = statusKey(changefeed);
   if (status.state === 'removed')
     return [key, infoKey(changefeed)].map((gone) => ({ type: 'delete', key: gone, prefix: false }));
-  const put: EtcdOp = { type: 'put', key, value: encodeStatus(status), lease: 0 };
-  if (info === undefined) return [put];
-  return [{ type: 'put', key: infoKey(changefeed), value: encodeInfo(info), lease: 0 }, put];
+  const putOp: EtcdOp = { type: 'put', key, value: encodeStatus(status), lease: 0 };
+  if (info === undefined) return [putOp];
+  return [{ type: 'put', key: infoKey(changefeed), value: encodeInfo(info), lease: 0 }, putOp];
 }

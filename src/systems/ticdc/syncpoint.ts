@@ -71,11 +71,11 @@ export class Syncpoints implements TxnWriter {
   /** Creates the writer for a changefeed with syncpoints. `checkpoint` is the changefeed's stored checkpoint. */
   static from(spec: ChangefeedSpec, checkpoint: Ts, { env, ctx }: CaptureContext): Syncpoints {
     const syncpointIntervalUs = must(spec.syncpointIntervalUs, 'interval of syncpoints');
-    const everyMs = Math.floor(syncpointIntervalUs / US_PER_MS);
-    const reachedMs = physicalMs(checkpoint) + (logicalOf(checkpoint) > 0 ? 1 : 0);
-    const next = composeTs(Math.ceil(reachedMs / everyMs) * everyMs, 0);
+    const intervalMs = Math.floor(syncpointIntervalUs / US_PER_MS);
+    const checkpointCeilMs = physicalMs(checkpoint) + (logicalOf(checkpoint) > 0 ? 1 : 0);
+    const next = composeTs(Math.ceil(checkpointCeilMs / intervalMs) * intervalMs, 0);
     const tikv = new TikvClient(env.recoveryPdMembers ?? [env.recoveryPd], env.config.client);
-    const points = new Syncpoints(spec, everyMs, next, env.rules, ctx.limit('ticdc.syncpoints'), tikv);
+    const points = new Syncpoints(spec, intervalMs, next, env.rules, ctx.limit('ticdc.syncpoints'), tikv);
     if (spec.syncpointAlign === 'resolved') points.dueUs = ctx.monotonicUs() + syncpointIntervalUs;
     return points;
   }
@@ -133,18 +133,19 @@ export class Syncpoints implements TxnWriter {
   /** Returns the writes that add the syncpoint, like `INSERT IGNORE`, and delete those older than the retention. */
   writes([index = null]: readonly (string | null)[]): readonly TxnWrite[] {
     const { id, syncpointRetentionUs = Infinity } = this.spec;
-    const ms = physicalMs(this.next);
+    const syncpointMs = physicalMs(this.next);
     const knownPoints = readIndexRow(index);
     // Skip the write if this syncpoint or a later one exists. A deposed owner may retry an old syncpoint that has since expired and been
     // deleted.
-    if (knownPoints.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
-    const keptPoints = [...new Set([...knownPoints, ms])]
-      .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)
+    if (knownPoints.some((other) => other >= syncpointMs) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP'))
+      return [];
+    const keptPoints = [...new Set([...knownPoints, syncpointMs])]
+      .filter((other) => (syncpointMs - other) * US_PER_MS <= syncpointRetentionUs)
       .slice(-this.pointsMax);
     const value = syncpointValue({ primaryTs: this.next, secondaryTs: workOf(this.batch).startTs });
     return [
       { op: 'put', key: indexKey(id), value: keptPoints.join(',') },
-      { op: 'put', key: pointKey(id, ms), value },
+      { op: 'put', key: pointKey(id, syncpointMs), value },
       ...knownPoints
         .filter((other) => !keptPoints.includes(other))
         .map((other): TxnWrite => ({ op: 'delete', key: pointKey(id, other), value: null })),
@@ -160,9 +161,9 @@ export class Syncpoints implements TxnWriter {
     }
     const { ctx } = context;
     ctx.reaches('ticdc.syncpoints', readIndexRow(values[0] ?? null).length);
-    const point = { changefeed: this.spec.id, primaryTs: this.next };
-    if (mutations.length > 0) ctx.trace({ kind: 'syncpoint.written', ...point, secondaryTs: startTs });
-    else ctx.trace({ kind: 'syncpoint.repeated', ...point, ignoredTs: startTs });
+    const syncpoint = { changefeed: this.spec.id, primaryTs: this.next };
+    if (mutations.length > 0) ctx.trace({ kind: 'syncpoint.written', ...syncpoint, secondaryTs: startTs });
+    else ctx.trace({ kind: 'syncpoint.repeated', ...syncpoint, ignoredTs: startTs });
     ctx.sometimes('syncpoint.written', mutations.length > 0);
     ctx.sometimes('syncpoint.repeated-by-next-owner', mutations.length === 0);
     this.writing = false;

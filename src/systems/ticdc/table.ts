@@ -40,7 +40,7 @@ export interface Schemas {
   readonly barrier: Ts;
 }
 
-const UNCHANGING: Schemas = { catalogue: ACCOUNTS_ONLY_CATALOGUE, resolved: TS_MAX, barrier: TS_MAX };
+const STATIC_SCHEMAS: Schemas = { catalogue: ACCOUNTS_ONLY_CATALOGUE, resolved: TS_MAX, barrier: TS_MAX };
 
 /**
  * One span's pipeline on one capture:
@@ -72,7 +72,7 @@ export class Table {
   private rowsIn = 0;
   private barrier = TS_MAX;
   private durable = TS_MAX;
-  private schemas = UNCHANGING;
+  private schemas = STATIC_SCHEMAS;
 
   constructor(
     /** The pipeline's key, which is unique among all pipelines that this process has ever had. */
@@ -166,9 +166,9 @@ export class Table {
   /** Publishes the frontier as the puller's resolved ts if it has advanced. Called after each resolved-ts message. */
   publish(context: CaptureContext): void {
     const { frontier } = this.kv;
-    const resolved = minTs(frontier.min, this.spec.targetTs);
-    if (!frontier.initialized || resolved <= this.published) return;
-    this.published = resolved;
+    const resolvedTs = minTs(frontier.min, this.spec.targetTs);
+    if (!frontier.initialized || resolvedTs <= this.published) return;
+    this.published = resolvedTs;
     const { changefeed, span } = this;
     const capture = context.env.capture;
     context.ctx.trace({ kind: 'puller.resolved', capture, changefeed, span: span.id, ts: this.published });
@@ -209,11 +209,11 @@ export class Table {
     const { rules } = context.env;
     let last: Ts | null = null;
     let bytes = 0;
-    let largest = 0;
+    let largestBytes = 0;
     let next = sinkSorter.peek(rules);
     for (; next !== null && (next.ts === last || hasRoom()); next = sinkSorter.peek(rules)) {
       bytes = rowBytes(next) + (next.ts === last ? bytes : 0);
-      if (bytes > largest) largest = bytes;
+      if (bytes > largestBytes) largestBytes = bytes;
       last = next.ts;
       sinkSorter.next(rules);
       const row = mount(next, this.schemas.catalogue, this.spec.filter, rules);
@@ -222,7 +222,7 @@ export class Table {
     context.ctx.sometimes('ticdc.memory-quota-reached', next !== null);
     this.sink.mark(next === null ? sinkSorter.gateTs : ((next.ts - 1) as Ts), context);
     this.advanceCheckpoint(context);
-    return largest;
+    return largestBytes;
   }
 
   /** Ticks the sink, even while the table is stopping, so that a request without a response still times out. */
@@ -330,8 +330,8 @@ export class Table {
 
   /** Raises the sorter's gate. With a redo log, barriers apply only to the second sorter, so that they do not hold back the log. */
   private openGate(): void {
-    const mountable = minTs(this.published, this.schemas.resolved);
-    this.sorter.raiseGate(this.logged === null ? minTs(mountable, this.allowed) : mountable);
+    const mountableTs = minTs(this.published, this.schemas.resolved);
+    this.sorter.raiseGate(this.logged === null ? minTs(mountableTs, this.allowed) : mountableTs);
   }
 
   private get allowed(): Ts {

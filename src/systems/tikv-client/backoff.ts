@@ -29,7 +29,7 @@ interface Policy {
 
 function policyOf(kind: Backoff, config: ClientConfig): Policy {
   const { backoffBaseUs: baseUs, backoffCapUs: capUs, backoffRate: rate } = config;
-  const jittered = (baseMs: number, capMs: number): Policy => ({
+  const jitteredPolicy = (baseMs: number, capMs: number): Policy => ({
     baseUs: Math.ceil((baseMs * US_PER_MS) / rate),
     capUs: Math.ceil((capMs * US_PER_MS) / rate),
     jitter: 'equal',
@@ -43,16 +43,16 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
       // From 2 ms up to 1000 ms, whereas the kinds above are capped at 500 ms.
       return { baseUs, capUs: capUs * 2, jitter: 'none' };
     case 'serverBusy':
-      return jittered(2_000, 10_000);
+      return jitteredPolicy(2_000, 10_000);
     case 'tikvRpc':
-      return jittered(100, 2_000);
+      return jitteredPolicy(100, 2_000);
     case 'txnLock':
-      return jittered(100, 3_000);
+      return jitteredPolicy(100, 3_000);
     case 'txnLockFast':
       // The base delay is about the duration of a commit, so `backoffRate` does not shorten it (client-go: kv/variables.go).
-      return { ...jittered(100, 3_000), baseUs: 10 * US_PER_MS };
+      return { ...jitteredPolicy(100, 3_000), baseUs: 10 * US_PER_MS };
     case 'pdRpc':
-      return jittered(500, 3_000);
+      return jitteredPolicy(500, 3_000);
   }
 }
 
@@ -60,9 +60,9 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
 export function backoffUs(kind: Backoff, before: number, config: ClientConfig, rng: Rng): number {
   assert(before >= 0, `backoff count ${before}`);
   const { baseUs, capUs, jitter } = policyOf(kind, config);
-  let wait = Math.min(baseUs, capUs);
-  for (let i = 0; i < before && wait < capUs; i++) wait = Math.min(capUs, wait * 2);
-  if (jitter === 'none') return wait;
-  const half = Math.floor(wait / 2);
-  return half + rng.below(wait - half + 1);
+  let waitUs = Math.min(baseUs, capUs);
+  for (let i = 0; i < before && waitUs < capUs; i++) waitUs = Math.min(capUs, waitUs * 2);
+  if (jitter === 'none') return waitUs;
+  const halfWaitUs = Math.floor(waitUs / 2);
+  return halfWaitUs + rng.below(waitUs - halfWaitUs + 1);
 }

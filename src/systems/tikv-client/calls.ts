@@ -153,18 +153,18 @@ export class Calls {
   onRoutes(response: ScanRegionsResponse, startKey: string, host: ClientHost, ctx: ActorContext): void {
     this.routes.learn(response);
     const last = response.routes.at(-1);
-    const complete =
+    const isLastPage =
       !ctx.reaches('client.route-page', response.routes.length) ||
       last === undefined ||
       last.region.endKey === '';
-    const waiting = this.routing;
+    const waitingCalls = this.routing;
     this.routing = [];
-    for (const id of waiting) {
+    for (const id of waitingCalls) {
       const call = this.open.get(id);
       if (call?.state !== 'routing') continue;
       if (this.routes.locate(call.encodedKey) !== null) {
         this.attempt(call, host, ctx);
-      } else if (call.encodedKey >= startKey && (complete || call.encodedKey < last.region.endKey)) {
+      } else if (call.encodedKey >= startKey && (isLastPage || call.encodedKey < last.region.endKey)) {
         ctx.sometimes('client.hole-in-routes');
         this.retry(call, ['failure.no-route'], 'regionMiss', host, ctx);
       } else {
@@ -285,8 +285,8 @@ export class Calls {
     const waitUs = backoffUs(backoff, call.waitsOf(backoff), host.client, ctx.rng('client/backoff'));
     call.countWait(backoff);
     // Never give a request up while `begin` is still running, because the operation that called `begin` may be about to send more requests.
-    const isBeginning = call.state === 'routing' && call.attempts === 1;
-    if (!isBeginning && ctx.monotonicUs() + waitUs >= host.callerOf(call.caller).deadlineUs) {
+    const isFirstRouting = call.state === 'routing' && call.attempts === 1;
+    if (!isFirstRouting && ctx.monotonicUs() + waitUs >= host.callerOf(call.caller).deadlineUs) {
       this.giveUp(call, error, host, ctx);
       return;
     }

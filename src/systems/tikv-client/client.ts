@@ -67,8 +67,11 @@ export class TikvClient {
 
   /** Returns the replies that a caller, or all callers, wait for. */
   awaited(caller?: Caller): AwaitedReply[] {
-    const pd = this.pdLink.awaited;
-    return [...this.calls.awaited(caller?.calls, pd), ...(this.tsQueue.has(caller?.index) ? [pd] : [])];
+    const awaitedPdReply = this.pdLink.awaited;
+    return [
+      ...this.calls.awaited(caller?.calls, awaitedPdReply),
+      ...(this.tsQueue.has(caller?.index) ? [awaitedPdReply] : []),
+    ];
   }
 
   call(caller: Caller, spec: CallSpec, host: ClientHost, ctx: ActorContext): void {
@@ -95,8 +98,14 @@ export class TikvClient {
   /** Asks PD to keep the GC safe point below `startTs` for `ttlUs`, to protect a transaction's reads. Expects no reply. */
   holdGc(startTs: Ts, ttlUs: number, ctx: ActorContext): void {
     const ts = (startTs - 1) as Ts;
-    const hold: UpdateSafePoint = { kind: 'pd.update-safe-point', bytes: 48, service: ctx.self, ts, ttlUs };
-    ctx.send(this.pdLink.member, hold);
+    const safePointRequest: UpdateSafePoint = {
+      kind: 'pd.update-safe-point',
+      bytes: 48,
+      service: ctx.self,
+      ts,
+      ttlUs,
+    };
+    ctx.send(this.pdLink.member, safePointRequest);
   }
 
   /** Handles a message. Returns false if it is not for this client, or if the process's other clients need it too. */

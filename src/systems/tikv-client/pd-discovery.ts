@@ -61,8 +61,8 @@ export class PdDiscovery {
   }
 
   private ask(host: ClientHost, ctx: ActorContext): void {
-    const others = this.members.filter((member) => member !== this.leader);
-    ctx.send(must(others[this.attemptCount % others.length], 'another member'), GET_MEMBERS);
+    const otherMembers = this.members.filter((member) => member !== this.leader);
+    ctx.send(must(otherMembers[this.attemptCount % otherMembers.length], 'another member'), GET_MEMBERS);
     const pauseMs = must(PAUSES_MS[Math.min(this.attemptCount++, PAUSES_MS.length - 1)], 'pause');
     this.timerId = host.nextId();
     host.wake(pauseMs * US_PER_MS, { kind: 'client.pd-discover', id: this.timerId }, ctx);

@@ -130,9 +130,9 @@ export class PdLink {
 
   /** Handles another member's report of PD's leader. Returns true if the client switches to it, abandoning the calls in flight. */
   onLeaderNamed(leader: ProcessId): boolean {
-    const switches = this.pd.isLeaderUnknown && this.pd.follow(leader);
-    if (switches) this.startOver();
-    return switches;
+    const hasSwitchedLeader = this.pd.isLeaderUnknown && this.pd.follow(leader);
+    if (hasSwitchedLeader) this.startOver();
+    return hasSwitchedLeader;
   }
 
   onTimer(timer: PdTimer, host: ClientHost, ctx: ActorContext): void {

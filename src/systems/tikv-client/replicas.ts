@@ -44,12 +44,12 @@ export function nextAttempt(
   before: readonly Attempt[],
   rng: Rng,
 ): Attempt | null {
-  const isStale = policy.stalenessUs > 0;
+  const isStaleRead = policy.stalenessUs > 0;
   const replicaRead =
-    isStale && policy.replicaRead !== 'closest-replicas' ? 'leader-and-follower' : policy.replicaRead;
+    isStaleRead && policy.replicaRead !== 'closest-replicas' ? 'leader-and-follower' : policy.replicaRead;
   const callsTo = (store: StoreId) => before.filter((each) => each.store === store);
   const [atLeader] = callsTo(leader);
-  const isLeadersTurn = (isStale && before.length === 1) || before.at(-1)?.failure?.[1] === 'NotLeader';
+  const isLeadersTurn = (isStaleRead && before.length === 1) || before.at(-1)?.failure?.[1] === 'NotLeader';
   const canTryLeader = atLeader === undefined && candidates.some(({ store }) => store === leader);
   if (replicaRead === 'leader' || (isLeadersTurn && canTryLeader)) return { store: leader, mode: 'leader' };
 
@@ -64,18 +64,22 @@ export function nextAttempt(
       scoreOf(each, each.store === leader, replicaRead) +
       (callsTo(each.store).length === 0 ? NOT_ATTEMPTED : 0),
   );
-  const top = Math.max(...scores);
-  const best = eligibleCandidates.filter((_, i) => scores[i] === top);
-  const store = best[best.length > 1 ? rng.below(best.length) : 0]?.store;
+  const topScore = Math.max(...scores);
+  const bestCandidates = eligibleCandidates.filter((_, i) => scores[i] === topScore);
+  const store = bestCandidates[bestCandidates.length > 1 ? rng.below(bestCandidates.length) : 0]?.store;
   if (store === undefined) return null;
-  if (isStale && (atLeader === undefined || atLeader.failure?.[0] === 'failure.timed-out'))
+  if (isStaleRead && (atLeader === undefined || atLeader.failure?.[0] === 'failure.timed-out'))
     return { store, mode: 'stale' };
   return { store, mode: store === leader ? 'leader' : 'replica' };
 }
 
 function scoreOf(each: Candidate, isLeader: boolean, replicaRead: ReadPolicy['replicaRead']): number {
-  const matches = replicaRead !== 'closest-replicas' || each.isClose;
-  return (each.isSlow ? 0 : NOT_SLOW) + (matches ? LABELS_MATCH : 0) + roleScore(each, isLeader, replicaRead);
+  const matchesLocality = replicaRead !== 'closest-replicas' || each.isClose;
+  return (
+    (each.isSlow ? 0 : NOT_SLOW) +
+    (matchesLocality ? LABELS_MATCH : 0) +
+    roleScore(each, isLeader, replicaRead)
+  );
 }
 
 function roleScore(

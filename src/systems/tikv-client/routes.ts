@@ -114,8 +114,8 @@ export class Routes {
     const row = this.table.byId(id);
     if (row === null) return;
     const { region } = row;
-    const current = row.leaderStore === 0 ? firstVoter(region) : row.leaderStore;
-    if (current !== triedStore) return;
+    const currentStore = row.leaderStore === 0 ? firstVoter(region) : row.leaderStore;
+    if (currentStore !== triedStore) return;
     const voters = region.peers.filter(isVoter);
     const index = voters.findIndex((peer) => peer.storeId === triedStore);
     const next = voters[(index + 1) % Math.max(1, voters.length)];

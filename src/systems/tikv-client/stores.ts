@@ -12,8 +12,8 @@ import type { KvHealth } from '../tikv/msg.ts';
 import type { Candidate } from './replicas.ts';
 
 /** The interval between health checks of an unreachable store (client-go: internal/locate/store_cache.go, startHealthCheckLoop). */
-const PROBE_US = US_PER_S;
-const PROBE: KvHealth = { kind: 'kv.health', bytes: 16 };
+const PROBE_INTERVAL_US = US_PER_S;
+const HEALTH_PROBE: KvHealth = { kind: 'kv.health', bytes: 16 };
 
 /** The client's record of one store. Immutable. */
 interface KnownStore {
@@ -88,7 +88,7 @@ export class KnownStores {
    * once the client uses no Region with a peer on it.
    */
   probeDue({ peers }: Region, { backoffRate }: ClientConfig, ctx: ActorContext): void {
-    const dueUs = ctx.monotonicUs() - PROBE_US / backoffRate;
+    const dueUs = ctx.monotonicUs() - PROBE_INTERVAL_US / backoffRate;
     for (const { storeId } of peers)
       if ((this.unreachable.get(storeId) ?? Infinity) <= dueUs) this.probe(storeId, ctx);
   }
@@ -107,6 +107,6 @@ export class KnownStores {
 
   private probe(store: StoreId, ctx: ActorContext): void {
     this.unreachable.set(store, ctx.monotonicUs());
-    ctx.send(must(this.processOf(store), 'address of a store'), PROBE);
+    ctx.send(must(this.processOf(store), 'address of a store'), HEALTH_PROBE);
   }
 }

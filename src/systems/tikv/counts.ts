@@ -65,9 +65,9 @@ function rowOf(s: Store, { region, raft }: Peer, count: RoundSummary): QuorumRou
 }
 
 function votersOf(region: Region): StoreId[][] {
-  const incoming = region.peers.filter(staysVoter);
-  const outgoing = region.peers.filter(({ role }) => role === 'voter' || role === 'demoting');
-  return (isInJointConsensus(region) ? [outgoing, incoming] : [incoming]).map((half) =>
+  const incomingVoters = region.peers.filter(staysVoter);
+  const outgoingVoters = region.peers.filter(({ role }) => role === 'voter' || role === 'demoting');
+  return (isInJointConsensus(region) ? [outgoingVoters, incomingVoters] : [incomingVoters]).map((half) =>
     half.map(({ storeId }) => storeId),
   );
 }
@@ -103,26 +103,26 @@ function commit(peer: Peer, storeOf: StoreLookup): RoundSummary | null {
   const { raft } = peer;
   if (raft.committed === raft.lastIndex) return null;
   const index = raft.committed + 1;
-  const since = peer.leaseProposals.find((mark) => mark.index >= index)?.atUs;
-  if (since === undefined) return null;
+  const startedUs = peer.leaseProposals.find((mark) => mark.index >= index)?.atUs;
+  if (startedUs === undefined) return null;
   const term = raft.termAt(index);
   const answerOf = (store: StoreId, id: number): VoterAnswer | null => {
     const isCounted = raft.matchOf(id) >= index;
     const isOnDisk = storeOf(store)?.peers.get(peer.region.id)?.storage.entryAt(index)?.term === term;
-    return isCounted || isOnDisk ? grantedAnswer(store, since, isCounted) : null;
+    return isCounted || isOnDisk ? grantedAnswer(store, startedUs, isCounted) : null;
   };
-  return { what: 'commit', term, index, since, answerOf };
+  return { what: 'commit', term, index, since: startedUs, answerOf };
 }
 
 /** Returns which voters have confirmed the oldest pending read index. No refusals are listed, since a refusal deposes the leader. */
 function read({ raft, reads }: Peer): RoundSummary | null {
-  const since = reads[0]?.startedUs;
+  const startedUs = reads[0]?.startedUs;
   // A leader sends no read index heartbeats before its first commit.
-  if (since === undefined || !raft.hasConfirmedRead(raft.id)) return null;
+  if (startedUs === undefined || !raft.hasConfirmedRead(raft.id)) return null;
   return {
     what: 'read',
-    since,
-    answerOf: (store, id) => (raft.hasConfirmedRead(id) ? grantedAnswer(store, since) : null),
+    since: startedUs,
+    answerOf: (store, id) => (raft.hasConfirmedRead(id) ? grantedAnswer(store, startedUs) : null),
   };
 }
 

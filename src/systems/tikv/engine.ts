@@ -99,16 +99,17 @@ export class KvEngine {
 
   /** Visits every version of every key, raw or written by a transaction, in key order until `visit` returns false. */
   scanVersions({ startKey, endKey }: KeyRange, visit: (versionedKey: string) => boolean): void {
-    const raw = this.tree.keys(startKey);
-    const committed = this.txn.write.keys(startKey);
-    let left = raw.next();
-    let right = committed.next();
-    while (left.done !== true || right.done !== true) {
-      const isLeft = right.done === true || (left.done !== true && left.value <= right.value);
-      const key = isLeft ? (left.value as string) : (right.value as string);
+    const rawKeys = this.tree.keys(startKey);
+    const committedKeys = this.txn.write.keys(startKey);
+    let nextRaw = rawKeys.next();
+    let nextCommitted = committedKeys.next();
+    while (nextRaw.done !== true || nextCommitted.done !== true) {
+      const isRawFirst =
+        nextCommitted.done === true || (nextRaw.done !== true && nextRaw.value <= nextCommitted.value);
+      const key = isRawFirst ? (nextRaw.value as string) : (nextCommitted.value as string);
       if ((endKey !== '' && key >= endKey) || !visit(key)) return;
-      if (isLeft) left = raw.next();
-      else right = committed.next();
+      if (isRawFirst) nextRaw = rawKeys.next();
+      else nextCommitted = committedKeys.next();
     }
   }
 

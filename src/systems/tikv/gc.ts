@@ -47,11 +47,11 @@ export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void 
   if (safePoint <= s.gcSafePoint) return;
   s.gcSafePoint = safePoint;
   const garbage = [...s.peers.values()].flatMap((peer) => collect(s.engine, peer, safePoint, ctx.wallMs()));
-  const versions = garbage.length;
-  ctx.sometimes('gc.versions-collected', versions > 0);
-  if (versions === 0) return;
+  const garbageCount = garbage.length;
+  ctx.sometimes('gc.versions-collected', garbageCount > 0);
+  if (garbageCount === 0) return;
   const eventFields = { store: s.storeId, cluster: s.options.cluster, safePoint };
-  ctx.trace({ kind: 'gc.collected', ...eventFields, versions });
+  ctx.trace({ kind: 'gc.collected', ...eventFields, versions: garbageCount });
   const rows = newestPuts(garbage);
   if (rows.size > 0)
     ctx.trace({ kind: 'gc.rows-collected', ...eventFields, keys: [...rows.keys()], tss: [...rows.values()] });
@@ -99,10 +99,11 @@ function rawGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts, wallMs: nu
     // Long values of transactions are collected with their write records.
     if (isTableKey(storageKey)) return false;
     const key = stripTs(storageKey);
-    const newest = key !== lastKey;
+    const isNewestVersion = key !== lastKey;
     lastKey = key;
-    const dead = decodeRawValue(storageValue) === null || expired(expiryOfRawValue(storageValue), wallMs);
-    if (decodeTsSuffix(storageKey) < safePoint && (!newest || dead))
+    const isDeletedOrExpired =
+      decodeRawValue(storageValue) === null || expired(expiryOfRawValue(storageValue), wallMs);
+    if (decodeTsSuffix(storageKey) < safePoint && (!isNewestVersion || isDeletedOrExpired))
       garbage.push({
         cf: 'default',
         key: storageKey,
@@ -129,9 +130,9 @@ function txnGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts): Garbage[]
     lastKey = encodedKey;
     if (ts > safePoint) return true;
     const record = decodeWrite(bytes);
-    const keep = !hasSeenNewest && record.type === 'put';
+    const shouldKeep = !hasSeenNewest && record.type === 'put';
     if (record.type === 'put' || record.type === 'delete') hasSeenNewest = true;
-    if (keep) return true;
+    if (shouldKeep) return true;
     garbage.push({
       cf: 'write',
       key: storageKey,

@@ -33,7 +33,7 @@ function rowsOf(s: Store, peer: Peer): LockRow[] {
   });
   for (const [key, lock] of peer.memoryLocks ?? []) add(key, lock, 'memory');
   return [...groups.values()].flatMap(({ lock, kind, keys }) => {
-    const common = {
+    const sharedFields = {
       store: s.storeId,
       region: peer.region.id,
       startTs: lock.startTs,
@@ -42,7 +42,7 @@ function rowsOf(s: Store, peer: Peer): LockRow[] {
     };
     keys.sort();
     return (keys.length > SINGLES_MAX ? [keys] : keys.map((key) => [key])).map((run) => ({
-      ...common,
+      ...sharedFields,
       firstKey: decodeRawKey(run[0] ?? ''),
       lastKey: decodeRawKey(run.at(-1) ?? ''),
       count: run.length,

@@ -62,13 +62,14 @@ export class ConcurrencyManager {
   /** Returns the guard with the smallest timestamp, which bounds the resolved ts, or null if no write is in flight. */
   oldest(): KeyGuard | null {
     // The first guard is the smallest: guards are inserted in ts order, and flushing the timestamp cache only raises later ones.
-    let oldest: KeyGuard | null = null;
+    let oldestGuard: KeyGuard | null = null;
     for (const guard of this.guards.values()) {
-      oldest = guard;
+      oldestGuard = guard;
       break;
     }
-    for (const { guard } of this.txn.values()) if (oldest === null || guard.ts < oldest.ts) oldest = guard;
-    return oldest;
+    for (const { guard } of this.txn.values())
+      if (oldestGuard === null || guard.ts < oldestGuard.ts) oldestGuard = guard;
+    return oldestGuard;
   }
 
   /** Returns the guards of raw writes in timestamp order. */

@@ -13,20 +13,26 @@ export function onMisdirected(
   { meantFor, message }: MisdirectedMessage,
   ctx: ActorContext,
 ): void {
-  const m = message as TikvMessage;
-  if (m.kind !== 'cdc.register' && !('call' in m && 'region' in m)) return;
-  const { kind, region } = m;
+  const typedMessage = message as TikvMessage;
+  if (typedMessage.kind !== 'cdc.register' && !('call' in typedMessage && 'region' in typedMessage)) return;
+  const { kind, region } = typedMessage;
   ctx.trace({ kind: 'region.store-not-match', store: s.storeId, region, from, meantFor, message: kind });
-  if (m.kind === 'cdc.register') {
+  if (typedMessage.kind === 'cdc.register') {
     // No stream was opened, so the reply has size 0 and uses no flow-control window.
     const refusal: CdcEventBatch = {
-      ...{ kind: 'cdc.events', bytes: 0, region, requestId: m.requestId },
+      ...{ kind: 'cdc.events', bytes: 0, region, requestId: typedMessage.requestId },
       ...{ rows: [], initialized: false, error: { type: 'RegionNotFound' } },
     };
     ctx.send(from, refusal);
     return;
   }
   const error: RegionError = { type: 'StoreNotMatch' };
-  const answer = { kind: `${kind}-response`, bytes: 32, request: m.request, call: m.call, error };
+  const answer = {
+    kind: `${kind}-response`,
+    bytes: 32,
+    request: typedMessage.request,
+    call: typedMessage.call,
+    error,
+  };
   ctx.send(from, answer);
 }

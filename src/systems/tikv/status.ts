@@ -95,11 +95,11 @@ function writesInFlight(s: Store, nowUs: number): Map<RegionId, InFlightWrite[]>
     ? [...s.peers.values()].flatMap((peer) => [...unappliedWrites(peer)])
     : s.locks.all();
   for (const guard of guards) {
-    const list = byRegion.get(guard.region);
+    const regionWrites = byRegion.get(guard.region);
     const { ts, key, sinceUs } = guard;
     const write: InFlightWrite = { lock, ts, key, sinceUs: nowUs - sinceUs };
-    if (list === undefined) byRegion.set(guard.region, [write]);
-    else list.push(write);
+    if (regionWrites === undefined) byRegion.set(guard.region, [write]);
+    else regionWrites.push(write);
   }
   return byRegion;
 }
@@ -119,8 +119,8 @@ function withTxnLocks(
   s.engine.scanCf('lock', peer.region, (key, value) => {
     const { type, startTs: ts } = decodeLock(value);
     if (type === 'pessimistic') return true;
-    const sinceUs = Math.max(0, nowUs - physicalMs(ts) * US_PER_MS);
-    locks.push({ lock: 'transaction', ts, key: decodeRawKey(key), sinceUs });
+    const ageUs = Math.max(0, nowUs - physicalMs(ts) * US_PER_MS);
+    locks.push({ lock: 'transaction', ts, key: decodeRawKey(key), sinceUs: ageUs });
     return true;
   });
   return locks.length === 0 ? writes : [...writes, ...locks].sort((a, b) => a.ts - b.ts);
@@ -128,8 +128,8 @@ function withTxnLocks(
 
 function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
   const { raft } = peer;
-  const campaigning = raft.role === 'candidate' || raft.role === 'pre-candidate';
-  const votes = campaigning ? raft.status().votes : [];
+  const isCampaigning = raft.role === 'candidate' || raft.role === 'pre-candidate';
+  const votes = isCampaigning ? raft.status().votes : [];
   const timeout = raft.randomizedElectionTimeout;
   const isApplyLate =
     peer.initialized &&
@@ -152,7 +152,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
     electionLeft: raft.role === 'leader' ? 1 : Math.max(0, (timeout - raft.electionElapsed) / timeout),
     votesGranted: votes.filter((vote) => vote.granted).length,
     votesRejected: votes.filter((vote) => !vote.granted).length,
-    votesNeeded: campaigning ? peer.region.peers.filter(isVoter).length : 0,
+    votesNeeded: isCampaigning ? peer.region.peers.filter(isVoter).length : 0,
     leaseUntil: leaseUs > 0 ? nowUs + leaseUs : 0,
     note: noteOf(s, peer, nowUs),
     ...(isApplyLate && { isApplyLate }),
@@ -161,7 +161,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
 }
 
 /** A peer is shown as a forwarding follower (agent) if it has forwarded its leader's entries within this time. */
-const RELAYING_US = US_PER_S;
+const RECENT_RELAY_WINDOW_US = US_PER_S;
 
 function noteOf(s: Store, peer: Peer, nowUs: number): PeerRow['note'] {
   if (!peer.initialized) return 'snapshot';
@@ -169,7 +169,7 @@ function noteOf(s: Store, peer: Peer, nowUs: number): PeerRow['note'] {
   if (peer.raft.leadTransferee !== 0 || peer.transfer !== null) return 'transferring';
   if (peer.asleep) return 'hibernated';
   if (peer.isLeader && s.rules.syncGate && !peer.sync.synced) return 'syncing-ts';
-  if (peer.relayedUs > 0 && nowUs - peer.relayedUs < RELAYING_US) return 'relaying';
+  if (peer.relayedUs > 0 && nowUs - peer.relayedUs < RECENT_RELAY_WINDOW_US) return 'relaying';
   return '';
 }
 
@@ -181,17 +181,17 @@ function regionStatus(
   nowUs: number,
 ): LedRegion {
   let resolvedTs: Ts = TS_ZERO;
-  let subscribed = false;
+  let isSubscribed = false;
   for (const downstream of cdc.subscriptions(peer.region.id)) {
     resolvedTs = maxTs(resolvedTs, downstream.resolvedTs);
-    subscribed = true;
+    isSubscribed = true;
   }
   return {
     region: peer.region,
     leader: peer.isLeader,
     term: peer.raft.term,
     maxTs: peer.maxTs,
-    subscribed,
+    subscribed: isSubscribed,
     resolvedTs,
     heldBy: peer.isLeader ? holdReason(s, cdc, peer, nowUs) : null,
     inFlight: inFlight.slice(0, IN_FLIGHT_SHOWN_MAX),

@@ -20,7 +20,12 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
   const timeoutUs = electionTicks * tickUs;
   const rows: TimerRow[] = [];
   const shownCounts = { election: 0, lease: 0, 'vote-ban': 0 };
-  const add = (timerKind: keyof typeof shownCounts, peer: Peer, leftUs: number, fullUs: number): void => {
+  const addTimer = (
+    timerKind: keyof typeof shownCounts,
+    peer: Peer,
+    leftUs: number,
+    fullUs: number,
+  ): void => {
     if (shownCounts[timerKind]++ < SHOWN_MAX)
       rows.push({
         what: timerKind,
@@ -35,13 +40,13 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
     if (peer.asleep) continue;
     if (peer.isLeader) {
       const leftUs = leaseLeftUs(peer, nowUs);
-      if (leftUs > 0 && isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, leftUs, leaderLeaseUs);
+      if (leftUs > 0 && isLeaseAtRisk(s, peer, nowUs)) addTimer('lease', peer, leftUs, leaderLeaseUs);
       continue;
     }
     if (isTicking(peer) && missesLeader(s, peer, nowUs) && isVotingPeer(peer))
-      add('election', peer, electionLeftUs(s, peer, nowUs), 2 * timeoutUs);
+      addTimer('election', peer, electionLeftUs(s, peer, nowUs), 2 * timeoutUs);
     if (nowUs < s.noVotesUntilUs && isVotingPeer(peer))
-      add('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
+      addTimer('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
   }
   return rows;
 }
@@ -80,11 +85,11 @@ function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
 
 /** Returns the transaction lock on a key if this store leads the key's Region, else null. */
 export function lockIfLeader(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
-  const encoded = encodeRawKey(key);
-  const applied = lockOf(s.engine, encoded);
+  const encodedKey = encodeRawKey(key);
+  const appliedLock = lockOf(s.engine, encodedKey);
   for (const { isLeader, region, memoryLocks } of s.peers.values()) {
-    const lock = isLeader ? (memoryLocks?.get(encoded) ?? applied) : null;
-    if (lock !== null && rangeContains(region, encoded)) return { region: region.id, lock };
+    const lock = isLeader ? (memoryLocks?.get(encodedKey) ?? appliedLock) : null;
+    if (lock !== null && rangeContains(region, encodedKey)) return { region: region.id, lock };
   }
   return null;
 }

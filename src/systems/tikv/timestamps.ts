@@ -222,15 +222,16 @@ export class StoreTimestamps {
     if (this.caches) traceFlush(outcome, store, ctx);
     ctx.sometimes('limit.ts.renew-batch', outcome.next !== null && this.provider.queued > 0);
     this.send(outcome.next, ctx);
-    const done: TsReady[] = [];
-    for (const ended of outcome.ended) {
-      const waiter = this.waiters.get(ended.waiter);
-      this.waiters.delete(ended.waiter);
+    const readyTimestamps: TsReady[] = [];
+    for (const endedRenewal of outcome.ended) {
+      const waiter = this.waiters.get(endedRenewal.waiter);
+      this.waiters.delete(endedRenewal.waiter);
       // A resolved-ts round takes its timestamp first, or a steady stream of writes could starve it.
-      const ts = ended.ts ?? (waiter?.type === 'round' && ended.error === null ? this.getTs() : null);
-      if (waiter !== undefined) done.push({ waiter, ts, error: ended.error });
+      const ts =
+        endedRenewal.ts ?? (waiter?.type === 'round' && endedRenewal.error === null ? this.getTs() : null);
+      if (waiter !== undefined) readyTimestamps.push({ waiter, ts, error: endedRenewal.error });
     }
-    return done;
+    return readyTimestamps;
   }
 
   private send(call: TsoCall | null, ctx: ActorContext): void {

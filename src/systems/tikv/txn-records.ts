@@ -67,7 +67,7 @@ const FOR_UPDATE_TS = 'f';
 const TXN_SOURCE = 's';
 const ASYNC_COMMIT = 'a';
 const OVERLAPPED_ROLLBACK = 'R';
-const REWRITTEN = 'F';
+const REWRITTEN_FLAG = 'F';
 
 export function encodeLock(lock: Lock): string {
   let out = LOCK_CODES[lock.type] + text(lock.primary) + varint(lock.startTs) + varint(lock.ttlMs);
@@ -124,7 +124,7 @@ export function encodeWrite(write: WriteRecord): string {
   if (write.shortValue !== null) out += SHORT_VALUE + text(write.shortValue);
   if (write.source !== undefined) out += TXN_SOURCE + varint(write.source);
   if (write.overlappedRollback) out += OVERLAPPED_ROLLBACK;
-  if (write.isRewritten === true) out += REWRITTEN;
+  if (write.isRewritten === true) out += REWRITTEN_FLAG;
   return out;
 }
 
@@ -140,7 +140,7 @@ export function decodeWrite(bytes: string): WriteRecord {
     const field = reader.char();
     if (field === SHORT_VALUE) shortValue = reader.text();
     else if (field === TXN_SOURCE) source = reader.varint();
-    else if (field === REWRITTEN) isRewritten = true;
+    else if (field === REWRITTEN_FLAG) isRewritten = true;
     else overlappedRollback = field === OVERLAPPED_ROLLBACK;
   }
   return { type, startTs, shortValue, overlappedRollback, isRewritten, source };

@@ -61,8 +61,8 @@ export class BatchList {
    */
   push(last: Ts, count: number, needFlush: boolean): NoTimestampReason | null {
     const next = last - count + 1;
-    const newest = this.batches.at(-1);
-    if (newest !== undefined && next < newest.end) {
+    const newestBatch = this.batches.at(-1);
+    if (newestBatch !== undefined && next < newestBatch.end) {
       if (needFlush) this.clear();
       return ['tso.fell-back'];
     }
@@ -99,7 +99,7 @@ export class BatchList {
   }
 
   private dropOldest(): void {
-    const oldest = this.batches.shift();
-    if (oldest !== undefined) this.unused -= oldest.end - oldest.next;
+    const oldestBatch = this.batches.shift();
+    if (oldestBatch !== undefined) this.unused -= oldestBatch.end - oldestBatch.next;
   }
 }

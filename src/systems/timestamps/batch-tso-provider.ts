@@ -55,7 +55,7 @@ interface Request {
 /** The most batches that the cache holds, whatever the settings (tikv: components/causal_ts/src/tso.rs). */
 export const BATCH_LIST_MAX = 1024;
 
-const NOTHING: RenewOutcome = { ended: [], flush: null, firstTs: TS_ZERO, error: null, next: null };
+const EMPTY_OUTCOME: RenewOutcome = { ended: [], flush: null, firstTs: TS_ZERO, error: null, next: null };
 
 /**
  * The causal-timestamp provider of one store (docs/protocols/timestamps.md#cached-timestamps). It does no I/O: it returns
@@ -119,15 +119,15 @@ export class BatchTsoProvider {
    */
   requestRenew(needFlush: boolean, waiter: number | null = null, count = 1): TsoCall | null {
     this.list.finishClear();
-    const repeated =
+    const isAlreadyQueued =
       waiter === null && this.queue.some((each) => each.waiter === null && each.flush === needFlush);
-    if (!repeated) this.queue.push({ waiter, count, flush: needFlush });
+    if (!isAlreadyQueued) this.queue.push({ waiter, count, flush: needFlush });
     return this.call === null ? this.nextCall() : null;
   }
 
   /** Handles PD's grant of the `count` consecutive timestamps that end at `last`. A response to an abandoned call is ignored. */
   onRenewed(id: number, last: Ts, count: number): RenewOutcome {
-    if (this.call === null || this.call.id !== id) return NOTHING;
+    if (this.call === null || this.call.id !== id) return EMPTY_OUTCOME;
     const { flush } = this.call;
     const error = this.list.push(last, count, flush);
     if (error !== null) return this.finish(error, TS_ZERO);
@@ -137,7 +137,7 @@ export class BatchTsoProvider {
 
   /** Handles a call that PD refused or did not answer. A failed flush empties the cache. */
   onRenewFailed(id: number, reason: NoTimestampReason = ['tso.no-answer']): RenewOutcome {
-    if (this.call === null || this.call.id !== id) return NOTHING;
+    if (this.call === null || this.call.id !== id) return EMPTY_OUTCOME;
     if (this.call.flush && ruleOn(this.rules, 'R-CLEAR-ON-FAILED-FLUSH')) this.list.clear();
     return this.finish(reason, TS_ZERO);
   }
@@ -217,17 +217,17 @@ export class BatchTsoProvider {
     const outcome = error === null ? 'flushed' : 'failed';
     const flush = this.call?.flush === true ? outcome : null;
     const refusal: BusyReason | null = error === null ? null : ['busy.no-timestamps', error];
-    const ended: EndedRenew[] = [];
+    const endedRenewals: EndedRenew[] = [];
     for (const request of this.calling) {
       if (request.waiter === null) continue;
       const ts = error === null && request.flush ? this.getTs() : null;
       const usedUp = error === null && request.flush && ts === null;
       const busyReason: BusyReason | null = usedUp ? ['busy.timestamps-used-up'] : refusal;
-      ended.push({ waiter: request.waiter, flush: request.flush, ts, error: busyReason });
+      endedRenewals.push({ waiter: request.waiter, flush: request.flush, ts, error: busyReason });
     }
     this.hasFailed = error !== null;
     this.call = null;
     this.calling = [];
-    return { ended, flush, firstTs, error, next: this.nextCall() };
+    return { ended: endedRenewals, flush, firstTs, error, next: this.nextCall() };
   }
 }

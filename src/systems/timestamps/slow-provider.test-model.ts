@@ -44,11 +44,11 @@ export class SlowProvider {
 
   /** Applies the outcome of a request to PD to the model's cache. `last` is the last granted timestamp, or null if the request failed. */
   end(call: TsoCall, last: number | null): void {
-    const old = this.cached;
+    const previousCache = this.cached;
     if (call.flush) this.cached = [];
     if (last === null) return;
     const first = last - call.count + 1;
-    if (old.some((entry) => entry.ts >= first)) return;
+    if (previousCache.some((entry) => entry.ts >= first)) return;
     this.batch++;
     for (let ts = first; ts <= last; ts++) this.cached.push({ ts, batch: this.batch });
     this.usage = 0;

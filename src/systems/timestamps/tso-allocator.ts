@@ -109,12 +109,12 @@ export class TsoAllocator {
 
   /** Records that the bound returned by `begin` or `tick` is durable. Only now may its physical time be used. */
   onSaved(boundMs: number): void {
-    const saving = this.saving;
-    if (saving === null || saving.boundMs !== boundMs) return;
+    const pendingSave = this.saving;
+    if (pendingSave === null || pendingSave.boundMs !== boundMs) return;
     this.saving = null;
     this.savedBoundMs = Math.max(this.savedBoundMs, boundMs);
     this.active = true;
-    this.adopt(saving.physicalMs);
+    this.adopt(pendingSave.physicalMs);
   }
 
   /** Advances the physical time; called every `tsoUpdateUs`. Returns a bound to persist, or null if no save is needed. */
@@ -140,9 +140,9 @@ export class TsoAllocator {
     );
     if (!this.active) return null;
     if (this.logical + count >= LOGICAL_PER_TICK) {
-      const bumped = this.physical + 1;
-      if (this.savedBoundMs - bumped <= TSO_GUARD_MS) return null;
-      this.adopt(bumped);
+      const nextPhysicalMs = this.physical + 1;
+      if (this.savedBoundMs - nextPhysicalMs <= TSO_GUARD_MS) return null;
+      this.adopt(nextPhysicalMs);
     }
     this.logical += count;
     return composeTs(this.physical, this.logical);

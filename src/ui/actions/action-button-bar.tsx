@@ -31,18 +31,18 @@ export function ActionButtonBar({
 }) {
   const { controller, store } = usePage();
   // Clicks are queued, so that each sees the effect of the previous one.
-  const clicks = useRef(Promise.resolve());
-  const take = ({ id }: ActionButtonVerb) => {
+  const clickQueue = useRef(Promise.resolve());
+  const runVerb = ({ id }: ActionButtonVerb) => {
     onPreview(null);
-    clicks.current = clicks.current.then(() => runActionButtonVerb(controller, id));
+    clickQueue.current = clickQueue.current.then(() => runActionButtonVerb(controller, id));
   };
   const { selection } = store.getState();
   const leader =
     chosen === undefined
       ? null
       : refTo.peer(chosen.id, chosen.leader === 0 ? (chosen.stores[0] ?? 0) : chosen.leader);
-  const isGone = regionOfRef(selection) !== null && regionOfRef(selection) !== chosen?.id;
-  const target = isGone || verbs.length === 0 ? leader : (selection ?? leader);
+  const isSelectionGone = regionOfRef(selection) !== null && regionOfRef(selection) !== chosen?.id;
+  const target = isSelectionGone || verbs.length === 0 ? leader : (selection ?? leader);
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
       {verbs.length === 0 &&
@@ -60,7 +60,7 @@ export function ActionButtonBar({
           data-action={JSON.stringify(verb.action)}
           aria-disabled={isButtonDisabled(verb)}
           title={verb.action === null ? verb.why : undefined}
-          onClick={() => take(verb)}
+          onClick={() => runVerb(verb)}
           onPointerEnter={({ pointerType }) => onPreview(pointerType === 'mouse' ? verb.id : null)}
           onPointerLeave={() => onPreview(null)}
           onFocus={({ target: button }) => onPreview(button.matches(':focus-visible') ? verb.id : null)}

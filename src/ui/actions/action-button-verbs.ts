@@ -19,7 +19,7 @@ import { txnActionVerbs } from '../narration/txn-verbs.ts';
 
 /** A split, a merge or a leader transfer completes within this time, unless something is wrong. */
 const UNDER_WAY_US = 200_000;
-const STRIDE_US = 10_000;
+const SEEK_STEP_US = 10_000;
 
 /**
  * True if the user's latest command in this group names a Region and may still be under way. A change of a Region takes milliseconds, but
@@ -55,10 +55,14 @@ export function actionButtonVerbsByPlace(
     region,
     usual: defaultVerbs,
   });
-  const moved = defaultVerbs.filter((verb) => shown.every(({ id }) => id !== verb.id));
+  const overflowVerbs = defaultVerbs.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
     shown,
-    more: [...moved, ...txnActionVerbs(scenario, state.commands, frame, region), ...clientActionVerbs(state)],
+    more: [
+      ...overflowVerbs,
+      ...txnActionVerbs(scenario, state.commands, frame, region),
+      ...clientActionVerbs(state),
+    ],
   };
 }
 
@@ -115,10 +119,10 @@ export async function runActionButtonVerb(controller: Controller, id: ActionButt
       return ok({ document: { ...document, commands }, names: ['commands'], gesture });
     });
   const from = store.getState().cursor;
-  for (let us = stride(); us !== undefined; us = stride()) {
-    const before = store.getState().cursor;
-    await controller.seekBy(us);
-    if (store.getState().cursor <= before) break;
+  for (let strideUs = stride(); strideUs !== undefined; strideUs = stride()) {
+    const previousCursor = store.getState().cursor;
+    await controller.seekBy(strideUs);
+    if (store.getState().cursor <= previousCursor) break;
   }
   if (store.signal.aborted) return;
   const { cursor } = store.getState();
@@ -146,9 +150,9 @@ async function takeHere(controller: Controller, id: ActionButtonVerbId, gesture?
   for (
     let at = store.getState().cursor;
     verb?.action === null && isRegionChanging(store.getState().episode, at);
-    at += STRIDE_US
+    at += SEEK_STEP_US
   ) {
-    await controller.seek(at + STRIDE_US);
+    await controller.seek(at + SEEK_STEP_US);
     if (store.signal.aborted) return;
     verb = verbIn(store.getState(), id);
   }
@@ -159,8 +163,8 @@ async function takeHere(controller: Controller, id: ActionButtonVerbId, gesture?
     return;
   }
   const { commands, cursor } = store.getState();
-  const latest = commands.findLast(({ at }) => at <= cursor + RECOVERY_DELAY_US);
-  if (action.do === 'recover' && latest?.do === 'disaster' && latest.at === cursor)
+  const latestCommand = commands.findLast(({ at }) => at <= cursor + RECOVERY_DELAY_US);
+  if (action.do === 'recover' && latestCommand?.do === 'disaster' && latestCommand.at === cursor)
     await controller.seekBy(RECOVERY_DELAY_US);
   // Record the click now, so that the story's sentence mentions it at once, however busy the worker is.
   store.setState({ clicked: action });

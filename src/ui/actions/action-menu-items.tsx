@@ -18,13 +18,13 @@ export interface ActionMenuRow {
 export function useActionMenuRows(given: readonly OfferedMenuAction[]): readonly ActionMenuRow[] {
   const { store } = usePage();
   const [offers] = useState(given);
-  const judged = useCheckedOfferedActions(offers);
+  const checkedOffers = useCheckedOfferedActions(offers);
   const [{ frame }] = useState(() => store.getState());
   return offers.map((offer, i) => ({
     key: JSON.stringify(offer.action) + offer.words,
-    offer: judged?.[i] ?? offer,
+    offer: checkedOffers?.[i] ?? offer,
     isOmitted: frame !== null && isRedundantAction(offer, frame),
-    isJudged: judged !== null,
+    isJudged: checkedOffers !== null,
   }));
 }
 
@@ -32,10 +32,10 @@ export function useActionMenuRows(given: readonly OfferedMenuAction[]): readonly
 export function ActionMenuItems({ offers }: { offers: readonly OfferedMenuAction[] }) {
   const rows = useActionMenuRows(offers);
   return rows.map((row, i) => {
-    const above = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
+    const previousRow = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
     return (
       <Fragment key={row.key}>
-        {!row.isOmitted && above.offer.group !== row.offer.group && (
+        {!row.isOmitted && previousRow.offer.group !== row.offer.group && (
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
         )}
         <ActionMenuItem row={row} />
@@ -58,16 +58,16 @@ export function ActionMenuItem({
   onFocus?: () => void;
 }) {
   const page = usePage();
-  const named = useRealIds();
-  const words = named(offer.words);
+  const withRealIds = useRealIds();
+  const words = withRealIds(offer.words);
   const isRefused = offer.impossible !== '';
-  const isShort = shortName !== undefined;
+  const hasShortName = shortName !== undefined;
   const data = {
     'data-action': isOneClickAction(offer) ? JSON.stringify(offer.action) : undefined,
   };
   const reason = isRefused && (
-    <span className={isShort ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>
-      {named(offer.impossible)}
+    <span className={hasShortName ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>
+      {withRealIds(offer.impossible)}
     </span>
   );
   // A row that is omitted from the menu stays in the DOM, hidden. The Playwright driver takes the first row whose text matches, and can
@@ -83,17 +83,17 @@ export function ActionMenuItem({
     );
   return (
     <MenuItem
-      className={isShort ? 'menu-item' : 'menu-item offer-item'}
+      className={hasShortName ? 'menu-item' : 'menu-item offer-item'}
       {...data}
       aria-busy={!isJudged}
       aria-disabled={isRefused || undefined}
-      disabled={isRefused && !isShort}
-      title={named(offer.impossible)}
+      disabled={isRefused && !hasShortName}
+      title={withRealIds(offer.impossible)}
       onFocus={onFocus}
       onSelect={(event) => (isRefused ? event.preventDefault() : runActionOrOpenForm(page, offer))}
     >
-      {isShort ? <div className="sr-only">{words}</div> : words}
-      {isShort && <div aria-hidden="true">{named(shortName)}</div>}
+      {hasShortName ? <div className="sr-only">{words}</div> : words}
+      {hasShortName && <div aria-hidden="true">{withRealIds(shortName)}</div>}
       {reason}
     </MenuItem>
   );

@@ -19,7 +19,7 @@ import { GroupedActionMenuItems } from './grouped-menu-items.tsx';
 import { ActionMenuItems } from './action-menu-items.tsx';
 import { clientActionVerbs, runActionButtonVerb } from './action-button-verbs.ts';
 
-const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
+const ACTION_GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */
 const BESIDE_MIN_PX = 860;
 /** A list of more actions than this would scroll on a laptop, so they are grouped. */
@@ -45,7 +45,7 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
   const toRealIds = useRealIds();
   if (frame === null) return null;
   const offers = offeredActionsFor(frame, target).toSorted(
-    (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
+    (a, b) => ACTION_GROUPS.indexOf(a.group) - ACTION_GROUPS.indexOf(b.group),
   );
   const name = toRealIds(describeEntity(frame, target)?.name ?? '');
   const isGrouped =

@@ -24,10 +24,10 @@ export function ActionsMenu({
   targetAt?: (event: MouseEvent) => EntityRef | null;
 }) {
   const { controller } = usePage();
-  const area = useRef<HTMLDivElement>(null);
-  const touch = useRef(0);
+  const areaRef = useRef<HTMLDivElement>(null);
+  const longPressTimer = useRef(0);
   const [opened, setOpened] = useState<{ target: EntityRef; point: Point; byKeyboard: boolean } | null>(null);
-  const open = (target: EntityRef, event: MouseEvent) => {
+  const openMenu = (target: EntityRef, event: MouseEvent) => {
     // Pressing Enter on an entity arrives as a `contextmenu` event without a pointer.
     const byKeyboard = !event.isTrusted || ('pointerType' in event && event.pointerType === '');
     setOpened({ target, point: { x: event.clientX, y: event.clientY }, byKeyboard });
@@ -36,27 +36,27 @@ export function ActionsMenu({
     controller.pause();
     controller.select(target);
   };
-  const forget = () => clearTimeout(touch.current);
-  useEffect(() => () => clearTimeout(touch.current), []);
-  useListeners(area, {
+  const cancelLongPress = () => clearTimeout(longPressTimer.current);
+  useEffect(() => () => clearTimeout(longPressTimer.current), []);
+  useListeners(areaRef, {
     contextmenu: (event) => {
-      forget();
+      cancelLongPress();
       event.preventDefault();
       const target = targetAt(event);
-      if (target !== null) open(target, event);
+      if (target !== null) openMenu(target, event);
     },
     pointerdown: (event) => {
-      forget();
+      cancelLongPress();
       const target = event.pointerType === 'mouse' ? null : targetAt(event);
       if (target === null) return;
-      touch.current = window.setTimeout(() => open(target, event), LONG_TOUCH_MS);
+      longPressTimer.current = window.setTimeout(() => openMenu(target, event), LONG_TOUCH_MS);
     },
-    pointermove: forget,
-    pointerup: forget,
-    pointercancel: forget,
+    pointermove: cancelLongPress,
+    pointerup: cancelLongPress,
+    pointercancel: cancelLongPress,
   });
   return (
-    <div ref={area} className="contents [-webkit-touch-callout:none]">
+    <div ref={areaRef} className="contents [-webkit-touch-callout:none]">
       {children}
       {opened !== null && (
         <Suspense fallback={null}>

@@ -17,10 +17,10 @@ export async function checkOfferedActions<O extends OfferedMenuAction>(
 }
 
 export async function fetchActionRefusals({ engine, store }: Page, actions: readonly Action[]) {
-  const answers = await engine.impossible(actions);
+  const refusals = await engine.impossible(actions);
   const { arrows } = store.getState();
   // Actions on a message that has arrived but is still drawn stay enabled: a click rewinds to when the message was in flight.
-  return answers.map((why) =>
+  return refusals.map((why) =>
     why?.[0] === 'no.message' && arrows.some(({ message }) => message.seq === why[1]) ? null : why,
   );
 }
@@ -35,13 +35,15 @@ export function useCheckedOfferedActions<O extends OfferedMenuAction>(
   const page = usePage();
   const [judged, setJudged] = useState<readonly O[] | null>(null);
   useEffect(() => {
-    const take = (next: readonly O[]) => setJudged((last) => (isDeepEqual(last, next) ? last : next));
-    const ask = () => {
-      if (page.store.getState().phase === 'ready') checkOfferedActions(page, offers).then(take, page.crashed);
+    const storeCheckedOffers = (next: readonly O[]) =>
+      setJudged((last) => (isDeepEqual(last, next) ? last : next));
+    const checkOffers = () => {
+      if (page.store.getState().phase === 'ready')
+        checkOfferedActions(page, offers).then(storeCheckedOffers, page.crashed);
     };
-    ask();
+    checkOffers();
     return page.store.subscribe(({ shown }, before) => {
-      if (shown !== before.shown) ask();
+      if (shown !== before.shown) checkOffers();
     });
   }, [page, offers]);
   return judged;

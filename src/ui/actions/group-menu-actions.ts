@@ -49,8 +49,8 @@ function thingOf(offer: OfferedMenuAction, frame: Frame): string | null {
   if (typeof store === 'number') return say.map.storeName(store);
   if (typeof process === 'string') return processDisplayName(frame, process);
   if (typeof changefeed === 'string') return menuStrings().changefeed(changefeed);
-  const reading = frame.reads?.readers.find(({ id }) => id === reader);
-  return reading === undefined ? null : processDisplayName(frame, reading.process);
+  const readerRow = frame.reads?.readers.find(({ id }) => id === reader);
+  return readerRow === undefined ? null : processDisplayName(frame, readerRow.process);
 }
 
 /** Returns an action's line label and short name for the grouped menu; null if the action keeps its full text. */

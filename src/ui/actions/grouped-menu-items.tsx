@@ -18,7 +18,7 @@ export function GroupedActionMenuItems({
   frame: Frame;
 }) {
   const rows = useActionMenuRows(offers);
-  const named = useRealIds();
+  const withRealIds = useRealIds();
   const [focused, setFocused] = useState<string | null>(null);
   const offer = rows.find(({ key }) => key === focused)?.offer;
   // Every item has its full text as its accessible name, so a screen reader needs neither titles nor labels.
@@ -27,10 +27,10 @@ export function GroupedActionMenuItems({
       <div className="offer-groups" onBlur={() => setFocused(null)}>
         {groupMenuActionsByTarget(rows, frame).map(({ title, lines }) => (
           <div key={title} className="offer-group">
-            <b aria-hidden="true">{named(title)}</b>
+            <b aria-hidden="true">{withRealIds(title)}</b>
             {lines.map(({ label, items }) => (
               <div key={label} className="offer-line">
-                {label !== '' && <small aria-hidden="true">{named(label)}</small>}
+                {label !== '' && <small aria-hidden="true">{withRealIds(label)}</small>}
                 <div>
                   {items.map(({ name, row }) => (
                     <ActionMenuItem
@@ -47,8 +47,8 @@ export function GroupedActionMenuItems({
         ))}
       </div>
       <p className="offer-in-full" aria-hidden="true">
-        {offer === undefined ? menuStrings().hint : named(offer.words)}
-        {offer !== undefined && <span className="text-warn">{named(offer.impossible)}</span>}
+        {offer === undefined ? menuStrings().hint : withRealIds(offer.words)}
+        {offer !== undefined && <span className="text-warn">{withRealIds(offer.impossible)}</span>}
       </p>
     </>
   );

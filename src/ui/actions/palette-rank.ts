@@ -12,19 +12,19 @@ const isTarget = (word: string): boolean => /^(\d+|[a-z])$/.test(word);
  */
 export function paletteMatchScore(value: string, sought: string): number {
   const text = value.toLowerCase();
-  const wanted = sought.trim().toLowerCase();
+  const query = sought.trim().toLowerCase();
   const [label = '', hint = ''] = text.split('\t');
-  if (wanted === '' || label === wanted) return 1;
-  const typed = wordsOf(wanted);
+  if (query === '' || label === query) return 1;
+  const queryWords = wordsOf(query);
   // A single letter at the end may also be the start of the label's next word, which is still being typed.
-  const isUnfinished = /[a-z]$/.test(wanted) && ` ${label}`.includes(` ${wanted}`);
-  const targets = typed.slice(0, isUnfinished ? -1 : undefined).filter(isTarget);
+  const endsMidWord = /[a-z]$/.test(query) && ` ${label}`.includes(` ${query}`);
+  const targets = queryWords.slice(0, endsMidWord ? -1 : undefined).filter(isTarget);
   if (![label, hint].some((each) => hasInOrder(wordsOf(each), targets))) return 0;
-  if (label.startsWith(wanted)) return 0.95;
-  if (` ${label}`.includes(` ${wanted}`)) return 0.9;
-  if (label.includes(wanted)) return 0.8;
+  if (label.startsWith(query)) return 0.95;
+  if (` ${label}`.includes(` ${query}`)) return 0.9;
+  if (label.includes(query)) return 0.8;
   // Match the search terms in any order, and also in the extra terms after the label. Scattered letters do not match.
-  const parts = wanted.split(/\s+/);
+  const parts = query.split(/\s+/);
   if (parts.every((part) => label.includes(part))) return 0.6;
   return parts.every((part) => text.includes(part)) ? 0.4 : 0;
 }
@@ -48,7 +48,7 @@ export function rankPaletteRows(
   ];
   if (sought.trim() === '')
     return [...commands.filter(({ isRedundant }) => isRedundant !== true), ...library];
-  const ranked = commands
+  const rankedRows = commands
     .map((row) => ({ row, score: paletteMatchScore(searchTextOfPaletteRow(row), sought) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || Number(a.row.impossible !== '') - Number(b.row.impossible !== ''))
@@ -56,5 +56,8 @@ export function rankPaletteRows(
   const [verb, ...rest] = wordsOf(sought.toLowerCase());
   const isAction =
     rest.some(isTarget) && commands.some(({ words }) => wordsOf(words.toLowerCase())[0] === verb);
-  return [...ranked, ...(isAction ? [] : stories.flatMap((id) => library.filter(({ hint }) => hint === id)))];
+  return [
+    ...rankedRows,
+    ...(isAction ? [] : stories.flatMap((id) => library.filter(({ hint }) => hint === id))),
+  ];
 }

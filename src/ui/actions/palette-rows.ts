@@ -38,10 +38,11 @@ export function searchTextOfPaletteRow({ group, words, hint, searchWords = '' }:
 /** Drops the row of an action kind if an offered action has the same label and hint. The offered row takes over its search terms. */
 export function mergeRepeatedRows(rows: readonly CommandPaletteRow[]): CommandPaletteRow[] {
   const isSame = (a: CommandPaletteRow, b: CommandPaletteRow) => a.words === b.words && a.hint === b.hint;
-  const kinds = rows.filter(({ group }) => group === 'declared');
+  const declaredRows = rows.filter(({ group }) => group === 'declared');
   return rows.flatMap((row) => {
-    if (kinds.includes(row)) return rows.some((other) => other !== row && isSame(row, other)) ? [] : row;
-    const kind = kinds.find((other) => isSame(row, other));
+    if (declaredRows.includes(row))
+      return rows.some((other) => other !== row && isSame(row, other)) ? [] : row;
+    const kind = declaredRows.find((other) => isSame(row, other));
     return kind === undefined ? row : { ...row, searchWords: [row.searchWords, kind.searchWords].join(' ') };
   });
 }
@@ -75,14 +76,17 @@ export function paletteRowsForActionKinds(
       hint: actionOrFaultKind(draft),
       searchWords: `${also} ${english} ${alsoEnglish}`,
     } as const;
-    const whole = formFieldsForAction(draft).length === 0 ? parseAction(draft.do) : null;
-    if (whole?.ok === true)
-      return { ...paletteRowForAction(readyOffer('processes', whole.value, title, []), take), ...row };
-    const words = `${title} …`;
+    const parameterlessAction = formFieldsForAction(draft).length === 0 ? parseAction(draft.do) : null;
+    if (parameterlessAction?.ok === true)
+      return {
+        ...paletteRowForAction(readyOffer('processes', parameterlessAction.value, title, []), take),
+        ...row,
+      };
+    const label = `${title} …`;
     const example = parseAction(ACTION_DECLARATIONS[draft.do].example);
-    const offer = example.ok && offerFormAction('processes', draft, '', words, [], example.value);
+    const offer = example.ok && offerFormAction('processes', draft, '', label, [], example.value);
     return {
-      ...{ ...row, words, impossible: '', run: () => ask(draft) },
+      ...{ ...row, words: label, impossible: '', run: () => ask(draft) },
       ...(offer && { offer: { ...offer, isAnyOfKind: true } }),
     };
   });

@@ -38,9 +38,9 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(() => mergeRepeatedRows(choices));
   const actions = useVerdicts(entries);
-  const typed = parseTypedAction(text);
+  const parsedAction = parseTypedAction(text);
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
-  const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
+  const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (parsedAction.ok && text.endsWith(' '));
   const [search] = useState(localizedStorySearch);
   // Offer only stories that match the whole search text.
   const stories = useMemo(
@@ -49,17 +49,17 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
   );
   const rows = rankPaletteRows(actions, text, stories);
   const isSearch = text.trim() !== '';
-  const order = isSearch
+  const groupOrder = isSearch
     ? rows.map(({ group }) => group)
     : (Object.keys(say.palette.groups) as CommandPaletteRow['group'][]);
-  const groups = [...new Set(order)].sort((a, b) => Number(a === 'stories') - Number(b === 'stories'));
+  const groups = [...new Set(groupOrder)].sort((a, b) => Number(a === 'stories') - Number(b === 'stories'));
   const [opener] = useState(() => document.activeElement);
   // The dialog has no trigger of its own to which the focus could return. A row that opens something else moves the focus afterwards.
   const close = () => {
     flushSync(onClose);
     if (opener instanceof HTMLElement) opener.focus();
   };
-  const problem = onTyped === null ? say.palette.noRun : typed.ok || typed.error;
+  const problem = onTyped === null ? say.palette.noRun : parsedAction.ok || parsedAction.error;
 
   return (
     <Command.Dialog
@@ -87,7 +87,7 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
           <Command.Item
             value={TYPED}
             className="menu-item"
-            onSelect={() => typed.ok && onTyped?.(typed.value)}
+            onSelect={() => parsedAction.ok && onTyped?.(parsedAction.value)}
           >
             {say.palette.run(text.trim())}
             <span className="text-2xs text-ink-3">{problem}</span>
@@ -96,11 +96,11 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
         )}
         {(looksTyped ? [] : groups).map((group) => {
-          const own = rows.filter((action) => action.group === group);
-          if (own.length === 0) return null;
+          const groupRows = rows.filter((action) => action.group === group);
+          if (groupRows.length === 0) return null;
           return (
             <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
-              {own.map((action) => (
+              {groupRows.map((action) => (
                 <Command.Item
                   key={searchTextOfPaletteRow(action)}
                   value={searchTextOfPaletteRow(action)}

@@ -68,7 +68,7 @@ type MakeRow = (
 
 /** Returns all rows of the palette. A screen that does not show the open run has none that act on it. */
 function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[] {
-  const plain: MakeRow = (group, words, hint, run) => ({
+  const makePlainRow: MakeRow = (group, words, hint, run) => ({
     words,
     hint,
     impossible: '',
@@ -79,27 +79,29 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
     },
   });
   return [
-    ...(canActOnScreen(page.store.getState()) ? runRows(page, plain, close) : []),
-    ...historyRows(page, plain),
+    ...(canActOnScreen(page.store.getState()) ? runRows(page, makePlainRow, close) : []),
+    ...historyRows(page, makePlainRow),
     ...libraryList().map((story) =>
-      plain('stories', translateStory(story.id, story.title), story.id, () => page.openStory(story.id)),
+      makePlainRow('stories', translateStory(story.id, story.title), story.id, () =>
+        page.openStory(story.id),
+      ),
     ),
-    ...pageRows(page, plain),
+    ...pageRows(page, makePlainRow),
   ];
 }
 
 function historyRows({ store, controller }: Page, plain: MakeRow): CommandPaletteRow[] {
   const state = store.getState();
   const { past = [], future = [] } = (isDocumentShown(state) ? state.history : null) ?? {};
-  const words = say.timeline;
+  const strings = say.timeline;
   return [
     {
-      ...plain('time', words.undo, 'Ctrl Z', () => void controller.undo()),
-      ...{ searchWords: 'undo', impossible: past.length === 0 ? words.nothingToUndo : '' },
+      ...plain('time', strings.undo, 'Ctrl Z', () => void controller.undo()),
+      ...{ searchWords: 'undo', impossible: past.length === 0 ? strings.nothingToUndo : '' },
     },
     {
-      ...plain('time', words.redo, 'Ctrl Shift Z', () => void controller.redo()),
-      ...{ searchWords: 'redo', impossible: future.length === 0 ? words.nothingToRedo : '' },
+      ...plain('time', strings.redo, 'Ctrl Shift Z', () => void controller.redo()),
+      ...{ searchWords: 'redo', impossible: future.length === 0 ? strings.nothingToRedo : '' },
     },
   ];
 }
@@ -108,21 +110,22 @@ function historyRows({ store, controller }: Page, plain: MakeRow): CommandPalett
 function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteRow[] {
   const { store, controller } = page;
   const { frame, selection } = store.getState();
-  const take = (offer: OfferedMenuAction) => {
+  const applyOffer = (offer: OfferedMenuAction) => {
     close();
     runActionOrOpenForm(page, offer);
   };
-  const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
+  const openActionForm = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
   const rowOf = (offer: OfferedMenuAction): CommandPaletteRow => ({
-    ...paletteRowForAction(offer, take),
+    ...paletteRowForAction(offer, applyOffer),
     ...(frame !== null &&
       isRedundantAction(offer, frame) && { isRedundant: true, impossible: say.palette.redundant }),
   });
-  const all = frame === null ? [] : allOfferedActions(frame);
-  const own = frame === null || selection === null ? [] : offeredActionsFor(frame, selection, all);
-  const others = all.filter((offer) => !own.includes(offer));
+  const allOffers = frame === null ? [] : allOfferedActions(frame);
+  const selectionOffers =
+    frame === null || selection === null ? [] : offeredActionsFor(frame, selection, allOffers);
+  const otherOffers = allOffers.filter((offer) => !selectionOffers.includes(offer));
   return [
-    ...own.map((offer): CommandPaletteRow => ({ ...rowOf(offer), group: 'selection' })),
+    ...selectionOffers.map((offer): CommandPaletteRow => ({ ...rowOf(offer), group: 'selection' })),
     ...allActionButtonVerbs(store.getState()).map((verb) => ({
       ...plain(
         'verbs',
@@ -142,8 +145,8 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
-    ...others.map(rowOf),
-    ...(frame === null ? [] : paletteRowsForActionKinds(take, ask)),
+    ...otherOffers.map(rowOf),
+    ...(frame === null ? [] : paletteRowsForActionKinds(applyOffer, openActionForm)),
     plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
       toggleDock(controller),
     ),

@@ -12,9 +12,10 @@ import { withZoneNames } from './zone-name.ts';
 /** Formats a statement about a cause, with the display names of servers, zones and accounts in place of their ids. */
 export function describeCause(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
-  const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  const words = withDisplayNames(replaceNodeIds(tell(named)));
-  return withZoneNames(replaceAccountKeys(words), frame);
+  const namedStatement: Statement =
+    says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
+  const sentence = withDisplayNames(replaceNodeIds(tell(namedStatement)));
+  return withZoneNames(replaceAccountKeys(sentence), frame);
 }
 
 export function replaceAccountKeys(words: string): string {
@@ -37,6 +38,6 @@ export function replaceNodeIds(words: string): string {
  * links, a root cause that is itself a view is left out, since it would repeat the last link.
  */
 export function causeChainOfLateView({ chain, says }: Cause): readonly (WaitChainLink | CauseStatement)[] {
-  const own = chain.filter(([kind]) => kind.startsWith('late.'));
-  return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
+  const lateLinks = chain.filter(([kind]) => kind.startsWith('late.'));
+  return lateLinks.length > 0 && says[0].startsWith('cause.view-') ? lateLinks : [...lateLinks, says];
 }

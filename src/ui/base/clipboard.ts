@@ -5,8 +5,8 @@
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   try {
     if (typeof text === 'string' || typeof ClipboardItem === 'undefined') {
-      const ready = typeof text === 'string' ? text : await text;
-      await navigator.clipboard.writeText(ready);
+      const resolvedText = typeof text === 'string' ? text : await text;
+      await navigator.clipboard.writeText(resolvedText);
     } else {
       const blob = text.then((ready) => new Blob([ready], { type: 'text/plain' }));
       await Promise.all([blob, navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])]);

@@ -6,11 +6,11 @@ export interface RankedItem {
 
 /** Returns the items that fit into `roomPx`, chosen by rank, in their original order. */
 export function itemsThatFit<T extends RankedItem>(all: readonly T[], roomPx: number): readonly T[] {
-  const kept = new Set<T>();
-  let left = roomPx;
+  const keptItems = new Set<T>();
+  let remainingPx = roomPx;
   for (const each of all.toSorted((a, b) => a.rank - b.rank)) {
-    left -= each.px;
-    if (left >= 0) kept.add(each);
+    remainingPx -= each.px;
+    if (remainingPx >= 0) keptItems.add(each);
   }
-  return all.filter((each) => kept.has(each));
+  return all.filter((each) => keptItems.has(each));
 }

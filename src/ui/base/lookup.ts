@@ -7,11 +7,11 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
 /** Caches what `make` derives from a table, by the table's identity: a table that has not changed between two frames is the same array. */
 function memo<T extends object, R>(make: (table: T) => R): (table: T) => R {
-  const made = new WeakMap<T, R>();
+  const cache = new WeakMap<T, R>();
   return (table) => {
-    let known = made.get(table);
-    if (known === undefined) made.set(table, (known = make(table)));
-    return known;
+    let cachedResult = cache.get(table);
+    if (cachedResult === undefined) cache.set(table, (cachedResult = make(table)));
+    return cachedResult;
   };
 }
 
@@ -42,9 +42,9 @@ export const peersByStore: (rows: Frame['peers']) => ReadonlyMap<StoreId, readon
   (rows) => {
     const found = new Map<StoreId, PeerRow[]>();
     for (const row of rows) {
-      const list = found.get(row.store);
-      if (list === undefined) found.set(row.store, [row]);
-      else list.push(row);
+      const storePeers = found.get(row.store);
+      if (storePeers === undefined) found.set(row.store, [row]);
+      else storePeers.push(row);
     }
     return found;
   },

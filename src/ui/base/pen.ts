@@ -133,8 +133,8 @@ export function drawDot(
 
 /** Calls `paint` with the canvas's opacity multiplied by `opacity`. */
 export function withOpacity({ ctx }: CanvasPen, opacity: number, paint: () => void): void {
-  const before = ctx.globalAlpha;
-  ctx.globalAlpha = before * opacity;
+  const previousAlpha = ctx.globalAlpha;
+  ctx.globalAlpha = previousAlpha * opacity;
   paint();
-  ctx.globalAlpha = before;
+  ctx.globalAlpha = previousAlpha;
 }

@@ -81,8 +81,8 @@ export function hasWaterfallChart(ref: EntityRef | null): boolean {
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */
 export function materializedViewOfRef(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'>) {
-  const all = streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
-  return all.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
+  const allViews = streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
+  return allViews.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
 }
 
 /** Returns the id of the message that a reference names, or null. All rows of a batch share the batch's id. */

@@ -9,8 +9,8 @@ export function serverName(process: ProcessId): string {
 
 /** Formats text as a line of its own: with display names for servers, and capitalised unless it begins with an id such as `client-1`. */
 export function capitaliseWithServerNames(words: string): string {
-  const named = withDisplayNames(words);
-  return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);
+  const displayText = withDisplayNames(words);
+  return /^[a-z]+[-.]\w/.test(displayText) ? displayText : sentenceCase(displayText);
 }
 
 /** Returns the store id of a process; 0 if the process is not a store of the upstream cluster. */

@@ -15,10 +15,10 @@ export function shortValue(value: string, others: readonly (string | null)[] = [
  * different row with the same balance.
  */
 export function balanceOfBankRow(value: string, others: readonly string[]): string | null {
-  const read = (text: string) => /^(?:balance|amount)=(-?\d+)(?: |$)/.exec(text)?.[1] ?? null;
-  return others.some((other) => textsDiffer(other, value) && read(other) === read(value))
+  const extractAmount = (text: string) => /^(?:balance|amount)=(-?\d+)(?: |$)/.exec(text)?.[1] ?? null;
+  return others.some((other) => textsDiffer(other, value) && extractAmount(other) === extractAmount(value))
     ? null
-    : read(value);
+    : extractAmount(value);
 }
 
 /** Shortens a key, which can be kilobytes long, to at most 32 characters, plus ellipses, that distinguish it from the `others`. */

@@ -15,7 +15,7 @@ export function labelFont(size: number, unit: number, weight = 400, least = 11):
   return { px: Math.max(least, size * unit), weight, tabular: true };
 }
 
-const SANS = "'Inter', system-ui, 'Liberation Sans', sans-serif";
+const SANS_FONT_STACK = "'Inter', system-ui, 'Liberation Sans', sans-serif";
 const MONO = "'JetBrains Mono', ui-monospace, 'Liberation Mono', monospace";
 
 /**
@@ -27,40 +27,41 @@ const KEPT_MAX = 8_000;
 const LETTER_EM = 0.55;
 
 /** A cache of text widths, because measuring is the slowest part of drawing labels. */
-const widths = new Map<string, number>();
-const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
+const widthCache = new Map<string, number>();
+const measureContext =
+  typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
 
 /** Formats a font for a canvas context's `font` property. */
 export function cssFont({ px, weight = 400, mono = false }: Font): string {
-  return `${weight} ${px}px ${mono ? MONO : SANS}`;
+  return `${weight} ${px}px ${mono ? MONO : SANS_FONT_STACK}`;
 }
 
 export function textWidth(text: string, font: Font): number {
-  if (ruler === null) return widthInLetters(text) * LETTER_EM * font.px;
-  const measured = font.tabular === true ? text.replaceAll(/\d/g, '4') : text;
-  const key = `${font.px} ${font.weight} ${font.mono} ${measured}`;
-  const known = widths.get(key);
-  if (known !== undefined) return known;
-  if (widths.size >= KEPT_MAX) widths.clear();
-  ruler.font = cssFont(font);
-  const { width } = ruler.measureText(measured);
-  widths.set(key, width);
+  if (measureContext === null) return widthInLetters(text) * LETTER_EM * font.px;
+  const textToMeasure = font.tabular === true ? text.replaceAll(/\d/g, '4') : text;
+  const key = `${font.px} ${font.weight} ${font.mono} ${textToMeasure}`;
+  const cachedWidth = widthCache.get(key);
+  if (cachedWidth !== undefined) return cachedWidth;
+  if (widthCache.size >= KEPT_MAX) widthCache.clear();
+  measureContext.font = cssFont(font);
+  const { width } = measureContext.measureText(textToMeasure);
+  widthCache.set(key, width);
   return width;
 }
 
 /** `text`, or as much of it as fits into `width` with an ellipsis; '' when not even that does. */
 export function fitTextToWidth(text: string, font: Font, width: number): string {
   if (textWidth(text, font) <= width) return text;
-  let longest = '';
+  let longestFit = '';
   for (let length = 1; length < text.length; length++) {
-    const cut = `${text.slice(0, length).trimEnd()}…`;
-    if (textWidth(cut, font) > width) break;
-    longest = cut;
+    const truncatedText = `${text.slice(0, length).trimEnd()}…`;
+    if (textWidth(truncatedText, font) > width) break;
+    longestFit = truncatedText;
   }
-  return longest;
+  return longestFit;
 }
 
 /** Clears the cache of text widths. A font that loads late changes every width. */
 export function forgetWidths(): void {
-  widths.clear();
+  widthCache.clear();
 }

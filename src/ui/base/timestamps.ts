@@ -13,10 +13,10 @@ export function pdNowMs(frame: Frame, cursor: SimTime): number {
   const pd = frame.pd.find((row) => row.cluster === 'upstream');
   const offsetUs =
     pd === undefined ? 0 : (frame.processes.find((row) => row.id === pd.process)?.clockOffsetUs ?? 0);
-  const wall = (cursor + offsetUs) / 1_000;
-  const granted = pd === undefined ? 0 : tsMs(pd.tso);
+  const wallClockMs = (cursor + offsetUs) / 1_000;
+  const grantedTsoMs = pd === undefined ? 0 : tsMs(pd.tso);
   // The TSO may run ahead of the wall clock (a window saved by a predecessor); it never runs behind for long.
-  return Math.max(wall, granted);
+  return Math.max(wallClockMs, grantedTsoMs);
 }
 
 export function isNonSentinelTs(ts: Ts): boolean {

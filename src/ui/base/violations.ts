@@ -8,12 +8,15 @@ export interface FirstViolation {
 
 /** Groups violations into one entry per check, so that a guarantee that every write violates is reported once. */
 export function firstViolations(marks: readonly TimeAxisMark[]): readonly FirstViolation[] {
-  const found = new Map<string, FirstViolation>();
+  const firstByCheck = new Map<string, FirstViolation>();
   for (const mark of marks) {
     if (mark.kind !== 'violation') continue;
     const check = typeof mark.says === 'string' ? mark.says : (mark.says[0].split('.')[0] ?? '');
-    const known = found.get(check);
-    found.set(check, { mark: known?.mark ?? mark, times: (known?.times ?? 0) + 1 });
+    const existingViolation = firstByCheck.get(check);
+    firstByCheck.set(check, {
+      mark: existingViolation?.mark ?? mark,
+      times: (existingViolation?.times ?? 0) + 1,
+    });
   }
-  return [...found.values()];
+  return [...firstByCheck.values()];
 }

@@ -31,8 +31,8 @@ function Side({
   share: number;
 }): ReactNode {
   const isSafe = side === 'safe';
-  const holds = isSafe && halves.alsoBroken === null;
-  const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
+  const ruleHolds = isSafe && halves.alsoBroken === null;
+  const safeTitle = ruleHolds ? say.breaking.withRule : say.breaking.alsoBroken;
   const { receipt, cause, judged } = halves[side];
   return (
     <section
@@ -43,7 +43,7 @@ function Side({
     >
       <div className="flex items-center justify-between gap-2">
         <h2>
-          <i aria-hidden="true">{holds ? <Check /> : <X />}</i>
+          <i aria-hidden="true">{ruleHolds ? <Check /> : <X />}</i>
           {isSafe ? safeTitle : say.breaking.without}
         </h2>
         <span className="breaking-verdict">

@@ -32,7 +32,7 @@ import { failureHeadline } from './headline.ts';
 import { useFailureForkSearch } from './fork/use-fork.ts';
 
 /** How long the two runs play on screen: enough for a viewer to take both in, and no longer. */
-const PLAYS_MS = 5_000;
+const PLAYBACK_DURATION_MS = 5_000;
 
 interface BreakProps {
   /** The id of the safety rule to turn off, or `EXPLAIN_ANY_VIOLATION` to find the rule that would prevent the open run's failure. */
@@ -50,16 +50,16 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   useEffect(() => page.store.setState(PAUSED), [page, givenRule]);
   const state = useBrokenRuleResult(givenRule);
   const comparison = 'both' in state ? state.both : null;
-  const halves = playable(comparison);
+  const playableSides = playable(comparison);
   const rule = comparison === null ? givenRule : comparison.rule;
   const search = useFailureForkSearch(comparison);
   const fork = typeof search === 'number' ? null : search;
   useSignalRuleScreenReady(id, comparison === null ? !('share' in state) : fork !== null);
-  const { share, again } = usePlayed(halves);
-  const open = useUi((all) => currentScenarioIfForRule(all, givenRule));
+  const { share, again } = usePlayed(playableSides);
+  const openScenario = useUi((all) => currentScenarioIfForRule(all, givenRule));
   const ownCaption = useUi((all) => all.ownCaption);
   const displayMode = useDisplayMode();
-  const story = open ?? libraryDoc(givenRule?.story ?? '');
+  const story = openScenario ?? libraryDoc(givenRule?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // Opens the run that has the rule off. This adds an entry to the browser history, so that Back returns to this screen and then to the
   // user's own run.
@@ -105,7 +105,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
           </p>
           <span className="story-offers">
             <BackToRunButton rule={givenRule} />
-            {halves !== null && (
+            {playableSides !== null && (
               <button type="button" className="btn" onClick={again}>
                 {say.breaking.again}
               </button>
@@ -189,22 +189,22 @@ function captionOf(
 
 /** Animates the runs with and without the safety rule together, up to the violation. With reduced motion it jumps to the end. */
 function usePlayed(halves: RuleComparisonSides | null): { share: number; again: () => void } {
-  const reduced = useUi((state) => state.reducedMotion);
+  const reducedMotion = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);
   const [part, setPart] = useState(0);
   useEffect(() => {
-    if (halves === null || reduced) return undefined;
-    const began = BROWSER_PAGE_ENVIRONMENT.now();
+    if (halves === null || reducedMotion) return undefined;
+    const startedAt = BROWSER_PAGE_ENVIRONMENT.now();
     const timer = setInterval(() => {
-      const next = Math.min(1, (BROWSER_PAGE_ENVIRONMENT.now() - began) / PLAYS_MS);
+      const next = Math.min(1, (BROWSER_PAGE_ENVIRONMENT.now() - startedAt) / PLAYBACK_DURATION_MS);
       setPart(next);
       if (next === 1) clearInterval(timer);
     }, 50);
     return () => clearInterval(timer);
-  }, [halves, replays, reduced]);
+  }, [halves, replays, reducedMotion]);
   const replay = () => {
     setPart(0);
     setReplays((count) => count + 1);
   };
-  return { share: reduced || halves === null ? 1 : part, again: replay };
+  return { share: reducedMotion || halves === null ? 1 : part, again: replay };
 }

@@ -17,7 +17,7 @@ export type ViolationIllustration =
 const OF_LEADERS = ['lease-disjoint.', 'election-safety.', 'leader-calm.'];
 
 /** Rules whose violations get no illustration, because no picture shows what they protect, such as a saved bound, a split or the redo log. */
-const UNPICTURED = [
+const UNILLUSTRATED_RULES = [
   'R-TSO-SAVE-GUARDED',
   'R-TSO-POSTCHECK',
   'R-CLEAR-ON-FAILED-FLUSH',
@@ -38,21 +38,22 @@ export function chooseIllustration(
   before: readonly TimedViolation[],
   rule = '',
 ): ViolationIllustration | null {
-  if (UNPICTURED.includes(rule)) return null;
+  if (UNILLUSTRATED_RULES.includes(rule)) return null;
   for (const { at, says } of before)
     if (says[0] === 'state-machine-safety.other-command')
       return { is: 'picture', subject: { is: 'log', region: says[1], line: says[3] }, at };
-  const picture = (subject: StoryDiagramSubject): ViolationIllustration => ({
+  const illustrationOf = (subject: StoryDiagramSubject): ViolationIllustration => ({
     is: 'picture',
     subject,
     at: violation.at,
   });
   // If a syncpoint is already wrong when it is written, the picture of commit histories shows that as rows that cross the syncpoint's line.
-  if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
+  if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return illustrationOf(story);
   if (question.is === 'rows') return null;
   if (isProgressViolation(violation.says)) return { is: 'line' };
-  if (question.is === 'sum') return picture({ is: 'accounts' });
-  if (story.is === 'clocks' && question.is === 'read') return picture({ is: 'clocks', key: question.key });
+  if (question.is === 'sum') return illustrationOf({ is: 'accounts' });
+  if (story.is === 'clocks' && question.is === 'read')
+    return illustrationOf({ is: 'clocks', key: question.key });
   const isOfLeaders = before.some(({ says }) => OF_LEADERS.some((start) => says[0].startsWith(start)));
-  return !isOfLeaders && pictureHasTrait(story, 'damage') ? picture(story) : null;
+  return !isOfLeaders && pictureHasTrait(story, 'damage') ? illustrationOf(story) : null;
 }

@@ -29,8 +29,10 @@ export function currentScenarioIfForRule(
   if (scenario === null || rule === null) return scenario;
   // A scenario does not list a rule that is off by default, so also check whether the run was opened from this rule's explanation or
   // search.
-  const hunted = openedFromHunt !== null && 'rule' in openedFromHunt ? openedFromHunt.rule : null;
-  return isScenarioForRule(rule, scenario) || [openedFromRule, hunted].includes(rule.id) ? scenario : null;
+  const huntedRuleId = openedFromHunt !== null && 'rule' in openedFromHunt ? openedFromHunt.rule : null;
+  return isScenarioForRule(rule, scenario) || [openedFromRule, huntedRuleId].includes(rule.id)
+    ? scenario
+    : null;
 }
 
 /** Returns the progress or the result of {@link computeBrokenRule}. */
@@ -38,9 +40,9 @@ export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState 
   const page = usePage();
   const [state, setState] = useState<BrokenRuleLoadState>({ share: 0 });
   useEffect(() => {
-    const work = new AbortController();
-    computeBrokenRule(page, rule, work.signal, setState).catch(page.crashed);
-    return () => work.abort();
+    const abortController = new AbortController();
+    computeBrokenRule(page, rule, abortController.signal, setState).catch(page.crashed);
+    return () => abortController.abort();
   }, [page, rule]);
   return state;
 }
@@ -66,17 +68,17 @@ export async function computeBrokenRule(
     : libraryDoc(rule.story);
   if (scenario === null) return;
   const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
-  const progress = (share: number) => {
+  const reportProgress = (share: number) => {
     if (!signal.aborted) report({ share });
   };
-  const done =
+  const runResult =
     last !== null && isDeepEqual(last.key, key)
       ? ok(last.both)
-      : await runWithAndWithoutRule(() => page.startSpareEngine(signal), rule, scenario, progress);
-  if (done.ok) last = { key, both: done.value };
+      : await runWithAndWithoutRule(() => page.startSpareEngine(signal), rule, scenario, reportProgress);
+  if (runResult.ok) last = { key, both: runResult.value };
   if (signal.aborted) return;
-  if (!done.ok) return report({ error: tell(done.error) });
-  const comparison = done.value;
+  if (!runResult.ok) return report({ error: tell(runResult.error) });
+  const comparison = runResult.value;
   store.setState({
     brokenRun: comparison && {
       document: comparison.scenario,

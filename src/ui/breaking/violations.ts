@@ -8,7 +8,7 @@ import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 
 /** The ranks of violations. The lower the rank, the better a violation shows what a rule is for. */
-const RANK = {
+const RANK_BY_EVIDENCE_KIND = {
   /** The best rank: a wrong read, sum or row whose full extent is known. No later violation can outrank it. */
   harm: 0,
   /** Downstream rows that are wrong at present. More may follow, or they may stay wrong for good. */
@@ -22,7 +22,7 @@ const RANK = {
   inner: 5,
 } as const;
 
-const SEEN = [
+const USER_VISIBLE_PREFIXES = [
   'linearizability.',
   'scan-sees-writes.',
   'target-contents.',
@@ -38,24 +38,27 @@ const SEEN = [
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
-  const topic = evidenceKindForViolation(says);
-  if (says[0] === 'checkpoint-soundness.lacks') return RANK.rows;
-  if (topic === 'copied-sum') return RANK.torn;
-  if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
-  if (SEEN.some((start) => says[0].startsWith(start))) return RANK.seen;
-  return isOrderViolation(says) ? RANK.numbers : RANK.inner;
+  const evidenceKind = evidenceKindForViolation(says);
+  if (says[0] === 'checkpoint-soundness.lacks') return RANK_BY_EVIDENCE_KIND.rows;
+  if (evidenceKind === 'copied-sum') return RANK_BY_EVIDENCE_KIND.torn;
+  if (evidenceKind !== 'promise' || says[0] === 'target-contents.differs') return RANK_BY_EVIDENCE_KIND.harm;
+  if (USER_VISIBLE_PREFIXES.some((start) => says[0].startsWith(start))) return RANK_BY_EVIDENCE_KIND.seen;
+  return isOrderViolation(says) ? RANK_BY_EVIDENCE_KIND.numbers : RANK_BY_EVIDENCE_KIND.inner;
 }
 
 /** Returns the time that a run must reach to show a violation's full extent. */
 export function timeWhenViolationFullyShown({ at, says }: TimedViolation): SimTime {
-  return rankOf(says) === RANK.torn ? at + TORN_US : at;
+  return rankOf(says) === RANK_BY_EVIDENCE_KIND.torn ? at + TORN_US : at;
 }
 
 /** True if the search can stop at `found`: a violation of the best rank, or a torn transaction whose full extent is known by `now`. */
 export function canStopViolationSearch(found: TimedViolation | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
-  return rank === RANK.harm || (rank === RANK.torn && now >= timeWhenViolationFullyShown(found));
+  return (
+    rank === RANK_BY_EVIDENCE_KIND.harm ||
+    (rank === RANK_BY_EVIDENCE_KIND.torn && now >= timeWhenViolationFullyShown(found))
+  );
 }
 
 export function violationsInTrace(records: readonly TraceRecord[]): TimedViolation[] {
@@ -91,7 +94,10 @@ export function violationToShow(
 ): TimedViolation | null {
   return (
     violations
-      .filter(({ check, says }) => rankOf(says) < RANK.inner || guards.includes(check) || isOfLog(says))
+      .filter(
+        ({ check, says }) =>
+          rankOf(says) < RANK_BY_EVIDENCE_KIND.inner || guards.includes(check) || isOfLog(says),
+      )
       .sort(
         (a, b) =>
           rankOf(a.says) - rankOf(b.says) ||

@@ -26,7 +26,7 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
   };
   if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
 
-  const take = (offer: OfferedMenuAction) => {
+  const applyOffer = (offer: OfferedMenuAction) => {
     if (!isOneClickAction(offer)) return setQuestion(offer);
     const gesture = {};
     for (const action of [offer.action, ...(offer.also ?? [])]) add(action, gesture);
@@ -39,8 +39,8 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
   return (
     <PaletteSearchDialog
       choices={[
-        ...shortcuts.map((offer) => paletteRowForAction(offer, take)),
-        ...paletteRowsForActionKinds(take, (action) => setQuestion({ action })),
+        ...shortcuts.map((offer) => paletteRowForAction(offer, applyOffer)),
+        ...paletteRowsForActionKinds(applyOffer, (action) => setQuestion({ action })),
       ]}
       placeholder={formStrings().search}
       onTyped={(action) => setQuestion({ action })}

@@ -73,26 +73,26 @@ function Header() {
   const [showsJson, setShowsJson] = useState(false);
   // A narrow header has no room for the builder's tools, which then get a row of their own.
   const isWide = useWindowSize().w >= 1_000;
-  const words = say.builder;
+  const strings = say.builder;
   const startFrom = (id: string) => {
     const preset = PRESETS.find((each) => each === id);
-    const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, words.ownTitle);
+    const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, strings.ownTitle);
     if (scenario !== null) session.startFrom(scenario, isPreset(id) ? LAYOUT_MOMENT_US : undefined);
   };
   const tools = (
     <>
       <select
         className="field w-[112px]"
-        aria-label={words.startFrom}
+        aria-label={strings.startFrom}
         value=""
         onChange={({ target }) => startFrom(target.value)}
       >
         <option value="" disabled>
-          {words.startFrom}
+          {strings.startFrom}
         </option>
         {PRESETS.map((preset) => (
           <option key={preset} value={preset}>
-            {preset === 'empty' ? words.emptyCluster : say.layouts.presets[preset]}
+            {preset === 'empty' ? strings.emptyCluster : say.layouts.presets[preset]}
           </option>
         ))}
         {STORY_TOPICS.map((group) => (
@@ -112,7 +112,7 @@ function Header() {
         aria-haspopup="dialog"
         onClick={() => setShowsJson(true)}
       >
-        {words.showJson}
+        {strings.showJson}
       </button>
       <button type="button" className="btn max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
         {say.layouts.tryEveryFailure}
@@ -193,18 +193,18 @@ function Body() {
 function Footer() {
   const page = usePage();
   const { scenario, moment, session } = useBuilder();
-  const words = say.builder;
+  const strings = say.builder;
   const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
   const watch = async () => {
     page.store.setState({ screen: RUN_SCREEN });
     await page.controller.playFrom((scenario.commands[0]?.at ?? 0) - US_PER_S);
   };
-  const step = (way: 1 | -1) => {
+  const renderLengthButton = (way: 1 | -1) => {
     const next = nextStepFrom(RUN_LENGTHS_US, moment, way);
     return (
       <button
         type="button"
-        aria-label={way === 1 ? words.runLonger : words.runShorter}
+        aria-label={way === 1 ? strings.runLonger : strings.runShorter}
         aria-disabled={next === undefined}
         onClick={() => next === undefined || session.runTo(next)}
       >
@@ -215,13 +215,13 @@ function Footer() {
   return (
     <footer className="builder-foot">
       <span className="builder-row">
-        {words.runsTo}
+        {strings.runsTo}
         <span className="builder-stepper">
-          {step(-1)}
-          <output className="num" aria-label={words.runsTo}>
+          {renderLengthButton(-1)}
+          <output className="num" aria-label={strings.runsTo}>
             {seconds(moment)}
           </output>
-          {step(1)}
+          {renderLengthButton(1)}
         </span>
       </span>
       <RunBadge />
@@ -235,10 +235,10 @@ function Footer() {
           aria-haspopup="dialog"
           onClick={whenRun(() => page.store.setState({ dialog: 'author' }))}
         >
-          {words.addCaption}
+          {strings.addCaption}
         </button>
         <button type="button" className="btn btn-ink" onClick={whenRun(watch)}>
-          {words.watch}
+          {strings.watch}
         </button>
       </span>
     </footer>

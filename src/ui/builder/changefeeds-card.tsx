@@ -13,13 +13,13 @@ const TABLES_SHOWN = 8;
 export function ChangefeedsCard() {
   const { scenario } = useBuilder();
   const { changefeeds } = scenario.cluster;
-  const words = say.builder;
+  const strings = say.builder;
   return (
-    <section className="builder-card" data-card="feeds" aria-label={words.changefeeds} tabIndex={-1}>
+    <section className="builder-card" data-card="feeds" aria-label={strings.changefeeds} tabIndex={-1}>
       {changefeeds.length === 0 ? (
         <div>
-          <h2>{words.changefeeds}</h2>
-          <p className="builder-note">{words.noChangefeeds}</p>
+          <h2>{strings.changefeeds}</h2>
+          <p className="builder-note">{strings.noChangefeeds}</p>
         </div>
       ) : (
         <>
@@ -28,7 +28,7 @@ export function ChangefeedsCard() {
           ))}
           <div>
             <Slider
-              name={words.toTarget}
+              name={strings.toTarget}
               steps={ROUND_TRIP_STEPS_US}
               value={2 * scenario.config.net.crossClusterUs}
               words={formatRoundTrip}
@@ -38,7 +38,7 @@ export function ChangefeedsCard() {
         </>
       )}
       <EditButton edit={{ do: 'addChangefeed' }} className="builder-add builder-add-feed">
-        + {words.changefeed}
+        + {strings.changefeed}
       </EditButton>
     </section>
   );
@@ -46,13 +46,13 @@ export function ChangefeedsCard() {
 
 function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
   const { id: changefeed, spans } = spec;
-  const words = say.builder;
+  const strings = say.builder;
   const hasRedo = spec.redo !== undefined;
   const hasSyncpoints = spec.syncpointIntervalUs !== undefined;
   return (
-    <fieldset aria-label={words.changefeedTo(changefeed)}>
+    <fieldset aria-label={strings.changefeedTo(changefeed)}>
       <h2>
-        {words.changefeedTo(changefeed)}
+        {strings.changefeedTo(changefeed)}
         <RemoveButton edit={{ do: 'removeChangefeed', changefeed }} name={changefeed} />
       </h2>
       <div className="builder-choices builder-targets">
@@ -62,17 +62,17 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
             edit={{ do: 'target', changefeed, target }}
             aria-pressed={target === sinkKindOf(spec)}
           >
-            {words.targets[target]}
+            {strings.targets[target]}
           </EditButton>
         ))}
       </div>
-      <Toggle name={words.redo} isOn={hasRedo} edit={{ do: 'redo', changefeed, isOn: !hasRedo }} />
+      <Toggle name={strings.redo} isOn={hasRedo} edit={{ do: 'redo', changefeed, isOn: !hasRedo }} />
       <Toggle
-        name={words.syncpoints}
+        name={strings.syncpoints}
         isOn={hasSyncpoints}
         edit={{ do: 'syncpoints', changefeed, isOn: !hasSyncpoints }}
       />
-      <Stepper name={words.spans} value={spans} edit={(value) => ({ do: 'spans', changefeed, value })} />
+      <Stepper name={strings.spans} value={spans} edit={(value) => ({ do: 'spans', changefeed, value })} />
       <Tables changefeed={spec} />
     </fieldset>
   );

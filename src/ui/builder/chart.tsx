@@ -38,9 +38,11 @@ export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
   const colours = useColours();
   const box = { ...axis.box, y: 0, h: Math.max(0, axis.box.y) };
   const textStyle = { colour: colours.ink2, size: 12 };
-  const notes = [];
+  const annotations = [];
   if (drawn?.outcome.service.offered === 0)
-    notes.push(text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...textStyle, align: 'center' }));
+    annotations.push(
+      text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...textStyle, align: 'center' }),
+    );
   const plot: Plot = {
     box,
     scale: scaleFor([drawn, former].filter((run) => run !== null)),
@@ -48,7 +50,7 @@ export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
     grid: GRID,
     hasPanel: true,
     layers: drawn === null ? [] : layersOf(drawn, former, colours),
-    notes,
+    notes: annotations,
   };
   const cursor = { at: moment, colour: colours.accent, width: 2 };
   return <ChartSvg size={size} chart={{ plots: [plot], axis, cursor }} />;
@@ -77,11 +79,11 @@ function lagsOf({ journal }: FinishedRun): Sample[][] {
 
 /** Returns one logarithmic scale that fits the write latencies and changefeed lags of all `runs`. */
 function scaleFor(runs: readonly FinishedRun[]): Scale {
-  const ended = runs.flatMap(({ journal }) => journal.writes.filter(({ until }) => until !== null));
-  const highs = runs.flatMap((run) => [
+  const finishedWrites = runs.flatMap(({ journal }) => journal.writes.filter(({ until }) => until !== null));
+  const peakValues = runs.flatMap((run) => [
     (run.outcome.service.latency?.maxMs ?? 0) * US_PER_MS,
     ...lagsOf(run).flatMap((samples) => samples.map(({ value }) => value)),
   ]);
-  const axisMinUs = ended.some((write) => latencyOf(write, Infinity) < 1_000) ? 100 : 1_000;
-  return logScale(axisMinUs, 2 * Math.max(100_000, ...highs));
+  const axisMinUs = finishedWrites.some((write) => latencyOf(write, Infinity) < 1_000) ? 100 : 1_000;
+  return logScale(axisMinUs, 2 * Math.max(100_000, ...peakValues));
 }

@@ -92,24 +92,31 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
   useEffect(() => {
     const input = ref.current;
     const commit = () => {
-      const chosen = steps[Number(input?.value)] ?? value;
-      if (chosen !== value) session.edit(edit(chosen));
+      const chosenValue = steps[Number(input?.value)] ?? value;
+      if (chosenValue !== value) session.edit(edit(chosenValue));
       setDragged(null);
     };
     input?.addEventListener('change', commit);
     return () => input?.removeEventListener('change', commit);
   });
-  const shown = dragged ?? value;
-  const step = nearestStepIndex(steps, shown);
+  const shownValue = dragged ?? value;
+  const step = nearestStepIndex(steps, shownValue);
   const input: ComponentProps<'input'> = {
-    ...{ ref, type: 'range', min: 0, max: steps.length - 1, value: step, 'aria-valuetext': words(shown) },
+    ...{
+      ref,
+      type: 'range',
+      min: 0,
+      max: steps.length - 1,
+      value: step,
+      'aria-valuetext': words(shownValue),
+    },
     onChange: ({ target, nativeEvent }) => {
       if (nativeEvent.type === 'input') setDragged(steps[Number(target.value)] ?? null);
     },
     // A drag that ends where it began fires no `change` event, so the dragged value is also cleared on blur.
     onBlur: () => setDragged(null),
   };
-  return { input, shown: words(shown), share: step / (steps.length - 1) };
+  return { input, shown: words(shownValue), share: step / (steps.length - 1) };
 }
 
 export function Slider({ name, ...sliding }: { name: string } & Sliding) {

@@ -13,7 +13,7 @@ import { useBuilder } from './context.ts';
 export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
   const zones = upstreamZones(scenario.cluster);
-  const pairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
+  const zonePairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
   // A number is applied when its field is left, and a field that is removed gets no blur event.
   const close = () => {
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
@@ -22,11 +22,11 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   return (
     <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={close}>
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
-        {pairs.map(([a, b]) => {
-          const ms = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
+        {zonePairs.map(([a, b]) => {
+          const roundTripMs = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {
-            if (!input.reportValidity()) input.valueAsNumber = ms;
-            else if (input.valueAsNumber !== ms)
+            if (!input.reportValidity()) input.valueAsNumber = roundTripMs;
+            else if (input.valueAsNumber !== roundTripMs)
               session.edit({
                 do: 'distance',
                 between: [a.id, b.id],
@@ -44,7 +44,7 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
                 min={0.1}
                 max={LIMITS.roundTripUs / US_PER_MS}
                 step="any"
-                defaultValue={ms}
+                defaultValue={roundTripMs}
                 className="field num w-[84px] invalid:border-bad"
                 onBlur={({ target }) => commit(target)}
                 onKeyDown={({ key, currentTarget }) => key === 'Enter' && commit(currentTarget)}

@@ -12,7 +12,7 @@ import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 
 /** The chips that can be dropped on the builder's timeline, each with the actions and faults that it offers. `more` opens a search instead. */
-const CHIPS = {
+const ACTION_KINDS_BY_CHIP = {
   kill: ['kill', 'killAz'],
   cut: ['partition-az', 'cut-link'],
   slow: ['slow-disk', 'stall-disk', 'slow-link', 'lossy-link', 'pause'],
@@ -23,7 +23,7 @@ const CHIPS = {
   more: [],
 } as const satisfies Record<string, readonly string[]>;
 
-export type FaultChipId = keyof typeof CHIPS;
+export type FaultChipId = keyof typeof ACTION_KINDS_BY_CHIP;
 export const FAULT_CHIP_IDS: readonly FaultChipId[] = [
   'kill',
   'cut',
@@ -53,22 +53,24 @@ export function faultChipMenuItems(
   at: SimTime,
 ): readonly FaultChipMenuItem[] {
   if (frame.run !== 'running') return [];
-  const adding = (action: Action, words: string): FaultChipMenuItem => ({
+  const makeAddItem = (action: Action, words: string): FaultChipMenuItem => ({
     words,
     edit: { do: 'addCommand', command: { at, ...action } },
   });
   const steps = chip === 'repair' ? stepsOfAPerson(scenario, frame, at) : [];
   return [
     ...(chip === 'kill' ? cityLosses(scenario, frame, at) : []),
-    ...judged.filter(({ impossible }) => impossible === '').map(({ action, words }) => adding(action, words)),
-    ...steps.map((action) => adding(action, commandLabel({ at, ...action }, scenario.commands))),
+    ...judged
+      .filter(({ impossible }) => impossible === '')
+      .map(({ action, words }) => makeAddItem(action, words)),
+    ...steps.map((action) => makeAddItem(action, commandLabel({ at, ...action }, scenario.commands))),
   ];
 }
 
 function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly FaultChipMenuItem[] {
-  const running = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
+  const runningProcesses = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
   return citiesOfZones(scenario, shownZones(scenario))
-    .filter(({ zones }) => running.some(({ az }) => zones.includes(az)))
+    .filter(({ zones }) => runningProcesses.some(({ az }) => zones.includes(az)))
     .map(({ id: city }) => ({
       words: say.builder.lose(cityName(city)),
       edit: { do: 'loseCity', city, at },
@@ -80,12 +82,13 @@ function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): r
  * such a disaster, returns the recovery from the redo log, if possible.
  */
 function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: SimTime): readonly Action[] {
-  const isDone = (kind: Action['do']) => commands.some((command) => command.do === kind && command.at <= at);
-  if (isDone('disaster')) {
+  const hasHappened = (kind: Action['do']) =>
+    commands.some((command) => command.do === kind && command.at <= at);
+  if (hasHappened('disaster')) {
     const hasRedo = cluster.changefeeds.some(({ redo }) => redo !== undefined);
-    return hasRedo && !isDone('recover') ? [{ do: 'recover', way: 'redo' }] : [];
+    return hasRedo && !hasHappened('recover') ? [{ do: 'recover', way: 'redo' }] : [];
   }
-  const down = frame.stores
+  const downStoreIds = frame.stores
     .filter(
       (store) => store.cluster === 'upstream' && store.health === 'down' && store.service !== 'Tombstone',
     )
@@ -94,12 +97,12 @@ function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: Si
     const voters = frame.peers.filter(({ region, learner }) => region === id && !learner);
     return (
       owner === 'upstream' &&
-      2 * voters.filter(({ store }) => down.includes(store)).length >= Math.max(1, voters.length)
+      2 * voters.filter(({ store }) => downStoreIds.includes(store)).length >= Math.max(1, voters.length)
     );
   });
   if (!lacksMajority) return [];
   return [
-    { do: 'removeFailedStores', stores: down.join() },
+    { do: 'removeFailedStores', stores: downStoreIds.join() },
     ...(cluster.recovery === null ? [] : [{ do: 'disaster' } as const]),
   ];
 }
@@ -116,7 +119,7 @@ export function offeredActionsForFaultChip(
 }
 
 function kindsOf(chip: FaultChipId): readonly string[] {
-  return CHIPS[chip];
+  return ACTION_KINDS_BY_CHIP[chip];
 }
 
 function kindOf(action: Action): string {

@@ -12,8 +12,8 @@ import type { FlagLayout } from './layout-flags.ts';
 
 /** On the builder's timeline, the times of commands snap to tenths of a second. */
 export const SNAP_GRID_US = 100_000;
-const ROW_PX = 25;
-const WAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+const ROW_HEIGHT_PX = 25;
+const STEP_BY_ARROW_KEY: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 interface CommandProps {
   readonly index: number;
@@ -33,7 +33,7 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
   const { session } = useBuilder();
   const refusal = useRefusal(index);
   const at = draggedTo ?? command.at;
-  const full = say.builder.command(place.name, seconds(at), refusal ?? '');
+  const fullLabel = say.builder.command(place.name, seconds(at), refusal ?? '');
   const label = place.hasWords ? place.name : '';
   return (
     <div
@@ -43,15 +43,15 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
     >
       <button
         type="button"
-        title={full}
-        aria-label={full}
+        title={fullLabel}
+        aria-label={fullLabel}
         aria-haspopup="menu"
         data-opens={place.opens}
-        style={{ top: place.row * ROW_PX }}
+        style={{ top: place.row * ROW_HEIGHT_PX }}
         {...handlers}
         onKeyDown={({ key, shiftKey }) => {
-          const way = WAYS[key];
-          if (way !== undefined) onMove(at + way * (shiftKey ? US_PER_S : SNAP_GRID_US));
+          const direction = STEP_BY_ARROW_KEY[key];
+          if (direction !== undefined) onMove(at + direction * (shiftKey ? US_PER_S : SNAP_GRID_US));
           if (key === 'Delete' || key === 'Backspace') session.edit({ do: 'removeCommand', index });
         }}
       >
@@ -68,18 +68,20 @@ export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTim
   const { store } = usePage();
   // The form edits a command of the running scenario, so the engine must have loaded the edited document first.
   const edit = () => session.settled().then(() => store.setState({ editing: index }));
-  const words = say.builder;
+  const strings = say.builder;
   return (
     <>
-      <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">{refusal ?? words.at(seconds(at))}</MenuLabel>
+      <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">
+        {refusal ?? strings.at(seconds(at))}
+      </MenuLabel>
       <MenuItem className="menu-item" onSelect={() => void edit()}>
         {say.menu.edit}
       </MenuItem>
       <MenuItem className="menu-item" onSelect={() => onMove(at - US_PER_S)}>
-        {words.earlier}
+        {strings.earlier}
       </MenuItem>
       <MenuItem className="menu-item" onSelect={() => onMove(at + US_PER_S)}>
-        {words.later}
+        {strings.later}
       </MenuItem>
       <MenuItem className="menu-item" onSelect={() => session.edit({ do: 'removeCommand', index })}>
         {say.timeline.edit.remove}

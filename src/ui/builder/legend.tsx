@@ -7,7 +7,7 @@ import { METRIC_FORMATTERS, hasCommandsOrOutages } from './metrics.ts';
 /** The legend of the builder's chart, with each metric's value now and before the last edit. */
 export function Legend() {
   const { drawn, former } = useBuilder();
-  const words = say.builder;
+  const strings = say.builder;
   const valuesOf = (id: keyof typeof METRIC_FORMATTERS) =>
     [drawn, former].map((run) => (run === null ? null : METRIC_FORMATTERS[id](run)));
   const showsFaults = [drawn, former].some((run) => run !== null && hasCommandsOrOutages(run));
@@ -16,19 +16,19 @@ export function Legend() {
     return (
       <span data-figure={id}>
         {name} <b className="num">{value ?? '–'}</b>
-        {was !== null && <small>{words.was(was)}</small>}
+        {was !== null && <small>{strings.was(was)}</small>}
       </span>
     );
   };
   return (
     <p className="builder-legend" aria-live="polite">
-      {figure('write', words.medianWrite)}
-      {figure('slowest', words.slowestWrite)}
-      {showsFaults && figure('gap', words.withoutService)}
-      {showsFaults && figure('lost', words.lostWrites)}
-      {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
-      {valuesOf('zones')[0] !== null && figure('zones', words.acrossZones)}
-      {valuesOf('cities')[0] !== null && figure('cities', words.acrossCities)}
+      {figure('write', strings.medianWrite)}
+      {figure('slowest', strings.slowestWrite)}
+      {showsFaults && figure('gap', strings.withoutService)}
+      {showsFaults && figure('lost', strings.lostWrites)}
+      {valuesOf('lag')[0] !== null && figure('lag', strings.lag)}
+      {valuesOf('zones')[0] !== null && figure('zones', strings.acrossZones)}
+      {valuesOf('cities')[0] !== null && figure('cities', strings.acrossCities)}
     </p>
   );
 }
@@ -40,13 +40,13 @@ export function LastEditSummary() {
     drawn !== null &&
     former !== null &&
     endsTooSoonAfterDivergence(former.scenario, drawn.scenario, drawn.outcome);
-  const isKnown = effects !== null && effects !== 'pending' && !isRunning;
+  const areEffectsKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
       {former !== null && <span className="builder-former">{say.builder.former}</span>}
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
-      <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
-        {isKnown && describeRunDifference(effects, 'edit', isTooSoon)}
+      <span aria-live="polite" data-effects={areEffectsKnown ? effects.length : undefined}>
+        {areEffectsKnown && describeRunDifference(effects, 'edit', isTooSoon)}
       </span>
     </p>
   );

@@ -55,11 +55,11 @@ function ignoresChoice({ replicaRead, stalenessUs }: ReadPolicy): boolean {
 }
 
 function wayOf(reader: ReadPolicy): string {
-  const words = say.builder.reader;
-  const replicas = words.replicas[ignoresChoice(reader) ? 'leader-and-follower' : reader.replicaRead];
-  if (reader.stalenessUs === 0) return words.way(replicas);
-  return words[reader.bounded ? 'boundedWay' : 'staleWay'](
-    words.way(replicas),
+  const strings = say.builder.reader;
+  const replicas = strings.replicas[ignoresChoice(reader) ? 'leader-and-follower' : reader.replicaRead];
+  if (reader.stalenessUs === 0) return strings.way(replicas);
+  return strings[reader.bounded ? 'boundedWay' : 'staleWay'](
+    strings.way(replicas),
     formatStaleness(reader.stalenessUs),
   );
 }
@@ -74,16 +74,16 @@ const FIGURES = {
 /** Shows a read client's latency and traffic in the run, and their values before the last edit if those differ. */
 function Figures({ id }: { id: string }) {
   const { drawn, former } = useBuilder();
-  const words = say.builder;
+  const strings = say.builder;
   const reports = [drawn, former].map((run) => run?.readers.find((each) => each.id === id));
   return (['latency', 'traffic'] as const).map((figure) => {
     const [value = null, was = null] = reports.map((report) => report && FIGURES[figure](report));
     return (
       <p key={figure} className="builder-row" data-figure={figure}>
-        {words.reader.figures[figure]}
+        {strings.reader.figures[figure]}
         <span className="whitespace-nowrap">
           <b className="num">{value ?? '–'}</b>
-          {was !== null && was !== value && <small>{words.was(was)}</small>}
+          {was !== null && was !== value && <small>{strings.was(was)}</small>}
         </span>
       </p>
     );
@@ -93,13 +93,13 @@ function Figures({ id }: { id: string }) {
 function Controls({ reader }: { reader: ReadsWorkload }) {
   const { scenario, session, moment } = useBuilder();
   const { id, replicaRead, stalenessUs, bounded, labels } = reader;
-  const words = say.builder.reader;
+  const strings = say.builder.reader;
   const policy = (change: Partial<ReadPolicy>): ScenarioEdit => ({ do: 'readPolicy', reader: id, change });
-  const close = Object.entries(labels ?? {}).map((pair) => pair.join('='));
+  const labelTexts = Object.entries(labels ?? {}).map((pair) => pair.join('='));
   return (
     <>
       <label className="builder-row">
-        {words.runsIn}
+        {strings.runsIn}
         <select
           className="field"
           value={zoneOfReader(scenario, reader)}
@@ -113,7 +113,7 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
         </select>
       </label>
       <fieldset className="builder-choices">
-        <legend>{words.asks}</legend>
+        <legend>{strings.asks}</legend>
         {REPLICA_READS.map((each) => (
           <EditButton
             key={each}
@@ -121,22 +121,24 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
             aria-pressed={each === replicaRead}
             title={`tidb_replica_read = ${each}`}
           >
-            {words.replicas[each]}
+            {strings.replicas[each]}
           </EditButton>
         ))}
       </fieldset>
       <Slider
-        name={words.asOf}
+        name={strings.asOf}
         steps={STALENESS_STEPS_US}
         value={stalenessUs}
-        words={(us) => (us === 0 ? words.now : words.ago(formatStaleness(us)))}
+        words={(us) => (us === 0 ? strings.now : strings.ago(formatStaleness(us)))}
         edit={(us) => policy({ stalenessUs: us })}
       />
-      <Toggle name={words.bounded} isOn={bounded} edit={policy({ bounded: !bounded })} />
+      <Toggle name={strings.bounded} isOn={bounded} edit={policy({ bounded: !bounded })} />
       <div className="builder-note" aria-live="polite">
-        {ignoresChoice(reader) && <p>{words.anyReplica}</p>}
-        {!bounded && stalenessUs >= moment && <p>{words.waits(formatStaleness(stalenessUs))}</p>}
-        {replicaRead === 'closest-replicas' && close.length > 0 && <p>{words.close(close.join(', '))}</p>}
+        {ignoresChoice(reader) && <p>{strings.anyReplica}</p>}
+        {!bounded && stalenessUs >= moment && <p>{strings.waits(formatStaleness(stalenessUs))}</p>}
+        {replicaRead === 'closest-replicas' && labelTexts.length > 0 && (
+          <p>{strings.close(labelTexts.join(', '))}</p>
+        )}
       </div>
     </>
   );

@@ -10,32 +10,32 @@ import { say } from '../strings/index.ts';
 /** Describes the scenario in one sentence. Each marked part names the builder card that changes it: `[[zones|Three zones]]`. */
 export function scenarioSummarySentence(scenario: ScenarioDoc): string {
   const { cluster } = scenario;
-  const words = say.builder.sentence;
+  const strings = say.builder.sentence;
   const zones = upstreamZones(cluster).map(({ id }) => id);
-  const farthest = Math.max(
+  const maxRoundTripUs = Math.max(
     0,
     ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
   );
   const threads = nonReadWorkloadsOf(scenario).reduce((sum, spec) => sum + spec.threads, 0);
   const load =
-    threads === 0 ? words.idle : words.load(threads, words.does[workloadPresetOf(scenario) ?? 'other']);
+    threads === 0 ? strings.idle : strings.load(threads, strings.does[workloadPresetOf(scenario) ?? 'other']);
   const readers = readWorkloadsOf(scenario).length;
-  return words.whole(
-    words.cluster(
+  return strings.whole(
+    strings.cluster(
       zones.length,
-      farthest < CROSS_CITY_MIN_US ? '' : formatRoundTrip(farthest),
+      maxRoundTripUs < CROSS_CITY_MIN_US ? '' : formatRoundTrip(maxRoundTripUs),
       cluster.splitKeys.length + 1,
     ),
-    readers === 0 ? load : words.withReaders(load, readers),
+    readers === 0 ? load : strings.withReaders(load, readers),
     copyingWords(scenario),
   );
 }
 
 function copyingWords({ cluster: { changefeeds } }: ScenarioDoc): string {
-  const words = say.builder.sentence;
+  const strings = say.builder.sentence;
   const [first] = changefeeds;
-  if (first === undefined) return words.uncopied;
+  if (first === undefined) return strings.uncopied;
   return changefeeds.length === 1
-    ? words.copied(words.targets[sinkKindOf(first)])
-    : words.changefeeds(changefeeds.length);
+    ? strings.copied(strings.targets[sinkKindOf(first)])
+    : strings.changefeeds(changefeeds.length);
 }

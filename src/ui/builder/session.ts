@@ -70,10 +70,10 @@ export class BuilderSession {
 
   /** Applies an edit, or shows a toast with the reason if the edit is refused. */
   edit(edit: ScenarioEdit, gesture?: object): void {
-    const words = say.builder;
+    const strings = say.builder;
     this.change((scenario) => {
-      const next = applyEdit(editableCopy(scenario, words.ownTitle), edit);
-      if (!next.ok) return fail('line' in next.error ? next.error.line : words.why[next.error.refusal]);
+      const next = applyEdit(editableCopy(scenario, strings.ownTitle), edit);
+      if (!next.ok) return fail('line' in next.error ? next.error.line : strings.why[next.error.refusal]);
       const document = withStoryDiagramKept(scenario, next.value);
       return ok({ document, gesture, names: pathsNamedBy(edit, scenario, document) });
     });
@@ -125,8 +125,8 @@ export class BuilderSession {
   }
 
   private run(): void {
-    const isNewest = () => this.running === running;
-    const running: Promise<void> = this.finishedRun(isNewest).then(
+    const isNewest = () => this.running === runPromise;
+    const runPromise: Promise<void> = this.finishedRun(isNewest).then(
       (drawn) => {
         if (isNewest()) this.show(drawn);
       },
@@ -135,7 +135,7 @@ export class BuilderSession {
         this.page.crashed(error);
       },
     );
-    this.running = running;
+    this.running = runPromise;
     this.store.setState({ isRunning: true });
   }
 
@@ -158,11 +158,16 @@ export class BuilderSession {
 
   private show(drawn: FinishedRun | null): void {
     const now = this.store.getState();
-    const before = drawn?.scenario === now.drawn?.scenario ? now.former : now.drawn;
+    const previousRun = drawn?.scenario === now.drawn?.scenario ? now.former : now.drawn;
     // Compare only runs of equal length: a shorter run has had less time to go wrong.
-    const former = drawn !== null && before?.moment === drawn.moment ? before : null;
+    const comparableRun = drawn !== null && previousRun?.moment === drawn.moment ? previousRun : null;
     this.running = null;
-    this.store.setState({ drawn, former, effects: former === null ? null : 'pending', isRunning: false });
+    this.store.setState({
+      drawn,
+      former: comparableRun,
+      effects: comparableRun === null ? null : 'pending',
+      isRunning: false,
+    });
     this.compare().catch(this.page.crashed);
   }
 

@@ -41,10 +41,10 @@ type Open =
 export function Timeline() {
   const page = usePage();
   const { scenario, moment, session } = useBuilder();
-  const plot = useRef<HTMLDivElement>(null);
-  const size = useSize(plot);
+  const plotRef = useRef<HTMLDivElement>(null);
+  const size = useSize(plotRef);
   const [open, setOpen] = useState<Open | null>(null);
-  const words = say.builder;
+  const strings = say.builder;
   const { commands } = scenario;
   const keys = keysOf(commands);
   const last = commands.at(-1)?.at ?? 0;
@@ -55,15 +55,15 @@ export function Timeline() {
     name: withDisplayNames(withZoneNames(commandLabel(command, commands), scenario.cluster)),
   }));
   const flags = layoutFlags(poles, size.w);
-  const snapped = (at: SimTime): SimTime =>
+  const snapTime = (at: SimTime): SimTime =>
     clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<FaultChipId | number>((clientX) => {
-    const left = plot.current?.getBoundingClientRect().left ?? 0;
-    return snapped(timeAtX(axis, clientX - left));
+    const left = plotRef.current?.getBoundingClientRect().left ?? 0;
+    return snapTime(timeAtX(axis, clientX - left));
   });
 
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
-  const offer = async (chip: FaultChipId, at: SimTime) => {
+  const offerChoices = async (chip: FaultChipId, at: SimTime) => {
     await session.settled();
     const offers = await choicesAt(page, chip, at);
     setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
@@ -72,29 +72,29 @@ export function Timeline() {
     setOpen(null);
     if (!session.store.getState().isRunning) void page.controller.seek(moment);
   };
-  const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
+  const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapTime(at) });
   // The time of a fault that is added by clicking its chip instead of dragging it onto the timeline: after the last command, with time left
   // to see the effect. If the run stops before that command, the middle of the run.
-  const usual = snapped(last < moment ? last + (moment - last) * 0.4 : moment / 2);
+  const defaultTime = snapTime(last < moment ? last + (moment - last) * 0.4 : moment / 2);
   const offeredAt = open === null || open.is === 'command' ? null : open.at;
-  const pending = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
+  const pendingAt = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
 
   return (
-    <section className="builder-timeline" aria-label={words.timeline}>
+    <section className="builder-timeline" aria-label={strings.timeline}>
       <header>
         <Legend />
         <Chips
           handlersOf={(chip) =>
             draggable(
               chip,
-              (at) => void offer(chip, at).catch(page.crashed),
-              () => void offer(chip, usual).catch(page.crashed),
+              (at) => void offerChoices(chip, at).catch(page.crashed),
+              () => void offerChoices(chip, defaultTime).catch(page.crashed),
             )
           }
         />
         <TimersSwitch scenario={scenario} onSwitch={(timers) => session.switchTimers(timers)} />
       </header>
-      <div ref={plot} className="builder-plot">
+      <div ref={plotRef} className="builder-plot">
         <RunChart size={size} axis={axis} />
         {commands.map((command, index) => (
           <TimelineCommandFlag
@@ -112,15 +112,15 @@ export function Timeline() {
             onMove={(to) => move(index, to)}
           />
         ))}
-        {pending !== null && (
-          <div className="builder-flag" data-pending="" style={{ left: xOfTime(axis, pending) }}>
-            <b>{seconds(pending)}</b>
+        {pendingAt !== null && (
+          <div className="builder-flag" data-pending="" style={{ left: xOfTime(axis, pendingAt) }}>
+            <b>{seconds(pendingAt)}</b>
           </div>
         )}
         {open?.is === 'more' && <AddActionSearch at={open.at} onClose={close} />}
         {open !== null && open.is !== 'more' && (
           <Menu
-            label={words.at(seconds(open.at))}
+            label={strings.at(seconds(open.at))}
             place={{ position: 'absolute', left: xOfTime(axis, open.at), top: 0 }}
             side="top"
             byKeyboard
@@ -155,10 +155,10 @@ async function choicesAt(page: Page, chip: FaultChipId, at: SimTime): Promise<re
 }
 
 function Chips({ handlersOf }: { handlersOf: (chip: FaultChipId) => ComponentProps<'button'> }) {
-  const words = say.builder;
+  const strings = say.builder;
   return (
-    <fieldset aria-label={words.drop}>
-      <span>{words.drop}</span>
+    <fieldset aria-label={strings.drop}>
+      <span>{strings.drop}</span>
       {FAULT_CHIP_IDS.map((chip) => (
         <button
           key={chip}
@@ -167,7 +167,7 @@ function Chips({ handlersOf }: { handlersOf: (chip: FaultChipId) => ComponentPro
           aria-haspopup={chip === 'more' ? 'dialog' : 'menu'}
           {...handlersOf(chip)}
         >
-          {words.chips[chip]}
+          {strings.chips[chip]}
         </button>
       ))}
     </fieldset>
@@ -183,11 +183,11 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
 function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuItem[] }) {
   const { session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
-  const words = say.builder;
+  const strings = say.builder;
   return (
     <>
       <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">
-        {offers.length === 0 ? words.nothingAt(seconds(at)) : words.at(seconds(at))}
+        {offers.length === 0 ? strings.nothingAt(seconds(at)) : strings.at(seconds(at))}
       </MenuLabel>
       {offers.slice(0, shown).map(({ edit, words: name }) => (
         <MenuItem key={JSON.stringify(edit)} className="menu-item" onSelect={() => session.edit(edit)}>
@@ -202,7 +202,7 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
             setShown(shown + OFFERS_SHOWN);
           }}
         >
-          {words.moreOffers(offers.length - shown)}
+          {strings.moreOffers(offers.length - shown)}
         </MenuItem>
       )}
     </>

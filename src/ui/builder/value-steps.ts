@@ -13,8 +13,8 @@ export const RUN_LENGTHS_US = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].map((seco
 
 /** Returns the index of the element of `steps` that is nearest to `value`. */
 export function nearestStepIndex(steps: readonly number[], value: number): number {
-  const off = steps.map((step) => Math.abs(step - value));
-  return off.indexOf(Math.min(...off));
+  const distances = steps.map((step) => Math.abs(step - value));
+  return distances.indexOf(Math.min(...distances));
 }
 
 /** Returns the next of `steps` above (`way` 1) or below (`way` -1) `value`; undefined if there is none. */

@@ -15,14 +15,14 @@ export function WorkloadCard() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
   const workload = nonReadWorkloadsOf(scenario);
-  const words = say.builder;
+  const strings = say.builder;
   const zones = upstreamZones(cluster);
   const threads = workload[0]?.threads;
   const reads = readPercentOf(scenario);
   return (
     <div className="builder-card">
-      <section data-card="load" aria-label={words.load} tabIndex={-1}>
-        <h2>{words.load}</h2>
+      <section data-card="load" aria-label={strings.load} tabIndex={-1}>
+        <h2>{strings.load}</h2>
         <div className="builder-choices">
           {WORKLOAD_PRESETS.map((load) => (
             <EditButton
@@ -30,16 +30,16 @@ export function WorkloadCard() {
               edit={{ do: 'load', load }}
               aria-pressed={load === workloadPresetOf(scenario)}
             >
-              {words.loads[load]}
+              {strings.loads[load]}
             </EditButton>
           ))}
         </div>
         {workloadPresetOf(scenario) === null && (
-          <p className="builder-note">{words.ownLoad(workload.map(({ kind }) => kind).join(', '))}</p>
+          <p className="builder-note">{strings.ownLoad(workload.map(({ kind }) => kind).join(', '))}</p>
         )}
         {threads !== undefined && (
           <Slider
-            name={words.threads}
+            name={strings.threads}
             steps={THREAD_STEPS}
             value={threads}
             words={String}
@@ -48,7 +48,7 @@ export function WorkloadCard() {
         )}
         {reads !== null && (
           <Slider
-            name={words.reads}
+            name={strings.reads}
             steps={PERCENT_STEPS}
             value={reads}
             words={(value) => `${value} %`}
@@ -56,7 +56,7 @@ export function WorkloadCard() {
           />
         )}
         <label className="builder-row">
-          {words.clientsIn}
+          {strings.clientsIn}
           <select
             className="field"
             value={cluster.clientAz}
@@ -70,23 +70,23 @@ export function WorkloadCard() {
           </select>
         </label>
       </section>
-      <section data-card="data" aria-label={words.data} tabIndex={-1}>
-        <h2>{words.data}</h2>
+      <section data-card="data" aria-label={strings.data} tabIndex={-1}>
+        <h2>{strings.data}</h2>
         <Stepper
-          name={words.regions}
+          name={strings.regions}
           steps={REGION_COUNT_STEPS}
           value={cluster.splitKeys.length + 1}
           edit={(value) => ({ do: 'regions', value })}
         />
         {cityPlacementOf(scenario) === null ? (
           <Stepper
-            name={words.replicas}
+            name={strings.replicas}
             value={cluster.replicas}
             edit={(value) => ({ do: 'replicas', value })}
           />
         ) : (
           <p className="builder-row">
-            {words.replicas} <b className="num">{words.inCities(cluster.replicas)}</b>
+            {strings.replicas} <b className="num">{strings.inCities(cluster.replicas)}</b>
           </p>
         )}
         <Leaders />
@@ -98,10 +98,10 @@ export function WorkloadCard() {
 function Leaders() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
-  const words = say.builder;
+  const strings = say.builder;
   const plan = cityPlacementOf(scenario);
   const choices: readonly { value: string; name: string; edit: ScenarioEdit }[] = [
-    { value: '', name: words.anyZone, edit: { do: 'leaders', zone: null } },
+    { value: '', name: strings.anyZone, edit: { do: 'leaders', zone: null } },
     ...(plan?.replicas ?? []).map(
       ({ city }) =>
         ({ value: `city:${city}`, name: cityName(city), edit: { do: 'leaderCity', city } }) as const,
@@ -113,13 +113,13 @@ function Leaders() {
   const city = plan?.leaders ?? null;
   return (
     <label className="builder-row">
-      {words.leadersIn}
+      {strings.leadersIn}
       <select
         className="field"
         value={cluster.leaderAz ?? (city === null ? '' : `city:${city}`)}
         onChange={({ target }) => {
-          const chosen = choices.find(({ value }) => value === target.value);
-          if (chosen !== undefined) session.edit(chosen.edit);
+          const chosenOption = choices.find(({ value }) => value === target.value);
+          if (chosenOption !== undefined) session.edit(chosenOption.edit);
         }}
       >
         {choices

@@ -33,10 +33,10 @@ export function ZonesEditor() {
   const [showsPairs, setShowsPairs] = useState(false);
   // The id of the read client whose card is open. Kept here, so that the card stays open when the client moves to another zone.
   const [opened, setOpened] = useState<string | null>(null);
-  const words = say.builder;
+  const strings = say.builder;
   const zones = shownZones(scenario);
   const cities = citiesOfZones(scenario, zones);
-  const card = (zone: ZoneRow) => (
+  const renderZoneCard = (zone: ZoneRow) => (
     <ZoneCard key={zone.id} zone={zone} cities={cities}>
       {readWorkloadsOf(scenario)
         .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
@@ -51,20 +51,20 @@ export function ZonesEditor() {
     </ZoneCard>
   );
   return (
-    <section className="builder-zones" data-card="zones" aria-label={words.zones} tabIndex={-1}>
+    <section className="builder-zones" data-card="zones" aria-label={strings.zones} tabIndex={-1}>
       <div className="builder-zones-bar">
         <EditButton edit={{ do: 'addZone' }} className="builder-add">
-          + {words.zone}
+          + {strings.zone}
         </EditButton>
         <EditButton edit={{ do: 'addCity' }} className="builder-add">
-          + {words.city}
+          + {strings.city}
         </EditButton>
         <span className="builder-note">
-          {cities.length === 0 ? zones.length > 1 && words.dragZone : cities.length > 1 && words.dragCity}
+          {cities.length === 0 ? zones.length > 1 && strings.dragZone : cities.length > 1 && strings.dragCity}
         </span>
         {upstreamZones(scenario.cluster).length > 1 && (
           <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
-            {words.eachPair}
+            {strings.eachPair}
           </button>
         )}
       </div>
@@ -77,7 +77,7 @@ export function ZonesEditor() {
               zones={[zone.id]}
               edit={(us) => ({ do: 'moveZone', zone: zone.id, us })}
             >
-              {card(zone)}
+              {renderZoneCard(zone)}
             </Line>
           ))}
         {cities.map((city) => (
@@ -87,7 +87,9 @@ export function ZonesEditor() {
             zones={city.zones}
             edit={(us) => ({ do: 'moveCity', city: city.id, us })}
           >
-            <CityBox city={city.id}>{zones.filter(({ id }) => city.zones.includes(id)).map(card)}</CityBox>
+            <CityBox city={city.id}>
+              {zones.filter(({ id }) => city.zones.includes(id)).map(renderZoneCard)}
+            </CityBox>
           </Line>
         ))}
       </ol>
@@ -107,31 +109,31 @@ interface LineProps {
 function Line({ name, zones, edit, children }: LineProps) {
   const { scenario } = useBuilder();
   const { clientAz: clientZone } = scenario.cluster;
-  const words = say.builder;
-  const isHome = zones.includes(clientZone);
+  const strings = say.builder;
+  const hasClientZone = zones.includes(clientZone);
   const { input, shown, share } = useSlider({
     steps: ROUND_TRIP_STEPS_US,
     value: distanceTo(scenario, zones),
     words: formatRoundTrip,
     edit,
   });
-  const style: CSSProperties & { '--share': number } = { '--share': isHome ? 0 : share };
+  const style: CSSProperties & { '--share': number } = { '--share': hasClientZone ? 0 : share };
   return (
-    <li style={style} data-far={(!isHome && share > 0.2) || undefined} aria-label={name}>
+    <li style={style} data-far={(!hasClientZone && share > 0.2) || undefined} aria-label={name}>
       <span className="builder-wire">
         <b className="num">
-          {isHome && <Users aria-hidden="true" />}
-          {isHome ? words.clients : shown}
+          {hasClientZone && <Users aria-hidden="true" />}
+          {hasClientZone ? strings.clients : shown}
         </b>
       </span>
-      {!isHome && <input {...input} aria-label={words.distanceOf(name)} />}
+      {!hasClientZone && <input {...input} aria-label={strings.distanceOf(name)} />}
       {children}
     </li>
   );
 }
 
 function CityBox({ city, children }: { city: string; children: ReactNode }) {
-  const words = say.builder;
+  const strings = say.builder;
   const name = cityName(city);
   const replicas = cityPlacementOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
   return (
@@ -140,8 +142,8 @@ function CityBox({ city, children }: { city: string; children: ReactNode }) {
         <h3>{name}</h3>
         {replicas !== undefined && (
           <Stepper
-            name={words.replicas}
-            label={words.replicasIn(name)}
+            name={strings.replicas}
+            label={strings.replicasIn(name)}
             value={replicas.count}
             edit={(value) => ({ do: 'cityReplicas', city, value })}
           />
@@ -149,9 +151,9 @@ function CityBox({ city, children }: { city: string; children: ReactNode }) {
         <EditButton
           edit={{ do: 'addZone', city }}
           className="builder-add"
-          aria-label={words.addTo(words.zone, name)}
+          aria-label={strings.addTo(strings.zone, name)}
         >
-          + {words.zone}
+          + {strings.zone}
         </EditButton>
       </header>
       {children}
@@ -170,10 +172,10 @@ function ZoneCard({
 }) {
   const { scenario, session } = useBuilder();
   const { id } = zone;
-  const words = say.builder;
+  const strings = say.builder;
   const name = zoneName(zone);
   // False for the downstream cluster's zone, which cannot be removed or given servers here.
-  const isOwn = upstreamZones(scenario.cluster).some((each) => each.id === id);
+  const isUpstreamZone = upstreamZones(scenario.cluster).some((each) => each.id === id);
   const Heading = cities.length === 0 ? 'h3' : 'h4';
   return (
     <div className="builder-zone">
@@ -181,8 +183,8 @@ function ZoneCard({
         <Heading>{name}</Heading>
         {cities.length > 0 && (
           <select
-            aria-label={words.cityOf(name)}
-            title={words.cityOf(name)}
+            aria-label={strings.cityOf(name)}
+            title={strings.cityOf(name)}
             value={cityOfZone(scenario, id)}
             onChange={({ target }) => session.edit({ do: 'toCity', zone: id, city: target.value || null })}
           >
@@ -191,38 +193,38 @@ function ZoneCard({
                 {cityName(city.id)}
               </option>
             ))}
-            <option value="">{words.newCity}</option>
+            <option value="">{strings.newCity}</option>
           </select>
         )}
-        {isOwn && (
+        {isUpstreamZone && (
           <span className="builder-adds">
             {SERVER_KINDS.map((kind) => (
               <EditButton
                 key={kind}
                 edit={{ do: 'addServer', kind, zone: id }}
                 className="builder-add"
-                aria-label={words.addTo(words.servers[kind], name)}
+                aria-label={strings.addTo(strings.servers[kind], name)}
               >
-                + {words.servers[kind]}
+                + {strings.servers[kind]}
               </EditButton>
             ))}
           </span>
         )}
       </header>
-      {isOwn && <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />}
+      {isUpstreamZone && <RemoveButton edit={{ do: 'removeZone', zone: id }} name={name} />}
       <ul>
         <Servers zone={id} />
         {scenario.cluster.recovery?.az === id && (
-          <li data-kind="second">{words.secondCluster(scenario.cluster.recovery.stores)}</li>
+          <li data-kind="second">{strings.secondCluster(scenario.cluster.recovery.stores)}</li>
         )}
         {children}
         <li className="builder-adds">
           <EditButton
             edit={{ do: 'addReader', zone: id }}
             className="builder-add"
-            aria-label={words.addTo(words.reader.one, name)}
+            aria-label={strings.addTo(strings.reader.one, name)}
           >
-            + {words.reader.one}
+            + {strings.reader.one}
           </EditButton>
         </li>
       </ul>
@@ -234,7 +236,7 @@ function ZoneCard({
 function Servers({ zone }: { zone: string }) {
   const { cluster } = useBuilder().scenario;
   const frame = useUi((state) => state.shown);
-  const words = say.builder;
+  const strings = say.builder;
   const servers = [
     ...cluster.stores.map(
       (store, index) =>
@@ -253,7 +255,7 @@ function Servers({ zone }: { zone: string }) {
           kind: 'capture',
           index,
           id: captureProcess(index),
-          name: words.capture(captureProcess(index).slice('capture-'.length).toUpperCase()),
+          name: strings.capture(captureProcess(index).slice('capture-'.length).toUpperCase()),
         }) as const,
     ),
     ...pdZones(cluster).map(

@@ -18,12 +18,13 @@ function zonesOf({ processes }: Network): (process: ProcessId) => string {
 export function messagesBehindCut(says: FaultStatement, network: Network): number {
   if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);
-  const isAt = (process: ProcessId, end: string) => end === process || end === zoneOf(process);
-  const crosses = ({ from, to }: ConnectionBacklogRow) =>
+  const isAtEndpoint = (process: ProcessId, end: string) => end === process || end === zoneOf(process);
+  const crossesLink = ({ from, to }: ConnectionBacklogRow) =>
     says[0] === 'fault.zone-cut-off'
-      ? isAt(from, `az:${says[1]}`) !== isAt(to, `az:${says[1]}`)
-      : (isAt(from, says[1]) && isAt(to, says[2])) || (isAt(from, says[2]) && isAt(to, says[1]));
-  return network.backlogs.filter(crosses).reduce((sum, { messages }) => sum + messages, 0);
+      ? isAtEndpoint(from, `az:${says[1]}`) !== isAtEndpoint(to, `az:${says[1]}`)
+      : (isAtEndpoint(from, says[1]) && isAtEndpoint(to, says[2])) ||
+        (isAtEndpoint(from, says[2]) && isAtEndpoint(to, says[1]));
+  return network.backlogs.filter(crossesLink).reduce((sum, { messages }) => sum + messages, 0);
 }
 
 /** The links that work again but have no connection yet. Several between the same two zones count as one link of those zones. */
@@ -31,10 +32,10 @@ export function reconnectingLinks(network: Network): Ends[] {
   const rows = network.backlogs.filter(({ isReconnecting }) => isReconnecting);
   if (rows.length === 0) return [];
   const zoneOf = zonesOf(network);
-  const ordered = (a: string, b: string): Ends => (a < b ? [a, b] : [b, a]);
+  const sortEndpoints = (a: string, b: string): Ends => (a < b ? [a, b] : [b, a]);
   const links = new Map<string, Ends>();
   for (const { from, to } of rows) {
-    const [ends, zones] = [ordered(from, to), ordered(zoneOf(from), zoneOf(to))];
+    const [ends, zones] = [sortEndpoints(from, to), sortEndpoints(zoneOf(from), zoneOf(to))];
     const key = (zones[0] === zones[1] ? ends : zones).join();
     links.set(key, (links.get(key) ?? ends).join() === ends.join() ? ends : zones);
   }

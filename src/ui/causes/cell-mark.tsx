@@ -42,23 +42,26 @@ export function ReplicaCellMarkView({
     Math.min(textH - 6, (w > 200 ? 24 : 15) * Math.max(1, unit), (w - 6) / Math.max(1, voters) - 2),
   );
   const hasDots = voters > 0 && dotPx >= 5;
-  const room = w - 12 - (hasDots ? voters * (dotPx + 2) + 4 * dots.length : 0) - (is === 'lock' ? 16 : 0);
-  const fits = (words: string, font: Font) => textWidth(words, font) <= room;
-  const name = textH >= 12 ? names.find((each) => fits(each, labelFont(12.5, unit, 650))) : undefined;
-  const below =
-    textH >= 28 ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, labelFont(11, 1))) : '';
-  const isLow = name !== undefined && h < BAR_BELOW_PX;
+  const textRoomPx =
+    w - 12 - (hasDots ? voters * (dotPx + 2) + 4 * dots.length : 0) - (is === 'lock' ? 16 : 0);
+  const fitsInCell = (words: string, font: Font) => textWidth(words, font) <= textRoomPx;
+  const name = textH >= 12 ? names.find((each) => fitsInCell(each, labelFont(12.5, unit, 650))) : undefined;
+  const detailLine =
+    textH >= 28
+      ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fitsInCell(each, labelFont(11, 1)))
+      : '';
+  const isShortCell = name !== undefined && h < BAR_BELOW_PX;
   const style: CSSProperties & { '--dot': string } = {
     '--dot': `${dotPx}px`,
     height: textH - 2,
-    marginBottom: isLow ? 0 : h - textH,
+    marginBottom: isShortCell ? 0 : h - textH,
   };
   return (
     <>
       <span
         className="cause-cell"
         data-mark={is}
-        data-low={isLow}
+        data-low={isShortCell}
         data-first={bar?.isFirst || undefined}
         style={style}
       >
@@ -66,7 +69,7 @@ export function ReplicaCellMarkView({
         {name !== undefined && (
           <span>
             <b>{name}</b>
-            {below !== '' && <small>{below}</small>}
+            {detailLine !== '' && <small>{detailLine}</small>}
           </span>
         )}
         {hasDots && dots.map((half, i) => <VoteDots key={i} dots={half} />)}

@@ -29,23 +29,23 @@ export function markForReplicaCell(
   const rounds = frame.rounds.filter((round) => round.region === region).sort((a, b) => b.since - a.since);
   const timers = frame.timers.filter((timer) => timer.region === region && timer.leftUs > 0);
   const process = storesById(frame.stores).get(store)?.process;
-  const owned = timers.filter(({ owner }) => owner === process);
+  const processTimers = timers.filter(({ owner }) => owner === process);
   // Show any other timer, such as a ban or a lease, in preference to the election timer: the other timer explains why an election timeout
   // does not help.
-  const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
-  const timer = own === undefined ? null : timerCellMark(own, timers);
+  const shownTimer = processTimers.find(({ what }) => what !== 'election') ?? processTimers[0];
+  const timer = shownTimer === undefined ? null : timerCellMark(shownTimer, timers);
 
-  const asked = rounds.find(
+  const ownRound = rounds.find(
     ({ asker, ended }) => asker === store && (ended === null || (ended.isWon && peer.role === 'leader')),
   );
   const answers = rounds.flatMap((round) => {
     const answer = round.asker === store ? undefined : round.answers.find((each) => each.store === store);
-    const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
-    return answer !== undefined && isCurrent ? (voterAnswerCellMark(round, answer) ?? []) : [];
+    const isAnswerShown = round.ended === null || round.ended.isWon || answer?.refusal !== null;
+    return answer !== undefined && isAnswerShown ? (voterAnswerCellMark(round, answer) ?? []) : [];
   });
   // A failed quorum round stays visible only if some voter refused. Without a refusal, it would look as if the store were still waiting for
   // answers.
-  const lost = rounds.find(
+  const lostRound = rounds.find(
     (round) =>
       round.asker === store &&
       round.ended?.isWon === false &&
@@ -55,10 +55,10 @@ export function markForReplicaCell(
   const hasYielded = rounds.some(
     (round) =>
       round.ended?.isWon === true &&
-      round.term >= (lost?.term ?? Infinity) &&
+      round.term >= (lostRound?.term ?? Infinity) &&
       round.answers.some((each) => each.store === store && each.refusal === null),
   );
-  const count = asked ?? (peer.role === 'leader' || hasYielded ? undefined : lost);
+  const count = ownRound ?? (peer.role === 'leader' || hasYielded ? undefined : lostRound);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
   const mark =
     (count === undefined ? undefined : quorumTallyCellMark(count, peer.term, role)) ?? answers[0] ?? lock;

@@ -148,14 +148,14 @@ export function orderOrProgressEvidence(
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const displayValue = (value: number | null) =>
     value === null || order.isPlain ? value : shortTs(value as Ts);
-  const promised: EvidenceValue = { label: order.labels[0], at: null, value: displayValue(bound) };
-  const observed: EvidenceValue = { label: order.labels[1], at: nextAt, value: displayValue(next) };
-  if (bound === null || next === null) return inconclusiveEvidence(promised, observed);
+  const expectedValue: EvidenceValue = { label: order.labels[0], at: null, value: displayValue(bound) };
+  const observedValue: EvidenceValue = { label: order.labels[1], at: nextAt, value: displayValue(next) };
+  if (bound === null || next === null) return inconclusiveEvidence(expectedValue, observedValue);
   const sign = signOf(bound, next);
   return {
     form: 'value',
-    promised,
-    found: observed,
+    promised: expectedValue,
+    found: observedValue,
     sign,
     holds: !isReported && sign !== (order.isLimit ? '<' : '>'),
   };
@@ -172,24 +172,28 @@ function signOf(a: number, b: number): '<' | '=' | '>' {
  */
 function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]) {
   let bound: number | null = null;
-  let pair: readonly [bound: number | null, next: number | null, at: SimTime | null] = [null, null, null];
+  let boundAndNext: readonly [bound: number | null, next: number | null, at: SimTime | null] = [
+    null,
+    null,
+    null,
+  ];
   for (const { at, event } of records) {
     const next = order.next(event);
-    if (next !== false) pair = [bound, next, at];
+    if (next !== false) boundAndNext = [bound, next, at];
     if (next !== false && at >= moment) break;
-    const raised = (order.bound ?? order.next)(event);
-    if (raised !== false) bound = Math.max(bound ?? raised, raised);
+    const eventBound = (order.bound ?? order.next)(event);
+    if (eventBound !== false) bound = Math.max(bound ?? eventBound, eventBound);
   }
-  return pair[1] === null ? ([bound, null, null] as const) : pair;
+  return boundAndNext[1] === null ? ([bound, null, null] as const) : boundAndNext;
 }
 
 function waitOf({ at, outcome }: Frame): Pick<ValueComparisonEvidence, 'promised' | 'found' | 'waitUs'> {
   const { lagMs = null, overtaken } = mostLaggingDelivery(outcome.delivery, 'changefeed') ?? {};
-  const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
+  const formatSeconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
   const copiedUpTo =
-    lagMs === null || overtaken !== undefined ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
+    lagMs === null || overtaken !== undefined ? '–' : formatSeconds(Math.max(0, at - lagMs * US_PER_MS));
   return {
-    promised: { label: 'now', at: null, value: seconds(at) },
+    promised: { label: 'now', at: null, value: formatSeconds(at) },
     found: { label: 'copiedUpTo', at: null, value: copiedUpTo },
     ...(lagMs !== null && { waitUs: lagMs * US_PER_MS }),
   };

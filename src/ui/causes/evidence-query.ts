@@ -113,10 +113,16 @@ export function evidenceQueryForViolation(
   records: Records,
 ): EvidenceQuery {
   const rows = (claim: ClustersEqualClaim): EvidenceQuery => {
-    const wrong = compareReplicatedKeys(claim, records, at).filter(({ status }) => status !== 'equal');
+    const mismatchedRows = compareReplicatedKeys(claim, records, at).filter(
+      ({ status }) => status !== 'equal',
+    );
     // List one key of each status first: three missing keys would hide that others are stale.
-    const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
-    const keys = [...new Set([...firsts, ...wrong])].slice(0, ROWS_SHOWN).map(({ key }) => key);
+    const firstRowPerStatus = mismatchedRows.filter(
+      (row) => mismatchedRows.find(({ status }) => status === row.status) === row,
+    );
+    const keys = [...new Set([...firstRowPerStatus, ...mismatchedRows])]
+      .slice(0, ROWS_SHOWN)
+      .map(({ key }) => key);
     return { is: 'rows', claim, keys };
   };
   switch (says[0]) {
@@ -158,12 +164,12 @@ export function evaluateEvidenceQuery(
     case 'swap':
       return compareAndSwapEvidence(question.key, question.at, records);
     case 'sum': {
-      const all = records.filter(({ at }) => at <= frame.at).flatMap(balanceSumReadOf);
+      const sumReads = records.filter(({ at }) => at <= frame.at).flatMap(balanceSumReadOf);
       // Prefer reads of more than two accounts, since a transfer reads only two. The first total must come from the same bank as the last,
       // since a run may have several banks.
-      const sums = all.some(({ balances }) => balances.size > 2)
-        ? all.filter(({ balances }) => balances.size > 2)
-        : all;
+      const sums = sumReads.some(({ balances }) => balances.size > 2)
+        ? sumReads.filter(({ balances }) => balances.size > 2)
+        : sumReads;
       const last = sums.find(({ at }) => at >= question.at) ?? sums.at(-1);
       const first = sums.find(({ balances }) => [...balances.keys()].every((key) => last?.balances.has(key)));
       return valueEqualityEvidence(
@@ -195,12 +201,13 @@ function viewReceipt(
   records: Records,
 ): ExpectedVersusFound {
   let commit: { at: SimTime; epoch: number; rows: number } | null = null;
-  const expected = new Map<number, number>();
+  const expectedByEpoch = new Map<number, number>();
   for (const { at, event } of records) {
     if (event.kind === 'stream.committed' && event.stream === stream && event.view === view) {
       if (event.epoch <= epoch) commit = { at, epoch: event.epoch, rows: event.rows };
     } else if (event.kind === 'check.violated' && event.says[0] === 'stream-content.differs') {
-      if (event.says[1] === stream && event.says[2] === view) expected.set(event.says[3], event.says[5]);
+      if (event.says[1] === stream && event.says[2] === view)
+        expectedByEpoch.set(event.says[3], event.says[5]);
     }
   }
   if (commit === null)
@@ -209,18 +216,18 @@ function viewReceipt(
       { label: 'published', of: view, at: null, value: null },
     );
   const { rows } = commit;
-  const right = expected.get(commit.epoch);
+  const expectedForEpoch = expectedByEpoch.get(commit.epoch);
   return {
     form: 'value',
-    promised: { label: 'defined', of: view, at: null, value: right ?? rows },
+    promised: { label: 'defined', of: view, at: null, value: expectedForEpoch ?? rows },
     found: {
-      label: firstTrueKey({ otherRows: right === rows, overdrawn: rows < 0 }, 'published'),
+      label: firstTrueKey({ otherRows: expectedForEpoch === rows, overdrawn: rows < 0 }, 'published'),
       of: view,
       at: commit.at,
       value: rows,
     },
-    sign: right === undefined ? '=' : '≠',
-    holds: right === undefined,
+    sign: expectedForEpoch === undefined ? '=' : '≠',
+    holds: expectedForEpoch === undefined,
   };
 }
 
@@ -229,16 +236,20 @@ function viewReceipt(
  * a client read. Null if there is neither.
  */
 export function bankTotalEvidenceAt(frame: Frame, records: Records): ExpectedVersusFound | null {
-  const past = records.filter(({ at }) => at <= frame.at);
-  const { cluster, reads, sum, accounts } = accountsPictureAt(past, frame.at);
+  const pastRecords = records.filter(({ at }) => at <= frame.at);
+  const { cluster, reads, sum, accounts } = accountsPictureAt(pastRecords, frame.at);
   const [first] = reads;
   if (cluster === 'recovery' && first !== undefined && accounts.length > 0)
     return valueEqualityEvidence(
       { label: 'firstSum', at: first.at, value: first.sum },
       { label: 'copiedSum', at: frame.at, value: sum },
     );
-  for (const { at, event } of past.toReversed())
+  for (const { at, event } of pastRecords.toReversed())
     if (event.kind === 'check.violated' && evidenceKindForViolation(event.says) === 'sum')
-      return evaluateEvidenceQuery(evidenceQueryForViolation(event.says, at, past), frame, past);
+      return evaluateEvidenceQuery(
+        evidenceQueryForViolation(event.says, at, pastRecords),
+        frame,
+        pastRecords,
+      );
   return null;
 }

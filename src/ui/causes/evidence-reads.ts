@@ -29,11 +29,11 @@ export interface ClientOperation {
 
 /** The operations on a key, in the order in which they began. */
 export function clientOperationsOnKey(records: readonly TraceRecord[], key: string): ClientOperation[] {
-  const all = new Map<number, ClientOperation>();
+  const operationsById = new Map<number, ClientOperation>();
   for (const { at, event } of records) {
     if (event.kind === 'client.invoked' && event.key === key) {
       const { client, op, value, expected = null } = event;
-      all.set(event.request, {
+      operationsById.set(event.request, {
         client,
         op,
         since: at,
@@ -44,14 +44,14 @@ export function clientOperationsOnKey(records: readonly TraceRecord[], key: stri
         writes: op !== 'get',
       });
     } else if (event.kind === 'client.acked' && event.key === key) {
-      const operation = all.get(event.request);
+      const operation = operationsById.get(event.request);
       if (operation === undefined) continue;
       operation.at = at;
       operation.got = event.value;
       if (event.op === 'cas' && event.ts === 0) operation.writes = false;
     }
   }
-  return [...all.values()];
+  return [...operationsById.values()];
 }
 
 function ackedBefore(operations: readonly ClientOperation[], moment: SimTime): ClientOperation | undefined {
@@ -68,9 +68,14 @@ export function readEvidenceQueryFromTrace(
   at: SimTime,
 ): ReadEvidenceQuery {
   const operations = clientOperationsOnKey(records, key);
-  const since =
+  const readStartedAt =
     operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
-  return { key, client, since, written: ackedBefore(operations, since)?.value ?? null };
+  return {
+    key,
+    client,
+    since: readStartedAt,
+    written: ackedBefore(operations, readStartedAt)?.value ?? null,
+  };
 }
 
 /**
@@ -93,17 +98,22 @@ export function readVersusWriteEvidence(
   const { key } = asked;
   const operations = clientOperationsOnKey(records, key);
   const read = readNearestInTime(asked, operations);
-  const slipOf = (write: ClientOperation | undefined, deadline: SimTime): EvidenceValue =>
+  const expectedValueOf = (write: ClientOperation | undefined, deadline: SimTime): EvidenceValue =>
     write === undefined || write.at > deadline
       ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
       : { label: 'acked', of: key, at: write.at, value: write.value };
   const writes = operations.filter((each) => each.writes);
   const matchingWrite = writes.findLast(({ value }) => value === asked.written);
   if (read === undefined || read.at === Infinity) {
-    const observed: EvidenceValue = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
-    return inconclusiveEvidence(slipOf(matchingWrite, Number.MAX_VALUE), observed);
+    const unansweredValue: EvidenceValue = {
+      label: 'unanswered',
+      of: key,
+      at: read?.since ?? null,
+      value: '…',
+    };
+    return inconclusiveEvidence(expectedValueOf(matchingWrite, Number.MAX_VALUE), unansweredValue);
   }
-  const found: EvidenceValue = { label: 'read', of: key, at: read.at, value: read.got };
+  const readValue: EvidenceValue = { label: 'read', of: key, at: read.at, value: read.got };
   const last = ackedBefore(operations, read.since);
   // A write that was under way may have taken effect, whether or not its client heard of it.
   const seenWrite =
@@ -112,14 +122,14 @@ export function readVersusWriteEvidence(
       : (writes.findLast(
           ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
         ) ?? last);
-  const receipt = valueEqualityEvidence(slipOf(seenWrite, read.at), found);
-  return receipt.holds === true &&
+  const comparison = valueEqualityEvidence(expectedValueOf(seenWrite, read.at), readValue);
+  return comparison.holds === true &&
     matchingWrite !== undefined &&
     matchingWrite !== seenWrite &&
     matchingWrite.since <= read.at &&
     matchingWrite.at > read.at
-    ? { ...receipt, promised: slipOf(matchingWrite, read.at), sign: null }
-    : receipt;
+    ? { ...comparison, promised: expectedValueOf(matchingWrite, read.at), sign: null }
+    : comparison;
 }
 
 /**
@@ -131,13 +141,13 @@ export function compareAndSwapEvidence(
   at: SimTime,
   records: readonly TraceRecord[],
 ): ValueComparisonEvidence {
-  const won = clientOperationsOnKey(records, key)
+  const ackedWrites = clientOperationsOnKey(records, key)
     .filter((each) => each.writes && each.at < Infinity)
     .sort((a, b) => a.at - b.at);
-  const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);
-  const before = swap === undefined ? undefined : won[won.indexOf(swap) - 1];
+  const swap = ackedWrites.findLast((each) => each.op === 'cas' && each.at <= at);
+  const previousWrite = swap === undefined ? undefined : ackedWrites[ackedWrites.indexOf(swap) - 1];
   return valueEqualityEvidence(
-    { label: 'swapped', of: key, at: before?.at ?? null, value: before?.value ?? null },
+    { label: 'swapped', of: key, at: previousWrite?.at ?? null, value: previousWrite?.value ?? null },
     { label: 'swapFound', of: key, at: swap?.at ?? null, value: swap?.expected ?? null },
   );
 }

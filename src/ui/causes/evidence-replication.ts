@@ -25,16 +25,16 @@ function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
       ? [{ ...event, at }]
       : [],
   );
-  const firsts = new Map<string, Write>();
+  const firstWriteByTerm = new Map<string, Write>();
   for (const write of writes) {
     const id = `${write.cluster} ${write.region} ${write.term}`;
-    if (!firsts.has(id)) firsts.set(id, write);
+    if (!firstWriteByTerm.has(id)) firstWriteByTerm.set(id, write);
   }
-  const terms = [...firsts.values()];
+  const termFirstWrites = [...firstWriteByTerm.values()];
   // A write is lost if a later term began at or before its index. A term begins with an empty entry, one index before the leader's first
   // write.
   const isLost = ({ cluster, region, term, index }: Write) =>
-    terms.some(
+    termFirstWrites.some(
       (first) =>
         first.cluster === cluster && first.region === region && first.term > term && first.index - 1 <= index,
     );
@@ -93,11 +93,19 @@ export function compareReplicatedKeys(
       if (version === undefined || (original === undefined && version.sourceTs === TS_ZERO)) return [];
       const copiedValue = copy?.value ?? null;
       // The downstream copy may legitimately be newer than the checkpoint.
-      const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
-      const promised = isAhead ? copiedValue : (original?.value ?? null);
-      const present = promised === null ? 'extra' : 'stale';
-      const wrong = copiedValue === null ? 'missing' : present;
-      return [{ key, promised, found: copiedValue, status: promised === copiedValue ? 'equal' : wrong }];
+      const isCopyNewer =
+        claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
+      const expectedValue = isCopyNewer ? copiedValue : (original?.value ?? null);
+      const statusIfPresent = expectedValue === null ? 'extra' : 'stale';
+      const mismatchStatus = copiedValue === null ? 'missing' : statusIfPresent;
+      return [
+        {
+          key,
+          promised: expectedValue,
+          found: copiedValue,
+          status: expectedValue === copiedValue ? 'equal' : mismatchStatus,
+        },
+      ];
     });
 }
 
@@ -106,7 +114,7 @@ export function replicatedRowsEvidence(
   all: readonly KeyComparisonRow[],
   keys: readonly string[],
 ): RowComparisonEvidence {
-  const differing = all.filter(({ status }) => status !== 'equal').length;
+  const mismatchCount = all.filter(({ status }) => status !== 'equal').length;
   const rows = keys.map((key): KeyComparisonRow => {
     const row = all.find((each) => each.key === key);
     return {
@@ -116,7 +124,13 @@ export function replicatedRowsEvidence(
       status: row?.status ?? 'equal',
     };
   });
-  return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
+  return {
+    form: 'rows',
+    claim: claim.is,
+    differing: mismatchCount,
+    rows,
+    holds: all.length === 0 ? null : mismatchCount === 0,
+  };
 }
 
 /**
@@ -127,26 +141,28 @@ export function downstreamBankSumEvidence(records: readonly TraceRecord[]): Valu
   const writes = writesOf(records, Infinity).filter(({ value }) => parseAccountBalance(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>
     [...accounts].reduce((sum, { value }) => sum + (parseAccountBalance(value) ?? 0), 0);
-  const opened = new Map<string, Write>();
+  const firstWriteByKey = new Map<string, Write>();
   for (const write of writes)
-    if (write.cluster === 'upstream' && !opened.has(write.key)) opened.set(write.key, write);
-  const right = sumOf(opened.values());
-  const copies = writes.filter(({ cluster }) => cluster === 'recovery').sort((a, b) => a.ts - b.ts);
+    if (write.cluster === 'upstream' && !firstWriteByKey.has(write.key))
+      firstWriteByKey.set(write.key, write);
+  const expectedSum = sumOf(firstWriteByKey.values());
+  const downstreamWrites = writes.filter(({ cluster }) => cluster === 'recovery').sort((a, b) => a.ts - b.ts);
   const writesByKey = new Map<string, Write>();
   // The keys of the newest transactions may not all be committed yet.
-  const settled = (records.at(-1)?.at ?? 0) - COMMIT_US;
-  let worst: { readonly at: SimTime; readonly sum: number } | null = null;
-  for (const [i, write] of copies.entries()) {
-    if (write.at > settled) break;
+  const settledAt = (records.at(-1)?.at ?? 0) - COMMIT_GRACE_US;
+  let worstSum: { readonly at: SimTime; readonly sum: number } | null = null;
+  for (const [i, write] of downstreamWrites.entries()) {
+    if (write.at > settledAt) break;
     writesByKey.set(write.key, write);
-    if (copies[i + 1]?.ts === write.ts || writesByKey.size < opened.size) continue;
+    if (downstreamWrites[i + 1]?.ts === write.ts || writesByKey.size < firstWriteByKey.size) continue;
     const sum = sumOf(writesByKey.values());
-    if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
+    if (worstSum === null || Math.abs(sum - expectedSum) >= Math.abs(worstSum.sum - expectedSum))
+      worstSum = { at: write.at, sum };
   }
   return valueEqualityEvidence(
-    { label: 'upstreamSum', at: null, value: right },
-    { label: 'copiedSum', at: worst?.at ?? null, value: worst?.sum ?? null },
+    { label: 'upstreamSum', at: null, value: expectedSum },
+    { label: 'copiedSum', at: worstSum?.at ?? null, value: worstSum?.sum ?? null },
   );
 }
 
-const COMMIT_US = 200_000;
+const COMMIT_GRACE_US = 200_000;

@@ -23,12 +23,12 @@ export function ExpectedVersusFoundView({ receipt }: { receipt: ExpectedVersusFo
   );
 }
 
-function verdictOf({ holds }: ExpectedVersusFound): keyof typeof SIGNS {
+function verdictOf({ holds }: ExpectedVersusFound): keyof typeof VERDICT_SIGNS {
   if (holds === null) return 'undecided';
   return holds ? 'right' : 'wrong';
 }
 
-const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
+const VERDICT_SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
 /** Formats one of two compared values, shortened so that it can still be distinguished from `other`. */
 function shown(value: EvidenceValue['value'], other: EvidenceValue['value']): string {
@@ -43,7 +43,7 @@ function OneValue({ receipt }: { receipt: ValueComparisonEvidence }) {
   return (
     <div className="receipt-value">
       <SlipCard slip={promised} other={found.value} />
-      <span className="receipt-sign">{sign ?? SIGNS[verdictOf(receipt)]}</span>
+      <span className="receipt-sign">{sign ?? VERDICT_SIGNS[verdictOf(receipt)]}</span>
       <SlipCard slip={found} other={promised.value} waitUs={waitUs} />
     </div>
   );
@@ -91,7 +91,7 @@ function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComp
   return (
     <div className="receipt-rows">
       <p>
-        <b>{holds === null ? SIGNS.undecided : differing}</b>{' '}
+        <b>{holds === null ? VERDICT_SIGNS.undecided : differing}</b>{' '}
         <strong>{holds === null ? words.noKeys : words.differ(differing)}</strong>{' '}
         <small>{words.claims[claim]}</small>
       </p>

@@ -7,7 +7,7 @@ import { useRealIds } from '../widgets/use-real-ids.ts';
 import './log.css';
 
 /** The width that a log entry needs to show a short write. */
-const SLOT_PX = 58;
+const ENTRY_SLOT_PX = 58;
 /** A log entry shorter than this shows only one line of text. */
 const TWO_LINES_PX = 34;
 
@@ -23,7 +23,7 @@ export function totalWidthInSlots(log: LogPicture, indexes: readonly number[]): 
 }
 
 /** Returns the log indexes that fit into `width` pixels, but at least the first two of `log.indexes`, in ascending order. */
-export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
+export function indexesThatFit(log: LogPicture, width: number, slotPx = ENTRY_SLOT_PX): number[] {
   return log.indexes
     .filter((_, i) => i < 2 || totalWidthInSlots(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
     .toSorted((a, b) => a - b);
@@ -31,9 +31,11 @@ export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX)
 
 /** Formats a write as `a=1`. A key of more than six characters is usually shortened to its first two. */
 export function formatWrite({ key, value }: KeyWrite): string {
-  const shown = value === null ? '∅' : shortValue(value);
+  const valueText = value === null ? '∅' : shortValue(value);
   // A value written by a workload already begins with its key, so do not repeat the key.
-  return shown.startsWith(`${key}=`) ? shown : `${key.length > 6 ? key.slice(0, 2) : key}=${shown}`;
+  return valueText.startsWith(`${key}=`)
+    ? valueText
+    : `${key.length > 6 ? key.slice(0, 2) : key}=${valueText}`;
 }
 
 interface EntriesProps {
@@ -47,7 +49,7 @@ interface EntriesProps {
 /** One store's Raft log entries. The colour is the term, hollow is in memory and filled is on disk. A line is drawn after the commit index. */
 export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
   const withIds = useRealIds();
-  const committed = Math.max(...log.rows.map(({ commit }) => commit));
+  const maxCommitIndex = Math.max(...log.rows.map(({ commit }) => commit));
   const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
   const slotW = w / Math.max(1, totalWidthInSlots(log, indexes));
@@ -58,7 +60,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
       data-store={row.store}
     >
       {slots.map((slot, i) => {
-        const state = stateOf(slot, row, committed);
+        const state = stateOf(slot, row, maxCommitIndex);
         const width = slotW * entryWidthInSlots(log, slot.index);
         return (
           <li
@@ -104,32 +106,38 @@ interface BoxProps {
 
 function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, h }: BoxProps) {
   const words = say.causes.log;
-  const shown = entry ?? lost;
-  const overwritten = entry === null || lost === null ? undefined : logEntryLabel(lost).text;
-  const label = logEntryLabel(shown, w);
-  const below = state === 'memory' || state === 'lost' ? words.states[state] : null;
-  const term = shown === null || shown.kind === 'empty' ? null : words.term(shown.term);
-  const notes = overwritten === undefined ? [below, term] : [overwritten];
-  const spoken = words.entry(index, logEntryLabel(shown).text, words.states[state], isCommitted, waits);
+  const shownEntry = entry ?? lost;
+  const overwrittenLabel = entry === null || lost === null ? undefined : logEntryLabel(lost).text;
+  const label = logEntryLabel(shownEntry, w);
+  const stateLabel = state === 'memory' || state === 'lost' ? words.states[state] : null;
+  const term = shownEntry === null || shownEntry.kind === 'empty' ? null : words.term(shownEntry.term);
+  const notes = overwrittenLabel === undefined ? [stateLabel, term] : [overwrittenLabel];
+  const ariaLabel = words.entry(
+    index,
+    logEntryLabel(shownEntry).text,
+    words.states[state],
+    isCommitted,
+    waits,
+  );
   return (
     <span
       className="log-entry"
-      data-parts={`entry:${partOf(shown) ?? state}`}
-      data-change={regionChangeOf(shown)}
+      data-parts={`entry:${partOf(shownEntry) ?? state}`}
+      data-change={regionChangeOf(shownEntry)}
       data-unapplied={waits || undefined}
       data-state={state}
-      data-term={shown === null ? undefined : shown.term % 4}
+      data-term={shownEntry === null ? undefined : shownEntry.term % 4}
     >
       <span className="sr-only">
-        {overwritten === undefined ? spoken : `${spoken}, ${words.overwrote(overwritten)}`}
+        {overwrittenLabel === undefined ? ariaLabel : `${ariaLabel}, ${words.overwrote(overwrittenLabel)}`}
       </span>
       {h >= 13 && (
         <b aria-hidden="true" data-write={label.isWrite || undefined}>
           {label.text}
         </b>
       )}
-      {h >= TWO_LINES_PX && shown !== null && (
-        <small aria-hidden="true" data-struck={overwritten !== undefined || undefined}>
+      {h >= TWO_LINES_PX && shownEntry !== null && (
+        <small aria-hidden="true" data-struck={overwrittenLabel !== undefined || undefined}>
           {notes.find((note) => note !== null && textWidth(note, { px: 11 }) + 2 <= w)}
         </small>
       )}

@@ -38,8 +38,10 @@ export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[
     // An overdue timer is not shown, since it is unknown when its process will act on it.
     if (leftUs <= 0) return false;
     if (what !== 'store-down') return what === 'session';
-    const silent = stores.find(({ process }) => process === of)?.id ?? 0;
-    const spare = stores.filter(({ cluster, service }) => cluster === 'upstream' && service === 'Up');
-    return regions.some((region) => region.stores.includes(silent) && region.stores.length < spare.length);
+    const silentStoreId = stores.find(({ process }) => process === of)?.id ?? 0;
+    const upStores = stores.filter(({ cluster, service }) => cluster === 'upstream' && service === 'Up');
+    return regions.some(
+      (region) => region.stores.includes(silentStoreId) && region.stores.length < upStores.length,
+    );
   });
 }

@@ -40,23 +40,23 @@ export function statusNotesInFrame(frame: Frame): StatusNote[] {
     const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(says))?.id;
     return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
-  const reconnecting = reconnectingLinks(frame).map((ends): StatusNote => {
-    const words = say.causes.reconnecting;
-    const sentence = noteTextWithLocation({ ends, words }, (end) => endpointName(end, frame));
-    return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words, sentence };
+  const reconnectNotes = reconnectingLinks(frame).map((ends): StatusNote => {
+    const label = say.causes.reconnecting;
+    const sentence = noteTextWithLocation({ ends, words: label }, (end) => endpointName(end, frame));
+    return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words: label, sentence };
   });
   const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
-  const states = frame.stores.flatMap((store) =>
+  const storeNotes = frame.stores.flatMap((store) =>
     storeWarningStates(store).map((state) => stateNote(store, state, frame)),
   );
-  const drained = frame.captures
+  const drainedNotes = frame.captures
     .filter((capture) => capture.drained)
     .map(({ process }): StatusNote => ({
       ...noteAt(process, say.causes.drained, frame),
       id: `${process}/drained`,
       icon: 'leaves',
     }));
-  return [...timers, ...faults, ...reconnecting, ...states, ...drained, ...stoppedOf(frame)];
+  return [...timers, ...faults, ...reconnectNotes, ...storeNotes, ...drainedNotes, ...stoppedOf(frame)];
 }
 
 /** Returns a note's text prefixed with its process or link, for use where the position does not show them. */
@@ -83,22 +83,22 @@ export function activeFaultLabels(frame: Frame): string[] {
       region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)),
     );
   });
-  const stopped = (['down', 'paused'] as const).flatMap((state) => {
+  const stoppedLabels = (['down', 'paused'] as const).flatMap((state) => {
     const names = frame.processes.filter(({ health }) => health === state).map(({ id }) => nameOf(id));
     return names.length === 0 ? [] : `${[...new Set(names)].join(', ')}: ${say.story.stage.health[state]}`;
   });
-  return [...new Set(faults), ...stopped];
+  return [...new Set(faults), ...stoppedLabels];
 }
 
 function timerNote(timer: TimerRow, frame: Frame): StatusNote {
   const holder = timer.of.split('#')[0] ?? '';
   const { session, storeDown } = say.causes.timers;
   const left = formatTimeLeft(timer);
-  const common = { icon: 'timer', share: fractionLeft(timer) } as const;
+  const timerFields = { icon: 'timer', share: fractionLeft(timer) } as const;
   if (timer.what === 'store-down')
-    return { ...noteAt(holder, storeDown(left), frame), ...common, id: `${holder}/down` };
-  const words = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));
-  return { ...noteAt(timer.owner, words, frame), ...common, id: `${timer.owner}/${timer.of}`, holder };
+    return { ...noteAt(holder, storeDown(left), frame), ...timerFields, id: `${holder}/down` };
+  const label = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));
+  return { ...noteAt(timer.owner, label, frame), ...timerFields, id: `${timer.owner}/${timer.of}`, holder };
 }
 
 function stateNote(
@@ -107,14 +107,14 @@ function stateNote(
   frame: Frame,
 ): StatusNote {
   const { leaving, evicted, slow, quota } = say.causes.stores;
-  const words = {
+  const label = {
     leaving,
     evicted,
     slow: slow(Math.round(slowScore)),
     quota: quota(Math.round(100 * cdcQuotaUsed)),
   }[state];
   return {
-    ...noteAt(process, words, frame),
+    ...noteAt(process, label, frame),
     id: `${process}/${state}`,
     icon: state === 'slow' || state === 'quota' ? 'slow' : 'leaves',
   };
@@ -149,15 +149,19 @@ export function endpointName(end: string, frame: Frame): string {
 
 /** Merges faults: delays of one disk or link are summed, and other duplicates are dropped. */
 function summed(faults: readonly FaultStatement[]): FaultStatement[] {
-  const sums = new Map<string, FaultStatement>();
+  const mergedFaults = new Map<string, FaultStatement>();
   for (const says of faults.map(withoutIo)) {
     const key = placeOf(says);
-    const beforeUs = isDelay(says) ? Number(sums.get(key)?.at(-1) ?? 0) : 0;
+    const earlierDelayUs = isDelay(says) ? Number(mergedFaults.get(key)?.at(-1) ?? 0) : 0;
     if (says[0] === 'fault.link-slow')
-      sums.set(key, [says[0], says[1], says[2], says[3], beforeUs + says[4]]);
-    else sums.set(key, says[0] === 'fault.disk-slow' ? [says[0], says[1], beforeUs + says[2]] : says);
+      mergedFaults.set(key, [says[0], says[1], says[2], says[3], earlierDelayUs + says[4]]);
+    else
+      mergedFaults.set(
+        key,
+        says[0] === 'fault.disk-slow' ? [says[0], says[1], earlierDelayUs + says[2]] : says,
+      );
   }
-  return [...sums.values()];
+  return [...mergedFaults.values()];
 }
 
 function isDelay([kind]: FaultStatement): boolean {

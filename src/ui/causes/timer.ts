@@ -18,13 +18,13 @@ export function fractionLeft({ leftUs, fullUs }: TimerRow): number {
 export function timerCellMark(timer: TimerRow, rivals: readonly TimerRow[]): ReplicaCellMark {
   const left = formatTimeLeft(timer);
   const { what, of } = timer;
-  const words = what === 'session' || what === 'store-down' ? null : say.causes.timers[what];
-  const isFirst = rivals.every((rival) => rival.what !== what || rival.leftUs >= timer.leftUs);
+  const label = what === 'session' || what === 'store-down' ? null : say.causes.timers[what];
+  const isFirstToExpire = rivals.every((rival) => rival.what !== what || rival.leftUs >= timer.leftUs);
   return {
     is: 'timer',
-    names: words === null ? [left] : [words.long(left, shortKey(of)), words.short(left), left],
+    names: label === null ? [left] : [label.long(left, shortKey(of)), label.short(left), left],
     detail: '',
     dots: [],
-    bar: { share: fractionLeft(timer), isFirst },
+    bar: { share: fractionLeft(timer), isFirst: isFirstToExpire },
   };
 }

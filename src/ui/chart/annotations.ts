@@ -40,13 +40,13 @@ export function eventMarkLayers(context: PaintContext, axis: TimeAxis): PlotLaye
 export function selectedRangeLayers({ state, colours }: PaintContext): PlotLayer[] {
   const range = state.draggedRange ?? state.range;
   if (range === null) return [];
-  const edges = [range.from, range.to].map((at): PlotLayer => ({
+  const edgeLayers = [range.from, range.to].map((at): PlotLayer => ({
     is: 'mark',
     at,
     colour: colours.water,
     width: 1,
   }));
-  return [{ is: 'band', ...range, colour: colours.water, opacity: 0.12 }, ...edges];
+  return [{ is: 'band', ...range, colour: colours.water, opacity: 0.12 }, ...edgeLayers];
 }
 
 /** Returns a large number drawn beside the playhead, with its caption below unless the layout is compact. */
@@ -60,16 +60,16 @@ export function playheadValueShapes(
 ): Shape[] {
   const { layout, colours, unit, now } = context;
   const x = xOfTime(axis, now);
-  const large = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
+  const largeTextStyle = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
   // While the timeline is dragged, the playhead can come so close to the right edge that the number must go on its left.
-  const fits = x + 8 + penTextWidth(context, figure, large) <= axis.box.x + axis.box.w + 4;
-  const [left, align] = fits ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
-  const first = text(figure, left, y, { ...large, align });
+  const fitsOnRight = x + 8 + penTextWidth(context, figure, largeTextStyle) <= axis.box.x + axis.box.w + 4;
+  const [left, align] = fitsOnRight ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
+  const first = text(figure, left, y, { ...largeTextStyle, align });
   if (layout.isCompact) return [first];
-  const small = {
+  const smallTextStyle = {
     colour: colour === colours.accent ? colour : colours.ink2,
     size: 12.5,
     halo: colours.panel,
   };
-  return [first, text(meaning, left, y + Math.max(14, 18 * unit), { ...small, align })];
+  return [first, text(meaning, left, y + Math.max(14, 18 * unit), { ...smallTextStyle, align })];
 }

@@ -9,7 +9,7 @@ import { draggedRange, rangeAfterArrowKey } from './select.ts';
 import { timeAtX } from './time-scale.ts';
 
 /** A press that moves fewer pixels than this is a click, not a drag. */
-const DRAG_PX = 4;
+const DRAG_THRESHOLD_PX = 4;
 
 /** Options that make a drag on a chart select a time range. Only a drag that begins on the slider `track` still moves the playhead. */
 interface Selecting {
@@ -69,7 +69,7 @@ export function ChartScrubber(props: SeekerProps) {
     if (pickUnder(event) !== undefined) return 'pointer';
     return selecting === undefined || contains(selecting.track, pointOf(event)) ? '' : 'crosshair';
   };
-  const begin = (event: PointerEvent) => {
+  const handlePointerDown = (event: PointerEvent) => {
     const { x, y } = pointOf(event);
     const pick = pickUnder(event);
     const window = onGrab?.() ?? range;
@@ -77,10 +77,11 @@ export function ChartScrubber(props: SeekerProps) {
     const seek = selects ? () => onSeek(timeAtX({ box, window }, x)) : null;
     press.current = { window, startX: x, selects, click: pick ?? seek, dragged: null };
   };
-  const drag = (event: PointerEvent) => {
+  const handlePointerMove = (event: PointerEvent) => {
     const { current } = press;
     const { x } = pointOf(event);
-    if (current === null || (current.click !== null && Math.abs(x - current.startX) < DRAG_PX)) return;
+    if (current === null || (current.click !== null && Math.abs(x - current.startX) < DRAG_THRESHOLD_PX))
+      return;
     current.click = null;
     const { window, startX } = current;
     const [start, end] = [timeAtX({ box, window }, startX), timeAtX({ box, window }, x)];
@@ -88,7 +89,7 @@ export function ChartScrubber(props: SeekerProps) {
     current.dragged = draggedRange([start, end], (window.to - window.from) / box.w, at);
     selecting?.onDrag(current.dragged);
   };
-  const release = () => {
+  const handleRelease = () => {
     const { click = null, dragged = null } = press.current ?? {};
     click?.();
     if (dragged !== null) selecting?.onSelect(dragged);
@@ -108,8 +109,8 @@ export function ChartScrubber(props: SeekerProps) {
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         if (event.pointerType === 'touch') onPoint?.(null);
-        begin(event);
-        drag(event);
+        handlePointerDown(event);
+        handlePointerMove(event);
       }}
       onPointerLeave={({ pointerType }) => {
         if (pointerType !== 'touch') onPoint?.(null);
@@ -117,9 +118,9 @@ export function ChartScrubber(props: SeekerProps) {
       onPointerMove={(event) => {
         if (event.pointerType !== 'touch') onPoint?.(pointOf(event));
         if (press.current === null) event.currentTarget.style.cursor = cursorAt(event);
-        drag(event);
+        handlePointerMove(event);
       }}
-      onPointerUp={release}
+      onPointerUp={handleRelease}
       onLostPointerCapture={() => {
         if (press.current?.selects === true) selecting?.onDrag(null);
         press.current = null;

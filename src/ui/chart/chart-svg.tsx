@@ -6,8 +6,8 @@ import type { PanelShape, Shape } from './shapes.ts';
 import { useColours } from './use-colours.ts';
 
 /** The font size, in a chart's own units, that is rendered as 1 em: the size of the text around the chart. */
-const EM = 12;
-const ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
+const FONT_SIZE_PX = 12;
+const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 
 /** Draws a chart as SVG, for charts that change a few times a second at most. All styling is in attributes, so an exported image keeps it. */
 export function ChartSvg({ chart, size }: { chart: Chart; size: Size }) {
@@ -66,8 +66,8 @@ function Drawn({ shape }: { shape: Shape }) {
           x={shape.x}
           y={shape.y}
           dy="0.35em"
-          textAnchor={ANCHORS[shape.align ?? 'left']}
-          fontSize={`${(shape.size ?? EM) / EM}em`}
+          textAnchor={TEXT_ANCHORS[shape.align ?? 'left']}
+          fontSize={`${(shape.size ?? FONT_SIZE_PX) / FONT_SIZE_PX}em`}
           fontWeight={shape.weight}
           className={shape.mono === true ? 'num' : undefined}
           fill={colour}

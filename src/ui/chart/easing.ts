@@ -11,9 +11,9 @@ export class Easing {
    */
   after(elapsedMs: number | null): EaseTowardsTarget {
     return (name, target, halfLifeMs = 110) => {
-      const before = this.values.get(name) ?? target;
-      const share = elapsedMs === null ? 1 : 1 - 0.5 ** (elapsedMs / halfLifeMs);
-      const value = before + (target - before) * share;
+      const previousValue = this.values.get(name) ?? target;
+      const easingFraction = elapsedMs === null ? 1 : 1 - 0.5 ** (elapsedMs / halfLifeMs);
+      const value = previousValue + (target - previousValue) * easingFraction;
       this.values.set(name, value);
       return value;
     };

@@ -14,16 +14,16 @@ export function lagSamplesUntil({ points, checkpoint }: LagCurve, end: SimTime):
   const peaks = withDrops(lagPointsToSamples(points.filter(({ at }) => at <= end)));
   if (checkpoint === null) return peaks;
   const from = Math.min(checkpoint.at, end);
-  const moments = Array.from(
+  const sampleTimes = Array.from(
     { length: RISE_STEPS + 1 },
     (_, i) => from + (end - from) * (i / RISE_STEPS) ** 2,
   );
-  return [...peaks, ...moments.map((at) => ({ at, value: lagAt(checkpoint, at) }))];
+  return [...peaks, ...sampleTimes.map((at) => ({ at, value: lagAt(checkpoint, at) }))];
 }
 
 function medianStepUs(peaks: readonly Sample[]): number {
-  const steps = peaks.slice(1).map(({ at }, i) => at - (peaks[i]?.at ?? at));
-  return steps.sort((a, b) => a - b)[(steps.length - 1) >> 1] ?? Infinity;
+  const peakIntervalsUs = peaks.slice(1).map(({ at }, i) => at - (peaks[i]?.at ?? at));
+  return peakIntervalsUs.sort((a, b) => a - b)[(peakIntervalsUs.length - 1) >> 1] ?? Infinity;
 }
 
 /**
@@ -42,11 +42,11 @@ function withDrops(samples: readonly Sample[]): Sample[] {
 
 /** Returns the part of a curve after `from`, starting with a point interpolated at `from`. */
 export function samplesFromTime(from: SimTime, samples: readonly Sample[]): Sample[] {
-  const rest = samples.filter(({ at }) => at > from);
-  const [a, b] = [samples.findLast(({ at }) => at <= from), rest[0]];
-  if (a === undefined || b === undefined) return rest;
+  const laterSamples = samples.filter(({ at }) => at > from);
+  const [a, b] = [samples.findLast(({ at }) => at <= from), laterSamples[0]];
+  if (a === undefined || b === undefined) return laterSamples;
   return [
     { at: from, value: a.value + ((b.value - a.value) * (from - a.at)) / (b.at - a.at), isCorner: true },
-    ...rest,
+    ...laterSamples,
   ];
 }

@@ -11,7 +11,7 @@ import { lagPointsToSamples } from './samples.ts';
 import { gapLayers, oldestWaitingWriteStart } from './service-gaps.ts';
 
 /** When the line of the slowest writes jumps by more than this factor, the rise is drawn from the time at which the slow write began. */
-const LEAP = 5;
+const JUMP_FACTOR = 5;
 const CLIMBS_MAX = 40;
 const CLIMB_STEPS = 16;
 const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
@@ -49,7 +49,7 @@ export function latencyLayers(latencies: LatencyPlotInput, colours: Palette): Pl
   // done then was the cause.
   const slowest = lagPointsToSamples(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
     const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
-    return sample.value > LEAP * before.value && begins > before.at
+    return sample.value > JUMP_FACTOR * before.value && begins > before.at
       ? [{ ...before, at: begins, isCorner: true }, sample]
       : sample;
   });
@@ -74,20 +74,30 @@ function dotLayers(
   { journal, now, dotRadius, dotColour, showsOutcomes = false }: LatencyPlotInput,
   colours: Palette,
 ): PlotLayer[] {
-  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => latencySampleOfWrite(write, now));
-  const plain = { is: 'dots', radius: dotRadius, colour: dotColour ?? colours.ink2, opacity: 0.42 } as const;
+  const latencySamplesOf = (writes: readonly WriteRow[]) =>
+    writes.map((write) => latencySampleOfWrite(write, now));
+  const plainDotStyle = {
+    is: 'dots',
+    radius: dotRadius,
+    colour: dotColour ?? colours.ink2,
+    opacity: 0.42,
+  } as const;
   if (!showsOutcomes) {
-    const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
-    const failed = { ...plain, colour: colours.panel, outline: colours.accent, opacity: 0.9 };
+    const endedWrites = journal.writes.filter(({ until }) => until !== null && until <= now);
+    const failedDotStyle = { ...plainDotStyle, colour: colours.panel, outline: colours.accent, opacity: 0.9 };
     return [
-      { ...plain, samples: endsOf(ended.filter((write) => !hasWriteFailed(write))) },
-      { ...failed, samples: endsOf(ended.filter(hasWriteFailed)), data: { 'data-outcome': 'failed' } },
+      { ...plainDotStyle, samples: latencySamplesOf(endedWrites.filter((write) => !hasWriteFailed(write))) },
+      {
+        ...failedDotStyle,
+        samples: latencySamplesOf(endedWrites.filter(hasWriteFailed)),
+        data: { 'data-outcome': 'failed' },
+      },
     ];
   }
-  const marked = { ...plain, radius: 1.5 * dotRadius, colour: colours.accent, opacity: 0.9 };
+  const markedDotStyle = { ...plainDotStyle, radius: 1.5 * dotRadius, colour: colours.accent, opacity: 0.9 };
   return OUTCOMES.map((outcome) => ({
-    ...(outcome === 'acked' ? plain : marked),
-    samples: endsOf(journal.writes.filter((write) => write.outcome === outcome)),
+    ...(outcome === 'acked' ? plainDotStyle : markedDotStyle),
+    samples: latencySamplesOf(journal.writes.filter((write) => write.outcome === outcome)),
     data: { 'data-curve': 'now', 'data-outcome': outcome ?? 'waiting' },
   }));
 }
@@ -102,12 +112,12 @@ function twinLayers(
   colours: Palette,
 ): PlotLayer[] {
   const pairLayers = ({ at, withUs, withoutUs }: WriteLatencyInBothRuns): PlotLayer[] => {
-    const own = { at, value: withUs };
-    const other = { at, value: withoutUs };
+    const sampleWith = { at, value: withUs };
+    const sampleWithout = { at, value: withoutUs };
     return [
-      { is: 'curve', samples: [own, other], colour: colours.accent, width: 1.2 },
-      { is: 'dots', samples: [other], radius: 3.2, colour: colours.panel, outline: colours.ink2 },
-      { is: 'dots', samples: [own], radius: 3.2, colour: colours.accent },
+      { is: 'curve', samples: [sampleWith, sampleWithout], colour: colours.accent, width: 1.2 },
+      { is: 'dots', samples: [sampleWithout], radius: 3.2, colour: colours.panel, outline: colours.ink2 },
+      { is: 'dots', samples: [sampleWith], radius: 3.2, colour: colours.accent },
     ];
   };
   return [
@@ -123,10 +133,10 @@ function twinLayers(
 
 /** Draws writes that have waited long, thinned evenly to at most `CLIMBS_MAX`, each as a curve that rises with the write's age. */
 function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
-  const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
-  const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
-  const stride = Math.ceil(waited.length / CLIMBS_MAX);
-  return waited
+  const slowThresholdUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
+  const slowWrites = journal.writes.filter((write) => latencyOf(write, journal.to) > slowThresholdUs);
+  const stride = Math.ceil(slowWrites.length / CLIMBS_MAX);
+  return slowWrites
     .filter((_, i) => i % stride === 0)
     .flatMap((write): PlotLayer[] => {
       const end = latencySampleOfWrite(write, now);
@@ -139,9 +149,9 @@ function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Pale
 
 /** Draws the oldest waiting write. Its start time comes from the run's outcome, because the journal keeps only a sample of writes. */
 function oldestLayers({ outcome, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
-  const since = oldestWaitingWriteStart(outcome);
-  if (since === null || since >= now) return [];
-  const samples = climbTo({ at: now, value: now - since }, medianUs);
+  const waitingSince = oldestWaitingWriteStart(outcome);
+  if (waitingSince === null || waitingSince >= now) return [];
+  const samples = climbTo({ at: now, value: now - waitingSince }, medianUs);
   return [
     { is: 'curve', samples, colour: colours.accent, width: 2, data: { 'data-curve': 'oldest-waiting' } },
   ];
@@ -149,9 +159,9 @@ function oldestLayers({ outcome, now, medianUs }: LatencyPlotInput, colours: Pal
 
 /** Returns a waiting write's rising curve, in equal steps on the logarithmic scale that is in use while a write waits. */
 function climbTo(end: Sample, medianUs: number | null): Sample[] {
-  const lowest = Math.max(1, Math.min(end.value, medianUs ?? 1_000));
+  const startLatencyUs = Math.max(1, Math.min(end.value, medianUs ?? 1_000));
   return Array.from({ length: CLIMB_STEPS + 1 }, (_, i) => {
-    const age = lowest * (end.value / lowest) ** (i / CLIMB_STEPS);
+    const age = startLatencyUs * (end.value / startLatencyUs) ** (i / CLIMB_STEPS);
     return { at: end.at - end.value + age, value: age };
   });
 }

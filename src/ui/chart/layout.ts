@@ -7,7 +7,7 @@ import { sliderKnobShape, tickLabelShapes, sliderTrackShapes } from './time-axis
 import { xOfTime } from './time-scale.ts';
 
 /** The gap between the cursor line and a box that it avoids, in pixels. */
-const CLEAR_PX = 3;
+const CLEARANCE_PX = 3;
 
 /** Lays a chart out as shapes in pixels, from back to front. */
 export function layOutChart({ plots, axis, cursor }: Chart, colours: Palette): Shape[] {
@@ -37,13 +37,13 @@ function cursorShapes(
   top: number,
   bottom: number,
 ): Shape[] {
-  const crossed = avoids
-    .filter((box) => x > box.x - CLEAR_PX && x < box.x + box.w + CLEAR_PX)
+  const crossedBoxes = avoids
+    .filter((box) => x > box.x - CLEARANCE_PX && x < box.x + box.w + CLEARANCE_PX)
     .sort((a, b) => a.y - b.y);
-  const starts = [top, ...crossed.map(({ y, h }) => Math.max(top, y + h + CLEAR_PX))];
-  return starts.flatMap((from, i) => {
-    const to = Math.min(bottom, (crossed[i]?.y ?? Infinity) - CLEAR_PX);
+  const segmentTops = [top, ...crossedBoxes.map(({ y, h }) => Math.max(top, y + h + CLEARANCE_PX))];
+  return segmentTops.flatMap((from, i) => {
+    const to = Math.min(bottom, (crossedBoxes[i]?.y ?? Infinity) - CLEARANCE_PX);
     // Drop very short pieces of the cursor: a stub above a title would look like an accent on a letter.
-    return to - from > 2 * CLEAR_PX ? [verticalLineShape(x, from, to, stroke)] : [];
+    return to - from > 2 * CLEARANCE_PX ? [verticalLineShape(x, from, to, stroke)] : [];
   });
 }

@@ -45,11 +45,11 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
   switch (layer.is) {
     case 'line':
     case 'curve': {
-      const runs =
+      const sampleRuns =
         layer.is === 'line'
           ? lineSegmentsOf(layer.samples, layer.bucketUs)
           : lineSegmentsOf(layer.samples, Infinity);
-      return runs.map((run) => ({ ...layer, is: 'polyline', points: run.map(pointOf) }));
+      return sampleRuns.map((run) => ({ ...layer, is: 'polyline', points: run.map(pointOf) }));
     }
     case 'area':
       return { ...layer, is: 'polygon', points: outlineOf(layer.samples, layer.base).map(pointOf) };
@@ -57,8 +57,12 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
       const [from, to] = [Math.max(layer.from, axis.window.from), Math.min(layer.to, axis.window.to)];
       if (to <= from) return [];
       const [left, right, bottom] = [xOfTime(axis, from), xOfTime(axis, to), box.y + box.h];
-      const side = (x: number) => [box.y, bottom].map((y) => ({ x, y }));
-      return { ...layer, is: 'polygon', points: [...side(left), ...side(right).toReversed()] };
+      const verticalEdgeAt = (x: number) => [box.y, bottom].map((y) => ({ x, y }));
+      return {
+        ...layer,
+        is: 'polygon',
+        points: [...verticalEdgeAt(left), ...verticalEdgeAt(right).toReversed()],
+      };
     }
     case 'dots':
       return { ...layer, is: 'circles', points: layer.samples.map(pointOf) };

@@ -23,8 +23,8 @@ export function lineSegmentsOf(samples: readonly Sample[], bucketUs = 0): Sample
 /** Turns samples into a step line, in which each value holds until the next sample. */
 export function toStepLine(samples: readonly Sample[]): Sample[] {
   return samples.flatMap((sample, i) => {
-    const before = samples[i - 1];
-    return before === undefined ? [sample] : [{ at: sample.at, value: before.value }, sample];
+    const previousSample = samples[i - 1];
+    return previousSample === undefined ? [sample] : [{ at: sample.at, value: previousSample.value }, sample];
   });
 }
 

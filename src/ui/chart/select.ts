@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 
 /** Rounding may move an end of a dragged range by up to half this many pixels, or by half of `RANGE_MIN_US` if that is more. */
-const ROUNDING_PX = 3;
+const SNAP_DISTANCE_PX = 3;
 
 /**
  * Returns the range selected by a drag between two times, ending at the playhead at the latest. The ends are rounded to a multiple of a
@@ -15,7 +15,7 @@ export function draggedRange(
   usPerPx: number,
   playhead: SimTime,
 ): TimeRange | null {
-  const stepUs = Math.max(RANGE_MIN_US, 10 ** Math.floor(Math.log10(ROUNDING_PX * usPerPx)));
+  const stepUs = Math.max(RANGE_MIN_US, 10 ** Math.floor(Math.log10(SNAP_DISTANCE_PX * usPerPx)));
   const round = (at: SimTime) => clamp(Math.round(at / stepUs) * stepUs, 0, wholeMs(playhead));
   return atLeastMinimal(round(Math.min(...ends)), round(Math.max(...ends)));
 }

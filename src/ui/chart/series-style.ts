@@ -6,7 +6,7 @@ import type { Palette } from '../theme/palette.ts';
 const AGE_DASHES = [[], [4, 3], [1, 3], [8, 3, 1, 3]];
 
 /** The curves that the user can add to the latency plot and the lag plot, with their styles. */
-const ADDED = {
+const OPTIONAL_CURVES = {
   'write-p50': { plot: 'latency', colour: 's1', dashes: [] },
   'write-p99': { plot: 'latency', colour: 's2', dashes: [] },
   'pre-propose-p99': { plot: 'latency', colour: 's6', dashes: [1, 3] },
@@ -29,19 +29,21 @@ export interface OptionalCurve {
  * cluster.
  */
 export function optionalCurves(series: SeriesWindow | null, colours: Palette): OptionalCurve[] {
-  const fixed = (Object.keys(ADDED) as (keyof typeof ADDED)[]).map((id): OptionalCurve => {
-    const { plot, colour, dashes } = ADDED[id];
-    return { id, name: say.series[id], plot, stroke: { colour: colours[colour], dashes, width: 1.6 } };
-  });
-  const ages = Object.keys(series?.values ?? {})
+  const fixedCurves = (Object.keys(OPTIONAL_CURVES) as (keyof typeof OPTIONAL_CURVES)[]).map(
+    (id): OptionalCurve => {
+      const { plot, colour, dashes } = OPTIONAL_CURVES[id];
+      return { id, name: say.series[id], plot, stroke: { colour: colours[colour], dashes, width: 1.6 } };
+    },
+  );
+  const ageSeriesIds = Object.keys(series?.values ?? {})
     .filter(isViewAgeSeries)
     .sort();
   const placeOf = (id: string, part: 0 | 1) =>
-    [...new Set(ages.map((each) => each.split('/')[part]))].indexOf(id.split('/')[part]);
+    [...new Set(ageSeriesIds.map((each) => each.split('/')[part]))].indexOf(id.split('/')[part]);
   const ageColours = [colours.s1, colours.s3, colours.s4, colours.ink, colours.s2];
   return [
-    ...fixed,
-    ...ages.map((id): OptionalCurve => ({
+    ...fixedCurves,
+    ...ageSeriesIds.map((id): OptionalCurve => ({
       id,
       name: id.slice('age:'.length),
       plot: 'latency',

@@ -8,10 +8,12 @@ export function measuredSamples({ t, values, bucketUs }: SeriesWindow, id: Chart
     at: must(t[i], 'the start of a bucket') + bucketUs / 2,
     value,
   }));
-  const measured = samples.filter(({ value }) => value > 0);
-  if (id !== 'oldest-waiting') return measured;
+  const positiveSamples = samples.filter(({ value }) => value > 0);
+  if (id !== 'oldest-waiting') return positiveSamples;
   // A write's age only rises. When the value falls, another write is the oldest, so a NaN starts a new line.
-  return measured.flatMap((sample, i) =>
-    sample.value < (measured[i - 1]?.value ?? 0) ? [{ ...sample, value: Number.NaN }, sample] : [sample],
+  return positiveSamples.flatMap((sample, i) =>
+    sample.value < (positiveSamples[i - 1]?.value ?? 0)
+      ? [{ ...sample, value: Number.NaN }, sample]
+      : [sample],
   );
 }

@@ -16,18 +16,19 @@ export interface MergedGap {
 
 /** Merges gaps in service that overlap in time, so that the shade does not darken with the number of Regions. An open gap lasts until `now`. */
 export function mergeGaps(gaps: readonly Gap[], now: SimTime): MergedGap[] {
-  const joined: MergedGap[] = [];
+  const mergedGaps: MergedGap[] = [];
   for (const { fromMs, untilMs } of gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const from = fromMs * US_PER_MS;
-    const own =
+    const gapFields =
       untilMs === null
         ? ({ to: now, state: 'open' } as const)
         : ({ to: untilMs * US_PER_MS, state: 'over' } as const);
-    const last = joined.at(-1);
-    if (last === undefined || from > last.to) joined.push({ from, ...own });
-    else if (last.state === 'over' && own.to >= last.to) joined[joined.length - 1] = { ...last, ...own };
+    const last = mergedGaps.at(-1);
+    if (last === undefined || from > last.to) mergedGaps.push({ from, ...gapFields });
+    else if (last.state === 'over' && gapFields.to >= last.to)
+      mergedGaps[mergedGaps.length - 1] = { ...last, ...gapFields };
   }
-  return joined;
+  return mergedGaps;
 }
 
 export function gapLayers({ service }: Outcome, now: SimTime, colour: string): PlotLayer[] {

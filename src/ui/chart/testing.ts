@@ -110,8 +110,8 @@ export function testOutcomeWithWaitingWrite(ms: number) {
 export function testSeries(columns: Record<string, readonly number[]>): SeriesWindow {
   const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
   const length = Math.max(...entries.map(([, values]) => values.length));
-  const t = Float64Array.from({ length }, (_, i) => i * ONE_SECOND_IN_US);
-  return fromPartial({ bucketUs: ONE_SECOND_IN_US, t, values: Object.fromEntries(entries) });
+  const sampleTimes = Float64Array.from({ length }, (_, i) => i * ONE_SECOND_IN_US);
+  return fromPartial({ bucketUs: ONE_SECOND_IN_US, t: sampleTimes, values: Object.fromEntries(entries) });
 }
 
 /** Builds lag points from pairs of a time and a duration, both in milliseconds. */

@@ -8,8 +8,8 @@ const CLOCK_STEPS_S = [15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_8
 
 /** The smallest of `steps` times a power of ten that is at least `value`. */
 export function roundUpToNiceNumber(value: number, steps: readonly number[] = [1, 2, 5]): number {
-  const power = 10 ** Math.floor(Math.log10(value));
-  return (steps.find((step) => step * power >= value) ?? 10) * power;
+  const powerOfTen = 10 ** Math.floor(Math.log10(value));
+  return (steps.find((step) => step * powerOfTen >= value) ?? 10) * powerOfTen;
 }
 
 /** Returns round times within a window, ends included, which divide the window into at most `count` steps. */
@@ -42,6 +42,9 @@ export function innerTicks(top: number, count: number): number[] {
 export function decadeTicks(low: number, high: number, count: number): number[] {
   // 1000 / 0.1 must count as four decades, whatever the rounding.
   const decades = Math.floor(Math.log10(high / low) + 1e-9);
-  const every = Math.max(1, Math.ceil(decades / Math.max(1, count)));
-  return Array.from({ length: Math.floor(decades / every) + 1 }, (_, i) => low * 10 ** (i * every));
+  const decadesPerTick = Math.max(1, Math.ceil(decades / Math.max(1, count)));
+  return Array.from(
+    { length: Math.floor(decades / decadesPerTick) + 1 },
+    (_, i) => low * 10 ** (i * decadesPerTick),
+  );
 }

@@ -9,7 +9,7 @@ import type { Shape } from './shapes.ts';
 import { timeTicks } from './ticks.ts';
 import { xOfTime } from './time-scale.ts';
 
-const TICK_PX = 80;
+const TICK_SPACING_PX = 80;
 /** Half the width of a tick label, in pixels. */
 const LABEL_PX = 18;
 /** A tick label within this many pixels of the track's knob is hidden. */
@@ -22,7 +22,7 @@ export interface Tick {
 
 /** Returns the x position and label of each tick on a time axis. */
 export function ticksOnTimeAxis(axis: TimeAxis): Tick[] {
-  const { box, window, clock, tickPx = TICK_PX } = axis;
+  const { box, window, clock, tickPx = TICK_SPACING_PX } = axis;
   const speedup = clock?.speedup ?? 1;
   return timeTicks({ from: window.from * speedup, to: window.to * speedup }, box.w / tickPx).map((us) => ({
     x: xOfTime(axis, us / speedup),
@@ -41,10 +41,10 @@ export function tickLabelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   ];
   if (clock === undefined) return ticksOnTimeAxis(axis).flatMap(shapesOf);
   const nameEnd = box.x + textWidth(clock.name, { px: textStyle.size, weight: 600 }) + 6;
-  const clear = ticksOnTimeAxis(axis).filter(
+  const visibleTicks = ticksOnTimeAxis(axis).filter(
     ({ x }) => x > nameEnd + LABEL_PX && x < box.x + box.w - LABEL_PX,
   );
-  return [text(clock.name, box.x, y, { ...textStyle, weight: 600 }), ...clear.flatMap(shapesOf)];
+  return [text(clock.name, box.x, y, { ...textStyle, weight: 600 }), ...visibleTicks.flatMap(shapesOf)];
 }
 
 /** Returns the time axis drawn as a slider track, with the tick labels on the track. */
@@ -56,14 +56,14 @@ export function sliderTrackShapes(
 ): Shape[] {
   const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };
-  const filled = roundedPanelShape(
+  const filledTrack = roundedPanelShape(
     { ...track, w: Math.max(0, xOfTime(axis, filledTo) - box.x) },
     0,
     colours.line,
   );
   const textStyle = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
   return [
-    roundedPanelShape(track, track.h, colours.shade, [filled]),
+    roundedPanelShape(track, track.h, colours.shade, [filledTrack]),
     ...ticksOnTimeAxis(axis)
       .filter(
         ({ x }) =>

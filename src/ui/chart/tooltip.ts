@@ -25,32 +25,38 @@ export function chartTooltipAt(
 ): ChartTooltip | null {
   const plot = plots.find(({ box }) => contains(box, point));
   if (plot === undefined) return null;
-  const placeOf = ({ at, value }: Sample) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) });
+  const pointOf = ({ at, value }: Sample) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) });
   const lines = plot.layers.flatMap((layer) => {
     if (!('describe' in layer) || layer.describe === undefined) return [];
     const { describe } = layer;
-    const runs =
+    const sampleRuns =
       layer.is === 'dots'
         ? layer.samples.map((dot) => [dot])
         : lineSegmentsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity);
-    return runs.map((samples) => ({
+    return sampleRuns.map((samples) => ({
       samples,
       describe,
-      distance: distanceToLine(point, samples.map(placeOf)),
+      distance: distanceToLine(point, samples.map(pointOf)),
     }));
   });
   const line = least(lines, ({ distance }) => distance);
   if (line === undefined || line.distance > reachPx) return null;
-  const shown = line.samples.filter(({ at, isCorner }) => isCorner !== true && at >= axis.window.from);
-  const sample = least(shown, (each) => distanceBetween(point, placeOf(each)));
-  return sample === undefined ? null : { ...placeOf(sample), words: line.describe(sample) };
+  const visibleSamples = line.samples.filter(
+    ({ at, isCorner }) => isCorner !== true && at >= axis.window.from,
+  );
+  const sample = least(visibleSamples, (each) => distanceBetween(point, pointOf(each)));
+  return sample === undefined ? null : { ...pointOf(sample), words: line.describe(sample) };
 }
 
 function distanceToLine(point: Point, corners: readonly Point[]): number {
   const toSegment = (a: Point, b: Point) => {
     const [dx, dy] = [b.x - a.x, b.y - a.y];
-    const share = clamp(((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
-    return distanceBetween(point, { x: a.x + share * dx, y: a.y + share * dy });
+    const segmentFraction = clamp(
+      ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1),
+      0,
+      1,
+    );
+    return distanceBetween(point, { x: a.x + segmentFraction * dx, y: a.y + segmentFraction * dy });
   };
   // Repeat the first point, so that a line of a single point also has a segment to measure the distance to.
   return Math.min(...pairs([...corners.slice(0, 1), ...corners], toSegment));

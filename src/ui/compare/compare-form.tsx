@@ -29,25 +29,25 @@ export function CompareForm({
   const rules = RULES.filter(({ id }) => ruleHolds(scenario.rules, id) === (kind === 'off'));
   const byRule = kind === 'off' || kind === 'on';
   const [rule, setRule] = useState('');
-  const chosen = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
-  const isSwitch = kind === 'generation' || kind === 'replication';
-  const entered = byRule ? chosen : text.trim();
-  const typed = kind === 'seed' ? `seed=${entered || otherSeed(scenario)}` : entered;
-  const value = isSwitch ? opposites[kind].setting : typed;
-  const add = (event: { preventDefault(): void }) => {
+  const chosenRuleId = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
+  const isModeSetting = kind === 'generation' || kind === 'replication';
+  const enteredText = byRule ? chosenRuleId : text.trim();
+  const changeText = kind === 'seed' ? `seed=${enteredText || otherSeed(scenario)}` : enteredText;
+  const value = isModeSetting ? opposites[kind].setting : changeText;
+  const addChange = (event: { preventDefault(): void }) => {
     event.preventDefault();
-    const field = isSwitch || kind === 'seed' ? 'set' : kind;
+    const field = isModeSetting || kind === 'seed' ? 'set' : kind;
     if (value === '' || changes[field].includes(value)) return;
-    const kept = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
-    const next = { ...changes, [field]: [...kept, value] };
-    const judged = applyVariantChanges(scenario, next);
-    setProblem(judged.ok ? '' : tell(judged.error));
-    if (!judged.ok) return;
+    const keptChanges = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
+    const next = { ...changes, [field]: [...keptChanges, value] };
+    const variantResult = applyVariantChanges(scenario, next);
+    setProblem(variantResult.ok ? '' : tell(variantResult.error));
+    if (!variantResult.ok) return;
     setText('');
     onChange(next);
   };
   return (
-    <form onSubmit={add} className="contents" noValidate>
+    <form onSubmit={addChange} className="contents" noValidate>
       <select
         aria-label={say.compare.what}
         className="field"
@@ -64,7 +64,7 @@ export function CompareForm({
         <select
           aria-label={say.compare.rule}
           className="field max-w-full min-w-0 flex-1 basis-[150px]"
-          value={chosen}
+          value={chosenRuleId}
           onChange={(event) => setRule(event.target.value)}
         >
           {rules.map(({ id, words }) => (
@@ -74,10 +74,10 @@ export function CompareForm({
           ))}
         </select>
       )}
-      {isSwitch && (
+      {isModeSetting && (
         <span className="min-w-0 flex-1 basis-[150px] text-xs text-ink-2">{opposites[kind].words}</span>
       )}
-      {!byRule && !isSwitch && (
+      {!byRule && !isModeSetting && (
         <input
           aria-label={say.compare.value[kind]}
           className={`field num min-w-0 ${kind === 'seed' ? 'w-[80px]' : 'flex-1 basis-[150px]'}`}
@@ -133,17 +133,17 @@ function ChangeList({
     <ul className="flex flex-wrap gap-[6px] empty:hidden">
       {FIELDS.flatMap((field) =>
         changes[field].map((each) => {
-          const words = say.compare.changes[field](each);
+          const changeLabel = say.compare.changes[field](each);
           return (
             <li
               key={`${field} ${each}`}
               className="flex items-center gap-1 rounded-full border border-line bg-raised py-[2px] pr-[3px] pl-[10px] text-xs"
             >
-              <span className="num">{words}</span>
+              <span className="num">{changeLabel}</span>
               <button
                 type="button"
                 className="btn btn-ghost min-h-[20px] rounded-full px-1"
-                aria-label={say.compare.remove(words)}
+                aria-label={say.compare.remove(changeLabel)}
                 onClick={() =>
                   onChange({ ...changes, [field]: changes[field].filter((one) => one !== each) })
                 }

@@ -11,19 +11,19 @@ import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 
 /** A table of both runs' metrics over the chart's selected range, cut off at `end`, or else from 0 to `end`. */
 export function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end: SimTime }) {
-  const selected = useUi((state) => state.range);
-  const isSelected = selected !== null && selected.from < end;
-  const [from, to] = isSelected ? [selected.from, Math.min(selected.to, end)] : [0, end];
+  const selectedRange = useUi((state) => state.range);
+  const hasSelectedRange = selectedRange !== null && selectedRange.from < end;
+  const [from, to] = hasSelectedRange ? [selectedRange.from, Math.min(selectedRange.to, end)] : [0, end];
   const [measured, setMeasured] = useState<{ name: string; both: readonly RangeFigures[] } | null>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isEffectActive = true;
     Promise.all(COMPARED_RUN_KEYS.map((side) => sides[side].measureRange({ from, to }))).then(
-      (both) => isWanted && setMeasured({ name: formatTimeRange({ from, to }), both }),
+      (both) => isEffectActive && setMeasured({ name: formatTimeRange({ from, to }), both }),
       // Measuring fails if the user has closed the comparison, which also closes the engines of both runs.
-      () => isWanted && setMeasured(null),
+      () => isEffectActive && setMeasured(null),
     );
     return () => {
-      isWanted = false;
+      isEffectActive = false;
     };
   }, [sides, from, to]);
   if (measured === null) return null;

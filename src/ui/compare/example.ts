@@ -19,7 +19,7 @@ import { say } from '../strings/index.ts';
 const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
 
 /** The simulated length of the slow-disk example. A slower disk shows its effect at once, and the user has to wait for six runs. */
-const LENGTH_US = 6 * US_PER_S;
+const RUN_LENGTH_US = 6 * US_PER_S;
 
 export interface ExampleVariant {
   readonly question: string;
@@ -34,28 +34,28 @@ export interface ExampleVariant {
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
   if (scenario.id === ('txn-fair-queue' satisfies StoryId)) {
-    const isFair = !scenario.config.txn.fairLocking;
-    const changes = { ...NO_VARIANT_CHANGES, set: [`config.txn.fairLocking=${isFair}`] };
-    return { question: words.fairLocking(isFair), changes, until: scenario.untilUs };
+    const nextFairLocking = !scenario.config.txn.fairLocking;
+    const changes = { ...NO_VARIANT_CHANGES, set: [`config.txn.fairLocking=${nextFairLocking}`] };
+    return { question: words.fairLocking(nextFairLocking), changes, until: scenario.untilUs };
   }
   const rule = RULES_WITH_FAILING_STORY.find((each) => decides(each, scenario));
   if (rule !== undefined) {
-    const way = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';
-    const changes = { ...NO_VARIANT_CHANGES, [way]: [rule.id] };
-    return { question: words[way](rule.id), changes, until: scenario.untilUs };
+    const ruleChange = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';
+    const changes = { ...NO_VARIANT_CHANGES, [ruleChange]: [rule.id] };
+    return { question: words[ruleChange](rule.id), changes, until: scenario.untilUs };
   }
-  const ms = SLOWER_BY_MS[scenario.workload.length > 0 ? 'withLoad' : 'withoutLoad'];
-  const set = [`config.disk.fsyncUs=${scenario.config.disk.fsyncUs + ms * US_PER_MS}`];
+  const extraFsyncMs = SLOWER_BY_MS[scenario.workload.length > 0 ? 'withLoad' : 'withoutLoad'];
+  const configChanges = [`config.disk.fsyncUs=${scenario.config.disk.fsyncUs + extraFsyncMs * US_PER_MS}`];
   // On production timers the load or the script may begin only after that length.
-  const starts = [
+  const startTimes = [
     ...scenario.workload.map(({ startAtUs }) => startAtUs),
     ...scenario.commands.map(({ at }) => at),
   ];
-  const busyUntil = starts.length === 0 ? 0 : Math.min(...starts) + LENGTH_US / 2;
+  const busyUntil = startTimes.length === 0 ? 0 : Math.min(...startTimes) + RUN_LENGTH_US / 2;
   return {
-    question: words.slowDisks(ms),
-    changes: { ...NO_VARIANT_CHANGES, set },
-    until: Math.min(scenario.untilUs, Math.max(LENGTH_US, busyUntil)),
+    question: words.slowDisks(extraFsyncMs),
+    changes: { ...NO_VARIANT_CHANGES, set: configChanges },
+    until: Math.min(scenario.untilUs, Math.max(RUN_LENGTH_US, busyUntil)),
   };
 }
 

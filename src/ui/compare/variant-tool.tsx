@@ -57,9 +57,9 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   });
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();
-  const run = (variantChanges: VariantChanges, to: string) =>
+  const runComparison = (variantChanges: VariantChanges, to: string) =>
     startComparison(page, scenario, variantChanges, to);
-  const isEmpty = formatChanges(changes) === '';
+  const hasNoChanges = formatChanges(changes) === '';
 
   const change = (next: VariantChanges) => {
     stop();
@@ -75,17 +75,17 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     flushSync(() => {
       setUntil(to);
       change(example.changes);
-      run(example.changes, to);
+      runComparison(example.changes, to);
     });
     runButton.current?.focus();
   };
   // If there are changes but no comparison yet, as when the page was opened from a link to one, start the comparison at once.
-  const begin = useRef(() => {
-    if (!isEmpty && store.getState().variant === null) run(changes, until);
+  const startOnMount = useRef(() => {
+    if (!hasNoChanges && store.getState().variant === null) runComparison(changes, until);
   });
-  useEffect(() => begin.current(), []);
+  useEffect(() => startOnMount.current(), []);
 
-  const running = progress?.stage === 'running';
+  const isRunning = progress?.stage === 'running';
   return (
     <div className="flex flex-col gap-2">
       <div className="flex flex-wrap items-center gap-2">
@@ -104,11 +104,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
           ref={runButton}
           type="button"
           className="btn btn-ink"
-          disabled={isEmpty && !running}
-          style={isEmpty && !running ? { opacity: 0.45 } : {}}
-          onClick={running ? stop : () => run(changes, until)}
+          disabled={hasNoChanges && !isRunning}
+          style={hasNoChanges && !isRunning ? { opacity: 0.45 } : {}}
+          onClick={isRunning ? stop : () => runComparison(changes, until)}
         >
-          {running ? say.compare.stop : say.compare.run}
+          {isRunning ? say.compare.stop : say.compare.run}
         </button>
         {progress?.stage === 'done' && (
           <button type="button" className="btn" onClick={() => void page.copyLink()}>
@@ -116,13 +116,13 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
           </button>
         )}
         <output className="text-xs text-ink-2">
-          {running &&
+          {isRunning &&
             (progress.done < 1
               ? say.compare.working(Math.round(progress.done * 100))
               : say.difference.pending)}
         </output>
       </div>
-      {isEmpty && (
+      {hasNoChanges && (
         <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
           {say.compare.nothing}
           <button type="button" className="btn whitespace-normal" data-example="" onClick={runExample}>

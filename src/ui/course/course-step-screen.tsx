@@ -15,11 +15,11 @@ import { RaftBasicsSceneView } from './scene/basics-scene-view.tsx';
 import './course.css';
 
 /** The width in pixels of one course step's button in the header. */
-const STEP_PX = 92;
+const STEP_BUTTON_PX = 92;
 /** The extra width that the title of a series of lessons needs beyond the minimum that the header reserves for a title. */
 const LONGER_TITLE_PX = 130;
 /** The width of the header without the step buttons. If the window is too narrow for both, the buttons get a row of their own. */
-const HEADER_PX = 690;
+const HEADER_WIDTH_PX = 690;
 
 /** The screen for one step of the course: its lesson, below a navigation bar of the path's steps. */
 export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
@@ -28,8 +28,8 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
   const isEmbedded = useUi(({ embed }) => embed !== null);
   const ofScene = useUi(({ lesson }) => (lesson?.panes.showsWrites ? lesson : null));
   const names = Object.values(say.paths.steps[design]);
-  const stepsPx = names.length * STEP_PX;
-  const isInHeader = useWindowSize().w >= HEADER_PX + stepsPx && !isEmbedded;
+  const stepsWidthPx = names.length * STEP_BUTTON_PX;
+  const isInHeader = useWindowSize().w >= HEADER_WIDTH_PX + stepsWidthPx && !isEmbedded;
   const next = wayOn(page, screen, isEmbedded);
   const tradeOff = step === names.length &&
     design !== 'basics' && {
@@ -38,7 +38,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
     };
   const title =
     isInHeader && design !== 'basics' ? say.paths.of(lessonPathName(design)) : lessonPathName(design);
-  const steps = (
+  const stepButtons = (
     <div
       className="course-steps"
       data-path={design}
@@ -61,11 +61,11 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
   return (
     <>
       {!isEmbedded && (
-        <HeaderBar title={title} ownPx={stepsPx + LONGER_TITLE_PX}>
-          {isInHeader && steps}
+        <HeaderBar title={title} ownPx={stepsWidthPx + LONGER_TITLE_PX}>
+          {isInHeader && stepButtons}
         </HeaderBar>
       )}
-      {!isInHeader && steps}
+      {!isInHeader && stepButtons}
       {brokenRule === null ? (
         <LessonView
           scene={ofScene !== null && <RaftBasicsSceneView lesson={ofScene} />}
@@ -91,16 +91,16 @@ function Steps({ design, step, names }: PathStepRef & { names: readonly string[]
   return (
     <nav aria-label={say.paths.title} className="course-parts">
       {names.map((name, index) => {
-        const place = { design, step: index + 1 };
-        const isOpen = place.step === step;
+        const stepRef = { design, step: index + 1 };
+        const isCurrentStep = stepRef.step === step;
         return (
           <button
             key={name}
             type="button"
-            aria-current={isOpen ? 'step' : undefined}
-            onClick={() => page.openStep(place)}
+            aria-current={isCurrentStep ? 'step' : undefined}
+            onClick={() => page.openStep(stepRef)}
           >
-            <b aria-hidden="true">{!isOpen && isLessonFinished(place) ? <Check /> : place.step}</b>
+            <b aria-hidden="true">{!isCurrentStep && isLessonFinished(stepRef) ? <Check /> : stepRef.step}</b>
             <span>{name}</span>
           </button>
         );
@@ -117,9 +117,9 @@ function wayOn(page: Page, { design, step }: PathStepRef, isEmbedded: boolean) {
   const name = Object.values(say.paths.steps[design])[step];
   if (name !== undefined)
     return { label: say.paths.nextStep(name), open: () => page.openStep({ design, step: step + 1 }) };
-  const place: PathStepRef | null =
+  const stepRef: PathStepRef | null =
     lessonAfterPath(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
-  return place === null
+  return stepRef === null
     ? { label: say.course.finish, open: () => page.openFragment('#/course') }
-    : { label: say.course.next(lessonPathName(place.design)), open: () => page.openStep(place) };
+    : { label: say.course.next(lessonPathName(stepRef.design)), open: () => page.openStep(stepRef) };
 }

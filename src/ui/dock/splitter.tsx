@@ -6,17 +6,17 @@ import { say } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
 
-const STEP_PX = 20;
+const KEY_STEP_PX = 20;
 const LARGE_STEP_PX = 100;
 /** Makes the separator focusable: in ARIA's window splitter pattern, a separator with a value is an interactive widget. */
-const FOCUSABLE = { tabIndex: 0 } as const;
+const FOCUSABLE_PROPS = { tabIndex: 0 } as const;
 
 /** The dock's upper edge. A drag or the arrow keys resize the dock; Enter or a double click restores the default height. */
 export function Splitter() {
   const { store } = usePage();
   const line = useRef<HTMLHRElement>(null);
-  const wished = useUi((state) => state.dockPx);
-  const { px, min, max } = dockHeights(wished, useWindowSize());
+  const preferredHeightPx = useUi((state) => state.dockPx);
+  const { px, min, max } = dockHeights(preferredHeightPx, useWindowSize());
   const to = (height: number | null) => resizeDock(store, height === null ? null : clamp(height, min, max));
 
   useListeners(line, {
@@ -28,15 +28,15 @@ export function Splitter() {
     },
     dblclick: () => to(null),
     keydown: (event) => {
-      const step = event.shiftKey ? LARGE_STEP_PX : STEP_PX;
-      const heights: Readonly<Record<string, number | null>> = {
+      const step = event.shiftKey ? LARGE_STEP_PX : KEY_STEP_PX;
+      const heightByKey: Readonly<Record<string, number | null>> = {
         ArrowUp: px + step,
         ArrowDown: px - step,
         Home: min,
         End: max,
         Enter: null,
       };
-      const height = heights[event.key];
+      const height = heightByKey[event.key];
       if (height === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       event.preventDefault();
       event.stopPropagation();
@@ -47,7 +47,7 @@ export function Splitter() {
   return (
     <hr
       ref={line}
-      {...FOCUSABLE}
+      {...FOCUSABLE_PROPS}
       aria-label={say.dock.height}
       aria-valuenow={px}
       aria-valuemin={min}

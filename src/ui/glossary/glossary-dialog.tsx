@@ -12,7 +12,7 @@ export function GlossaryDialog() {
   const { store } = usePage();
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
-  const found = searchTerms(text);
+  const matchingTerms = searchTerms(text);
   return (
     <ModalDialog
       title={say.glossary.title}
@@ -31,18 +31,20 @@ export function GlossaryDialog() {
           aria-label={say.glossary.search}
           className="field flex-1"
         />
-        <output className="num text-2xs text-ink-3">{say.glossary.found(found.length)}</output>
+        <output className="num text-2xs text-ink-3">{say.glossary.found(matchingTerms.length)}</output>
       </div>
-      {found.length === 0 && <p className="chart-voice py-4 text-[15px] text-ink-3">{say.glossary.none}</p>}
+      {matchingTerms.length === 0 && (
+        <p className="chart-voice py-4 text-[15px] text-ink-3">{say.glossary.none}</p>
+      )}
       {text.trim() === '' ? (
         GLOSSARY_AREAS.map((area) => (
           <section key={area} className="mt-4 first-of-type:mt-1">
             <h3 className="mb-1 text-xs font-semibold text-ink-2">{say.glossary.areas[area]}</h3>
-            <TermList terms={found.filter((term) => term.area === area)} />
+            <TermList terms={matchingTerms.filter((term) => term.area === area)} />
           </section>
         ))
       ) : (
-        <TermList terms={found} />
+        <TermList terms={matchingTerms} />
       )}
     </ModalDialog>
   );

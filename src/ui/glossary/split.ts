@@ -7,28 +7,30 @@ export interface TextOrTermPiece {
   readonly term: TermId | null;
 }
 
-const ALL: readonly Term[] = TERMS;
-const IDS: ReadonlyMap<string, TermId> = new Map(
-  ALL.flatMap(({ id, names, zh = [] }) => [...names, ...zh].map((name) => [name.toLowerCase(), id] as const)),
+const ALL_TERMS: readonly Term[] = TERMS;
+const TERM_ID_BY_NAME: ReadonlyMap<string, TermId> = new Map(
+  ALL_TERMS.flatMap(({ id, names, zh = [] }) =>
+    [...names, ...zh].map((name) => [name.toLowerCase(), id] as const),
+  ),
 );
 
-const quoted = (names: readonly string[]) =>
+const namesPattern = (names: readonly string[]) =>
   names
     .toSorted((a, b) => b.length - a.length)
     .map((name) => name.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`))
     .join('|');
-const SPOKEN = ALL.filter(({ plain }) => plain !== true);
+const LINKED_TERMS = ALL_TERMS.filter(({ plain }) => plain !== true);
 /** Phrases that contain a glossary term but mean something else. They are matched as a whole, and so skipped. */
 const NO_TERMS = ['object store', 'split vote'];
 /** Matches glossary terms: whole words in Latin letters, and anywhere in Chinese, which has no spaces between words. */
-const FIND = new RegExp(
-  String.raw`(?<![\w-])(?:${quoted([...SPOKEN.flatMap(({ names }) => names), ...NO_TERMS])})(?![\w-])|${quoted(SPOKEN.flatMap(({ zh = [] }) => zh))}`,
+const TERM_PATTERN = new RegExp(
+  String.raw`(?<![\w-])(?:${namesPattern([...LINKED_TERMS.flatMap(({ names }) => names), ...NO_TERMS])})(?![\w-])|${namesPattern(LINKED_TERMS.flatMap(({ zh = [] }) => zh))}`,
   'giu',
 );
 
 /** Returns the glossary term with this name, ignoring case; null if there is none. */
 export function findTerm(name: string): TermId | null {
-  return IDS.get(name.toLowerCase()) ?? null;
+  return TERM_ID_BY_NAME.get(name.toLowerCase()) ?? null;
 }
 
 /**
@@ -37,15 +39,16 @@ export function findTerm(name: string): TermId | null {
  */
 export function splitTerms(text: string, seen: Set<TermId> = new Set()): readonly TextOrTermPiece[] {
   const pieces: TextOrTermPiece[] = [];
-  let done = 0;
-  for (const found of text.matchAll(FIND)) {
-    const term = findTerm(found[0]);
+  let consumedLength = 0;
+  for (const termMatch of text.matchAll(TERM_PATTERN)) {
+    const term = findTerm(termMatch[0]);
     if (term === null || seen.has(term)) continue;
     seen.add(term);
-    if (found.index > done) pieces.push({ text: text.slice(done, found.index), term: null });
-    pieces.push({ text: found[0], term });
-    done = found.index + found[0].length;
+    if (termMatch.index > consumedLength)
+      pieces.push({ text: text.slice(consumedLength, termMatch.index), term: null });
+    pieces.push({ text: termMatch[0], term });
+    consumedLength = termMatch.index + termMatch[0].length;
   }
-  if (done < text.length) pieces.push({ text: text.slice(done), term: null });
+  if (consumedLength < text.length) pieces.push({ text: text.slice(consumedLength), term: null });
   return pieces;
 }

@@ -25,13 +25,13 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
 });
 
 /** Matches the suffix, number or punctuation after a term. It is kept on the term's line, since a line may break after a button. */
-const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
+const TERM_SUFFIX_PATTERN = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
 
 /** Renders a sentence that is already split into pieces, with each glossary term as a button. */
 export function TextPiecesWithTerms({ pieces }: { pieces: readonly TextOrTermPiece[] }) {
   const clingingAt = (index: number) =>
     (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null
-      ? (CLINGING.exec(pieces[index].text)?.[0] ?? '')
+      ? (TERM_SUFFIX_PATTERN.exec(pieces[index].text)?.[0] ?? '')
       : '';
   return pieces.map(({ term, text }, index) =>
     term === null ? (

@@ -6,14 +6,14 @@ import { TextPiecesWithTerms } from './term.tsx';
 
 /** Renders a sentence with highlights. Outside the highlights, the first occurrence of each technical term opens its glossary card. */
 export function TextWithTerms({ pieces }: { pieces: readonly MarkupPiece[] }) {
-  const seen = new Set<TermId>();
+  const seenTerms = new Set<TermId>();
   return pieces.map(({ words, marked }, index) =>
     marked ? (
       <mark key={`${index}/${words}`}>
         <NoBreakText words={words} />
       </mark>
     ) : (
-      <TextPiecesWithTerms key={index} pieces={splitTerms(words, seen)} />
+      <TextPiecesWithTerms key={index} pieces={splitTerms(words, seenTerms)} />
     ),
   );
 }

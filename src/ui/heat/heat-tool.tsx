@@ -16,13 +16,19 @@ import { coloursFor, CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 
 const MODES: readonly HeatmapMetric[] = ['writes', 'lag', 'leader'];
-const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+const ARROW_KEY_STEPS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
   ArrowUp: [0, -1],
   ArrowDown: [0, 1],
 };
-const depends = (state: UiState) => [state.heat, state.heatBy, state.cursor, state.selection, state.marks];
+const paintDependencies = (state: UiState) => [
+  state.heat,
+  state.heatBy,
+  state.cursor,
+  state.selection,
+  state.marks,
+];
 
 /**
  * A heat map of key space over time, coloured by write rate, resolved-ts lag or leader. Region boundaries are lines, which show splits and
@@ -45,19 +51,19 @@ export function HeatMapTool() {
   const paint = useCallback<CanvasPaintFunction>(
     (ctx, state, colours) => {
       if (state.heat === null || size.w < 120 || state.heat.columns === 0) return;
-      const drawn = layoutHeatMap(state.heat, state.heatBy, size.w, size.h);
+      const heatLayout = layoutHeatMap(state.heat, state.heatBy, size.w, size.h);
       const { cursor, marks, heatBy, selection } = state;
       paintHeatMap(
         ctx,
         state.heat,
-        drawn,
+        heatLayout,
         { by: heatBy, cursor, marks, selectedRegion: regionOfRef(selection), focus },
         colours,
       );
     },
     [size, focus],
   );
-  const placeOf = (event: MouseEvent): HeatCellIndex | null => {
+  const cellUnderPointer = (event: MouseEvent): HeatCellIndex | null => {
     const box = pane.current?.getBoundingClientRect();
     if (heat === null || layout === null || box === undefined) return null;
     return cellIndexAt(heat, layout, { x: event.clientX - box.left, y: event.clientY - box.top });
@@ -71,17 +77,17 @@ export function HeatMapTool() {
     void controller.seek(cell.to - 1);
   };
   useListeners(pane, {
-    pointermove: (event) => setFocus(placeOf(event)),
+    pointermove: (event) => setFocus(cellUnderPointer(event)),
     pointerleave: () => setFocus(null),
     click: (event) => {
       // Ignore a click that the keyboard produced: the keydown handler has already handled it.
       if (event.detail === 0) return;
-      const place = placeOf(event);
+      const place = cellUnderPointer(event);
       if (place !== null) goTo(place);
     },
     keydown: (event) => {
       if (heat === null) return;
-      const step = STEPS[event.key];
+      const step = ARROW_KEY_STEPS[event.key];
       if (step === undefined && event.key !== 'Enter') return;
       event.preventDefault();
       event.stopPropagation();
@@ -103,7 +109,7 @@ export function HeatMapTool() {
         {heat !== null && layout !== null && <Legend by={by} top={layout.top} heat={heat} theme={theme} />}
       </header>
       <div ref={pane} className="relative min-h-0 flex-1 overflow-hidden">
-        <CanvasLayer size={size} paint={paint} depends={depends} className="absolute inset-0" />
+        <CanvasLayer size={size} paint={paint} depends={paintDependencies} className="absolute inset-0" />
         <button
           type="button"
           aria-label={`${say.heat.label}. ${say.heat.keys}`}

@@ -19,10 +19,10 @@ export interface HeatCellIndex {
   readonly band: number;
 }
 
-const LEFT = 76;
-const RIGHT = 16;
-const TOP = 4;
-const BOTTOM = 20;
+const MARGIN_LEFT_PX = 76;
+const MARGIN_RIGHT_PX = 16;
+const MARGIN_TOP_PX = 4;
+const MARGIN_BOTTOM_PX = 20;
 /** The shortest time span of the heat map's axis, so that a run that has just begun is not stretched over the whole width. */
 const SPAN_MIN_US = 10_000_000;
 
@@ -33,10 +33,10 @@ export function layoutHeatMap(
   height: number,
 ): HeatLayout {
   const plot = {
-    x: LEFT,
-    y: TOP,
-    w: Math.max(40, width - LEFT - RIGHT),
-    h: Math.max(40, height - TOP - BOTTOM),
+    x: MARGIN_LEFT_PX,
+    y: MARGIN_TOP_PX,
+    w: Math.max(40, width - MARGIN_LEFT_PX - MARGIN_RIGHT_PX),
+    h: Math.max(40, height - MARGIN_TOP_PX - MARGIN_BOTTOM_PX),
   };
   const span = Math.max(SPAN_MIN_US, heat.columns * heat.columnUs);
   return {
@@ -62,8 +62,8 @@ export function cellIndexAt(heat: HeatMapWindow, layout: HeatLayout, point: Poin
   const { plot, columnW, bandH } = layout;
   const column = Math.floor((point.x - plot.x) / columnW);
   const band = Math.floor((point.y - plot.y) / bandH);
-  const inside = column >= 0 && column < heat.columns && band >= 0 && band < heat.bands;
-  return inside ? { column, band } : null;
+  const isInsidePlot = column >= 0 && column < heat.columns && band >= 0 && band < heat.bands;
+  return isInsidePlot ? { column, band } : null;
 }
 
 /**
@@ -98,19 +98,19 @@ export interface HeatCell {
 }
 
 export function heatCellAt(heat: HeatMapWindow, { column, band }: HeatCellIndex): HeatCell {
-  const base = column * heat.bands;
-  const region = heat.regions[base + band] ?? 0;
+  const columnOffset = column * heat.bands;
+  const region = heat.regions[columnOffset + band] ?? 0;
   let first = band;
-  while (first > 0 && heat.regions[base + first - 1] === region) first--;
+  while (first > 0 && heat.regions[columnOffset + first - 1] === region) first--;
   let end = band + 1;
-  while (end < heat.bands && heat.regions[base + end] === region) end++;
-  const writes = heat.writes[base + band] ?? 0;
+  while (end < heat.bands && heat.regions[columnOffset + end] === region) end++;
+  const writes = heat.writes[columnOffset + band] ?? 0;
   const from = heat.from + column * heat.columnUs;
   return {
     region,
-    leader: heat.leaders[base + band] ?? 0,
+    leader: heat.leaders[columnOffset + band] ?? 0,
     writes,
-    lagMs: heat.lags[base + band] ?? -1,
+    lagMs: heat.lags[columnOffset + band] ?? -1,
     from,
     to: from + heat.columnUs,
     startWords: heat.startWords[first] ?? '',

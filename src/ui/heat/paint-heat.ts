@@ -57,8 +57,8 @@ export function heatColour(
 /** Returns the heat map's colour scale as a CSS gradient, for the legend. */
 export function heatGradient(colours: Palette, by: HeatmapMetric): string {
   const colour = heatColour(colours, by, 1);
-  const stops = [0, MIDDLE_SHARE, 1].map((share) => `${colour(share, 0)} ${share * 100}%`);
-  return `linear-gradient(to right, ${stops.join(', ')})`;
+  const gradientStops = [0, MIDDLE_SHARE, 1].map((share) => `${colour(share, 0)} ${share * 100}%`);
+  return `linear-gradient(to right, ${gradientStops.join(', ')})`;
 }
 
 export function paintHeatMap(
@@ -104,25 +104,25 @@ function paintCells(
 ): void {
   const colour = heatColour(colours, by, top);
   const values = by === 'lag' ? heat.lags : heat.writes;
-  const selected: Rect[] = [];
+  const selectedCells: Rect[] = [];
   for (let column = 0; column < heat.columns; column++) {
     const x = Math.floor(plot.x + column * columnW);
     const w = Math.ceil(plot.x + (column + 1) * columnW) - x;
     for (let b = 0; b < heat.bands;) {
-      const cell = column * heat.bands + b;
+      const cellIndex = column * heat.bands + b;
       let end = b + 1;
       // Draw one rectangle for each Region, since all heat map rows within a Region have the same colour.
-      while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cell]) end++;
+      while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cellIndex]) end++;
       const y = plot.y + b * bandH;
-      ctx.fillStyle = colour(values[cell] ?? 0, heat.leaders[cell] ?? 0);
+      ctx.fillStyle = colour(values[cellIndex] ?? 0, heat.leaders[cellIndex] ?? 0);
       ctx.fillRect(x, y, w, (end - b) * bandH + 0.5);
-      if (heat.regions[cell] === selectedRegion) selected.push(rect(x, y, w, (end - b) * bandH));
+      if (heat.regions[cellIndex] === selectedRegion) selectedCells.push(rect(x, y, w, (end - b) * bandH));
       b = end;
     }
   }
   // Mark the selected Region with a line at its top and bottom. Fading the other Regions would give them colours that the legend lacks.
   ctx.fillStyle = colours.ink;
-  for (const { x, y, w, h } of selected) for (const edge of [y, y + h]) ctx.fillRect(x, edge - 1, w, 2);
+  for (const { x, y, w, h } of selectedCells) for (const edge of [y, y + h]) ctx.fillRect(x, edge - 1, w, 2);
 }
 
 /** Draws the boundaries between Regions, so that a split appears as a line that begins, and a merge as a line that ends. */
@@ -138,15 +138,15 @@ function paintBoundaries(
   ctx.beginPath();
   for (let b = 1; b < heat.bands; b++) {
     const y = Math.round(plot.y + b * bandH) + 0.5;
-    let since = -1;
+    let runStartColumn = -1;
     for (let column = 0; column <= heat.columns; column++) {
       const index = column * heat.bands + b;
       const isRegionBoundary = column < heat.columns && heat.regions[index] !== heat.regions[index - 1];
-      if (isRegionBoundary && since < 0) since = column;
-      if (!isRegionBoundary && since >= 0) {
-        ctx.moveTo(plot.x + since * columnW, y);
+      if (isRegionBoundary && runStartColumn < 0) runStartColumn = column;
+      if (!isRegionBoundary && runStartColumn >= 0) {
+        ctx.moveTo(plot.x + runStartColumn * columnW, y);
         ctx.lineTo(plot.x + column * columnW, y);
-        since = -1;
+        runStartColumn = -1;
       }
     }
   }
@@ -163,15 +163,15 @@ function paintKeys(
   ctx.textAlign = 'right';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = colours.ink3;
-  let clear = -Infinity;
+  let nextFreeY = -Infinity;
   heat.startWords.forEach((words, band) => {
     const y = plot.y + band * bandH + (band === 0 ? 6 : 0);
-    if (y < clear) return;
+    if (y < nextFreeY) return;
     ctx.fillText(fitTextToWidth(words, AXIS_FONT, plot.x - 18), plot.x - 8, y);
-    clear = y + 14;
+    nextFreeY = y + 14;
   });
   const bottom = plot.y + plot.h;
-  if (bottom >= clear) ctx.fillText('+∞', plot.x - 8, bottom);
+  if (bottom >= nextFreeY) ctx.fillText('+∞', plot.x - 8, bottom);
 }
 
 function paintTime(ctx: CanvasContext, heat: HeatMapWindow, layout: HeatLayout, colours: Palette): void {
@@ -184,10 +184,10 @@ function paintTime(ctx: CanvasContext, heat: HeatMapWindow, layout: HeatLayout, 
   ctx.textBaseline = 'top';
   ctx.fillStyle = colours.ink3;
   for (const seconds of ticks) {
-    const words = `${seconds} s`;
+    const tickLabel = `${seconds} s`;
     const x = layout.x(seconds * 1e6);
-    if (x + textWidth(words, AXIS_FONT) / 2 > plot.x + plot.w + 14) continue;
-    ctx.fillText(words, x, plot.y + plot.h + 8);
+    if (x + textWidth(tickLabel, AXIS_FONT) / 2 > plot.x + plot.w + 14) continue;
+    ctx.fillText(tickLabel, x, plot.y + plot.h + 8);
   }
 }
 

@@ -12,7 +12,7 @@ import { KEYBOARD_SHORTCUTS } from './key-list.ts';
 export function HelpDialog() {
   const { store } = usePage();
   const hasLetterKeys = useUi((state) => state.hasLetterKeys);
-  const seen = new Set<TermId>();
+  const seenTerms = new Set<TermId>();
   return (
     <ModalDialog
       title={say.help.title}
@@ -30,7 +30,7 @@ export function HelpDialog() {
                   {sign}
                 </svg>
                 <span>
-                  <TextPiecesWithTerms pieces={splitTerms(say.guide.signs[words], seen)} />
+                  <TextPiecesWithTerms pieces={splitTerms(say.guide.signs[words], seenTerms)} />
                 </span>
               </li>
             ))}

@@ -15,7 +15,7 @@ import { StoryDiagram } from '../pictures/story-diagram.tsx';
  * The grid that shows a dot for each trial run starts with this many cells, and grows in steps of this many. With more cells, its first row
  * would scroll out of sight in a short window.
  */
-const PLACES = 40;
+const GRID_CELLS_STEP = 40;
 
 function Card({
   number,
@@ -50,15 +50,15 @@ export function TrialRunsCard({
   shown: HuntSessionState;
   onOpen: (dot: TrialSummary) => void;
 }) {
-  const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
-  const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
+  const places = GRID_CELLS_STEP * Math.max(1, Math.ceil(dots.length / GRID_CELLS_STEP));
+  const failedCount = dots.filter(({ outcome }) => outcome === 'failed').length;
   const [unrelated] = state.unrelated;
   const words = say.hunt.dots;
   const percent = Math.min(100, Math.floor((100 * state.tried.events) / plan.budget));
   // Use the fewest columns that fit all dots while keeping the grid's aspect ratio.
-  const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
+  const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / GRID_CELLS_STEP)));
   return (
-    <Card number={1} name={words.name} note={words.note(failed, dots.length)}>
+    <Card number={1} name={words.name} note={words.note(failedCount, dots.length)}>
       <div className="hunt-trials">
         <div className="hunt-dots" style={{ gridTemplateColumns: `repeat(${columns}, 1fr)` }}>
           {Array.from({ length: places }, (_, trial) => {

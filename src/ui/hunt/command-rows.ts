@@ -22,7 +22,7 @@ export function shrunkCommandRows(
   find: Pick<FailingTrial, 'scenario'>,
   { scenario, kept }: Pick<ShrunkRun, 'scenario' | 'kept'>,
 ): readonly ShrunkCommandRow[] {
-  const stretches: ShrunkCommandRow[][] = [];
+  const rowGroups: ShrunkCommandRow[][] = [];
   for (const [index, original] of find.scenario.commands.entries()) {
     const command = scenario.commands[kept.indexOf(index)];
     const row: ShrunkCommandRow = {
@@ -30,18 +30,18 @@ export function shrunkCommandRows(
       index,
       command: command ?? original,
     };
-    const last = stretches.at(-1);
+    const last = rowGroups.at(-1);
     if (row.is === 'struck' && last?.[0]?.is === 'struck') last.push(row);
-    else stretches.push([row]);
+    else rowGroups.push([row]);
   }
-  for (const stretch of stretches.toSorted((a, b) => b.length - a.length)) {
-    const excess = stretches.flat().length - ROWS_MAX;
-    const count = Math.min(stretch.length, excess + 1);
+  for (const stretch of rowGroups.toSorted((a, b) => b.length - a.length)) {
+    const excessRows = rowGroups.flat().length - ROWS_MAX;
+    const count = Math.min(stretch.length, excessRows + 1);
     const first = stretch.at(-count);
     if (count < 2 || first === undefined) break;
     stretch.splice(-count, count, { is: 'folded', index: first.index, count });
   }
-  return stretches.flat();
+  return rowGroups.flat();
 }
 
 /** A command of the failing run, and the time until which its effect lasts. */
@@ -51,15 +51,15 @@ export interface CommandLane {
   readonly until: SimTime | 'end' | null;
 }
 
-const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
+const LASTING_ACTIONS: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
 
 /** Returns a lane for each command, except for commands that end the effect of another. */
 export function commandEffectLanes(commands: readonly ScenarioCommand[]): readonly CommandLane[] {
-  const ends = faultEndingCommands(commands);
+  const endingCommands = faultEndingCommands(commands);
   return commands
     .map((command, i): CommandLane => ({
       command,
-      until: ends[i]?.at ?? (LASTING.has(command.do) ? 'end' : null),
+      until: endingCommands[i]?.at ?? (LASTING_ACTIONS.has(command.do) ? 'end' : null),
     }))
-    .filter(({ command }) => !ends.includes(command));
+    .filter(({ command }) => !endingCommands.includes(command));
 }

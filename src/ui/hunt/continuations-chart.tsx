@@ -23,7 +23,7 @@ import { commandLabel } from '../narration/command-labels.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
-const LATERS: readonly CommandsAfterBranchPoint[] = ['dropped', 'kept'];
+const LATER_COMMAND_MODES: readonly CommandsAfterBranchPoint[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
 /** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
@@ -41,7 +41,7 @@ export function FailingContinuationsChart({ state, onOpen }: { state: HuntState;
         </p>
         <span aria-hidden="true">{words.later}</span>
         <fieldset className="switch" aria-label={words.later}>
-          {LATERS.map((each) => (
+          {LATER_COMMAND_MODES.map((each) => (
             <button key={each} type="button" aria-pressed={each === later} onClick={() => setLater(each)}>
               {words.laters[each]}
             </button>
@@ -77,10 +77,10 @@ function Plot({
 }) {
   const { scenario, finding } = run;
   const curve = futures[later];
-  const moments = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
+  const branchTimes = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
     (a, b) => a - b,
   );
-  const percent = (at: SimTime) => 100 * fractionOnEqualColumnAxis(moments, at);
+  const percent = (at: SimTime) => 100 * fractionOnEqualColumnAxis(branchTimes, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
@@ -88,27 +88,27 @@ function Plot({
     <>
       {from !== undefined && <div className="hunt-doomed" style={{ left: `${percent(from)}%` }} />}
       <div className="hunt-bouquets">
-        {moments.map((at) => {
-          const branching = curve.find((each) => each.at === at);
-          if (branching === undefined) return <span key={at} />;
-          const failed = branching.fails.filter(Boolean).length;
-          const when = isBeforeStep(at) ? words.justBefore(formatTimeToMs(at + 1)) : formatTimeToMs(at);
-          const label = words.open(when, failed, RERUNS_PER_BRANCH_POINT);
-          const escaped = Math.max(0, branching.fails.indexOf(false));
+        {branchTimes.map((at) => {
+          const branchResults = curve.find((each) => each.at === at);
+          if (branchResults === undefined) return <span key={at} />;
+          const failedCount = branchResults.fails.filter(Boolean).length;
+          const timeLabel = isBeforeStep(at) ? words.justBefore(formatTimeToMs(at + 1)) : formatTimeToMs(at);
+          const label = words.open(timeLabel, failedCount, RERUNS_PER_BRANCH_POINT);
+          const firstPassingIndex = Math.max(0, branchResults.fails.indexOf(false));
           return (
             <button
               key={at}
               type="button"
               title={label}
               aria-label={label}
-              data-fails={failed > 0 || undefined}
-              onClick={() => onOpen(scenarioReseededAt(scenario, at, later, escaped), at)}
+              data-fails={failedCount > 0 || undefined}
+              onClick={() => onOpen(scenarioReseededAt(scenario, at, later, firstPassingIndex), at)}
             >
               <b className="num">
-                {failed}
+                {failedCount}
                 <small>/{RERUNS_PER_BRANCH_POINT}</small>
               </b>
-              <Bouquet branching={branching} />
+              <Bouquet branching={branchResults} />
             </button>
           );
         })}
@@ -120,7 +120,7 @@ function Plot({
         </span>
       </div>
       <div className="hunt-times num" aria-hidden="true">
-        {moments.map((at) => (
+        {branchTimes.map((at) => (
           <span key={at} data-decisive={at === from || undefined}>
             {isBeforeStep(at) ? '' : words.seconds((at / 1e6).toFixed(2))}
           </span>
@@ -155,7 +155,7 @@ function Plot({
  * The positions of the twelve dots that represent a run's random continuations: two arcs of six, from left to right, in a 100 × 100 box.
  * Their stems begin at the bottom.
  */
-const BLOSSOMS = [
+const BRANCH_TIP_POINTS = [
   [12, 32],
   [19, 55],
   [23, 17],
@@ -172,11 +172,11 @@ const BLOSSOMS = [
 
 function Bouquet({ branching }: { branching: BranchPointResults }) {
   // Group the failing continuations on the right, so that their share is easy to see.
-  const escapes = branching.fails.filter((fails) => !fails).length;
+  const passingCount = branching.fails.filter((fails) => !fails).length;
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="xMidYMax meet" aria-hidden="true">
-      {BLOSSOMS.map(([x, y], i) => (
-        <g key={x} data-fails={i >= escapes || undefined}>
+      {BRANCH_TIP_POINTS.map(([x, y], i) => (
+        <g key={x} data-fails={i >= passingCount || undefined}>
           <path d={`M50 100C50 72 ${x} ${y + 30} ${x} ${y}`} />
           <circle cx={x} cy={y} r={5.5} />
         </g>

@@ -18,13 +18,13 @@ const SUBSYSTEMS = [...new Set(COVERAGE_POINT_IDS.map(subsystemOf))].map((name) 
 export function CoverageChart({ tried }: { tried: HuntCoverage }) {
   const words = say.hunt.marks;
   const [isOpen, setOpen] = useState(false);
-  const missed = unreachedCoveragePoints(tried);
-  const all = COVERAGE_POINT_IDS.length;
+  const unreachedPoints = unreachedCoveragePoints(tried);
+  const pointCount = COVERAGE_POINT_IDS.length;
   return (
     <section className="hunt-chart" aria-label={words.name}>
       <header>
         <h2>{words.name}</h2>
-        <p>{words.note(tried.judged, tried.runs, all - missed.length, all)}</p>
+        <p>{words.note(tried.judged, tried.runs, pointCount - unreachedPoints.length, pointCount)}</p>
         <button type="button" className="btn" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? words.hide : words.show}
         </button>
@@ -54,10 +54,10 @@ export function CoverageChart({ tried }: { tried: HuntCoverage }) {
         </div>
         <section data-scrolls="" tabIndex={0} aria-label={words.missed}>
           <h3>
-            {words.missed} <span className="num">{missed.length}</span>
+            {words.missed} <span className="num">{unreachedPoints.length}</span>
           </h3>
           <ul>
-            {missed.map((mark) => (
+            {unreachedPoints.map((mark) => (
               <li key={mark}>
                 <code>{mark}</code>
               </li>

@@ -36,14 +36,14 @@ export async function replayForFailurePicture(
   const scenario = { ...given, stopOnViolation: false };
   const engine = startEngine();
   try {
-    const loaded = await engine.load(scenario, null, traceKindsToShowViolation(scenario));
-    if (!loaded.ok) throw new Error(loaded.error);
+    const loadResult = await engine.load(scenario, null, traceKindsToShowViolation(scenario));
+    if (!loadResult.ok) throw new Error(loadResult.error);
     const violation = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
     const at = violation?.at ?? finding.at;
     await advanceRunTo(engine, at);
-    const stalled = whatStalls(finding, goal);
-    let subject = stalled ?? diagramSubjectFor(scenario);
-    if (violation !== null && stalled === null) {
+    const stalledSubject = whatStalls(finding, goal);
+    let subject = stalledSubject ?? diagramSubjectFor(scenario);
+    if (violation !== null && stalledSubject === null) {
       const { question, receipt } = await fetchViolationEvidence(engine, scenario, violation);
       const cause = chooseIllustration(subject, violation, question, [violation]);
       if (cause?.is === 'picture') subject = cause.subject;

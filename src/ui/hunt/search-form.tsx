@@ -7,8 +7,8 @@ import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import type { HuntSearchOptions } from './session.ts';
 
-const SECONDS = [1, 2, 5, 10, 30, 60];
-const FIRST_MS = 5_000;
+const SECONDS_OPTIONS = [1, 2, 5, 10, 30, 60];
+const DEFAULT_LAG_LIMIT_MS = 5_000;
 
 /** The form that chooses in which scenarios to search for a failing run, and what counts as a failure. */
 export function SearchForm({
@@ -82,10 +82,10 @@ interface GoalProps {
 
 function GoalFields({ goal, lags, onChange }: GoalProps) {
   const words = say.hunt.goal;
-  const choose = (value: string) => {
-    const of = lags.find((lag) => lag === value);
-    const aboveMs = goal.on === 'lag' ? goal.aboveMs : FIRST_MS;
-    onChange(of === undefined ? { on: 'violation' } : { on: 'lag', of, aboveMs });
+  const chooseGoal = (value: string) => {
+    const lagMetric = lags.find((lag) => lag === value);
+    const aboveMs = goal.on === 'lag' ? goal.aboveMs : DEFAULT_LAG_LIMIT_MS;
+    onChange(lagMetric === undefined ? { on: 'violation' } : { on: 'lag', of: lagMetric, aboveMs });
   };
   return (
     <>
@@ -93,7 +93,7 @@ function GoalFields({ goal, lags, onChange }: GoalProps) {
         {words.name}
         <select
           value={goal.on === 'lag' ? goal.of : 'violation'}
-          onChange={({ target }) => choose(target.value)}
+          onChange={({ target }) => chooseGoal(target.value)}
         >
           <option value="violation">{words.violation}</option>
           {lags.map((lag) => (
@@ -110,7 +110,7 @@ function GoalFields({ goal, lags, onChange }: GoalProps) {
             value={goal.aboveMs}
             onChange={({ target }) => onChange({ ...goal, aboveMs: Number(target.value) })}
           >
-            {SECONDS.map((seconds) => (
+            {SECONDS_OPTIONS.map((seconds) => (
               <option key={seconds} value={seconds * 1_000}>
                 {say.hunt.futures.seconds(String(seconds))}
               </option>

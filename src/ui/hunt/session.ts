@@ -72,7 +72,7 @@ function shrunkOf({ phase, shrunk }: HuntState): ShrunkRun | null {
 /** How many searches are kept after their screen is left. */
 const SESSIONS_MAX = 8;
 /** The storage key of the search that was started or ended last, which a reload brings back. */
-const SAVED = 'raftide.hunt';
+const STORAGE_KEY = 'raftide.hunt';
 
 /** The sessions by `keyOf` their request, the one that was used last at the end. */
 const sessions = new Map<string, HuntSession>();
@@ -116,11 +116,11 @@ export class HuntSession {
     private readonly page: HuntServices,
     private readonly request: HuntRequest,
   ) {
-    const saved = JSON.parse(tabStorage.get(SAVED) ?? 'null') as SavedHunt | null;
+    const savedHunt = JSON.parse(tabStorage.get(STORAGE_KEY) ?? 'null') as SavedHunt | null;
     const plan = planOf(request);
     this.store = createStore<HuntSessionState>(() => ({
-      ...(saved?.key === keyOf(request)
-        ? saved
+      ...(savedHunt?.key === keyOf(request)
+        ? savedHunt
         : { plan, state: initialHuntState(plan), earlier: NO_TRIALS }),
       picture: null,
       error: null,
@@ -154,15 +154,15 @@ export class HuntSession {
 
   private async draw(): Promise<void> {
     const { plan, state } = this.store.getState();
-    const failing = shrunkOf(state);
-    if (failing === null) return;
+    const shrunkRun = shrunkOf(state);
+    if (shrunkRun === null) return;
     this.drawing.abort();
     this.drawing = new AbortController();
     const { signal } = this.drawing;
     try {
       const picture = await replayForFailurePicture(
         () => this.page.startSpareEngine(signal),
-        failing,
+        shrunkRun,
         plan.goal,
       );
       this.store.setState({ picture });
@@ -173,7 +173,7 @@ export class HuntSession {
 
   private save(): void {
     const { plan, state, earlier } = this.store.getState();
-    tabStorage.set(SAVED, JSON.stringify({ key: keyOf(this.request), plan, state, earlier }));
+    tabStorage.set(STORAGE_KEY, JSON.stringify({ key: keyOf(this.request), plan, state, earlier }));
   }
 
   private fail(error: unknown): void {
@@ -191,16 +191,16 @@ export class HuntSession {
     this.pool = pool;
     const onState = (state: HuntState) => {
       if (this.pool !== pool) return;
-      const isNew = shrunkOf(state) !== shrunkOf(this.store.getState().state);
+      const hasNewShrunkRun = shrunkOf(state) !== shrunkOf(this.store.getState().state);
       this.store.setState({ state });
       if (state.phase === 'done') this.save();
-      if (isNew) void this.draw();
+      if (hasNewShrunkRun) void this.draw();
     };
     this.store.setState({ plan, earlier, state: initialHuntState(plan), picture: null, error: null });
     this.save();
     try {
-      const ended = await hunt(plan, pool.runJobs, onState);
-      if (!ended.ok) throw new Error(tell(ended.error));
+      const huntResult = await hunt(plan, pool.runJobs, onState);
+      if (!huntResult.ok) throw new Error(tell(huntResult.error));
     } catch (error) {
       if (this.pool === pool) this.fail(error);
     } finally {

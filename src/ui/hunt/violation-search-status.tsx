@@ -17,19 +17,19 @@ export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmP
   const { harm } = state;
   if (harm === null) return null;
   const words = say.hunt.harm;
-  const harmful = harm.shrunk ?? harm.find;
+  const violatingRun = harm.shrunk ?? harm.find;
   return (
     <section className="hunt-harm" aria-label={words.name}>
       <h2>{words.name}</h2>
-      {harmful === null ? (
+      {violatingRun === null ? (
         <p>{words[whyNone(state, isWorking)](harm.runs)}</p>
       ) : (
         <>
           <p>
-            {words.found(harmful.scenario.commands.length, formatTimeToMs(harmful.finding.at))}{' '}
-            <b>{tell(harmful.finding.says ?? harmful.finding.words)}</b>
+            {words.found(violatingRun.scenario.commands.length, formatTimeToMs(violatingRun.finding.at))}{' '}
+            <b>{tell(violatingRun.finding.says ?? violatingRun.finding.words)}</b>
           </p>
-          <button type="button" className="btn" onClick={() => onOpen(harmful)}>
+          <button type="button" className="btn" onClick={() => onOpen(violatingRun)}>
             {words.watch}
           </button>
         </>

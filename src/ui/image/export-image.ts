@@ -12,7 +12,7 @@ const FOOT = '.story-foot, .lesson-foot';
  * The controls that an exported image leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is
  * off.
  */
-const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
+const CONTROLS_SELECTOR = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
 /** Exports one pane as it looks now, with its fonts: as a PNG of twice its size, or as an SVG of shapes and text. */
 export async function exportImage(
@@ -22,7 +22,7 @@ export async function exportImage(
 ): Promise<Blob> {
   const fonts = await embeddedFonts();
   const height = heightOf(pane);
-  const svg = paneToSvg(pane, height, fonts, source, CONTROLS);
+  const svg = paneToSvg(pane, height, fonts, source, CONTROLS_SELECTOR);
   if (format === 'svg') return new Blob([svg], { type: 'image/svg+xml' });
   const canvas = new OffscreenCanvas(2 * pane.offsetWidth, 2 * (height + ATTRIBUTION_HEIGHT));
   const ctx = must(canvas.getContext('2d'), 'a canvas');
@@ -38,7 +38,7 @@ function heightOf(pane: HTMLElement): number {
 
 /** The page's `@font-face` rules with their files inlined, because an image may fetch nothing. */
 export async function embeddedFonts(): Promise<string> {
-  const faces = [...document.styleSheets]
+  const fontFaceRules = [...document.styleSheets]
     .filter(({ href }) => href?.startsWith(location.origin) ?? true)
     .flatMap((sheet) => [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
     .map(async ({ cssText, parentStyleSheet }) => {
@@ -48,7 +48,7 @@ export async function embeddedFonts(): Promise<string> {
       return cssText.replace(path, `data:font/woff2;base64,${toBase64(bytes)}`);
     });
   // If a font cannot be fetched, the exported image falls back to the system's fonts.
-  return (await Promise.all(faces.map((face) => face.catch(() => '')))).join('');
+  return (await Promise.all(fontFaceRules.map((face) => face.catch(() => '')))).join('');
 }
 
 export async function drawSvg(ctx: OffscreenCanvasRenderingContext2D, svg: string): Promise<void> {

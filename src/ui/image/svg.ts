@@ -2,14 +2,14 @@ import { must } from '../../base/assert.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 
-const SVG = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing', 'word-spacing'];
 /** Font properties that have no SVG attribute, and so go into `style`. */
 const FONT_FEATURES = ['font-feature-settings', 'font-variant-numeric', 'font-synthesis'];
 const SIDES = ['top', 'right', 'bottom', 'left'];
-const COLOURS = ['fill', 'stroke', 'stop-color'];
+const COLOUR_PROPERTIES = ['fill', 'stroke', 'stop-color'];
 const STROKE = ['stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'stroke-opacity'];
-const PAINT = [
+const PAINT_PROPERTIES = [
   ...STROKE,
   'fill-opacity',
   'opacity',
@@ -21,7 +21,7 @@ const PAINT = [
   'filter',
 ];
 const SHARP_SHADOW = /(\w+\([^()]*\)) 0px 0px 0px ([\d.]+)px( inset)?/g;
-const UNSEEN = '.sr-only, details:not([open]) > :not(summary)';
+const HIDDEN_SELECTOR = '.sr-only, details:not([open]) > :not(summary)';
 
 /**
  * Converts a pane to SVG that programs other than browsers can show. They draw no HTML in a `foreignObject`, so boxes become rectangles and
@@ -32,7 +32,7 @@ export function paneToSvg(
   paneH: number,
   fonts: string,
   source: Attribution,
-  omit = UNSEEN,
+  omit = HIDDEN_SELECTOR,
 ): string {
   const { x, y, width } = pane.getBoundingClientRect();
   const bottom = y + paneH;
@@ -44,7 +44,7 @@ export function paneToSvg(
   const { backgroundColor, color } = getComputedStyle(document.body);
   add(svg, 'rect', { x, y, width, height, fill: rgba(backgroundColor) });
   // A lesson's highlight rings are drawn last, above everything, wherever they are in the document.
-  draw(pane, svg, `${UNSEEN}, ${omit}, .lesson-ring`);
+  draw(pane, svg, `${HIDDEN_SELECTOR}, ${omit}, .lesson-ring`);
   for (const ring of pane.querySelectorAll('.lesson-ring')) draw(ring, svg);
   add(svg, 'rect', { x, y: bottom, width, height: ATTRIBUTION_HEIGHT, fill: rgba(backgroundColor) });
   pen().font = '11px sans-serif';
@@ -59,36 +59,40 @@ export function paneToSvg(
   return escapeControlChars(new XMLSerializer().serializeToString(svg));
 }
 
-function draw(element: Element, parent: Element, omit = UNSEEN): void {
+function draw(element: Element, parent: Element, omit = HIDDEN_SELECTOR): void {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || element.matches(omit)) return;
   // This clip path is how the page hides elements meant only for the keyboard or a screen reader.
   if (style.clipPath === 'inset(50%)') return;
   const { x, y, width, height } = element.getBoundingClientRect();
   const box = { x, y, width, height };
-  let into = style.opacity === '1' ? parent : add(parent, 'g', { opacity: style.opacity });
+  let targetGroup = style.opacity === '1' ? parent : add(parent, 'g', { opacity: style.opacity });
   if (element instanceof SVGSVGElement) {
-    into.append(set(painted(element), { ...box, opacity: 1, overflow: style.overflow }));
-    for (const html of element.querySelectorAll('foreignObject > *')) draw(html, into, omit);
+    targetGroup.append(set(painted(element), { ...box, opacity: 1, overflow: style.overflow }));
+    for (const html of element.querySelectorAll('foreignObject > *')) draw(html, targetGroup, omit);
     return;
   }
   // A highlighted phrase has a box on each of its lines.
-  for (const each of element.getClientRects()) drawBox(each, style, into);
+  for (const each of element.getClientRects()) drawBox(each, style, targetGroup);
   if (element.matches('input, select, textarea')) {
-    drawField(element as HTMLInputElement | HTMLSelectElement, into);
+    drawField(element as HTMLInputElement | HTMLSelectElement, targetGroup);
     return;
   }
   if (element instanceof HTMLCanvasElement)
-    add(into, 'image', box).setAttributeNS('http://www.w3.org/1999/xlink', 'xlink:href', element.toDataURL());
+    add(targetGroup, 'image', box).setAttributeNS(
+      'http://www.w3.org/1999/xlink',
+      'xlink:href',
+      element.toDataURL(),
+    );
   // Use an inner `svg` to clip the element's children.
   if (style.overflow !== 'visible')
-    into = add(into, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
-  drawPseudoElement(element, '::before', into);
+    targetGroup = add(targetGroup, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
+  drawPseudoElement(element, '::before', targetGroup);
   for (const child of [...element.childNodes].toSorted((a, b) => layerOf(a) - layerOf(b))) {
-    if (child instanceof Element) draw(child, into, omit);
-    else if (child instanceof Text) drawText(child, element, into);
+    if (child instanceof Element) draw(child, targetGroup, omit);
+    else if (child instanceof Text) drawText(child, element, targetGroup);
   }
-  drawPseudoElement(element, '::after', into);
+  drawPseudoElement(element, '::after', targetGroup);
 }
 
 /** A pseudo-element, such as a log's commit line, cannot be measured. A real element with its style briefly takes its place. */
@@ -105,7 +109,7 @@ function drawPseudoElement(element: Element, which: '::before' | '::after', into
   element.removeAttribute('data-without');
 }
 
-let gradients = 0;
+let gradientCount = 0;
 
 /**
  * Converts a CSS gradient to an SVG fill. Only two kinds are kept: hatching (at 135°, with stops in pixels), and a colour scale (with
@@ -116,10 +120,10 @@ function gradientOf({ backgroundImage }: CSSStyleDeclaration, into: Element): st
   if (!isHatching && !/^linear-gradient\((to right|90deg)/.test(backgroundImage)) return 'none';
   const stops = [...backgroundImage.matchAll(/(\w+\([^()]*\))(?: ([\d.]+)px)?/g)];
   const period = Number(stops.at(-1)?.[2] ?? stops.length - 1);
-  const id = `${isHatching ? 'hatching' : 'scale'}-${++gradients}`;
+  const id = `${isHatching ? 'hatching' : 'scale'}-${++gradientCount}`;
   const end = period * Math.SQRT1_2;
-  const repeated = { x2: end, y2: end, gradientUnits: 'userSpaceOnUse', spreadMethod: 'repeat' };
-  const gradient = add(into, 'linearGradient', { id, ...(isHatching && repeated) });
+  const repeatAttributes = { x2: end, y2: end, gradientUnits: 'userSpaceOnUse', spreadMethod: 'repeat' };
+  const gradient = add(into, 'linearGradient', { id, ...(isHatching && repeatAttributes) });
   for (const [index, [, colour = '', offset = index]] of stops.entries())
     add(gradient, 'stop', {
       offset: Number(offset) / period,
@@ -141,30 +145,30 @@ function strokeOf(colour: string, thick: number, kind = 'solid'): Record<string,
 
 function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
   const radius = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
-  const grown = (marginPx: number) => ({
+  const expandedBox = (marginPx: number) => ({
     x: x - marginPx,
     y: y - marginPx,
     width: width + 2 * marginPx,
     height: height + 2 * marginPx,
     rx: Math.max(0, radius + marginPx),
   });
-  const ring = (offset: number, colour: string, thick: number, kind?: string) =>
-    add(into, 'rect', { ...grown(offset + thick / 2), ...strokeOf(colour, thick, kind) });
+  const drawOutline = (offset: number, colour: string, thick: number, kind?: string) =>
+    add(into, 'rect', { ...expandedBox(offset + thick / 2), ...strokeOf(colour, thick, kind) });
   for (const fill of [rgba(style.backgroundColor), gradientOf(style, into)])
-    if (fill !== 'none') add(into, 'rect', { ...grown(0), fill });
+    if (fill !== 'none') add(into, 'rect', { ...expandedBox(0), fill });
   // The page uses a single-colour CSS gradient to draw a horizontal band, such as a capture's lane. Export it as a thick line.
-  const band = parseFloat(style.backgroundSize.replace(/^100% /, ''));
+  const bandHeightPx = parseFloat(style.backgroundSize.replace(/^100% /, ''));
   const [, bandColour] = /^linear-gradient\((\w+\([^()]*\))/.exec(style.backgroundImage) ?? [];
-  if (bandColour !== undefined && band > 0 && style.backgroundPosition === '50% 50%')
-    add(into, 'path', { d: `M${x} ${y + height / 2}h${width}`, ...strokeOf(bandColour, band) });
+  if (bandColour !== undefined && bandHeightPx > 0 && style.backgroundPosition === '50% 50%')
+    add(into, 'path', { d: `M${x} ${y + height / 2}h${width}`, ...strokeOf(bandColour, bandHeightPx) });
   for (const [, colour = '', spread, inset] of style.boxShadow.matchAll(SHARP_SHADOW))
-    ring(inset === undefined ? 0 : -Number(spread), colour, Number(spread));
+    drawOutline(inset === undefined ? 0 : -Number(spread), colour, Number(spread));
   if (style.outlineStyle !== 'none')
-    ring(parseFloat(style.outlineOffset), style.outlineColor, parseFloat(style.outlineWidth));
+    drawOutline(parseFloat(style.outlineOffset), style.outlineColor, parseFloat(style.outlineWidth));
   const widths = SIDES.map((side) => parseFloat(style.getPropertyValue(`border-${side}-width`)));
   const [top = 0, right = 0, bottom = 0, left = 0] = widths;
   if (top > 0 && new Set(SIDES.map((side) => style.getPropertyValue(`border-${side}`))).size === 1) {
-    ring(-top, style.borderTopColor, top, style.borderTopStyle);
+    drawOutline(-top, style.borderTopColor, top, style.borderTopStyle);
     return;
   }
   const cornersAt = (depth: number) => {
@@ -175,12 +179,12 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
   for (const [i, thick] of widths.entries()) {
     if (thick === 0) continue;
     const colour = style.getPropertyValue(`border-${SIDES[i]}-color`);
-    const kind = style.getPropertyValue(`border-${SIDES[i]}-style`);
+    const borderStyle = style.getPropertyValue(`border-${SIDES[i]}-style`);
     const edge = (depth: number) => cornersAt(depth).slice(i, i + 2);
     // Draw a solid border as a polygon with mitred corners, since the page's CSS builds arrowheads from such borders.
-    if (kind === 'solid')
+    if (borderStyle === 'solid')
       add(into, 'polygon', { points: [...edge(0), ...edge(1).toReversed()].join(' '), fill: rgba(colour) });
-    else add(into, 'polyline', { points: edge(0.5).join(' '), ...strokeOf(colour, thick, kind) });
+    else add(into, 'polyline', { points: edge(0.5).join(' '), ...strokeOf(colour, thick, borderStyle) });
   }
 }
 
@@ -188,7 +192,7 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
 function drawField(field: HTMLInputElement | HTMLSelectElement, into: Element): void {
   const style = getComputedStyle(field);
   const { x, y, width, height } = field.getBoundingClientRect();
-  const tick = field.matches(':checked') ? '☑' : '☐';
+  const checkboxGlyph = field.matches(':checked') ? '☑' : '☐';
   const value = field instanceof HTMLSelectElement ? (field.selectedOptions[0]?.text ?? '') : field.value;
   add(add(into, 'svg', { x, y, width, height }), 'text', {
     x: field.clientLeft + parseFloat(style.paddingLeft),
@@ -196,18 +200,18 @@ function drawField(field: HTMLInputElement | HTMLSelectElement, into: Element): 
     dy: '0.35em',
     fill: rgba(style.color),
     ...fontOf(style),
-  }).textContent = { checkbox: tick, radio: tick, range: '' }[field.type] ?? value;
+  }).textContent = { checkbox: checkboxGlyph, radio: checkboxGlyph, range: '' }[field.type] ?? value;
 }
 
 function drawText(node: Text, parent: Element, into: Element): void {
   const style = getComputedStyle(parent);
   const lines: { text: string; box: DOMRect }[] = [];
   const range = document.createRange();
-  const cut = closestWith(parent, ({ textOverflow }) => textOverflow === 'ellipsis');
+  const ellipsisAncestor = closestWith(parent, ({ textOverflow }) => textOverflow === 'ellipsis');
   const ellipsisW = parseFloat(style.fontSize);
   const end =
-    cut !== null && cut.scrollWidth > cut.clientWidth
-      ? cut.getBoundingClientRect().right - ellipsisW
+    ellipsisAncestor !== null && ellipsisAncestor.scrollWidth > ellipsisAncestor.clientWidth
+      ? ellipsisAncestor.getBoundingClientRect().right - ellipsisW
       : Infinity;
   // Measure character by character, because Chinese can wrap between any two characters.
   for (const { 0: letter, index } of node.data.matchAll(/\S\s*/gu)) {
@@ -227,7 +231,7 @@ function drawText(node: Text, parent: Element, into: Element): void {
   }
   pen().font = `${style.fontSize} ${style.fontFamily}`;
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = pen().measureText('x');
-  const decorated = closestWith(parent, isDecorated);
+  const decoratedAncestor = closestWith(parent, isDecorated);
   for (const { text, box } of lines) {
     // Take the baseline from the box's bottom: Firefox raises the top for a taller fallback font, such as the Chinese one.
     const [x, y] = [box.x, box.bottom - descent];
@@ -239,8 +243,8 @@ function drawText(node: Text, parent: Element, into: Element): void {
       ...fontOf(style),
     });
     textElement.textContent = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
-    if (decorated === null) continue;
-    const decoration = getComputedStyle(decorated);
+    if (decoratedAncestor === null) continue;
+    const decoration = getComputedStyle(decoratedAncestor);
     const thick = parseFloat(decoration.textDecorationThickness) || 1;
     add(into, 'path', {
       d: `M${x} ${y + ascent * (decoration.textDecorationLine === 'underline' ? 0.25 : -0.33)}h${box.width}`,
@@ -267,10 +271,10 @@ function painted(element: Element): Element {
   const copy = element.cloneNode() as Element;
   copy.removeAttribute('class');
   copy.removeAttribute('style');
-  set(copy, valuesOf(PAINT, style));
+  set(copy, valuesOf(PAINT_PROPERTIES, style));
   if (element instanceof SVGTextContentElement) set(copy, fontOf(style));
   if (isDecorated(style)) set(copy, { 'text-decoration': style.textDecorationLine });
-  for (const name of COLOURS) copy.setAttribute(name, rgba(style.getPropertyValue(name)));
+  for (const name of COLOUR_PROPERTIES) copy.setAttribute(name, rgba(style.getPropertyValue(name)));
   for (const child of element.childNodes)
     if (!(child instanceof SVGForeignObjectElement))
       copy.append(child instanceof Element ? painted(child) : child.cloneNode());
@@ -307,7 +311,7 @@ function pen(): CanvasRenderingContext2D {
 }
 
 function add(parent: Element | null, name: string, attributes: Record<string, string | number>): Element {
-  const element = set(document.createElementNS(SVG, name), attributes);
+  const element = set(document.createElementNS(SVG_NAMESPACE, name), attributes);
   parent?.append(element);
   return element;
 }

@@ -49,11 +49,15 @@ export function LaneDiagram({ drawing, edge, children }: Props) {
       ))}
       {bars.map(({ text, look, isInside, box }, i) => {
         // While a bar is still growing, its label may not fit inside, and is drawn beside it.
-        const fits = !isInside || text.box.x + text.box.w < edge;
-        const beside = { ...text, box: { ...text.box, x: edge + dotPx } };
+        const isTextFitting = !isInside || text.box.x + text.box.w < edge;
+        const textBesideEdge = { ...text, box: { ...text.box, x: edge + dotPx } };
         return (
           (box.x + box.w <= edge || isInside) && (
-            <Words key={i} label={fits ? text : beside} look={isInside && fits ? look : 'beside'} />
+            <Words
+              key={i}
+              label={isTextFitting ? text : textBesideEdge}
+              look={isInside && isTextFitting ? look : 'beside'}
+            />
           )
         );
       })}
@@ -98,7 +102,7 @@ function Names({ lanes }: Pick<LaneDiagramLayout, 'lanes'>) {
   );
 }
 
-const TIPS = {
+const ARROWHEAD_PATHS = {
   arrives: 'M0 0l-9 -4v8z',
   slow: 'M0 0l-9 -4v8z',
   lost: 'M-2 -4l-8 8m0 -8l8 8',
@@ -111,7 +115,7 @@ function Arrow({ from, to, look, colour }: LaneDiagramLayout['arrows'][number]) 
     <g className="lanes-arrow" data-fate={look} style={{ '--line': colour } as CSSProperties}>
       <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
       <circle cx={from.x} cy={from.y} r={2.5} />
-      <path d={TIPS[look]} transform={`translate(${to.x} ${to.y}) rotate(${degrees})`} />
+      <path d={ARROWHEAD_PATHS[look]} transform={`translate(${to.x} ${to.y}) rotate(${degrees})`} />
     </g>
   );
 }

@@ -61,8 +61,10 @@ const FIGURES: Readonly<Record<(typeof HEALTHY_METRIC_ROWS)[number], (column: La
       .sort((a, b) => Number(b.zones.includes(clientAz)) - Number(a.zones.includes(clientAz)))
       .flatMap(({ id, zones }, i): Figure[] => {
         const name = cityName(layout, id);
-        const ms = writeMs[zones.includes(clientAz) ? clientAz : (zones[0] ?? '')];
-        return ms === undefined ? [] : [[formatLatencyMs(ms), i === 0 ? say.layouts.from(name) : name]];
+        const clientWriteMs = writeMs[zones.includes(clientAz) ? clientAz : (zones[0] ?? '')];
+        return clientWriteMs === undefined
+          ? []
+          : [[formatLatencyMs(clientWriteMs), i === 0 ? say.layouts.from(name) : name]];
       });
   },
   read: ({ layout, known }) =>

@@ -5,7 +5,7 @@ import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
 import { failureCellText, stoppedRegionsText } from './text.ts';
 
-const END_MS = LAYOUT_OBSERVED_UNTIL / US_PER_MS;
+const OBSERVED_UNTIL_MS = LAYOUT_OBSERVED_UNTIL / US_PER_MS;
 /** The latency scale in ms that all sparklines share, so that they can be compared. */
 const SCALE = logScale(2, 600);
 
@@ -21,14 +21,14 @@ interface CellProps {
 
 export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellProps) {
   const { tone, head, note, cost } = failureCellText(cell);
-  const share = stoppedRegionsText(cell);
+  const stoppedRegionsLabel = stoppedRegionsText(cell);
   return (
     <button
       type="button"
       className="layouts-cell"
       data-failure={cell.failure.id}
       data-tone={tone}
-      aria-label={`${name}: ${[head, share, `${note} ${cost}`.trim()].filter((part) => part !== '').join('; ')}`}
+      aria-label={`${name}: ${[head, stoppedRegionsLabel, `${note} ${cost}`.trim()].filter((part) => part !== '').join('; ')}`}
       aria-expanded={isOpen}
       onClick={onClick}
     >
@@ -43,7 +43,7 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
       </span>
       <span className="layouts-extent">
         <Sparkline run={cell.shown} />
-        {share !== '' && <small>{share}</small>}
+        {stoppedRegionsLabel !== '' && <small>{stoppedRegionsLabel}</small>}
       </span>
     </button>
   );
@@ -55,25 +55,25 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
  */
 export function outageIntervalsOf({ gaps, remedy }: FailureRunResult): (readonly [number, number])[] {
   const [first] = gaps;
-  if (remedy !== null && first !== undefined) return [[first[0], END_MS]];
-  return gaps.map(([from, until]) => [from, until ?? END_MS]);
+  if (remedy !== null && first !== undefined) return [[first[0], OBSERVED_UNTIL_MS]];
+  return gaps.map(([from, until]) => [from, until ?? OBSERVED_UNTIL_MS]);
 }
 
 function Sparkline({ run }: { run: FailureRunResult }) {
-  const stops = outageIntervalsOf(run);
+  const outages = outageIntervalsOf(run);
   const isServed = (second: number) =>
-    stops.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);
-  const stretches: { x: number; y: number }[][] = [[]];
+    outages.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);
+  const lineSegments: { x: number; y: number }[][] = [[]];
   for (const [second, ms] of run.curve.entries()) {
-    if (!isServed(second)) stretches.push([]);
+    if (!isServed(second)) lineSegments.push([]);
     // Skip the first second, in which the bank workload creates its accounts.
     else if (ms !== null && second > 0)
-      stretches.at(-1)?.push({ x: second + 0.5, y: 1 - SCALE.heightOf(ms) });
+      lineSegments.at(-1)?.push({ x: second + 0.5, y: 1 - SCALE.heightOf(ms) });
   }
   return (
     <span className="layouts-spark" aria-hidden="true">
       <svg viewBox={`0 0 ${run.curve.length} 1`} preserveAspectRatio="none">
-        {stretches
+        {lineSegments
           .filter((points) => points.length > 1)
           .map((points) => {
             const line = points.map(({ x, y }) => `${x},${y.toFixed(3)}`).join(' ');
@@ -85,10 +85,13 @@ function Sparkline({ run }: { run: FailureRunResult }) {
             );
           })}
       </svg>
-      {stops.map(([from, until]) => (
+      {outages.map(([from, until]) => (
         <i
           key={from}
-          style={{ left: `${(100 * from) / END_MS}%`, right: `${100 - (100 * until) / END_MS}%` }}
+          style={{
+            left: `${(100 * from) / OBSERVED_UNTIL_MS}%`,
+            right: `${100 - (100 * until) / OBSERVED_UNTIL_MS}%`,
+          }}
         />
       ))}
     </span>

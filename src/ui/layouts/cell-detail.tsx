@@ -47,7 +47,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
             const { head, note, cost } = failureCellText(
               layoutFailureResultOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
             );
-            const watch = () =>
+            const openRun = () =>
               page.openDocument(
                 failureReplayScenario({ layout, load, seed }, failure, run),
                 { at: FAILURE_REPLAY_FROM, selection: null },
@@ -66,7 +66,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
                   type="button"
                   className={run === cell.shown ? 'btn btn-ink' : 'btn'}
                   aria-label={`${words.watch}: ${words.seed(seed)}`}
-                  onClick={() => void watch()}
+                  onClick={() => void openRun()}
                 >
                   {words.watch}
                 </button>
@@ -101,14 +101,14 @@ function WritesChart({ run }: { run: FailureRunResult }) {
       align: 'center',
     },
   });
-  const stops = outageIntervalsOf(run);
-  const longest = stops.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
+  const outages = outageIntervalsOf(run);
+  const longestOutage = outages.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
   const stopWords =
     run.withoutServiceMs === null
       ? words.noEnd
       : words.cell.without(formatMinMax({ min: run.withoutServiceMs, max: run.withoutServiceMs }, 's'));
   const layers: PlotLayer[] = [
-    ...stops.map(([from, to]): PlotLayer => ({
+    ...outages.map(([from, to]): PlotLayer => ({
       is: 'band',
       from: from * US_PER_MS,
       to: to * US_PER_MS,
@@ -117,9 +117,9 @@ function WritesChart({ run }: { run: FailureRunResult }) {
     })),
     { is: 'mark', at: LAYOUT_FAILURE_AT, colour: colours.ink2, dashes: [3, 3] },
     { is: 'dots', samples, radius: 2.2, colour: colours.water },
-    ...(longest === undefined
+    ...(longestOutage === undefined
       ? []
-      : [label(((longest[0] + longest[1]) / 2) * US_PER_MS, 1_500, stopWords, stopColour)]),
+      : [label(((longestOutage[0] + longestOutage[1]) / 2) * US_PER_MS, 1_500, stopWords, stopColour)]),
     ...(run.slowestMsBefore === null
       ? []
       : [

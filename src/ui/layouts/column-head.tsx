@@ -15,7 +15,7 @@ import { customTimersOf, isImportedLayout } from '../../scenario/layouts/layout.
 import { ZoneCitiesDialog } from './zone-cities-dialog.tsx';
 
 /** The length of the run that opens in the builder when the user edits a layout. */
-const BUILDER_US = 20_000_000;
+const BUILDER_RUN_LENGTH_US = 20_000_000;
 
 interface HeadProps {
   readonly column: LayoutColumn;
@@ -62,23 +62,23 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
     isPasted && column.layout.cluster.azs.some(({ city }) => city === undefined),
   );
   const { change: words, presets } = say.layouts;
-  const show = (of: LayoutsRequest['of']) =>
+  const showLayouts = (of: LayoutsRequest['of']) =>
     page.store.setState({ screen: { kind: 'layouts', request: { ...request, of } } });
   const { scenario } = page.store.getState();
-  const unused = PRESET_IDS.find((id) => !request.of.includes(id));
-  const edit = () => {
+  const unusedPreset = PRESET_IDS.find((id) => !request.of.includes(id));
+  const editInBuilder = () => {
     const { layout, load } = column;
     const { waitsUs: _, ...run } = scenarioWithLoad(
       { layout, load, seed: layout.seed },
       layout.cluster.clientAz,
-      BUILDER_US,
+      BUILDER_RUN_LENGTH_US,
     );
     return page.openDocument(
       { ...run, title: layoutTitle(column) },
       { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
     );
   };
-  const item = (name: string, run: () => unknown) => (
+  const menuItem = (name: string, run: () => unknown) => (
     <MenuItem key={name} className="menu-item" onSelect={() => void run()}>
       {name}
     </MenuItem>
@@ -97,20 +97,22 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
       {isOpen && (
         <Menu label={words.title} place={{ position: 'absolute', inset: 0 }} onClose={() => setOpen(false)}>
           {PRESET_IDS.filter((id) => id !== column.preset).map((id) =>
-            item(presets[id], () => show(request.of.with(index, id))),
+            menuItem(presets[id], () => showLayouts(request.of.with(index, id))),
           )}
           {scenario !== null &&
-            item(words.openRun(layoutTitle({ preset: null, layout: scenario })), () =>
-              show(request.of.with(index, scenario)),
+            menuItem(words.openRun(layoutTitle({ preset: null, layout: scenario })), () =>
+              showLayouts(request.of.with(index, scenario)),
             )}
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
           {column.problem === null &&
-            (isPasted ? item(words.places, () => setAsksPlaces(true)) : item(words.edit, edit))}
-          {item(words.paste, () => page.store.setState({ dialog: 'inspect' }))}
+            (isPasted
+              ? menuItem(words.places, () => setAsksPlaces(true))
+              : menuItem(words.edit, editInBuilder))}
+          {menuItem(words.paste, () => page.store.setState({ dialog: 'inspect' }))}
           {request.of.length < LAYOUTS_MAX &&
-            unused !== undefined &&
-            item(words.add, () => show(request.of.toSpliced(index + 1, 0, unused)))}
-          {request.of.length > 1 && item(words.remove, () => show(request.of.toSpliced(index, 1)))}
+            unusedPreset !== undefined &&
+            menuItem(words.add, () => showLayouts(request.of.toSpliced(index + 1, 0, unusedPreset)))}
+          {request.of.length > 1 && menuItem(words.remove, () => showLayouts(request.of.toSpliced(index, 1)))}
         </Menu>
       )}
       {asksPlaces && (
@@ -119,7 +121,7 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
           onClose={() => setAsksPlaces(false)}
           onDone={(layout) => {
             setAsksPlaces(false);
-            show(request.of.with(index, layout));
+            showLayouts(request.of.with(index, layout));
           }}
         />
       )}

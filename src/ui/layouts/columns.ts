@@ -28,23 +28,25 @@ export interface LayoutColumn {
 const RECORDED = import.meta.glob<FinishedLayoutRuns>('./recorded/*.json', { import: 'default' });
 
 /** A cache of columns and their results. It outlives the screen, so the user can watch a cell's run and come back. */
-const kept = new Map<string, LayoutColumn>();
+const columnCache = new Map<string, LayoutColumn>();
 
 function columnFor(choice: PresetId | ScenarioDoc, load: LayoutWorkload): LayoutColumn {
   const isPreset = typeof choice === 'string';
-  const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : reduceToLayout(choice);
-  const layout = made.ok ? made.value : (choice as ScenarioDoc);
-  const dropped = isPreset ? [] : settingsIgnoredByLayout(choice, layout);
-  const key = `${load} ${dropped.join()} ${isPreset ? choice : JSON.stringify(omitDefaults(layout))}`;
-  const column = kept.get(key) ?? {
+  const layoutResult = isPreset
+    ? ({ ok: true, value: presetLayout(choice) } as const)
+    : reduceToLayout(choice);
+  const layout = layoutResult.ok ? layoutResult.value : (choice as ScenarioDoc);
+  const ignoredSettings = isPreset ? [] : settingsIgnoredByLayout(choice, layout);
+  const key = `${load} ${ignoredSettings.join()} ${isPreset ? choice : JSON.stringify(omitDefaults(layout))}`;
+  const column = columnCache.get(key) ?? {
     preset: isPreset ? choice : null,
     layout,
     load,
-    dropped,
+    dropped: ignoredSettings,
     known: {},
-    problem: made.ok ? null : made.error,
+    problem: layoutResult.ok ? null : layoutResult.error,
   };
-  kept.set(key, column);
+  columnCache.set(key, column);
   return column;
 }
 
@@ -55,12 +57,12 @@ export function useLayoutColumns({ of, load }: LayoutsRequest): readonly LayoutC
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
     const pool = poolOf(page);
-    const distinct = [...new Set(columns)];
-    const work = [
-      ...distinct.map((column) => fetchRecorded(column).then(redraw)),
-      play(distinct, pool, redraw),
+    const distinctColumns = [...new Set(columns)];
+    const pendingJobs = [
+      ...distinctColumns.map((column) => fetchRecorded(column).then(redraw)),
+      play(distinctColumns, pool, redraw),
     ];
-    Promise.all(work).catch(page.crashed);
+    Promise.all(pendingJobs).catch(page.crashed);
     return () => pool.close();
   }, [page, columns]);
   return columns;
@@ -72,10 +74,10 @@ export function countFinishedRunsOfColumn({ layout, known, problem }: LayoutColu
   all: number;
 } {
   if (problem !== null) return { done: 0, all: 0 };
-  const runs = layoutRunIds(layout);
+  const runIds = layoutRunIds(layout);
   return {
-    done: runs.reduce((sum, run) => sum + (known[run]?.length ?? 0), 0),
-    all: runs.length * LAYOUT_SEEDS.length,
+    done: runIds.reduce((sum, run) => sum + (known[run]?.length ?? 0), 0),
+    all: runIds.length * LAYOUT_SEEDS.length,
   };
 }
 
@@ -104,10 +106,10 @@ async function play(
     for (const column of columns) {
       const { preset, layout, load, problem } = column;
       if (preset !== null || problem !== null) continue;
-      const runs = layoutRunIds(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
-      const jobs = runs.map((run) => ({ layout, load, seed, run }));
+      const runIds = layoutRunIds(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
+      const jobs = runIds.map((run) => ({ layout, load, seed, run }));
       await pool.runJobs(jobs, (answer, index) => {
-        if (answer.ok) add(column, runs[index] ?? '', answer.value.run);
+        if (answer.ok) add(column, runIds[index] ?? '', answer.value.run);
         else column.problem = answer.error;
         redraw();
         return answer.ok;

@@ -24,13 +24,13 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
   return (
     <div className="layouts-map">
       {cities.map(({ id, zones }, i) => {
-        const before = cities[i - 1]?.zones[0];
+        const previousCityZone = cities[i - 1]?.zones[0];
         const isStandby = zones.includes(layout.cluster.recovery?.az ?? '');
         return (
           <Fragment key={id}>
-            {before !== undefined && (
+            {previousCityZone !== undefined && (
               <small className="layouts-way" data-feed={isStandby || undefined}>
-                {formatRoundTrip(roundTripUs(layout, before, zones[0] ?? before))}
+                {formatRoundTrip(roundTripUs(layout, previousCityZone, zones[0] ?? previousCityZone))}
               </small>
             )}
             <div className="layouts-city" data-lost={zones.every((zone) => lost.includes(zone)) || undefined}>
@@ -41,14 +41,14 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
               </b>
               <div>
                 {zones.map((zone) => {
-                  const own = marks.filter(({ az }) => az === zone);
+                  const zoneMarks = marks.filter(({ az }) => az === zone);
                   return (
                     <span
                       key={zone}
                       title={zoneNameIn(layout.cluster, zone)}
                       data-lost={lost.includes(zone) || undefined}
                     >
-                      {own.slice(0, MARKS_MAX).map(({ mark, n }) => (
+                      {zoneMarks.slice(0, MARKS_MAX).map(({ mark, n }) => (
                         <i
                           key={n}
                           className="layouts-store"
@@ -56,7 +56,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                           title={mark === 'dead' ? say.map.down : undefined}
                         />
                       ))}
-                      {own.length > MARKS_MAX && <small>{own.length}</small>}
+                      {zoneMarks.length > MARKS_MAX && <small>{zoneMarks.length}</small>}
                     </span>
                   );
                 })}

@@ -28,7 +28,7 @@ import './layouts.css';
 import { customTimersOf } from '../../scenario/layouts/layout.ts';
 
 /** The least window width for the full table. A narrower window shows one kind of failure at a time. */
-const TABLE_PX = 900;
+const TABLE_MIN_WIDTH_PX = 900;
 
 /** The props shared by the wide table and the phone's paged list. */
 interface View {
@@ -46,11 +46,11 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
   const columns = useLayoutColumns(request);
   const [opened, open] = useState<View['opened']>(null);
   const [showsPublished, showPublished] = useState(false);
-  const isWide = useWindowSize().w >= TABLE_PX;
+  const isWide = useWindowSize().w >= TABLE_MIN_WIDTH_PX;
   const words = say.layouts;
   useEffect(() => page.controller.pause(), [page]);
   const view = { request, columns, opened, open };
-  const loads = (
+  const loadSwitch = (
     <Switch
       label={words.load}
       chosen={request.load}
@@ -74,7 +74,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
   return (
     <>
       <HeaderBar title={say.header.layouts} hasLink={false} link={copy}>
-        {isWide && loads}
+        {isWide && loadSwitch}
       </HeaderBar>
       <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
@@ -84,7 +84,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
         </p>
         {isWide ? <Table {...view} /> : <OneAtATime {...view} />}
         <footer>
-          {!isWide && loads}
+          {!isWide && loadSwitch}
           <span>{words.key}</span>
           <span>
             {words.modelled(
@@ -109,7 +109,7 @@ function Table(view: View) {
   const { columns, request } = view;
   const [listed, list] = useState<FailureKind | null>(null);
   const words = say.layouts;
-  const each = (draw: (column: LayoutColumn, index: number) => ReactNode) =>
+  const mapColumns = (draw: (column: LayoutColumn, index: number) => ReactNode) =>
     columns.map((column, index) => (
       <div key={keyOf(column, index)} data-column={index}>
         {draw(column, index)}
@@ -124,13 +124,13 @@ function Table(view: View) {
           </li>
         ))}
       </ul>
-      {each((column, index) => (
+      {mapColumns((column, index) => (
         <ColumnHead {...{ column, index, request }} />
       ))}
       {HEALTHY_METRIC_ROWS.map((row) => (
         <Fragment key={row}>
           <BaselineRowTitle row={row} />
-          {each((column) => (
+          {mapColumns((column) => (
             <BaselineMetrics row={row} column={column} />
           ))}
         </Fragment>
@@ -152,7 +152,7 @@ function Table(view: View) {
               </button>
             )}
           </h3>
-          {each((_, index) => (
+          {mapColumns((_, index) => (
             <Cells {...view} index={index} kind={kind} isListed={listed === kind} />
           ))}
           <OpenCell {...view} kind={kind} />
@@ -169,23 +169,23 @@ function OneAtATime(view: View) {
   const [position, go] = useState(pages.indexOf('city'));
   const kind = pages[position] ?? null;
   const words = say.layouts;
-  const turn = (step: number) => go((position + step + pages.length) % pages.length);
+  const turnPage = (step: number) => go((position + step + pages.length) % pages.length);
   return (
     <>
       <nav className="layouts-pager" aria-label={words.pages}>
-        <button type="button" aria-label={words.previous} onClick={() => turn(-1)}>
+        <button type="button" aria-label={words.previous} onClick={() => turnPage(-1)}>
           <ChevronLeft size={18} />
         </button>
         <b aria-live="polite">
           {kind === null ? words.atRest : words.rows[kind]}{' '}
           <small>{words.page(position + 1, pages.length)}</small>
         </b>
-        <button type="button" aria-label={words.next} onClick={() => turn(1)}>
+        <button type="button" aria-label={words.next} onClick={() => turnPage(1)}>
           <ChevronRight size={18} />
         </button>
       </nav>
       {columns.map((column, index) => {
-        const worst =
+        const worstFailure =
           kind === null
             ? undefined
             : worstLayoutFailureResult(cellsOfKind(column, kind).flatMap(({ cell }) => cell ?? []));
@@ -193,7 +193,7 @@ function OneAtATime(view: View) {
           <div key={keyOf(column, index)} className="layouts-card" data-column={index}>
             <ColumnHead
               {...{ column, index, request }}
-              lost={worst === undefined ? [] : zonesLost(worst.failure)}
+              lost={worstFailure === undefined ? [] : zonesLost(worstFailure.failure)}
             >
               {kind !== null && column.problem === null && <BaselineSummary column={column} />}
             </ColumnHead>
@@ -235,9 +235,9 @@ function Cells({
   const column = columns[index];
   const words = say.layouts;
   if (column?.problem !== null) return null;
-  const all = cellsOfKind(column, kind);
-  if (all.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
-  const finishedCells = all.flatMap(({ cell }) => cell ?? []);
+  const failureCells = cellsOfKind(column, kind);
+  if (failureCells.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
+  const finishedCells = failureCells.flatMap(({ cell }) => cell ?? []);
   const button = (cell: LayoutFailureResult) => {
     const { id } = cell.failure;
     const place = failurePlaceName(column.layout, cell.failure);
@@ -252,14 +252,16 @@ function Cells({
       />
     );
   };
-  const waiting = (key: string) => (
+  const pendingCell = (key: string) => (
     <p key={key} className="layouts-none" data-waiting="">
       {words.notRun}
     </p>
   );
-  if (isListed) return all.map(({ failure, cell }) => (cell === null ? waiting(failure.id) : button(cell)));
-  const worst = finishedCells.length === all.length ? worstLayoutFailureResult(finishedCells) : undefined;
-  return worst === undefined ? waiting(kind) : button(worst);
+  if (isListed)
+    return failureCells.map(({ failure, cell }) => (cell === null ? pendingCell(failure.id) : button(cell)));
+  const worst =
+    finishedCells.length === failureCells.length ? worstLayoutFailureResult(finishedCells) : undefined;
+  return worst === undefined ? pendingCell(kind) : button(worst);
 }
 
 function OpenCell({ columns, opened, kind }: View & { kind: FailureKind }) {

@@ -31,7 +31,7 @@ function Row({ id }: { id: PublishedId }) {
   const { cell } = say.published;
   const title = cell(id, 'title', row.title);
   const differs = row.differs && cell(id, 'differs', row.differs);
-  const watch = () =>
+  const openRun = () =>
     page.openDocument(
       publishedScenario(id, title, row),
       { ...NO_VIEWPOINT, at: EXPERIMENT_FAULT_AT_US - US_PER_S },
@@ -62,7 +62,7 @@ function Row({ id }: { id: PublishedId }) {
         type="button"
         className="btn"
         aria-label={`${say.layouts.watch}: ${title}`}
-        onClick={() => void watch()}
+        onClick={() => void openRun()}
       >
         {say.layouts.watch}
       </button>

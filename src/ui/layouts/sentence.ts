@@ -37,18 +37,18 @@ export function finishedFailureCells({ layout, known }: LayoutColumn): LayoutFai
 export function comparisonSentence(all: readonly LayoutColumn[]): string {
   const words = say.layouts.sentence;
   const columns = all.filter(({ problem }) => problem === null);
-  const broken = columns.find(
+  const violatingColumn = columns.find(
     (column) =>
       healthyMetricsOf(column.layout, column.known).violated.length > 0 ||
       finishedFailureCells(column).some(({ violated }) => violated.length > 0),
   );
-  if (broken !== undefined) return words.violated(stressed(layoutTitle(broken)));
-  const waiting = columns.find(({ layout, known }) =>
+  if (violatingColumn !== undefined) return words.violated(stressed(layoutTitle(violatingColumn)));
+  const pendingColumn = columns.find(({ layout, known }) =>
     layoutRunIds(layout).some((run) => known[run] === undefined),
   );
-  if (waiting !== undefined) return words.running(stressed(layoutTitle(waiting)));
-  const mute = columns.find((column) => homeMs(column) === null);
-  if (mute !== undefined) return words.noWrites(stressed(layoutTitle(mute)));
+  if (pendingColumn !== undefined) return words.running(stressed(layoutTitle(pendingColumn)));
+  const columnWithoutLatency = columns.find((column) => homeMs(column) === null);
+  if (columnWithoutLatency !== undefined) return words.noWrites(stressed(layoutTitle(columnWithoutLatency)));
   for (const kind of BY_SIZE) {
     const needsPerson = (column: LayoutColumn) => {
       const worst = worstLayoutFailureResult(
@@ -69,8 +69,8 @@ export function comparisonSentence(all: readonly LayoutColumn[]): string {
 
 function alike(columns: readonly LayoutColumn[]): string {
   const words = say.layouts.sentence;
-  const sorted = columns.toSorted((a, b) => (homeMs(a) ?? 0) - (homeMs(b) ?? 0));
-  const [fast, slow] = [sorted[0], sorted.at(-1)];
+  const columnsByLatency = columns.toSorted((a, b) => (homeMs(a) ?? 0) - (homeMs(b) ?? 0));
+  const [fast, slow] = [columnsByLatency[0], columnsByLatency.at(-1)];
   if (fast === undefined || slow === undefined) return words.none;
   if (fast === slow) {
     const cells = finishedFailureCells(fast);

@@ -18,8 +18,8 @@ function figure(value: number): string {
 
 /** Formats a range over seeds as `14–18 s`, or as `16 s` if both ends round to the same. For the unit `s`, the values are given in ms. */
 export function formatMinMax({ min, max }: SeedMinMax, unit: 's' | 'ms' | ''): string {
-  const ends = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
-  return `${[...ends].join('–')}\u00a0${unit}`.trim();
+  const boundLabels = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
+  return `${[...boundLabels].join('–')}\u00a0${unit}`.trim();
 }
 
 export function formatLatencyMs(ms: number | null): string {
@@ -56,20 +56,22 @@ export function failureCellText(cell: LayoutFailureResult): FailureCellText {
   if (remedy !== null || stop === null) return lastingStopWords(cell);
   const hasStopped = stop.max > 0;
   const slow = slowWriteWords(cell, hasStopped);
-  const head = hasStopped ? words.without(formatMinMax(stop, 's')) : words[slow === null ? 'goOn' : 'slower'];
+  const headline = hasStopped
+    ? words.without(formatMinMax(stop, 's'))
+    : words[slow === null ? 'goOn' : 'slower'];
   const tone = hasStopped || slow !== null ? 'plain' : 'good';
-  if ((lostWrites?.max ?? 1) > 0) return { tone: 'bad', head, note: lossWords(cell), cost: '' };
-  if (writeMsAfter === null) return { tone: 'plain', head, note: '', cost: words.unanswered };
-  if (slow !== null) return { tone, head, ...slow };
-  if (cell.isStandbyStuck) return { tone, head, note: '', cost: words.behind };
-  const peak =
+  if ((lostWrites?.max ?? 1) > 0) return { tone: 'bad', head: headline, note: lossWords(cell), cost: '' };
+  if (writeMsAfter === null) return { tone: 'plain', head: headline, note: '', cost: words.unanswered };
+  if (slow !== null) return { tone, head: headline, ...slow };
+  if (cell.isStandbyStuck) return { tone, head: headline, note: '', cost: words.behind };
+  const peakRange =
     cell.failure.kind === 'capture'
       ? minMaxOf(cell.runs.map(({ standby }) => standby?.peakLagMs ?? null))
       : null;
   return {
     tone,
-    head,
-    note: peak === null ? words.asBefore(hasStopped) : words.peak(formatMinMax(peak, 's')),
+    head: headline,
+    note: peakRange === null ? words.asBefore(hasStopped) : words.peak(formatMinMax(peakRange, 's')),
     cost: '',
   };
 }
@@ -83,10 +85,10 @@ function slowWriteWords(
   if (writeMsAfter === null || slowestMsAfter === null) return null;
   const [median, slowest] = [formatMinMax(writeMsAfter, 'ms'), formatMinMax(slowestMsAfter, 'ms')];
   if (slowdown !== null && (slower === null || slowdown.writeMs.max > slowestMsAfter.max)) {
-    const peak = formatMinMax(slowdown.writeMs, 'ms');
+    const writeLatencyText = formatMinMax(slowdown.writeMs, 'ms');
     return {
       note: words.takesFor(hasStopped, formatMinMax(slowdown.lastsMs, 's')),
-      cost: slower === null ? peak : words.thenUpTo(peak, slowest),
+      cost: slower === null ? writeLatencyText : words.thenUpTo(writeLatencyText, slowest),
     };
   }
   if (slower === null) return null;
@@ -101,10 +103,10 @@ function slowWriteWords(
 function lastingStopWords(cell: LayoutFailureResult): FailureCellText {
   const { cell: words } = say.layouts;
   const { remedy, lostWrites, stoppedRegions, regions } = cell;
-  const head = words.remedies[remedy ?? 'investigate'];
+  const headline = words.remedies[remedy ?? 'investigate'];
   return remedy === 'mend-link' && lostWrites?.max === 0 && stoppedRegions.max < regions
-    ? { tone: 'plain', head, note: words.othersGoOn, cost: '' }
-    : { tone: 'bad', head, note: lossWords(cell), cost: '' };
+    ? { tone: 'plain', head: headline, note: words.othersGoOn, cost: '' }
+    : { tone: 'bad', head: headline, note: lossWords(cell), cost: '' };
 }
 
 /** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. */
@@ -131,17 +133,20 @@ export function explainFailureCell(
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
   const { leaderZones, pdZone, step } = shown;
-  const back = minMaxOf(runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])));
-  const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
+  const writesResumeMs = minMaxOf(
+    runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])),
+  );
+  const needsOperatorStep =
+    remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     words.from(name(failure.from)),
     remedy === null && pdZone !== null && words.leaders(leaderZones.map(name).join(', '), name(pdZone)),
     remedy === null && lostWrites?.max === 0 && words.byItself,
     remedy !== null && words.remedies[remedy],
-    isStep &&
+    needsOperatorStep &&
       (step === null
         ? words.notPlayed
-        : words.played(step.commands.join(', '), back && formatMinMax(back, 's'))),
+        : words.played(step.commands.join(', '), writesResumeMs && formatMinMax(writesResumeMs, 's'))),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

@@ -24,12 +24,15 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
   const [cityOf, setCityOf] = useState(given.cityOf);
   const { places: words, city: nameOf } = say.layouts;
   const { azs } = layout.cluster;
-  const used = [...new Set(cityOf.values())].sort();
-  const pairs = used.flatMap((a, i) => used.slice(i + 1).map((b) => [a, b] as const));
+  const usedCities = [...new Set(cityOf.values())].sort();
+  const cityPairs = usedCities.flatMap((a, i) => usedCities.slice(i + 1).map((b) => [a, b] as const));
   const submit = (form: FormData) => {
-    const usOf = (key: string) => [key, Math.round(Number(form.get(key)) * US_PER_MS)] as const;
+    const durationEntryOf = (key: string) => [key, Math.round(Number(form.get(key)) * US_PER_MS)] as const;
     onDone(
-      withCityMap(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(cityPairKey(...pair)))) }),
+      withCityMap(layout, {
+        cityOf,
+        roundTripsUs: new Map(cityPairs.map((pair) => durationEntryOf(cityPairKey(...pair)))),
+      }),
     );
   };
   return (
@@ -53,7 +56,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
             </select>
           </label>
         ))}
-        {pairs.map(([a, b]) => (
+        {cityPairs.map(([a, b]) => (
           <label key={cityPairKey(a, b)}>
             {words.roundTrip(a.toUpperCase(), b.toUpperCase())}
             <input

@@ -14,7 +14,7 @@ const RING_PX = 5;
  * Elements that the style sheet highlights without a ring: a curve along its shape, and a zone's or server's name because its neighbour is
  * too close.
  */
-const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
+const HIGHLIGHT_SELECTOR = 'path, .stage-zone, .stage-store, .stage-capture';
 
 /**
  * Highlights whatever a reference names, usually with a ring: an entity by its `data-ref`, or a part of a picture by one of its
@@ -27,23 +27,23 @@ export function HighlightRings({ target }: { target: string | undefined }) {
   useEffect(() => {
     const screen = anchor.current?.closest('main');
     if (!screen) return undefined;
-    let pointed: Element[] = [];
+    let highlightedElements: Element[] = [];
     let layout: number[] = [];
-    const point = (all: Element[]) => {
-      for (const each of pointed) each.removeAttribute('data-pointed');
+    const highlight = (all: Element[]) => {
+      for (const each of highlightedElements) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
-      pointed = all;
+      highlightedElements = all;
       // Scroll the element into view only when the layout has changed, so that the user can scroll away.
-      const before = layout;
+      const previousLayout = layout;
       // On a phone the run with the rule lies below the one without it. Show as much of it as leaves the highlight in view.
       const targetElements = [screen.querySelector('[data-side=safe]'), all[0]].flatMap((each) => each ?? []);
       layout = targetElements.flatMap(layoutAround);
-      if (!isDeepEqual(layout, before)) for (const each of targetElements) reveal(each, RING_PX);
+      if (!isDeepEqual(layout, previousLayout)) for (const each of targetElements) reveal(each, RING_PX);
     };
     const update = () => {
-      point(refs.flatMap((ref) => named(screen, ref)));
-      const next = pointed
-        .filter((each) => !each.matches(HIGHLIGHTED))
+      highlight(refs.flatMap((ref) => named(screen, ref)));
+      const next = highlightedElements
+        .filter((each) => !each.matches(HIGHLIGHT_SELECTOR))
         .map(visibleBoxOf)
         .filter(({ h }) => h > 0)
         .reduce(merged, []);
@@ -51,19 +51,19 @@ export function HighlightRings({ target }: { target: string | undefined }) {
     };
     update();
     // Update the rings on DOM changes, since pictures are loaded, measured and positioned after the sentence appears.
-    const changes = new MutationObserver(update);
-    changes.observe(screen, {
+    const mutationObserver = new MutationObserver(update);
+    mutationObserver.observe(screen, {
       subtree: true,
       childList: true,
       attributeFilter: ['style', 'data-parts', 'x', 'y'],
     });
-    const work = new AbortController();
+    const abortController = new AbortController();
     for (const type of ['transitionend', 'scroll', 'resize'])
-      window.addEventListener(type, update, { capture: true, signal: work.signal });
+      window.addEventListener(type, update, { capture: true, signal: abortController.signal });
     return () => {
-      changes.disconnect();
-      work.abort();
-      point([]);
+      mutationObserver.disconnect();
+      abortController.abort();
+      highlight([]);
     };
   }, [refs]);
   return (
@@ -105,9 +105,9 @@ function layoutAround(element: Element): number[] {
  */
 function visibleBoxOf(element: Element): Rect {
   const box = boxOf(element);
-  const limits = [box, ...scrollersOf(element).map(boxOf)];
-  const top = Math.max(...limits.map(({ y }) => y));
-  return rect(box.x, top, box.w, Math.min(...limits.map(({ y, h }) => y + h)) - top);
+  const clipBoxes = [box, ...scrollersOf(element).map(boxOf)];
+  const top = Math.max(...clipBoxes.map(({ y }) => y));
+  return rect(box.x, top, box.w, Math.min(...clipBoxes.map(({ y, h }) => y + h)) - top);
 }
 
 function boxOf(element: Element): Rect {

@@ -14,16 +14,16 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
   const last = stops.length - 1;
   // The slider's thumb moves on every frame, so it is updated directly, without a React render.
   useEffect(() => {
-    const follow = (state: UiState) => {
+    const syncSlider = (state: UiState) => {
       const slider = input.current;
       if (slider === null) return;
       if (!isDragged.current) slider.valueAsNumber = placeOf(state);
       slider.parentElement?.style.setProperty('--at', `${(100 * slider.valueAsNumber) / Math.max(1, last)}%`);
     };
-    follow(store.getState());
-    return store.subscribe(follow);
+    syncSlider(store.getState());
+    return store.subscribe(syncSlider);
   }, [store, last]);
-  const settle = () => {
+  const commitPosition = () => {
     if (!isDragged.current) return;
     const to = Math.round(input.current?.valueAsNumber ?? 0);
     isDragged.current = false;
@@ -45,8 +45,8 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
         onPointerDown={() => {
           isDragged.current = true;
         }}
-        onPointerUp={settle}
-        onPointerCancel={settle}
+        onPointerUp={commitPosition}
+        onPointerCancel={commitPosition}
         onInput={({ currentTarget: { valueAsNumber: place } }) => {
           // The keyboard or a screen reader moves the slider's thumb only a little, so round to the lesson's next stop in that direction.
           const next = place > lesson.index ? Math.ceil(place) : Math.floor(place);

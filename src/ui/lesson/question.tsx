@@ -12,7 +12,7 @@ interface Props {
 /** The answer buttons of a lesson's question, shown instead of the slider. A guess plays the lesson on to where the answer is revealed. */
 export function AnswerOptions({ lesson: { run, index, move, guess }, question }: Props) {
   const { controller, store } = usePage();
-  const pick = (id: string) => {
+  const pickAnswer = (id: string) => {
     // Move the focus to the Continue button first: the answer buttons are about to be disabled, and would lose it.
     document.querySelector<HTMLElement>('[data-lesson-go]')?.focus({ preventScroll: true });
     updateLessonState(store, { guess: id });
@@ -21,7 +21,7 @@ export function AnswerOptions({ lesson: { run, index, move, guess }, question }:
   return (
     <fieldset aria-label={say.course.guess} className="lesson-options" disabled={move !== null}>
       {Object.entries(question.options).map(([id, [option]]) => (
-        <button key={id} type="button" aria-pressed={id === guess} onClick={() => pick(id)}>
+        <button key={id} type="button" aria-pressed={id === guess} onClick={() => pickAnswer(id)}>
           {translateStory(run.id, option)}
         </button>
       ))}
@@ -31,11 +31,12 @@ export function AnswerOptions({ lesson: { run, index, move, guess }, question }:
 
 /** Says whether the user's guess at a lesson's question was right. It replaces the answer buttons, so that the lesson's sentence stays. */
 export function GuessFeedback({ lesson: { run, guess }, question: { options, right } }: Props) {
-  const answer = translateStory(run.id, options[right]?.[0] ?? '');
+  const correctAnswer = translateStory(run.id, options[right]?.[0] ?? '');
   const [chosen = '', reply] = options[guess ?? '']?.map((words) => translateStory(run.id, words)) ?? [];
   return (
     <p role="alert" className="lesson-options" data-verdict={guess === right}>
-      <b>{guess === right ? say.course.right(answer) : say.course.wrong(answer, chosen)}</b> {reply}
+      <b>{guess === right ? say.course.right(correctAnswer) : say.course.wrong(correctAnswer, chosen)}</b>{' '}
+      {reply}
     </p>
   );
 }

@@ -8,11 +8,11 @@ import { say } from '../strings/index.ts';
 
 /** Shows a lesson's story side by side with and without a rule, both at the end of their animation. */
 export function RuleComparison({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
-  const broken = useMemo(() => {
-    const known = must(ruleById(rule), 'the rule of a lesson’s pair');
-    return isStoryId(story) ? { ...known, story } : known;
+  const brokenRule = useMemo(() => {
+    const ruleSpec = must(ruleById(rule), 'the rule of a lesson’s pair');
+    return isStoryId(story) ? { ...ruleSpec, story } : ruleSpec;
   }, [rule, story]);
-  const state = useBrokenRuleResult(broken);
+  const state = useBrokenRuleResult(brokenRule);
   useSignalRuleScreenReady(rule, !('share' in state));
   if (!isShown) return null;
   if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;

@@ -21,23 +21,23 @@ export function ExerciseSwitches({
   story: string;
 }) {
   const page = usePage();
-  const pressed = useUi(({ commands, shownAt }) =>
+  const pressedStates = useUi(({ commands, shownAt }) =>
     switches.map((each) => isPressed(each, commands, shownAt)),
   );
   const { able, isBusy } = useAble(switches);
   const hasBegun = useUi(isUserActingInLesson);
-  const stop = useUi(({ lesson }) => lesson?.index ?? 0);
+  const stopIndex = useUi(({ lesson }) => lesson?.index ?? 0);
   // Presses are queued, since the effect of a press depends on the previous press.
-  const pressing = useRef(Promise.resolve());
+  const pressQueue = useRef(Promise.resolve());
   const press = (each: ExerciseButton) => {
-    pressing.current = pressing.current.then(async () =>
+    pressQueue.current = pressQueue.current.then(async () =>
       (await canPressLessonSwitch(page, each)) ? pressLessonSwitch(page.controller, each) : undefined,
     );
   };
   return (
     <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn} aria-busy={isBusy}>
       {switches.map((each, index) => {
-        const isOn = 'on' in each && pressed[index] === true;
+        const isOn = 'on' in each && pressedStates[index] === true;
         const labels = buttonLabelsOf(each).map((label) => translateStory(story, label));
         const [label, other] = isOn ? labels.toReversed() : labels;
         return (
@@ -47,7 +47,7 @@ export function ExerciseSwitches({
             data-lesson-try=""
             data-on={isOn || undefined}
             data-other-label={other}
-            aria-pressed={'replays' in each ? pressed[index] : undefined}
+            aria-pressed={'replays' in each ? pressedStates[index] : undefined}
             aria-disabled={able[index] === false}
             onClick={() => press(each)}
           >
@@ -59,7 +59,7 @@ export function ExerciseSwitches({
         type="button"
         data-lesson-again=""
         aria-disabled={!hasBegun}
-        onClick={() => hasBegun && void goToLessonStop(page.controller, stop)}
+        onClick={() => hasBegun && void goToLessonStop(page.controller, stopIndex)}
       >
         <RotateCcw aria-hidden="true" />
         {say.lesson.again}
@@ -77,20 +77,23 @@ function useAble(switches: readonly ExerciseButton[]) {
   const [able, setAble] = useState<readonly boolean[]>([]);
   const [isBusy, setBusy] = useState(true);
   useEffect(() => {
-    let open = 0;
-    const take = (next: boolean[]) => {
+    let pendingChecks = 0;
+    const applyAvailability = (next: boolean[]) => {
       setAble((last) => (isDeepEqual(last, next) ? last : next));
-      if (--open === 0) setBusy(false);
+      if (--pendingChecks === 0) setBusy(false);
     };
-    const ask = () => {
-      open++;
+    const checkAvailability = () => {
+      pendingChecks++;
       setBusy(!page.store.getState().playing);
-      Promise.all(switches.map((each) => canPressLessonSwitch(page, each))).then(take, page.crashed);
+      Promise.all(switches.map((each) => canPressLessonSwitch(page, each))).then(
+        applyAvailability,
+        page.crashed,
+      );
     };
-    ask();
+    checkAvailability();
     return page.store.subscribe((state, before) => {
       if ((['shown', 'commands', 'phase', 'playing'] as const).some((key) => state[key] !== before[key]))
-        ask();
+        checkAvailability();
     });
   }, [page, switches]);
   return { able, isBusy };

@@ -14,7 +14,7 @@ import { translateStory } from '../strings/index.ts';
  * How long, in real µs, a new state in a lesson's "Your turn" exercise must last before its sentence is shown. Going back to the question
  * takes longer, since that state mostly occurs briefly between two answers.
  */
-const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
+const SETTLE_TIMES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
 
 type Answer = ReturnType<typeof useTrueAnswer>;
 
@@ -27,13 +27,13 @@ export function useExerciseAnswer(lesson: Lesson): Answer {
   const { store } = usePage();
   const [shown, setShown] = useState(answer);
   const [state, setState] = useState({ kind: answer?.kind, since: 0 });
-  const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer;
+  const settleTimeUs = answer === null ? SETTLE_TIMES_US.question : SETTLE_TIMES_US.answer;
   // Use the absolute difference, since a replay moves the playhead back in time.
   const hasLasted = useUi(
     (ui) =>
       !ui.playing ||
       Math.abs(ui.shownAt - state.since) >=
-        settlesUs * playbackRateAt(playbackSpeedRangesOf(ui, []), ui.shownAt, 1),
+        settleTimeUs * playbackRateAt(playbackSpeedRangesOf(ui, []), ui.shownAt, 1),
   );
   if (state.kind !== answer?.kind) setState({ kind: answer?.kind, since: store.getState().shownAt });
   else if (

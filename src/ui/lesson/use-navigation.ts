@@ -32,11 +32,11 @@ export type LessonNavigation = ReturnType<typeof useLessonNavigation>;
 export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: AdjacentLessons) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
-  const leave = (to: number, open: () => void) => {
+  const leaveLesson = (to: number, open: () => void) => {
     updateLessonState(store, { move: { to } });
     open();
   };
-  const go = () => {
+  const goForward = () => {
     const lesson = store.getState().lesson ?? shown;
     const { index, move, isOpen, endsPath = false } = lesson;
     if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
@@ -54,20 +54,20 @@ export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: Adj
       store.setState({ lesson: null });
       controller.play();
     } else if (onward === undefined) void goToLessonStop(controller, 0);
-    else leave(Infinity, onward.open);
+    else leaveLesson(Infinity, onward.open);
   };
-  const back = () => {
+  const goBack = () => {
     const lesson = store.getState().lesson ?? shown;
     if (isChanging(lesson, store.getState().opening !== null)) return;
     const to = lesson.isOpen && !lesson.isAsking ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
     if (to >= 0) void goToLessonStop(controller, to);
-    else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
+    else if (openPrevious !== undefined) leaveLesson(-Infinity, openPrevious);
   };
-  useKeys(shown, go, back);
+  useKeys(shown, goForward, goBack);
   const canGoBack = shown.index > 0 || shown.isAsking || shown.move !== null || openPrevious !== undefined;
   return {
-    go,
-    back,
+    go: goForward,
+    back: goBack,
     canGoBack,
     isOver: !shown.isOpen,
     label: labelOf(shown, onward?.label ?? say.lesson.again, withIds),
@@ -92,7 +92,7 @@ function labelOf(lesson: Lesson, last: string, withIds: (words: string) => strin
     : say.lesson.go;
 }
 
-const KEYS: Readonly<Record<string, 1 | -1>> = {
+const DIRECTION_BY_KEY: Readonly<Record<string, 1 | -1>> = {
   ArrowRight: 1,
   PageDown: 1,
   ' ': 1,
@@ -103,21 +103,25 @@ const HAS_OWN_KEYS =
   'input:not([data-lesson-track]), textarea, select, [role=dialog], [role=menu], [role=tab], [data-spot]';
 
 function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
-  const press = useEffectEvent((event: KeyboardEvent) => {
+  const handleKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const { key, target, altKey, ctrlKey, metaKey } = event;
-    const by = KEYS[key];
-    const taken = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
-    if (by === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
+    const direction = DIRECTION_BY_KEY[key];
+    const keyOwnerSelector = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
+    if (direction === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
     // In full screen, a presenter's remote (Page Up and Down) always works: a speaker cannot move the focus, and needs the remote after the
     // last lesson has ended too.
-    const isRemote = key.startsWith('Page') && isFullScreen();
-    if (!isRemote && (!isOpen || (target instanceof Element && target.closest(taken) !== null))) return;
+    const isPresenterKey = key.startsWith('Page') && isFullScreen();
+    if (
+      !isPresenterKey &&
+      (!isOpen || (target instanceof Element && target.closest(keyOwnerSelector) !== null))
+    )
+      return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    (by === 1 ? go : back)();
+    (direction === 1 ? go : back)();
   });
   useEffect(() => {
-    const listener = (event: KeyboardEvent) => press(event);
+    const listener = (event: KeyboardEvent) => handleKeyDown(event);
     window.addEventListener('keydown', listener, { capture: true });
     return () => window.removeEventListener('keydown', listener, { capture: true });
   }, []);

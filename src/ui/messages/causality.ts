@@ -22,15 +22,15 @@ export interface CausalRelations {
  */
 export function causalRelationsOfItem(diagram: SpaceTimeDiagramData, chosen: number): CausalRelations | null {
   const { items } = diagram;
-  const place = new Map<number, number>();
-  items.forEach((item, index) => place.set(item.seq, index));
-  const position = place.get(chosen);
-  if (position === undefined) return pendingCausality(diagram, chosen, place);
+  const indexBySeq = new Map<number, number>();
+  items.forEach((item, index) => indexBySeq.set(item.seq, index));
+  const position = indexBySeq.get(chosen);
+  if (position === undefined) return pendingCausality(diagram, chosen, indexBySeq);
   return {
-    causes: chainTo(items, place, position),
+    causes: chainTo(items, indexBySeq, position),
     effects: effectsOf(items, chosen, position),
-    past: pastOf(items, place, position),
-    future: futureOf(items, place, position),
+    past: pastOf(items, indexBySeq, position),
+    future: futureOf(items, indexBySeq, position),
   };
 }
 
@@ -42,11 +42,11 @@ function pendingCausality(
 ): CausalRelations | null {
   const message = pending.find(({ seq }) => seq === chosen);
   if (message === undefined) return null;
-  const sender = place.get(message.cause);
+  const senderIndex = place.get(message.cause);
   return {
-    causes: [...(sender === undefined ? [] : chainTo(items, place, sender)), chosen],
+    causes: [...(senderIndex === undefined ? [] : chainTo(items, place, senderIndex)), chosen],
     effects: new Set(),
-    past: sender === undefined ? new Set() : pastOf(items, place, sender).add(message.cause),
+    past: senderIndex === undefined ? new Set() : pastOf(items, place, senderIndex).add(message.cause),
     future: new Set(),
   };
 }
@@ -78,19 +78,19 @@ function pastOf(
   place: ReadonlyMap<number, number>,
   position: number,
 ): Set<number> {
-  const past = new Set<number>();
-  const until = new Map<string, number>();
-  const reach = (process: string, index: number) =>
-    until.set(process, Math.max(until.get(process) ?? -1, index));
-  reach(items[position]?.process ?? '', position);
+  const causalPast = new Set<number>();
+  const lastIndexByProcess = new Map<string, number>();
+  const extendPast = (process: string, index: number) =>
+    lastIndexByProcess.set(process, Math.max(lastIndexByProcess.get(process) ?? -1, index));
+  extendPast(items[position]?.process ?? '', position);
   for (let i = position; i >= 0; i--) {
     const item = items[i] as SpaceTimeItem;
-    if (i > (until.get(item.process) ?? -1)) continue;
-    if (i !== position) past.add(item.seq);
-    const sender = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
-    if (item.message !== null && sender !== undefined) reach(item.message.from, sender);
+    if (i > (lastIndexByProcess.get(item.process) ?? -1)) continue;
+    if (i !== position) causalPast.add(item.seq);
+    const senderIndex = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
+    if (item.message !== null && senderIndex !== undefined) extendPast(item.message.from, senderIndex);
   }
-  return past;
+  return causalPast;
 }
 
 function futureOf(
@@ -98,15 +98,17 @@ function futureOf(
   place: ReadonlyMap<number, number>,
   index: number,
 ): Set<number> {
-  const future = new Set<number>();
-  const since = new Map<string, number>([[items[index]?.process ?? '', index]]);
+  const causalFuture = new Set<number>();
+  const firstIndexByProcess = new Map<string, number>([[items[index]?.process ?? '', index]]);
   for (let i = index + 1; i < items.length; i++) {
     const item = items[i] as SpaceTimeItem;
-    const sent = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
+    const senderIndex = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
     const fromFuture =
-      item.message !== null && sent !== undefined && sent >= (since.get(item.message.from) ?? Infinity);
-    if (fromFuture && !since.has(item.process)) since.set(item.process, i);
-    if (fromFuture || i >= (since.get(item.process) ?? Infinity)) future.add(item.seq);
+      item.message !== null &&
+      senderIndex !== undefined &&
+      senderIndex >= (firstIndexByProcess.get(item.message.from) ?? Infinity);
+    if (fromFuture && !firstIndexByProcess.has(item.process)) firstIndexByProcess.set(item.process, i);
+    if (fromFuture || i >= (firstIndexByProcess.get(item.process) ?? Infinity)) causalFuture.add(item.seq);
   }
-  return future;
+  return causalFuture;
 }

@@ -51,25 +51,25 @@ export function MessageFamiliesCard(place: PopoverAnchorProps) {
   const { store, controller } = usePage();
   const showsPd = useUi((state) => state.diagram.showsPd);
   const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));
-  const toggle = (family: MessageFamily) =>
+  const toggleFamily = (family: MessageFamily) =>
     store.setState({
       familiesOff: off.includes(family) ? off.filter((other) => other !== family) : [...off, family],
     });
   return (
     <FloatingCard {...place} label={say.map.families} className="px-3 py-2 text-xs">
       {FAMILIES.map((family) => {
-        const flying = flights?.filter((row) => row.family === family).length ?? 0;
+        const inFlightCount = flights?.filter((row) => row.family === family).length ?? 0;
         return (
           <label
             key={family}
             className="flex min-h-[24px] items-center gap-2"
-            title={say.map.family(say.families[family], flying)}
+            title={say.map.family(say.families[family], inFlightCount)}
           >
-            <input type="checkbox" checked={!off.includes(family)} onChange={() => toggle(family)} />
+            <input type="checkbox" checked={!off.includes(family)} onChange={() => toggleFamily(family)} />
             <FamilyDot family={family} on={!off.includes(family)} />
             <span className="flex-1">{say.families[family]}</span>
             <span className="num text-2xs text-ink-3" aria-hidden="true">
-              {flying}
+              {inFlightCount}
             </span>
           </label>
         );

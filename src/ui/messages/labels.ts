@@ -44,13 +44,13 @@ interface Sent {
 export function messageHoverCardLines({ content, from, to, at, dueAt, outcome }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
   // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
-  const facts = (isTs: boolean) =>
+  const formatFacts = (isTs: boolean) =>
     content.facts.flatMap(([name, value]) =>
       (name === 'ts') === isTs ? `${messageStrings().facts[name]} ${value}` : [],
     );
   return [
-    [content.name, ...facts(false)].filter(Boolean).join(' · '),
-    ...facts(true),
+    [content.name, ...formatFacts(false)].filter(Boolean).join(' · '),
+    ...formatFacts(true),
     withDisplayNames(`${from} → ${to}`),
     `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[outcome]}`,
   ].filter(Boolean);

@@ -61,10 +61,10 @@ export interface SpaceTimeLayout {
 
 export const LANE_LABEL_WIDTH = 104;
 export const LANE_BAR_HEIGHT = 16;
-const TOP = 22;
+const MARGIN_TOP_PX = 22;
 const LANE_MIN = 24;
 const LANE_MAX = 64;
-const RIGHT = 16;
+const MARGIN_RIGHT_PX = 16;
 
 /** True for the kinds of event that are turning points of a run. The diagram draws them larger, and labels them if there is room. */
 export function isMajorEvent(kind: string): boolean {
@@ -118,58 +118,59 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const messages = filteredMessages(diagram, filter).filter(
     ({ from, to }) => processIds.has(from) && processIds.has(to),
   );
-  const isNarrowed = filter.region !== null || filter.process !== null;
-  const involved = new Set([
+  const isFiltered = filter.region !== null || filter.process !== null;
+  const involvedProcesses = new Set([
     filter.process,
     ...replicas.map(({ process }) => process),
     ...messages.flatMap(({ from, to }) => [from, to]),
   ]);
-  const ordered = laneOrder(input.processes).filter(({ id }) => !filter.hidden.includes(id));
+  const orderedProcesses = laneOrder(input.processes).filter(({ id }) => !filter.hidden.includes(id));
   const membersOf = ({ id, kind, cluster }: ProcessRow) =>
     !filter.showsPd && isPdOrEtcd(id)
-      ? ordered.filter((row) => row.kind === kind && row.cluster === cluster).map((row) => row.id)
+      ? orderedProcesses.filter((row) => row.kind === kind && row.cluster === cluster).map((row) => row.id)
       : [id];
-  const rows = ordered.filter(
-    (row) => membersOf(row)[0] === row.id && (!isNarrowed || membersOf(row).some((id) => involved.has(id))),
+  const rows = orderedProcesses.filter(
+    (row) =>
+      membersOf(row)[0] === row.id && (!isFiltered || membersOf(row).some((id) => involvedProcesses.has(id))),
   );
   const leadingRows = leadingLanes(rows);
   // Streaming clusters are always on top. The stores move there if they would not all be visible without scrolling.
   const isHidden =
-    TOP + LANE_MIN * (rows.findLastIndex((row) => leadingRows.includes(row)) + 1) > input.height;
+    MARGIN_TOP_PX + LANE_MIN * (rows.findLastIndex((row) => leadingRows.includes(row)) + 1) > input.height;
   if (isHidden || leadingRows[0]?.kind === 'stream-meta')
     rows.splice(0, rows.length, ...new Set([...leadingRows, ...rows]));
-  const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
+  const lanePitch = clamp((input.height - MARGIN_TOP_PX - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
   const lanes = rows.map((row, index): ProcessLane => ({
     row,
     members: membersOf(row),
-    y: TOP + pitch * (index + 0.5),
+    y: MARGIN_TOP_PX + lanePitch * (index + 0.5),
   }));
-  const yOf = new Map(lanes.flatMap(({ members, y }) => members.map((id) => [id, y])));
-  const isAbout = ({ event }: SpaceTimeNote) =>
+  const yByProcess = new Map(lanes.flatMap(({ members, y }) => members.map((id) => [id, y])));
+  const matchesFilter = ({ event }: SpaceTimeNote) =>
     filter.region === null || ('region' in event && event.region === filter.region);
-  const notes = diagram.notes.filter((note) => yOf.has(note.process) && isAbout(note));
-  const scale = scaleOf(diagram, LANE_LABEL_WIDTH, Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT));
+  const notes = diagram.notes.filter((note) => yByProcess.has(note.process) && matchesFilter(note));
+  const scale = scaleOf(diagram, LANE_LABEL_WIDTH, Math.max(LANE_LABEL_WIDTH + 40, width - MARGIN_RIGHT_PX));
   const bars = stretchesOf(input, messages, notes).flatMap(({ process, from, to, role }) => {
-    const y = yOf.get(process);
+    const y = yByProcess.get(process);
     return y === undefined || to <= from
       ? []
       : [{ role, y, left: Math.max(LANE_LABEL_WIDTH, scale.x(from)), right: scale.x(to) }];
   });
   // An arrow ends at the edge of a role's bar, so that it does not cross the bar's label.
-  const endOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
-    const [x, y] = [scale.x(at), yOf.get(process) ?? 0];
+  const arrowEndOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
+    const [x, y] = [scale.x(at), yByProcess.get(process) ?? 0];
     const isOnBar = bars.some(
       (bar) => bar.role !== null && bar.y === y && x >= bar.left - 1 && x <= bar.right + 1,
     );
-    return { x, y: isOnBar ? y + (Math.sign((yOf.get(other) ?? y) - y) * LANE_BAR_HEIGHT) / 2 : y };
+    return { x, y: isOnBar ? y + (Math.sign((yByProcess.get(other) ?? y) - y) * LANE_BAR_HEIGHT) / 2 : y };
   };
   return {
     lanes,
     bars,
     arrows: messages.map((message) => ({
       message,
-      from: endOf(message.from, message.sentAt, message.to),
-      to: endOf(message.to, message.dueAt, message.from),
+      from: arrowEndOf(message.from, message.sentAt, message.to),
+      to: arrowEndOf(message.to, message.dueAt, message.from),
       cutLeft: message.sentAt < diagram.from,
     })),
     // If the diagram is filtered to a Region, its bars already show changes of Raft role, so those events get no mark.
@@ -177,15 +178,15 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
       .map((note) => ({
         note,
-        point: { x: scale.x(note.at), y: yOf.get(note.process) ?? 0 },
+        point: { x: scale.x(note.at), y: yByProcess.get(note.process) ?? 0 },
         major: isMajorEvent(note.event.kind),
       })),
     ticks: scale.ticks,
     left: LANE_LABEL_WIDTH,
-    right: Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT),
-    top: TOP,
-    height: Math.max(input.height, TOP + pitch * rows.length + 2),
-    neededHeight: TOP + LANE_MIN * leadingRows.length + 2,
+    right: Math.max(LANE_LABEL_WIDTH + 40, width - MARGIN_RIGHT_PX),
+    top: MARGIN_TOP_PX,
+    height: Math.max(input.height, MARGIN_TOP_PX + lanePitch * rows.length + 2),
+    neededHeight: MARGIN_TOP_PX + LANE_MIN * leadingRows.length + 2,
     to: diagram.to,
     x: scale.x,
   };
@@ -198,13 +199,13 @@ function stretchesOf(
 ) {
   if (replicas.length === 0) return [];
   const roles = replicas.flatMap(({ process, ...present }) => {
-    const changes = notes.flatMap(({ at, process: noteProcess, event }) =>
+    const roleTransitions = notes.flatMap(({ at, process: noteProcess, event }) =>
       noteProcess === process && at <= cursor && event.kind === 'raft.role-changed'
         ? [{ at, role: event.role, term: event.term }]
         : [],
     );
     // A replica's role before its first change in the time range is unknown, so no bar is drawn for that period.
-    const roleChanges = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
+    const roleChanges = roleTransitions.length === 0 ? [{ at: diagram.from, ...present }] : roleTransitions;
     const crashAfter = (from: SimTime) =>
       notes.find(
         ({ at, process: by, event }) => by === process && at >= from && event.kind === 'process.crashed',
@@ -216,21 +217,24 @@ function stretchesOf(
             {
               process,
               from: at,
-              to: Math.min(roleChanges[i + 1]?.at ?? cursor, changes.length === 0 ? cursor : crashAfter(at)),
+              to: Math.min(
+                roleChanges[i + 1]?.at ?? cursor,
+                roleTransitions.length === 0 ? cursor : crashAfter(at),
+              ),
               role: { name: role, term },
             },
           ],
     );
   });
   const items = new Map(diagram.items.map((item) => [item.seq, item]));
-  const disks = [...new Set(messages.map(({ cause }) => cause))].flatMap((seq) => {
-    const done = items.get(seq);
-    const startItem = done?.type === 'disk' ? items.get(done.cause) : undefined;
-    return done === undefined || startItem === undefined
+  const diskBars = [...new Set(messages.map(({ cause }) => cause))].flatMap((seq) => {
+    const causeItem = items.get(seq);
+    const startItem = causeItem?.type === 'disk' ? items.get(causeItem.cause) : undefined;
+    return causeItem === undefined || startItem === undefined
       ? []
-      : [{ process: done.process, from: startItem.at, to: done.at, role: null }];
+      : [{ process: causeItem.process, from: startItem.at, to: causeItem.at, role: null }];
   });
-  return [...disks, ...roles];
+  return [...diskBars, ...roles];
 }
 
 interface Scale {
@@ -246,50 +250,51 @@ function scaleOf({ from, to }: SpaceTimeDiagramData, left: number, right: number
 
 /** Returns about `count` round times between `from` and `to`, for the ticks of an axis. */
 export function roundTickTimes(from: SimTime, to: SimTime, count: number): SimTime[] {
-  const rough = (to - from) / Math.max(1, count);
-  const decade = STEPS.find((step) => step >= rough) ?? 60_000_000;
-  const first = Math.ceil(from / decade) * decade;
-  const moments: SimTime[] = [];
-  for (let at = first; at <= to; at += decade) moments.push(at);
-  return moments;
+  const roughStepUs = (to - from) / Math.max(1, count);
+  const tickStepUs = TICK_STEPS_US.find((step) => step >= roughStepUs) ?? 60_000_000;
+  const first = Math.ceil(from / tickStepUs) * tickStepUs;
+  const tickTimes: SimTime[] = [];
+  for (let at = first; at <= to; at += tickStepUs) tickTimes.push(at);
+  return tickTimes;
 }
 
-const STEPS: readonly number[] = [
+const TICK_STEPS_US: readonly number[] = [
   10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
   1_000_000, 2_000_000, 5_000_000, 10_000_000, 30_000_000,
 ];
 
 /** Returns the arrow that passes closest to `point`, or null if none is within a few pixels. */
 export function arrowAt(layout: SpaceTimeLayout, point: Point): SpaceTimeArrow | null {
-  let best: SpaceTimeArrow | null = null;
+  let nearestArrow: SpaceTimeArrow | null = null;
   let minDistance = 6;
   for (const arrow of layout.arrows) {
     const distance = distanceTo(arrow, point);
     if (distance < minDistance) {
       minDistance = distance;
-      best = arrow;
+      nearestArrow = arrow;
     }
   }
-  return best;
+  return nearestArrow;
 }
 
 export function eventMarkAt(layout: SpaceTimeLayout, point: Point): EventMark | null {
-  let best: EventMark | null = null;
+  let nearestMark: EventMark | null = null;
   let minDistance = 8;
   for (const mark of layout.notes) {
     const distance = Math.hypot(mark.point.x - point.x, mark.point.y - point.y) - (mark.major ? 2 : 0);
     if (distance < minDistance) {
       minDistance = distance;
-      best = mark;
+      nearestMark = mark;
     }
   }
-  return best;
+  return nearestMark;
 }
 
 function distanceTo({ from, to }: SpaceTimeArrow, point: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = dx * dx + dy * dy;
-  const along = length === 0 ? 0 : clamp(((point.x - from.x) * dx + (point.y - from.y) * dy) / length, 0, 1);
-  return Math.hypot(from.x + along * dx - point.x, from.y + along * dy - point.y);
+  const segmentFraction =
+    length === 0 ? 0 : clamp(((point.x - from.x) * dx + (point.y - from.y) * dy) / length, 0, 1);
+  return Math.hypot(from.x + segmentFraction * dx - point.x, from.y + segmentFraction * dy - point.y);
 }

@@ -57,8 +57,8 @@ export function filteredMessages(
  * The growing time ranges in which to look for the next message. It is usually near the playhead, and the search gives up after the longest
  * production election timeout.
  */
-const REACHES_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];
-const SEARCH_MS = 2_000;
+const SEARCH_SPANS_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];
+const SEARCH_BUDGET_MS = 2_000;
 
 /** Seeks to the arrival of the next (`by` 1) or previous (`by` -1) message that passes the diagram's filter. */
 export async function seekToAdjacentMessage(controller: Controller, by: 1 | -1): Promise<void> {
@@ -66,15 +66,15 @@ export async function seekToAdjacentMessage(controller: Controller, by: 1 | -1):
     const state = controller.store.getState();
     const filter = currentMessageFilter(state);
     const now = Math.floor(state.cursor);
-    for (const reach of REACHES_US) {
+    for (const reach of SEARCH_SPANS_US) {
       const [from, to] =
         by === 1 ? [now, Math.min(state.untilUs, now + reach)] : [Math.max(0, now - reach), now];
-      if (to > state.newest) await engine.seek(to, SEARCH_MS);
+      if (to > state.newest) await engine.seek(to, SEARCH_BUDGET_MS);
       const diagram = await engine.spaceTime(from, to, filter.region ?? 0);
-      const arrivals = filteredMessages(diagram, filter)
+      const arrivalTimes = filteredMessages(diagram, filter)
         .map(({ dueAt }) => dueAt)
         .filter((at) => (at - now) * by > 0 && at <= diagram.to);
-      if (arrivals.length > 0) return arrivals.reduce((a, b) => (by * (b - a) < 0 ? b : a));
+      if (arrivalTimes.length > 0) return arrivalTimes.reduce((a, b) => (by * (b - a) < 0 ? b : a));
     }
     return null;
   });

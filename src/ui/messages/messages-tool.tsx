@@ -18,7 +18,7 @@ export function MessagesTool() {
       showsAllMessages || messageOfRef(selection) !== null || embed === 'spacetime',
   );
   const hasChoice = useUi(({ embed }) => embed !== 'spacetime');
-  const choose = (id: 'flow' | 'all') => {
+  const chooseView = (id: 'flow' | 'all') => {
     if (messageOfRef(store.getState().selection) !== null) controller.select(null);
     store.setState({ showsAllMessages: id === 'all' });
     controller.refresh();
@@ -36,12 +36,12 @@ export function MessagesTool() {
         note={state.is === 'too-little' ? messageStrings().flow.none : null}
       />
     );
-  const choice = (
+  const viewSwitch = (
     <Switch
       className="chips"
       label={messageStrings().flow.shows}
       chosen={showsAll ? 'all' : 'flow'}
-      onChoose={choose}
+      onChoose={chooseView}
       choices={[
         { id: 'flow', words: state.action.title },
         { id: 'all', words: say.spacetime.all },
@@ -50,11 +50,11 @@ export function MessagesTool() {
   );
   return showsAll ? (
     <AllMessagesDiagram isBehind={false} note={null}>
-      {choice}
+      {viewSwitch}
     </AllMessagesDiagram>
   ) : (
     <MessageFlowView key={state.action.spec.from} {...state}>
-      {choice}
+      {viewSwitch}
     </MessageFlowView>
   );
 }

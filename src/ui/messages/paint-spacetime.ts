@@ -38,7 +38,7 @@ export interface SpaceTimeOptions {
  * With more arrows than this, the arrows are drawn fainter so that the diagram stays readable, and only arrows in the accent colour get
  * labels.
  */
-const CROWD = 160;
+const CROWDED_ARROW_COUNT = 160;
 /** With more arrows than this, a label is placed only where it crosses no arrow, unless a message is selected. */
 const SPARSE_MAX = 12;
 /** Labels of a lower rank are placed first; the default is 0. A barrier shares its room with its injection and the nodes' heartbeats. */
@@ -57,7 +57,10 @@ export function paintSpaceTime(
   ctx.beginPath();
   ctx.rect(layout.left - 10, 0, layout.right - layout.left + 24, layout.height);
   ctx.clip();
-  const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
+  const crowd =
+    layout.arrows.length > CROWDED_ARROW_COUNT
+      ? Math.max(0.28, CROWDED_ARROW_COUNT / layout.arrows.length)
+      : 1;
   // The areas that labels must avoid: the bars, and the marks of major events.
   const occupiedBoxes = [
     ...layout.bars.map(boxOf),
@@ -67,10 +70,10 @@ export function paintSpaceTime(
     paintBar(ctx, bar, colours, occupiedBoxes);
   // Draw the highlighted arrows last, so that nothing covers them.
   const weights = layout.arrows.map((arrow) => weightOf(arrow, options, crowd));
-  for (const strong of [false, true])
+  for (const isEmphasized of [false, true])
     layout.arrows.forEach((arrow, index) => {
       const weight = weights[index];
-      if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
+      if (weight !== undefined && weight.strong === isEmphasized) paintArrow(ctx, arrow, weight, colours);
     });
   if (layout.arrows.length > SPARSE_MAX && options.causality === null)
     occupiedBoxes.push(...layout.arrows.flatMap(tracksOf));
@@ -78,7 +81,7 @@ export function paintSpaceTime(
   const rankOf = ({ message }: SpaceTimeArrow) => LABEL_RANKS[message.label] ?? 0;
   for (const [index, arrow] of [...layout.arrows.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
     const { alpha = 0, accent = false } = weights[index] ?? {};
-    if (alpha > 0.5 && (layout.arrows.length <= CROWD || accent))
+    if (alpha > 0.5 && (layout.arrows.length <= CROWDED_ARROW_COUNT || accent))
       nameArrow(
         ctx,
         layout,
@@ -168,11 +171,11 @@ function paintBar(ctx: CanvasContext, bar: LaneBar, colours: Palette, taken: Rec
   ctx.font = cssFont(FONTS.role);
   ctx.fillStyle = isLeader ? colours.onInk : colours.accent;
   const name = say.roles[role.name];
-  const words = [say.spacetime.role(name, role.term), name].find(
+  const roleLabel = [say.spacetime.role(name, role.term), name].find(
     (each) => textWidth(each, FONTS.role) + 8 < w,
   );
-  if (words !== undefined)
-    writeWhereFree(ctx, words, FONTS.role, (width) => [{ x: left + (w - width) / 2, y }], []);
+  if (roleLabel !== undefined)
+    writeWhereFree(ctx, roleLabel, FONTS.role, (width) => [{ x: left + (w - width) / 2, y }], []);
 }
 
 function nameArrow(
@@ -185,12 +188,12 @@ function nameArrow(
 ): void {
   if (message.dropped) return;
   ctx.fillStyle = colour;
-  const places = (w: number) =>
+  const labelCandidates = (w: number) =>
     [0.5, 0.25, 0.75]
       .map((share) => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }))
       .flatMap(({ x, y }) => [x + 12, x - 12 - w].map((left) => ({ x: left, y })))
       .filter(({ x }) => x > layout.left && x + w < layout.right + 10);
-  writeWhereFree(ctx, messageName(message), FONTS.message, places, taken, ground);
+  writeWhereFree(ctx, messageName(message), FONTS.message, labelCandidates, taken, ground);
 }
 
 interface Weight {
@@ -283,7 +286,7 @@ function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette
   ctx.font = cssFont(FONTS.axis);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  let clear = -Infinity;
+  let nextFreeX = -Infinity;
   const digits = digitsOf(layout);
   for (const { at, x } of layout.ticks) {
     ctx.strokeStyle = colours.hairline;
@@ -292,21 +295,21 @@ function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette
     ctx.moveTo(Math.round(x) + 0.5, layout.top - 6);
     ctx.lineTo(Math.round(x) + 0.5, layout.height);
     ctx.stroke();
-    const words = `${(at / 1e6).toFixed(digits)} s`;
-    const half = textWidth(words, FONTS.axis) / 2;
-    if (x - half < clear || x + half > layout.right + 14) continue;
+    const tickLabel = `${(at / 1e6).toFixed(digits)} s`;
+    const halfLabelWidth = textWidth(tickLabel, FONTS.axis) / 2;
+    if (x - halfLabelWidth < nextFreeX || x + halfLabelWidth > layout.right + 14) continue;
     ctx.fillStyle = colours.ink3;
-    ctx.fillText(words, x, 10);
-    clear = x + half + 10;
+    ctx.fillText(tickLabel, x, 10);
+    nextFreeX = x + halfLabelWidth + 10;
   }
 }
 
 /** Returns how many decimals the time axis's labels get: at least three, and enough to distinguish neighbouring ticks. */
 function digitsOf({ ticks }: SpaceTimeLayout): number {
   const [first, second] = ticks;
-  const step = first === undefined || second === undefined ? 1_000 : second.at - first.at;
-  if (step >= 1_000) return 3;
-  return step >= 100 ? 4 : 6;
+  const tickStepUs = first === undefined || second === undefined ? 1_000 : second.at - first.at;
+  if (tickStepUs >= 1_000) return 3;
+  return tickStepUs >= 100 ? 4 : 6;
 }
 
 function paintLanes(
@@ -351,11 +354,11 @@ function paintNotes(
     if (!mark.major) continue;
     const { x, y } = mark.point;
     ctx.fillStyle = mark.note.event.kind === 'check.violated' ? colours.bad : colours.ink2;
-    const places = (w: number) =>
+    const labelCandidates = (w: number) =>
       [x + 7, x - 7 - w]
         .filter((left) => left > layout.left && left + w < layout.right + 10)
         .map((left) => ({ x: left, y: y - 11 }));
-    writeWhereFree(ctx, withDisplayNames(eventLogText(mark.note.event)), FONTS.note, places, taken);
+    writeWhereFree(ctx, withDisplayNames(eventLogText(mark.note.event)), FONTS.note, labelCandidates, taken);
   }
 }
 
@@ -366,9 +369,9 @@ function paintNote(
   colours: Palette,
 ): void {
   const { causality } = options;
-  const related =
+  const isCausallyRelated =
     causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
-  ctx.globalAlpha = related ? 1 : 0.3;
+  ctx.globalAlpha = isCausallyRelated ? 1 : 0.3;
   const isFailure = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
   ctx.fillStyle = colours[firstTrueKey({ bad: isFailure, ink: major }, 'ink3')];
   ctx.beginPath();

@@ -15,16 +15,16 @@ export function CausalChainRow({
   choose: (seq: number) => void;
 }) {
   const items = new Map(diagram.items.map((item) => [item.seq, item]));
-  const pending = new Map(diagram.pending.map((message) => [message.seq, message]));
+  const pendingBySeq = new Map(diagram.pending.map((message) => [message.seq, message]));
   const steps = causality.causes.map((seq) => {
     const item = items.get(seq);
-    const message = item?.message ?? pending.get(seq) ?? null;
+    const message = item?.message ?? pendingBySeq.get(seq) ?? null;
     const work = item === undefined ? '' : workWords(item);
-    const words =
+    const stepLabel =
       message === null
         ? work
         : withDisplayNames(say.spacetime.message(messageName(message), message.from, message.to));
-    return { seq, words, isMessage: message !== null };
+    return { seq, words: stepLabel, isMessage: message !== null };
   });
   return (
     <div
@@ -59,6 +59,6 @@ export function CausalChainRow({
 
 function workWords(item: SpaceTimeItem): string {
   if (item.type === 'message') return '';
-  const kind = say.spacetime.work[item.type];
-  return [withDisplayNames(item.process), kind, item.label].filter((part) => part !== '').join(' · ');
+  const workLabel = say.spacetime.work[item.type];
+  return [withDisplayNames(item.process), workLabel, item.label].filter((part) => part !== '').join(' · ');
 }

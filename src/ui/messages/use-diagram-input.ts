@@ -33,15 +33,15 @@ export function useDiagramInput(
   setHover: (hover: HoverTooltip | null) => void,
 ): { visit: (seq: number) => void; messageAt: (event: MouseEvent) => EntityRef | null } {
   const { store, controller } = usePage();
-  const choose = (seq: number) => controller.select(refTo.message(seq));
+  const selectMessage = (seq: number) => controller.select(refTo.message(seq));
   const goTo = (seq: number) => {
     const at = diagram === null ? undefined : momentOf(diagram, seq);
     if (at === undefined) return;
     controller.pause();
     void controller.seek(at);
   };
-  const visit = (seq: number) => {
-    choose(seq);
+  const goToItem = (seq: number) => {
+    selectMessage(seq);
     goTo(seq);
   };
   const pointOf = (event: MouseEvent): Point => {
@@ -60,7 +60,7 @@ export function useDiagramInput(
       const point = pointOf(event);
       const arrow = arrowAt(layout, point);
       if (arrow === null) controller.select(store.getState().focus);
-      else visit(arrow.message.seq);
+      else goToItem(arrow.message.seq);
     },
     keydown: (event) => {
       if (layout === null || !isDiagram(event.target)) return;
@@ -70,14 +70,14 @@ export function useDiagramInput(
       event.stopPropagation();
       if (next === null) return;
       if (event.key === 'Enter') goTo(next);
-      else choose(next);
+      else selectMessage(next);
     },
   });
   const messageAt = (event: MouseEvent) => {
     const arrow = layout === null ? null : arrowAt(layout, pointOf(event));
     return arrow === null ? null : refTo.message(arrow.message.seq);
   };
-  return { visit, messageAt };
+  return { visit: goToItem, messageAt };
 }
 
 /** True if the event's target is the diagram itself, not a lane's name or a button on top of it. */
@@ -118,14 +118,15 @@ function step(
   causality: CausalRelations | null,
   cursor: number,
 ): number | null | undefined {
-  const order = arrows.map(({ message }) => message);
-  const place = order.findIndex((message) => message.seq === chosen);
-  const isMessage = (seq: number) => order.some((message) => message.seq === seq);
+  const orderedMessages = arrows.map(({ message }) => message);
+  const selectedIndex = orderedMessages.findIndex((message) => message.seq === chosen);
+  const isMessage = (seq: number) => orderedMessages.some((message) => message.seq === seq);
   switch (key) {
     case 'ArrowRight':
     case 'ArrowLeft': {
-      if (place < 0) return order.findLast((message) => message.sentAt <= cursor)?.seq ?? null;
-      return order[place + (key === 'ArrowRight' ? 1 : -1)]?.seq ?? null;
+      if (selectedIndex < 0)
+        return orderedMessages.findLast((message) => message.sentAt <= cursor)?.seq ?? null;
+      return orderedMessages[selectedIndex + (key === 'ArrowRight' ? 1 : -1)]?.seq ?? null;
     }
     case 'ArrowUp':
       return causality?.causes.slice(0, -1).findLast(isMessage) ?? null;

@@ -14,18 +14,18 @@ export function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, p
   const lastSet = useRef<number | null>(null);
   useEffect(() => {
     // Read the height here and not while rendering: a diagram that this one replaces has given its room back only by now.
-    const own = store.getState().dockPx;
-    lastSet.current = own;
+    const userDockPx = store.getState().dockPx;
+    lastSet.current = userDockPx;
     return () => {
-      if (store.getState().dockPx === lastSet.current) store.setState({ dockPx: own });
+      if (store.getState().dockPx === lastSet.current) store.setState({ dockPx: userDockPx });
     };
   }, [store]);
   useEffect(() => {
     const dockPx = pane.current?.closest('.dock')?.getBoundingClientRect().height;
     if (dockPx === undefined || store.getState().dockPx !== lastSet.current) return;
-    const lackingPx = neededPx - (pane.current?.clientHeight ?? panePx);
-    const wantedPx = Math.ceil(Math.min(dockPx + lackingPx, WINDOW_SHARE_MAX * window.innerHeight));
-    if (lackingPx <= 0 || wantedPx <= dockPx) return;
+    const missingHeightPx = neededPx - (pane.current?.clientHeight ?? panePx);
+    const wantedPx = Math.ceil(Math.min(dockPx + missingHeightPx, WINDOW_SHARE_MAX * window.innerHeight));
+    if (missingHeightPx <= 0 || wantedPx <= dockPx) return;
     lastSet.current = wantedPx;
     store.setState({ dockPx: wantedPx });
   }, [store, pane, neededPx, panePx]);

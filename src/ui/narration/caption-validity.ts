@@ -16,11 +16,11 @@ export function captionsValidUntil(
 ): SimTime {
   const isUnchanged = (part: keyof ScenarioDoc) => isDeepEqual(original[part], scenario[part]);
   if (!(['seed', 'cluster', 'config', 'limits', 'workload', 'churn'] as const).every(isUnchanged)) return -1;
-  const changed = [
+  const changedCommands = [
     ...commands.filter(absentCommandPredicate(original.commands)),
     ...original.commands.filter(absentCommandPredicate(commands)),
   ];
-  const first = Math.min(...changed.map(({ at }) => at));
+  const first = Math.min(...changedCommands.map(({ at }) => at));
   return isUnchanged('rules') ? first : Math.min(0, first);
 }
 

@@ -26,7 +26,7 @@ const KEYS = [
   'walnut',
   'yuzu',
 ];
-const AMOUNT = 5;
+const TRANSFER_AMOUNT = 5;
 
 /**
  * Returns the client's action button (verb): a write to a key in the chosen Region or, with a bank workload, a transfer from the first
@@ -55,7 +55,7 @@ export function clientActionButtonVerb(
     id,
     action: { do: 'txnBegin', txn },
     also: [
-      { do: 'txnUpdate', txn, account, to, amount: AMOUNT },
+      { do: 'txnUpdate', txn, account, to, amount: TRANSFER_AMOUNT },
       { do: 'txnCommit', txn },
     ],
     target: `${account} → ${to}`,

@@ -38,17 +38,18 @@ export async function describeClusterResult(
 
 /** Describes the last answer to a read of the key, and whether that answer was the value of the last acknowledged put before it. */
 function readWords(key: string, records: readonly TraceRecord[]): string | null {
-  const sent = new Map<string, string | null>();
-  let written: string | null | undefined;
-  let words: string | null = null;
+  const sentValues = new Map<string, string | null>();
+  let writtenValue: string | null | undefined;
+  let sentence: string | null = null;
   for (const { event } of records) {
     if ((event.kind !== 'client.invoked' && event.kind !== 'client.acked') || event.key !== key) continue;
     const request = `${event.client}/${event.request}`;
-    if (event.kind === 'client.invoked') sent.set(request, event.value);
-    else if (event.op === 'get') words = say.result.read(key, unpadded(event.value), event.value === written);
-    else written = event.op === 'put' ? sent.get(request) : undefined;
+    if (event.kind === 'client.invoked') sentValues.set(request, event.value);
+    else if (event.op === 'get')
+      sentence = say.result.read(key, unpadded(event.value), event.value === writtenValue);
+    else writtenValue = event.op === 'put' ? sentValues.get(request) : undefined;
   }
-  return words;
+  return sentence;
 }
 
 /** Replaces the dots with which a workload pads its values by an ellipsis. */
@@ -80,15 +81,15 @@ function electionWords(records: readonly TraceRecord[], { regions }: Frame): str
   const changes = records.flatMap(({ event }) => (event.kind === 'raft.role-changed' ? event : []));
   const [most] = upstreamRegions(regions)
     .map(({ id }) => {
-      const own = changes.filter(({ region }) => region === id);
-      const wins = own.filter(({ role }) => role === 'leader');
+      const regionChanges = changes.filter(({ region }) => region === id);
+      const wins = regionChanges.filter(({ role }) => role === 'leader');
       const [first] = wins;
       const lastTerm = wins.at(-1)?.term ?? 0;
-      const terms = new Set(own.flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
-      const failed = [...terms].filter(
+      const terms = new Set(regionChanges.flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
+      const failedTerms = [...terms].filter(
         (term) => term > (first?.term ?? Infinity) && !wins.some((win) => win.term === term),
       );
-      return { id, wins, lastTerm, failed: failed.length };
+      return { id, wins, lastTerm, failed: failedTerms.length };
     })
     .sort((a, b) => b.lastTerm - a.lastTerm || a.id - b.id);
   if (most === undefined || most.wins.length === 0) return null;

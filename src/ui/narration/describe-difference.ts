@@ -17,13 +17,19 @@ export function describeRunDifference(
 ): string {
   const words = say.difference;
   if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
-  const worse = effects.filter(({ a, b }) => b > a);
-  const better = effects.filter(({ a, b }) => b < a);
-  const isRepeated = !effects.some(isConclusiveAfterOnePair);
-  const pairs = isRepeated && who === 'variant' ? RUN_PAIRS_TO_CONFIRM : null;
-  return worse.length === 0
-    ? words.verdict(words.who[who], false, pairs, listOf(better), null)
-    : words.verdict(words.who[who], true, pairs, listOf(worse), better.length === 0 ? null : listOf(better));
+  const worseEffects = effects.filter(({ a, b }) => b > a);
+  const betterEffects = effects.filter(({ a, b }) => b < a);
+  const needsRepeatedRuns = !effects.some(isConclusiveAfterOnePair);
+  const pairs = needsRepeatedRuns && who === 'variant' ? RUN_PAIRS_TO_CONFIRM : null;
+  return worseEffects.length === 0
+    ? words.verdict(words.who[who], false, pairs, listOf(betterEffects), null)
+    : words.verdict(
+        words.who[who],
+        true,
+        pairs,
+        listOf(worseEffects),
+        betterEffects.length === 0 ? null : listOf(betterEffects),
+      );
 }
 
 function listOf(effects: readonly Effect[]): string {
@@ -31,8 +37,8 @@ function listOf(effects: readonly Effect[]): string {
   // "Once started" is said once, and holds for the lags that follow.
   const first = effects.find(({ isAfterStart }) => isAfterStart);
   const clauses = effects.slice(0, CLAUSES_MAX).map((effect) => clauseOf(effect, effect === first));
-  const left = effects.length - clauses.length;
-  return words.list(left > 0 ? [...clauses, words.more(left)] : clauses);
+  const omittedCount = effects.length - clauses.length;
+  return words.list(omittedCount > 0 ? [...clauses, words.more(omittedCount)] : clauses);
 }
 
 function clauseOf({ figure, subject, a, b, isUsual }: Effect, tellsStart: boolean): string {

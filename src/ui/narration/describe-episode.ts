@@ -63,10 +63,10 @@ const SUSPECTS_MAX = 6;
  * The kinds of problem that a sentence about the current waits already covers. Violated guarantees and the problems of read clients are not
  * among them.
  */
-const PRESENT: readonly RunProblemTopic[] = ['service', 'delivery', 'data'];
+const WAIT_PROBLEM_TOPICS: readonly RunProblemTopic[] = ['service', 'delivery', 'data'];
 
 /** For this long after an election is won, the narration stays on the election and reports no other wait. */
-const VOTE_US = 700_000;
+const ELECTION_HOLD_US = 700_000;
 
 export interface TimedSentence {
   /** The time from which this sentence applies, as far as that is known. */
@@ -111,7 +111,7 @@ export function describeCommandEpisode(
   experiment: ExperimentState | null,
   moment: EpisodeNarrationInput,
 ): CommandEpisodeDescription {
-  const described = episode.commands.map((command, i) => {
+  const describedCommands = episode.commands.map((command, i) => {
     const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
     const targets = targetsOf(command, episode);
     return describeOneCommand(command, mark, {
@@ -122,15 +122,15 @@ export function describeCommandEpisode(
       experiment,
     });
   });
-  const last = must(described.at(-1), 'a command of an episode');
+  const last = must(describedCommands.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
   // The comparison of the runs with and without the commands is final only once it has been computed up to `closedAt`, the end of the
   // measurement.
-  const isClosed =
+  const isEpisodeClosed =
     moment.now >= closedAt && hasMeasuredEffects(experiment) && experiment.without.to === closedAt;
   // While the cluster cannot work until somebody acts, hide the protocol steps that are still expected. For a disaster recovery, only the
   // downstream cluster has to work.
-  const isBlocked =
+  const isClusterBlocked =
     last.command.do === 'recover'
       ? moment.frame.processes.some(
           ({ cluster, kind, health }) =>
@@ -138,29 +138,37 @@ export function describeCommandEpisode(
         )
       : blockingCauseOf(moment.frame) !== null;
   const isCancelled = operatorCancellation(last.data) !== undefined;
-  const opening = openingOf(episode, described);
-  const progress = describeProgress(described, last);
+  const opening = openingOf(episode, describedCommands);
+  const progress = describeProgress(describedCommands, last);
   const lastOpening = openingOf(
     episode,
-    described.filter(({ command }) => command.at === episode.lastAt),
+    describedCommands.filter(({ command }) => command.at === episode.lastAt),
   );
-  const lead = joined(opening, progress);
-  const draft = sentenceOf(episode, described, lead, moment, isClosed);
-  const words = withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed);
+  const leadSentence = joined(opening, progress);
+  const draft = sentenceOf(episode, describedCommands, leadSentence, moment, isEpisodeClosed);
+  const words = withTrouble(
+    draft,
+    episode.isMine ? draft.words : leadSentence,
+    moment.frame,
+    last.command,
+    isEpisodeClosed,
+  );
   // The sentence may name only the last of several clicks once it is known that they did no harm. Until then it names all, so that the last
   // click is not blamed alone.
-  const isAlone = draft.isOfLastClick === true && words === draft.words;
+  const isAboutLastClick = draft.isOfLastClick === true && words === draft.words;
   return {
     at: draft.at,
-    words: isAlone ? lastOpening + words.slice(opening.length) : words,
+    words: isAboutLastClick ? lastOpening + words.slice(opening.length) : words,
     opening,
     lastOpening,
-    steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
+    steps: last.steps.filter(
+      (step) => step.at !== null || !(isEpisodeClosed || isClusterBlocked || isCancelled),
+    ),
     highlights: Object.assign(
       {},
-      ...described.map(({ command, data }) => highlightsOfCommand(command, data)),
+      ...describedCommands.map(({ command, data }) => highlightsOfCommand(command, data)),
     ),
-    isClosed,
+    isClosed: isEpisodeClosed,
   };
 }
 
@@ -207,9 +215,11 @@ function withTrouble(
   // sentence reports the peak.
   const delivery = outcome.delivery.filter((each) => isClosed || !isDeliveryCatchingUp(each));
   const problem = worstProblemOfRun({ ...outcome, delivery });
-  const waiting =
-    tells === PRESENT || problem?.topic === 'promise' ? null : describeCurrentWait(frame, command);
-  if (waiting !== null && !isElection) return joined(lead, waiting);
+  const waitText =
+    tells === WAIT_PROBLEM_TOPICS || problem?.topic === 'promise'
+      ? null
+      : describeCurrentWait(frame, command);
+  if (waitText !== null && !isElection) return joined(lead, waitText);
   const isReported = problem === null || problem.topic === 'reads' || tells.includes(problem.topic);
   return appendReadProblems(isReported ? words : joined(lead, problem.words), outcome);
 }
@@ -226,11 +236,11 @@ function describeOneCommand(
   known: Omit<CommandNarrationData, 'words' | 'healed'>,
 ) {
   const says = mark?.says ?? '';
-  const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
-  const words = withZoneNames(tell(healed ?? says), known.frame);
-  const data = { ...known, words, healed };
+  const healedFault = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
+  const markText = withZoneNames(tell(healedFault ?? says), known.frame);
+  const data = { ...known, words: markText, healed: healedFault };
   if (mark?.kind !== 'refused') return { command, data, refusal: null, ...narrateAction(command, data) };
-  return { command, data, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
+  return { command, data, refusal: markText, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
 /**
@@ -257,13 +267,16 @@ function openingOf(
   const last = openings.at(-1);
   if (last === undefined) return '';
   const { did, actions } = say.story;
-  const distinct = openings.filter((each, i) => openings.lastIndexOf(each) === i);
-  if (cost !== undefined && distinct.length <= (cost === 'explained' ? ACTIONS_MAX : SUSPECTS_MAX))
-    return did(isMine, distinct);
+  const distinctOpenings = openings.filter((each, i) => openings.lastIndexOf(each) === i);
+  if (cost !== undefined && distinctOpenings.length <= (cost === 'explained' ? ACTIONS_MAX : SUSPECTS_MAX))
+    return did(isMine, distinctOpenings);
   if (cost === 'unexplained') return did(isMine, [actions.some(openings.length)]);
-  const isLong = openings.length > ACTIONS_MAX;
-  if (!isMine) return did(false, isLong ? [actions.several(openings.length, last)] : openings);
-  return did(true, isLong || distinct.length < openings.length ? [actions.afterOthers(last)] : openings);
+  const hasTooManyActions = openings.length > ACTIONS_MAX;
+  if (!isMine) return did(false, hasTooManyActions ? [actions.several(openings.length, last)] : openings);
+  return did(
+    true,
+    hasTooManyActions || distinctOpenings.length < openings.length ? [actions.afterOthers(last)] : openings,
+  );
 }
 
 /** Describes a click that killed or restarted the same compute node in all streaming clusters; null for any other click. */
@@ -299,28 +312,31 @@ function sentenceOf(
   });
 
   // The narration keeps reporting a violation through later scripted commands. A later action of the user gets a sentence of its own.
-  const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
-  if (broken !== undefined) {
-    const words = say.story.broken(tell(broken.says));
-    const topics = ['promise', ...PRESENT] as const;
-    return episode.isMine ? draftAt(broken.at, words, topics) : { at: broken.at, words, tells: topics };
+  const violationMark = newViolation(marks, episode.isMine ? episode.from : 0, now);
+  if (violationMark !== undefined) {
+    const sentence = say.story.broken(tell(violationMark.says));
+    const topics = ['promise', ...WAIT_PROBLEM_TOPICS] as const;
+    return episode.isMine
+      ? draftAt(violationMark.at, sentence, topics)
+      : { at: violationMark.at, words: sentence, tells: topics };
   }
   if (last.refusal !== null) return draftAt(data.at, say.story.refused(last.refusal));
   const recovery = recoveryOf(described, frame);
   const isFailure = hasHappened(reply, data) && last.command.do !== 'restore';
   if (recovery !== null && isOfDisaster(episode) && !isFailure)
-    return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
-  const cancelled = operatorCancellation(data);
-  if (hasHappened(cancelled, data))
-    return draftAt(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
+    return { at: recoveredAt(frame), words: recovery, tells: WAIT_PROBLEM_TOPICS };
+  const cancellation = operatorCancellation(data);
+  if (hasHappened(cancellation, data))
+    return draftAt(cancellation.at, say.story.gaveUp(tell(cancellation.reason), obstacleOf(episode, frame)));
   const blockedText = recovery === null ? describeBlockedWait(frame, last.command) : null;
-  const closed = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
-  if (hasHappened(reply, data) && !isCostly(closed, frame))
+  const closedExperiment = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
+  if (hasHappened(reply, data) && !isCostly(closedExperiment, frame))
     return { ...draftAt(reply.at, reply.words), isOfLastClick: isClosed };
-  const catchUp = catchUpSentence(episode, described, opening, closed);
+  const catchUp = catchUpSentence(episode, described, opening, closedExperiment);
   if (catchUp !== null) return catchUp;
-  if (closed !== null) return measuredSentence(episode, described, opening, closed, recovery !== null);
-  if (blockedText !== null) return draftAt(data.at, blockedText, PRESENT);
+  if (closedExperiment !== null)
+    return measuredSentence(episode, described, opening, closedExperiment, recovery !== null);
+  if (blockedText !== null) return draftAt(data.at, blockedText, WAIT_PROBLEM_TOPICS);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
 }
@@ -339,9 +355,13 @@ function catchUpSentence(
   const isOver = catchUp.at > data.at;
   // A repair that soon follows its fault shares the sentence, which then says first what the fault cost.
   const hasBoth = closed !== null && isOver && countUserClicksInEpisode(episode) > 1;
-  const lead = hasBoth ? joined(opening, closingWords(described, closed)) : opening;
+  const leadSentence = hasBoth ? joined(opening, closingWords(described, closed)) : opening;
   const isOnlyWait = !isOver && frame.outcome.service.waits.length === 0;
-  return { at: catchUp.at, words: joined(lead, catchUp.words), tells: isOnlyWait ? PRESENT : ['delivery'] };
+  return {
+    at: catchUp.at,
+    words: joined(leadSentence, catchUp.words),
+    tells: isOnlyWait ? WAIT_PROBLEM_TOPICS : ['delivery'],
+  };
 }
 
 /** Returns the sentence about commands whose effects have been measured: what still waits, or else what they cost. */
@@ -354,11 +374,11 @@ function measuredSentence(
 ): Draft {
   const { command, data } = must(described.at(-1), 'a command of an episode');
   const { frame, now } = data;
-  const waiting = isRecovering ? null : stillWaiting(closed, frame, command);
+  const waitText = isRecovering ? null : stillWaiting(closed, frame, command);
   const at = closed.closedAt ?? now;
-  if (waiting !== null) {
-    const words = joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine));
-    return { at, words: joined(opening, words), tells: PRESENT };
+  if (waitText !== null) {
+    const sentence = joined(waitText, describeRunWithoutCommands(closed, frame, episode.isMine));
+    return { at, words: joined(opening, sentence), tells: WAIT_PROBLEM_TOPICS };
   }
   const words = closingSentence(episode, described, opening, closed, frame);
   return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, data) };
@@ -379,7 +399,7 @@ function closingSentence(
     return joined(opening, closingWords(described, closed));
   const last = must(described.at(-1), 'a command of an episode');
   const causes = effectCauseTexts(closed, frame);
-  const all = joined(
+  const fullText = joined(
     openingOf(episode, described, causes.length === 0 ? 'unexplained' : 'explained'),
     describeProgress(described, last),
   );
@@ -388,7 +408,7 @@ function closingSentence(
   const endedCauses = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
   const reasonText =
     endedCauses.length === 0 ? '' : markUpEntityNames(say.story.effects.because(endedCauses));
-  return joined(joined(all, closingWords(described, closed)), reasonText);
+  return joined(joined(fullText, closingWords(described, closed)), reasonText);
 }
 
 /** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
@@ -464,14 +484,14 @@ function closingWords(described: readonly DescribedCommand[], experiment: Measur
   if (last.command.do === 'setLoad' && !hasCost(experiment)) return harmlessLoadText(last.data);
   const isOnlyCommand = described.length === 1;
   const tookUs = isOnlyCommand && last.doneAt !== undefined ? last.doneAt - at : null;
-  const tested = isOnlyCommand || !hasCost(experiment) ? testWriteResult(last) : undefined;
+  const testWriteSentence = isOnlyCommand || !hasCost(experiment) ? testWriteResult(last) : undefined;
   const effects = effectText(experiment, frame, {
     tookUs,
     isMine,
     design,
-    clientZone: isOnlyCommand && tested === undefined ? clientZoneOf(last) : null,
+    clientZone: isOnlyCommand && testWriteSentence === undefined ? clientZoneOf(last) : null,
   });
-  return joined(tested?.words ?? '', effects);
+  return joined(testWriteSentence?.words ?? '', effects);
 }
 
 function testWriteResult({ command, data }: DescribedCommand): TimedSentence | undefined {
@@ -490,20 +510,21 @@ function meanwhile(last: DescribedCommand, isRecovering: boolean): Draft {
   // The Region that held the election may have been merged away since.
   const voters = election && voterCountOf(frame, election.won.region);
   // Report an election only if this command caused it, that is if the election is one of the command's protocol steps.
-  const isOwn = election !== null && last.steps.some(({ at }) => at === election.won.at);
-  if (isOwn && election.from <= now && typeof voters === 'number') {
+  const isCausedByCommand = election !== null && last.steps.some(({ at }) => at === election.won.at);
+  if (isCausedByCommand && election.from <= now && typeof voters === 'number') {
     const { region, store, at } = election.won;
     return {
       at: election.from,
       words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
       tells: ['service'],
       isElection:
-        now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
+        now < at + ELECTION_HOLD_US ||
+        frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
     };
   }
   const problem = isRecovering ? null : describeCurrentWait(frame, command);
   const progress = ledNothing(last) ?? viewRestartsText(command, data.experiment?.pair, frame);
-  if (problem !== null) return { at: data.at, words: problem, tells: PRESENT };
+  if (problem !== null) return { at: data.at, words: problem, tells: WAIT_PROBLEM_TOPICS };
   if (progress !== null) return { at: data.at, words: progress, tells: [] };
   return { at: data.at, words: '', ...testWriteResult(last), tells: [] };
 }
@@ -514,10 +535,10 @@ function recoveredAt({ recovery }: Frame): SimTime {
 
 function ledNothing({ command, data }: DescribedCommand): string | null {
   if (command.do !== 'kill' || (data.experiment?.before ?? null) === null) return null;
-  const isStore = data.frame.stores.some(
+  const isUpstreamStore = data.frame.stores.some(
     ({ process, cluster }) => process === command.process && cluster === 'upstream',
   );
-  return isStore && regionsLedBy([command.process], data).length === 0 ? say.story.ledNothing : null;
+  return isUpstreamStore && regionsLedBy([command.process], data).length === 0 ? say.story.ledNothing : null;
 }
 
 /**
@@ -527,10 +548,15 @@ function ledNothing({ command, data }: DescribedCommand): string | null {
 function clientZoneOf({ command, data }: DescribedCommand): string | null {
   const { transfer } = highlightsOfCommand(command, data);
   const { processes, stores, azs: zones } = data.frame;
-  const az = processes.find(({ kind }) => kind === 'client')?.az;
-  const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);
-  const zone = zones.find(({ id }) => id === az);
-  if (transfer === undefined || zone === undefined || isThere(transfer.from) === isThere(transfer.to))
+  const clientAz = processes.find(({ kind }) => kind === 'client')?.az;
+  const isInClientZone = (store: number) =>
+    stores.some(({ id, az: its }) => id === store && its === clientAz);
+  const zone = zones.find(({ id }) => id === clientAz);
+  if (
+    transfer === undefined ||
+    zone === undefined ||
+    isInClientZone(transfer.from) === isInClientZone(transfer.to)
+  )
     return null;
   return say.story.inSentence(zoneName(zone));
 }

@@ -27,7 +27,7 @@ const NAMES_MAX = 3;
  * If the number of replicas moved or stores restarted differs from the plan by more than this fraction, the sentence gives the planned
  * number too.
  */
-const TOLERANCE = 0.1;
+const STEP_COUNT_TOLERANCE = 0.1;
 
 /**
  * Describes what is unavailable in an imported cluster and how far its planned change has got; null while there is nothing to say. Only the
@@ -47,9 +47,11 @@ export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Ti
     // A stall of writes is already described by `tellOutage`.
     frame.outcome.service.stalled ? null : (worstProblemOfRun(frame.outcome)?.words ?? null),
   ];
-  const words = parts.filter((part) => part !== null).join(say.story.space);
+  const sentence = parts.filter((part) => part !== null).join(say.story.space);
   const { since = 0, until = null } = counts.outage ?? {};
-  return words === '' ? null : { at: frame.run === 'running' ? (until ?? since) : frame.at, words };
+  return sentence === ''
+    ? null
+    : { at: frame.run === 'running' ? (until ?? since) : frame.at, words: sentence };
 }
 
 function namesOf(scenario: ScenarioDoc, stores: readonly StoreId[]): string {
@@ -67,27 +69,32 @@ function tellOutage(
 ): string | null {
   const words = say.imported;
   const { outage, regions } = counts;
-  const stopped = unavailableRegions(frame);
+  const stoppedRegions = unavailableRegions(frame);
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
-  const away = stores.filter(({ health }) => health !== 'up');
-  const zones = zonesWithStores(frame).filter(({ id }) => away.some(({ az: zone }) => zone === id));
-  const isWhole =
-    away.length > zones.length &&
+  const unhealthyStores = stores.filter(({ health }) => health !== 'up');
+  const zones = zonesWithStores(frame).filter(({ id }) =>
+    unhealthyStores.some(({ az: zone }) => zone === id),
+  );
+  const isWholeZoneOut =
+    unhealthyStores.length > zones.length &&
     stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
-  const who = isWhole
+  const subjectText = isWholeZoneOut
     ? words.list(zones.map(({ id }) => zoneInSentence(frame, id)))
     : namesOf(
         scenario,
-        away.map(({ id }) => id),
+        unhealthyStores.map(({ id }) => id),
       );
-  const isDown = away.every(({ health }) => health === 'down');
-  const cause = away.length === 0 ? null : words.away(who, (isWhole ? zones : away).length, isDown);
-  const all = realRegionCount(scenario, stopped);
-  const lost = realRegionCount(
+  const isDown = unhealthyStores.every(({ health }) => health === 'down');
+  const cause =
+    unhealthyStores.length === 0
+      ? null
+      : words.away(subjectText, (isWholeZoneOut ? zones : unhealthyStores).length, isDown);
+  const stoppedCount = realRegionCount(scenario, stoppedRegions);
+  const lostCount = realRegionCount(
     scenario,
-    stopped.filter(({ hasMajority }) => !hasMajority),
+    stoppedRegions.filter(({ hasMajority }) => !hasMajority),
   );
-  if (all > 0) return words.standStill(cause, all, regions, lost);
+  if (stoppedCount > 0) return words.standStill(cause, stoppedCount, regions, lostCount);
   // Clients can be stalled although every Region is available, if they cannot reach a Region.
   if (frame.outcome.service.stalled)
     return describeOpenOutages(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
@@ -101,18 +108,20 @@ function tellOutage(
 function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedRegionCounts): string | null {
   const words = say.imported;
   const { leaving, done, doneAt, obstacle } = counts;
-  const planned = plannedStepCount(scenario, counts);
-  if (planned === 0) return null;
-  const who = namesOf(
+  const plannedSteps = plannedStepCount(scenario, counts);
+  if (plannedSteps === 0) return null;
+  const storeNames = namesOf(
     scenario,
     leaving.map(({ id }) => id),
   );
-  if (done === planned) return words.emptied(who, leaving.length, planned, doneAt);
-  if (frame.run !== 'running' && obstacle === null) return words.notEmptied(who, planned - done, planned);
-  const why = describePdOutage(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
-  return why === null
-    ? words.emptying(who, leaving.length, percentOf(done, planned), planned)
-    : `${words.stalledEmptying(who, planned - done)}${say.story.space}${why}`;
+  if (done === plannedSteps) return words.emptied(storeNames, leaving.length, plannedSteps, doneAt);
+  if (frame.run !== 'running' && obstacle === null)
+    return words.notEmptied(storeNames, plannedSteps - done, plannedSteps);
+  const reasonText =
+    describePdOutage(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
+  return reasonText === null
+    ? words.emptying(storeNames, leaving.length, percentOf(done, plannedSteps), plannedSteps)
+    : `${words.stalledEmptying(storeNames, plannedSteps - done)}${say.story.space}${reasonText}`;
 }
 
 function tellRehearsal(
@@ -125,38 +134,47 @@ function tellRehearsal(
   const words = say.imported;
   const { state, moved, dropped, restarted, bytes, crossZoneBytes, lastAt } = progress;
   const isRestart = simulatesRollingRestart(scenario);
-  const planned = plannedStepCount(scenario, counts);
-  const done = isRestart ? restarted : moved + dropped;
-  const kept = upstreamStores(frame).flatMap(({ id, service }) =>
+  const plannedSteps = plannedStepCount(scenario, counts);
+  const doneSteps = isRestart ? restarted : moved + dropped;
+  const keptStores = upstreamStores(frame).flatMap(({ id, service }) =>
     service === 'Up' && scenario.cluster.stores[id - 1]?.offline === true && frame.at >= US_PER_S ? id : [],
   );
-  const stays = kept.length === 0 ? null : words.kept(namesOf(scenario, kept), kept.length);
-  const said = (...parts: (string | null)[]) => parts.filter((part) => part !== null).join(say.story.space);
+  const keptStoresText =
+    keptStores.length === 0 ? null : words.kept(namesOf(scenario, keptStores), keptStores.length);
+  const joinSentences = (...parts: (string | null)[]) =>
+    parts.filter((part) => part !== null).join(say.story.space);
   if (state === 'done') {
-    const work = [
+    const progressClauses = [
       ...(restarted > 0 ? [words.restarted(restarted)] : []),
       ...(dropped > 0 ? [words.dropped(dropped)] : []),
       ...(moved > 0 ? [words.moved(moved, bytes, crossZoneBytes)] : []),
     ];
-    const isOff = Math.abs(done - planned) > TOLERANCE * planned;
-    return said(
-      stays,
-      work.length === 0 ? words.nothingDone : words.done(lastAt * speedup, work, stays === null),
-      stays === null && isOff ? words.planHad(planned) : null,
+    const deviatesFromPlan = Math.abs(doneSteps - plannedSteps) > STEP_COUNT_TOLERANCE * plannedSteps;
+    return joinSentences(
+      keptStoresText,
+      progressClauses.length === 0
+        ? words.nothingDone
+        : words.done(lastAt * speedup, progressClauses, keptStoresText === null),
+      keptStoresText === null && deviatesFromPlan ? words.planHad(plannedSteps) : null,
       isRestart && counts.outage === null ? words.noneStopped : null,
     );
   }
   if (state === 'stalled') {
     const { obstacle } = counts;
-    const why = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
-    return said(stays, words.stalled(done, planned, isRestart), describePdOutage(frame) ?? why);
+    const reasonText = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
+    return joinSentences(
+      keptStoresText,
+      words.stalled(doneSteps, plannedSteps, isRestart),
+      describePdOutage(frame) ?? reasonText,
+    );
   }
-  if (frame.run !== 'running') return words.unfinished(frame.at * speedup, done, planned, isRestart);
-  return said(
-    stays ??
+  if (frame.run !== 'running')
+    return words.unfinished(frame.at * speedup, doneSteps, plannedSteps, isRestart);
+  return joinSentences(
+    keptStoresText ??
       (isRestart
-        ? words.restarting(done, planned)
-        : words.moving(percentOf(done, planned), planned, scenario.rehearsal?.replicas === 0)),
+        ? words.restarting(doneSteps, plannedSteps)
+        : words.moving(percentOf(doneSteps, plannedSteps), plannedSteps, scenario.rehearsal?.replicas === 0)),
     words.clock(speedup),
   );
 }

@@ -31,10 +31,10 @@ export function effectOnDesignMetricText(
     return null;
   const [lag] = pair.with.lags;
   if (lag === undefined) return null;
-  const withoutUs = pair.without.lags.find(({ id }) => id === lag.id)?.worstUs ?? lag.worstUs;
+  const baselineLagUs = pair.without.lags.find(({ id }) => id === lag.id)?.worstUs ?? lag.worstUs;
   const words = say.designs.effects;
-  return lag.worstUs > withoutUs && secondsWithTenths(lag.worstUs) !== secondsWithTenths(withoutUs)
-    ? words.lagNear(pair.with.at, lag.worstUs, withoutUs)
+  return lag.worstUs > baselineLagUs && secondsWithTenths(lag.worstUs) !== secondsWithTenths(baselineLagUs)
+    ? words.lagNear(pair.with.at, lag.worstUs, baselineLagUs)
     : words.lagStayed(pair.with.at, lag.worstUs);
 }
 
@@ -62,8 +62,10 @@ export function viewRestartsText(
   frame: Frame,
 ): string | null {
   if (narrated.do !== 'failActor' || pair === undefined) return null;
-  const hit = frame.streams.filter(({ id }) => id === (narrated.stream ?? id));
-  const haveRestarted = hit.every(({ id }) => restartedIn(pair.with, id) > restartedIn(pair.without, id));
+  const affectedStreams = frame.streams.filter(({ id }) => id === (narrated.stream ?? id));
+  const haveRestarted = affectedStreams.every(
+    ({ id }) => restartedIn(pair.with, id) > restartedIn(pair.without, id),
+  );
   return haveRestarted ? restartWords(pair, frame) : null;
 }
 

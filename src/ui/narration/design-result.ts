@@ -13,8 +13,8 @@ export function describeDesignVsBaseline(compared: DesignComparison): string | n
   if (own === undefined) return null;
   if (compared.design === 'undo') return ofRecovery(own, baseline);
   if (baseline === undefined) return null;
-  const tell = { 'rawkv-cdc': ofOverhead, ticdc: ofLag, 'follower-replication': ofTraffic };
-  return tell[compared.design](own, baseline);
+  const describerByDesign = { 'rawkv-cdc': ofOverhead, ticdc: ofLag, 'follower-replication': ofTraffic };
+  return describerByDesign[compared.design](own, baseline);
 }
 
 /**
@@ -29,14 +29,14 @@ function ofOverhead({ figures: own }: ComparisonSide, { figures: baseline }: Com
   // of an outage.
   if (own.waitingWrites + baseline.waitingWrites > 0) return null;
   if (own.writeP99Ms === null || baseline.writeP99Ms === null) return null;
-  const share = Math.max(
+  const overheadFraction = Math.max(
     own.writeP99Ms / baseline.writeP99Ms - 1,
     1 - (own.opsPerS ?? 0) / (baseline.opsPerS ?? 1),
   );
   return words.overhead(
     msToUs(own.writeP99Ms),
     msToUs(baseline.writeP99Ms),
-    100 * share < OVERHEAD_GOAL_PERCENT,
+    100 * overheadFraction < OVERHEAD_GOAL_PERCENT,
   );
 }
 
@@ -57,10 +57,10 @@ function ofRecovery(own: ComparisonSide, baseline: ComparisonSide | undefined): 
   const { recovery } = own.frame;
   if (recovery === null || recovery.way === 'switchover') return null;
   const [loss, otherLoss] = [own, baseline].map((side) => {
-    const ms = side?.figures.atRiskMs ?? null;
-    return side === undefined || ms === null
+    const atRiskMs = side?.figures.atRiskMs ?? null;
+    return side === undefined || atRiskMs === null
       ? undefined
-      : { name: comparisonSideName(side, 'inSentence'), us: msToUs(ms) };
+      : { name: comparisonSideName(side, 'inSentence'), us: msToUs(atRiskMs) };
   });
   if (loss === undefined) return null;
   if (recovery.rtoMs === null) {
@@ -68,7 +68,7 @@ function ofRecovery(own: ComparisonSide, baseline: ComparisonSide | undefined): 
     return otherLoss === undefined ? null : words.unrecovered([...(isUntried ? [loss] : []), otherLoss]);
   }
   const otherRtoMs = baseline?.figures.rtoMs ?? null;
-  const recovered = words.recovered(
+  const recoveryText = words.recovered(
     { name: loss.name, rpoUs: loss.us, rtoUs: msToUs(recovery.rtoMs) },
     otherLoss === undefined || otherRtoMs === null
       ? null
@@ -77,7 +77,7 @@ function ofRecovery(own: ComparisonSide, baseline: ComparisonSide | undefined): 
   const waitedMs = recovery.phases.reduce((sum, { name, ms }) => (name === 'wait' ? sum + ms : sum), 0);
   const [median = null, otherMedian = null] = [own, baseline].map((side) => side?.figures.medianAtRiskMs);
   return [
-    recovered,
+    recoveryText,
     ...(waitedMs > 0 ? [words.waited(msToUs(waitedMs))] : []),
     ...(median === null || otherMedian === null
       ? []
@@ -95,21 +95,21 @@ function ofTraffic(...sides: [ComparisonSide, ComparisonSide]): string | null {
 }
 
 function ofViews(sides: readonly ComparisonSide[]): string | null {
-  const named = sides.map((side) => ({ side, name: comparisonSideName(side, 'inSentence') }));
-  const ages = named.flatMap(({ side, name }) => {
-    const ms = side.figures.othersAgeMs;
-    return ms === null ? [] : { name, us: msToUs(ms) };
+  const namedSides = sides.map((side) => ({ side, name: comparisonSideName(side, 'inSentence') }));
+  const ages = namedSides.flatMap(({ side, name }) => {
+    const othersAgeMs = side.figures.othersAgeMs;
+    return othersAgeMs === null ? [] : { name, us: msToUs(othersAgeMs) };
   });
   const words = say.designs;
-  const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restartedFirst ?? 0 }));
+  const restarts = namedSides.map(({ side, name }) => ({ name, count: side.stream?.restartedFirst ?? 0 }));
   const hasMore = sides.some(({ stream }) => stream?.restarted.length !== stream?.restartedFirst);
   const counts = new Set(restarts.map(({ count }) => count));
-  const restarted = words.effects.restarted(restarts, hasMore);
+  const restartText = words.effects.restarted(restarts, hasMore);
   // If the compared designs restarted different numbers of materialized views, report only that difference.
-  if (counts.size > 1) return restarted;
+  if (counts.size > 1) return restartText;
   const isOfOthers = hasSlowedOrFailedView(sides);
   const sentences = [
-    ...(counts.has(0) ? [] : [restarted]),
+    ...(counts.has(0) ? [] : [restartText]),
     ...(ages.length > 0 ? [words.results.ages(ages, isOfOthers)] : []),
   ];
   return sentences.length === 0 ? null : sentences.join(say.story.space);

@@ -20,12 +20,12 @@ export function slowViewProtocolSteps(
 ): ProtocolStep[] {
   const { steps } = say.story;
   const { view, rowUs } = action;
-  const set = expectedProtocolStep(steps.takes(view, rowUs), data);
+  const settingStep = expectedProtocolStep(steps.takes(view, rowUs), data);
   const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
     firstEventSinceCommand(data, 'stream.committed', test);
   if (!isSlowView(action))
     return [
-      set,
+      settingStep,
       expectedProtocolStep(
         steps.viewCommits,
         commitOf((event) => event.view === view),
@@ -33,7 +33,7 @@ export function slowViewProtocolSteps(
     ];
   const streams = data.frame.streams.filter(({ id }) => id === (action.stream ?? id));
   const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, data)));
-  if (queuedAt === Infinity) return [set];
+  if (queuedAt === Infinity) return [settingStep];
   const outcomes = streams.flatMap(({ id, params }) => {
     if (params.scope === 'global') return expectedProtocolStep(steps.globalCommitWaits, { at: queuedAt });
     // Say that other views commit only if the checkpoint scope is 'view'. With a wider scope, their commit may have waited for the slow
@@ -44,10 +44,14 @@ export function slowViewProtocolSteps(
       commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
     );
   });
-  const distinct = outcomes.filter(
+  const distinctOutcomes = outcomes.filter(
     ({ words }, i) => outcomes.findIndex((other) => other.words === words) === i,
   );
-  return [set, expectedProtocolStep(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
+  return [
+    settingStep,
+    expectedProtocolStep(steps.barriersQueue, { at: queuedAt }),
+    ...distinctOutcomes.sort(byMoment),
+  ];
 }
 
 /**
@@ -55,19 +59,22 @@ export function slowViewProtocolSteps(
  * happened.
  */
 function queuedSince(view: string, stream: string, data: CommandNarrationData): number {
-  const sent = eventsSinceCommand(
+  const injectedEvents = eventsSinceCommand(
     data,
     'stream.injected',
     (event) => event.stream === stream && event.views.includes(view),
   );
-  const passed = eventsSinceCommand(
+  const passedEvents = eventsSinceCommand(
     data,
     'stream.passed',
     (event) => event.stream === stream && event.view === view,
   );
   const isPassed = (epoch: number, deadline: number) =>
-    passed.some((event) => event.epoch >= epoch && event.at <= deadline);
-  return sent.find(({ at }, i) => i > 0 && !isPassed(sent[i - 1]?.epoch ?? 0, at))?.at ?? Infinity;
+    passedEvents.some((event) => event.epoch >= epoch && event.at <= deadline);
+  return (
+    injectedEvents.find(({ at }, i) => i > 0 && !isPassed(injectedEvents[i - 1]?.epoch ?? 0, at))?.at ??
+    Infinity
+  );
 }
 
 function byMoment(a: ProtocolStep, b: ProtocolStep): number {
@@ -79,8 +86,11 @@ export function viewRestartProtocolSteps(data: CommandNarrationData): ProtocolSt
   const { streams } = data.frame;
   return streams.flatMap(({ id }) => {
     const restart = firstEventSinceCommand(data, 'stream.restarting', ({ stream }) => stream === id);
-    const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
-    return protocolStepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
+    const stepLabel = say.story.steps.viewsRestart(restart?.views.length ?? 0);
+    return protocolStepIfFound(
+      streams.length > 1 ? say.story.steps.inCluster(id, stepLabel) : stepLabel,
+      restart,
+    );
   });
 }
 
@@ -108,10 +118,10 @@ export function unregisterNodeProtocolSteps(
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
 export function replicationAgentProtocolSteps(data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  const every = eventsSinceCommand(data, 'raft.agent-changed');
+  const agentChanges = eventsSinceCommand(data, 'raft.agent-changed');
   // A leader keeps retrying a replication agent that it cannot reach. Skip such a retry if the leader later gives up on that agent again.
-  const changes = every.filter(
-    ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
+  const changes = agentChanges.filter(
+    ({ to, agent }) => agent === 0 || agentChanges.findLast((other) => other.to === to)?.agent === agent,
   );
   return changes
     .filter(

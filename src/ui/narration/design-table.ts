@@ -76,10 +76,12 @@ function nameOfLoss([own]: readonly ComparisonSide[]): string {
  */
 function nameOfAge(sides: readonly ComparisonSide[]): string {
   const words = say.designs.rows;
-  const troubled = sides.flatMap(({ stream }) => stream?.views ?? []).filter(({ isTroubled }) => isTroubled);
-  return troubled.length === 0
+  const troubledViews = sides
+    .flatMap(({ stream }) => stream?.views ?? [])
+    .filter(({ isTroubled }) => isTroubled);
+  return troubledViews.length === 0
     ? words.worstAge
-    : words.othersAge([...new Set(troubled.map(({ name }) => name))]);
+    : words.othersAge([...new Set(troubledViews.map(({ name }) => name))]);
 }
 
 function viewsRow(sides: readonly ComparisonSide[]): DesignComparisonRow {
@@ -90,10 +92,10 @@ function viewsRow(sides: readonly ComparisonSide[]): DesignComparisonRow {
     cells: sides.map(({ stream, frame }) => {
       if (stream === null || stream.views.length === 0) return '–';
       // A materialized view that is being delayed right now counts as behind too, because its card already shows the delay.
-      const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
+      const currentViews = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>
-          fellBehind || present.some((view) => view.name === name && view.cause !== undefined),
+          fellBehind || currentViews.some((view) => view.name === name && view.cause !== undefined),
       );
       return words.of((hasRestarts ? stream.restarted : behind).length, stream.views.length);
     }),

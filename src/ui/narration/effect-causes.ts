@@ -12,12 +12,16 @@ const CAUSES_MAX = 2;
 
 /** Describes the known causes of the waits and the lag that a comparison of the runs with and without a click has found. */
 export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: Frame): string[] {
-  const greatest = effects
+  const worstDisruptions = effects
     .filter(isEffectForTheWorse)
     .flatMap((effect) => worstDisruptionsFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // Rank the causes: first the main cause of each worsened metric, then the secondary causes.
-  const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  const sentences = ranked.map((cause) => rootCausesOf(cause).map((says) => describeCause(says, frame)));
+  const rankedCauses = [0, 1].flatMap((place) =>
+    worstDisruptions.flatMap(({ causes }) => causes[place] ?? []),
+  );
+  const sentences = rankedCauses.map((cause) =>
+    rootCausesOf(cause).map((says) => describeCause(says, frame)),
+  );
   return [...new Set(sentences.flat())].slice(0, Math.max(CAUSES_MAX, sentences[0]?.length ?? 0));
 }
 

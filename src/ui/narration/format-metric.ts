@@ -5,7 +5,7 @@ import { briefDuration, bytes, formatCount, secondsWithTenths } from '../strings
 import { say } from '../strings/index.ts';
 
 /** Ages are written in seconds whatever their size, so that two of them compare at a glance. */
-const AGES: ReadonlySet<FigureId> = new Set<FigureId>([
+const DURATION_METRICS: ReadonlySet<FigureId> = new Set<FigureId>([
   'lagMs',
   'medianLagMs',
   'worstLagMs',
@@ -20,7 +20,7 @@ const AGES: ReadonlySet<FigureId> = new Set<FigureId>([
 export function formatMetric(id: FigureId, value: number | null): string {
   if (value === null) return '–';
   const { unit } = FIGURES[id];
-  if (unit === 'ms') return (AGES.has(id) ? secondsWithTenths : briefDuration)(msToUs(value));
+  if (unit === 'ms') return (DURATION_METRICS.has(id) ? secondsWithTenths : briefDuration)(msToUs(value));
   if (value === 0) return say.story.table.none;
   return unit === 'bytes' ? bytes(value) : formatCount(Math.round(value));
 }

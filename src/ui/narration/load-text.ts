@@ -39,14 +39,14 @@ export function harmlessLoadText(data: CommandNarrationData): string {
   if (loads === null || loads.hasConflicts) return '';
   const { frame, isMine } = data;
   const { times, writesPerS } = loads.after;
-  const healthy = frame.outcome.delivery.find(
+  const healthyDelivery = frame.outcome.delivery.find(
     ({ kind, state, cause }) => kind === 'changefeed' && state === 'following' && cause === null,
   );
-  if (times === 0) return healthy !== undefined && writesPerS === 0 ? say.load.tideGoesOn : '';
+  if (times === 0) return healthyDelivery !== undefined && writesPerS === 0 ? say.load.tideGoesOn : '';
   const sentences: string[] = loads.hasBoth ? [say.load.sameLatency] : [];
-  if (isMine && healthy?.target && times > 1 && frame.faults.length === 0)
+  if (isMine && healthyDelivery?.target && times > 1 && frame.faults.length === 0)
     sentences.push(
-      say.load.trySlowing(changefeedTargetName(frame, healthy.id) ?? say.story.stage.secondCluster),
+      say.load.trySlowing(changefeedTargetName(frame, healthyDelivery.id) ?? say.story.stage.secondCluster),
     );
   return sentences.join(say.story.space);
 }
@@ -57,18 +57,18 @@ export function harmlessLoadText(data: CommandNarrationData): string {
  */
 export function catchUpText(command: Action, data: CommandNarrationData): TimedSentence | null {
   const { frame, at } = data;
-  const relieved = frame.sinkBacklogs.flatMap((row) => {
+  const relievedBacklogs = frame.sinkBacklogs.flatMap((row) => {
     const period = row.latePeriods.find(({ from, until }) => from <= at && at <= (until ?? at));
     return period !== undefined && relieves(command, row, data) ? { ...row, until: period.until } : [];
   });
-  if (relieved.length === 0) return null;
-  const until = Math.max(...relieved.map((row) => row.until ?? Infinity));
+  if (relievedBacklogs.length === 0) return null;
+  const until = Math.max(...relievedBacklogs.map((row) => row.until ?? Infinity));
   if (until < Infinity) return { at: until, words: say.backlog.caughtUp(until - at) };
-  const isFree = relieved.every(({ changefeed }) => {
+  const isUnblocked = relievedBacklogs.every(({ changefeed }) => {
     const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
     return cause === null || (cause.end === 'step' && cause.fault === null);
   });
-  return isFree && command.do !== 'setLoad' ? { at, words: say.backlog.draining } : null;
+  return isUnblocked && command.do !== 'setLoad' ? { at, words: say.backlog.draining } : null;
 }
 
 function relieves(

@@ -44,8 +44,8 @@ export function convertCaptionMarkup(caption: string, points: EntityRef = ''): s
 
 /** Converts a caption's markup. If the caption has no `**phrase**`, marks up the name of the entity `points`, or without `points` all names. */
 export function markUpCaption(caption: string, points: EntityRef | undefined): string {
-  const words = convertCaptionMarkup(caption, points);
-  return /\*\*.+\*\*/.test(caption) ? words : markUpEntityNames(words, points);
+  const markedUpText = convertCaptionMarkup(caption, points);
+  return /\*\*.+\*\*/.test(caption) ? markedUpText : markUpEntityNames(markedUpText, points);
 }
 
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */

@@ -57,7 +57,7 @@ const whatFollows = (_: unknown, data: CommandNarrationData): ProtocolStep[] =>
   clusterRecoveryProtocolSteps(data);
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
-const CHOSEN: Narration<unknown> = {
+const DEFAULT_NARRATION: Narration<unknown> = {
   opening: (_, { words }) => actions().chose(withServerLinks(words)),
   steps: whatFollows,
 };
@@ -70,39 +70,47 @@ const answerTo = (action: Action, data: CommandNarrationData) =>
   firstEventSinceCommand(data, 'client.answered', ({ typed }) => typed === typedActionText(action));
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
-const TYPED: Narration<Action> = {
+const TYPED_OP_NARRATION: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
   steps: (action, data) => [expectedProtocolStep(say.story.steps.answered, answerTo(action, data))],
   reply(action, data) {
-    const answered = answerTo(action, data);
-    return answered && { at: answered.at, words: say.story.answer(tell(shortenedAnswer(answered.answer))) };
+    const answerEvent = answerTo(action, data);
+    return (
+      answerEvent && {
+        at: answerEvent.at,
+        words: say.story.answer(tell(shortenedAnswer(answerEvent.answer))),
+      }
+    );
   },
 };
 
-const WRITE: Narration<Action> = {
-  ...TYPED,
-  reply: (action, data) => describeWriteReply(data) ?? TYPED.reply?.(action, data),
+const WRITE_NARRATION: Narration<Action> = {
+  ...TYPED_OP_NARRATION,
+  reply: (action, data) => describeWriteReply(data) ?? TYPED_OP_NARRATION.reply?.(action, data),
 };
 
-const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
-  opening: (action, data) => describeMessageFault(action, data) ?? CHOSEN.opening(action, data),
+const MESSAGE_FAULT_NARRATION: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
+  opening: (action, data) => describeMessageFault(action, data) ?? DEFAULT_NARRATION.opening(action, data),
   steps: messageFaultProtocolSteps,
 };
 
 const STATEMENT = { opening: describeTxnStatement, steps: txnStatementProtocolSteps };
 
 /** The narration of a disaster-recovery tool. The result of a recovery is described elsewhere, from the frame, together with its disaster. */
-const TOOL: Narration<unknown> = {
-  ...CHOSEN,
+const RECOVERY_TOOL_NARRATION: Narration<unknown> = {
+  ...DEFAULT_NARRATION,
   reply(_, data) {
-    const failed =
+    const failureEvent =
       firstEventSinceCommand(data, 'recovery.refused') ?? firstEventSinceCommand(data, 'recovery.failed');
-    if (failed !== undefined) return { at: failed.at, words: say.story.failed(tell(failed.reason)) };
+    if (failureEvent !== undefined)
+      return { at: failureEvent.at, words: say.story.failed(tell(failureEvent.reason)) };
     const meta = firstEventSinceCommand(data, 'redo.meta-read');
     if (meta !== undefined) return { at: meta.at, words: say.story.redoReaches(meta.resolved) };
-    const copied =
+    const copyEvent =
       firstEventSinceCommand(data, 'backup.ended') ?? firstEventSinceCommand(data, 'backup.restored');
-    return copied && { at: copied.at, words: say.story.copiedKeys(copied.keys, copied.at - data.at) };
+    return (
+      copyEvent && { at: copyEvent.at, words: say.story.copiedKeys(copyEvent.keys, copyEvent.at - data.at) }
+    );
   },
 };
 
@@ -141,13 +149,13 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
 function ddlSteps({ op }: ActionOf['ddl'], data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const version = firstEventSinceCommand(data, 'ddl.submitted')?.version;
-  const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
+  const ddlEventOf = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
     firstEventSinceCommand(data, kind, (event) => event.version === version);
   return [
-    expectedProtocolStep(steps.jobCommits, its('ddl.done')),
-    expectedProtocolStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
-    expectedProtocolStep(steps.ddlSent, its('ddl.sent')),
-    expectedProtocolStep(steps.ddlDone, its('ddl.finished')),
+    expectedProtocolStep(steps.jobCommits, ddlEventOf('ddl.done')),
+    expectedProtocolStep(steps.barsTables(isGlobalBarrier(op)), ddlEventOf('ddl.pulled')),
+    expectedProtocolStep(steps.ddlSent, ddlEventOf('ddl.sent')),
+    expectedProtocolStep(steps.ddlDone, ddlEventOf('ddl.finished')),
   ];
 }
 
@@ -155,9 +163,9 @@ function ddlSteps({ op }: ActionOf['ddl'], data: CommandNarrationData): Protocol
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, data) {
-      const isCut = hasHappened(splitEventsOf(action, data).cut, data);
-      if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
-      if (!isCut) return actions().askedToSplit(action.region);
+      const hasSplit = hasHappened(splitEventsOf(action, data).cut, data);
+      if (action.key !== undefined) return actions().splitAt(action.region, action.key, hasSplit);
+      if (!hasSplit) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(data) !== undefined);
     },
     steps: splitProtocolSteps,
@@ -185,10 +193,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   removePeer: MEMBERSHIP,
   movePeer: MEMBERSHIP,
 
-  removeOperator: CHOSEN,
-  labelStore: CHOSEN,
-  pdScheduler: CHOSEN,
-  pdConfig: CHOSEN,
+  removeOperator: DEFAULT_NARRATION,
+  labelStore: DEFAULT_NARRATION,
+  pdScheduler: DEFAULT_NARRATION,
+  pdConfig: DEFAULT_NARRATION,
   deleteStore: { opening: askedPd, steps: whatFollows },
   cancelDeleteStore: { opening: askedPd, steps: whatFollows },
   evictLeader: { opening: askedPd, steps: whatFollows },
@@ -197,7 +205,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: ({ az: zone }, data) => say.balance.added(zoneLink(zone, data)),
     steps: whatFollows,
   },
-  rollingRestart: CHOSEN,
+  rollingRestart: DEFAULT_NARRATION,
   loseDisk: {
     opening: ({ store }) => actions().lostDisk(store),
     steps: ({ store }, data) => stops('dies', [`store-${store}`], data),
@@ -225,20 +233,20 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps: whatFollows,
   },
 
-  put: WRITE,
-  delete: WRITE,
-  get: TYPED,
-  read: TYPED,
-  setReads: CHOSEN,
+  put: WRITE_NARRATION,
+  delete: WRITE_NARRATION,
+  get: TYPED_OP_NARRATION,
+  read: TYPED_OP_NARRATION,
+  setReads: DEFAULT_NARRATION,
   txnBegin: STATEMENT,
   txnUpdate: STATEMENT,
   txnCommit: STATEMENT,
   txnRollback: STATEMENT,
-  cas: TYPED,
-  batchPut: TYPED,
-  batchGet: TYPED,
-  batchDelete: TYPED,
-  scan: TYPED,
+  cas: TYPED_OP_NARRATION,
+  batchPut: TYPED_OP_NARRATION,
+  batchGet: TYPED_OP_NARRATION,
+  batchDelete: TYPED_OP_NARRATION,
+  scan: TYPED_OP_NARRATION,
 
   createChangefeed: {
     opening: ({ changefeed }) => actions().createdChangefeed(changefeed),
@@ -256,8 +264,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: ({ changefeed }) => actions().removedChangefeed(changefeed),
     steps: whatFollows,
   },
-  updateChangefeed: CHOSEN,
-  splitSpans: CHOSEN,
+  updateChangefeed: DEFAULT_NARRATION,
+  splitSpans: DEFAULT_NARRATION,
   moveSpan: {
     opening(action, data) {
       const { began, done } = spanMoveEventsOf(action, data);
@@ -269,7 +277,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     },
     steps: spanMoveProtocolSteps,
   },
-  drainCapture: CHOSEN,
+  drainCapture: DEFAULT_NARRATION,
   addCapture: {
     opening: ({ az: zone }, data) => actions().addedCapture(zoneLink(zone, data)),
     steps: captureJoinProtocolSteps,
@@ -282,8 +290,8 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       ),
     steps: ddlSteps,
   },
-  resignOwner: CHOSEN,
-  resignPd: CHOSEN,
+  resignOwner: DEFAULT_NARRATION,
+  resignPd: DEFAULT_NARRATION,
 
   fault: {
     opening: describeFaultStart,
@@ -295,21 +303,21 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     },
   },
   heal: { opening: (_, data) => describeFaultHeal(data), steps: whatFollows },
-  reroll: { ...CHOSEN, steps: () => [] },
-  expectRecovery: CHOSEN,
-  continueRun: CHOSEN,
+  reroll: { ...DEFAULT_NARRATION, steps: () => [] },
+  expectRecovery: DEFAULT_NARRATION,
+  continueRun: DEFAULT_NARRATION,
   setLoad: { opening: ({ times }) => say.load.did(times), steps: () => [] },
-  hotRegion: CHOSEN,
-  dropMessage: TAMPERING,
-  delayMessage: TAMPERING,
-  duplicateMessage: CHOSEN,
+  hotRegion: DEFAULT_NARRATION,
+  dropMessage: MESSAGE_FAULT_NARRATION,
+  delayMessage: MESSAGE_FAULT_NARRATION,
+  duplicateMessage: DEFAULT_NARRATION,
 
   disaster: { opening: () => actions().destroyedUpstream, steps: disasterProtocolSteps },
-  switchover: { ...TOOL, steps: () => [] },
-  recover: { ...TOOL, steps: recoveryProtocolSteps },
-  redoMeta: TOOL,
-  backup: TOOL,
-  restore: TOOL,
+  switchover: { ...RECOVERY_TOOL_NARRATION, steps: () => [] },
+  recover: { ...RECOVERY_TOOL_NARRATION, steps: recoveryProtocolSteps },
+  redoMeta: RECOVERY_TOOL_NARRATION,
+  backup: RECOVERY_TOOL_NARRATION,
+  restore: RECOVERY_TOOL_NARRATION,
 
   sql: {
     opening: ({ text }) => actions().sent(text),
@@ -323,13 +331,15 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       ...(/^\s*select\b/i.test(text) ? [] : clusterRecoveryProtocolSteps(data)),
     ],
     reply({ text }, data) {
-      const answered = firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text);
-      if (answered === undefined) return undefined;
-      const words = tell(answered.says);
+      const answerEvent = firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text);
+      if (answerEvent === undefined) return undefined;
+      const answerText = tell(answerEvent.says);
       const isOneOfMany = data.frame.streams.length > 1;
       return {
-        at: answered.at,
-        words: isOneOfMany ? say.story.answerOf(answered.stream, words) : say.story.answer(words),
+        at: answerEvent.at,
+        words: isOneOfMany
+          ? say.story.answerOf(answerEvent.stream, answerText)
+          : say.story.answer(answerText),
       };
     },
   },
@@ -344,12 +354,12 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       ...clusterRecoveryProtocolSteps(data),
     ],
   },
-  failUpload: CHOSEN,
+  failUpload: DEFAULT_NARRATION,
   unregisterNode: {
     opening: ({ process }) => actions().unregistered(processLink(process)),
     steps: unregisterNodeProtocolSteps,
   },
-  failCommit: CHOSEN,
+  failCommit: DEFAULT_NARRATION,
 };
 
 /** Returns an action's opening text, steps, reply and completion time, from its entry in `NARRATIONS`. */

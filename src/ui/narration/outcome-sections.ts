@@ -49,13 +49,13 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
   const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map(tell);
   const commands = describeCommandProblems(outcome).map(tell);
   const stage = { azs: scenario.cluster.azs, tables: null };
-  const waiting = currentWaitsOf(outcome)
+  const waitLines = currentWaitsOf(outcome)
     .slice(0, WAITS_MAX)
     .map((wait) =>
       isImportedScenario(scenario) ? tellRealWait(wait, scenario) : describeCause(describeWait(wait), stage),
     );
   return [
-    ...(waiting.length > 0 ? [{ id: 'waiting', sentences: waiting } as const] : []),
+    ...(waitLines.length > 0 ? [{ id: 'waiting', sentences: waitLines } as const] : []),
     { id: 'safety', sentences: safetyOf(run) },
     { id: 'service', sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'])] : service },
     ...(reads.length > 0 ? [{ id: 'reads', sentences: reads } as const] : []),
@@ -84,8 +84,8 @@ function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {
         ? words.held(safety.judged)
         : words.excused(heldCount(safety), safety.excused.length),
     ];
-  const violated = checks
+  const violationLines = checks
     .filter(({ id }) => safety.violated.includes(id))
     .map(({ id, title = id }) => words.violated(translateCheck(id, title)));
-  return safety.noticed.length === 0 ? [...violated, words.unnoticed] : violated;
+  return safety.noticed.length === 0 ? [...violationLines, words.unnoticed] : violationLines;
 }

@@ -8,7 +8,7 @@ export const STEP_DISPLAY_US = 900_000;
  * If a protocol step ends with a short piece of work, such as a scan after a backoff, that work is shown for at least this much real time,
  * in µs.
  */
-const WORK_US = 300_000;
+const WORK_VIEWING_MIN_US = 300_000;
 
 /** Below this speed a message between two zones flies long enough to be followed by eye. */
 export const SLOW_MOTION_RATE = 0.01;
@@ -26,22 +26,22 @@ export function slowMotionForSteps(
   steps: readonly ProtocolStep[],
   rate: number,
 ): SpeedRange[] {
-  const moments = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
-  const lasting = (start: SimTime, to: SimTime, viewerUs: number): SpeedRange[] => {
-    const slower = (to - start) / viewerUs;
-    return to > start && slower < rate ? [{ from: start, to, rate: slower }] : [];
+  const stepTimes = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
+  const slowedRanges = (start: SimTime, to: SimTime, viewerUs: number): SpeedRange[] => {
+    const slowedRate = (to - start) / viewerUs;
+    return to > start && slowedRate < rate ? [{ from: start, to, rate: slowedRate }] : [];
   };
   return [
-    ...moments.slice(1).flatMap((to, i) => lasting(moments[i] ?? from, to, STEP_DISPLAY_US)),
+    ...stepTimes.slice(1).flatMap((to, i) => slowedRanges(stepTimes[i] ?? from, to, STEP_DISPLAY_US)),
     ...steps.flatMap(({ beganAt, at }) =>
-      beganAt === undefined || at === null ? [] : lasting(beganAt, at, WORK_US),
+      beganAt === undefined || at === null ? [] : slowedRanges(beganAt, at, WORK_VIEWING_MIN_US),
     ),
   ];
 }
 
 export function playbackRateAt(stretches: readonly SpeedRange[], at: SimTime, rate: number): number {
-  const own = stretches.filter(({ from, to }) => from <= at && at < to).map((each) => each.rate);
-  return own.length === 0 ? rate : Math.min(...own);
+  const activeRates = stretches.filter(({ from, to }) => from <= at && at < to).map((each) => each.rate);
+  return activeRates.length === 0 ? rate : Math.min(...activeRates);
 }
 
 /**
@@ -59,10 +59,10 @@ export function advancePlayhead(
 }
 
 /** The approximate duration of one inverse transaction, when the downstream cluster is rolled back after a disaster. */
-const INVERSE_US = 4_300;
+const INVERSE_TXN_US = 4_300;
 const INVERSES_VIEWER_US = 8_000_000;
 /** The duration and playback speed of an undo's read phase, which waits for one resolved ts. */
-const READING = { us: 1_200_000, rate: 0.1 };
+const UNDO_READ_PHASE = { us: 1_200_000, rate: 0.1 };
 
 /**
  * Returns the slow-motion ranges for a rollback of the downstream cluster (undo), so that each inverse transaction can be seen. Playback
@@ -71,12 +71,12 @@ const READING = { us: 1_200_000, rate: 0.1 };
 export function undoSlowMotion(undo: UndoRecoveryRow | null = null): SpeedRange[] {
   if (undo === null || undo.phase === 'over') return [];
   const { phase, since: from, total } = undo;
-  if (phase === 'reads') return [{ from, to: from + READING.us, rate: READING.rate }];
+  if (phase === 'reads') return [{ from, to: from + UNDO_READ_PHASE.us, rate: UNDO_READ_PHASE.rate }];
   return [
     {
       from,
-      to: from + 2 * total * INVERSE_US,
-      rate: INVERSE_US / Math.min(STEP_DISPLAY_US, INVERSES_VIEWER_US / total),
+      to: from + 2 * total * INVERSE_TXN_US,
+      rate: INVERSE_TXN_US / Math.min(STEP_DISPLAY_US, INVERSES_VIEWER_US / total),
     },
   ];
 }

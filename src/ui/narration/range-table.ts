@@ -18,16 +18,17 @@ export interface RangeTableOptions {
   readonly hasReads: boolean;
 }
 
-const NOTHING = '–';
-const FOOTNOTE = '*';
+const EMPTY_CELL = '–';
+const FOOTNOTE_MARK = '*';
 
 const orDash = (format: (value: number) => string) => (value: number | null | undefined) =>
-  value === null || value === undefined ? NOTHING : format(value);
+  value === null || value === undefined ? EMPTY_CELL : format(value);
 const latency = orDash((ms) => briefDuration(msToUs(ms)));
-const age = orDash((ms) => secondsWithTenths(msToUs(ms)));
-const rate = orDash((perS) => formatDecimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
-const isFew = (values: number) => values > 0 && values < P99_MIN_COUNT;
-const p99 = (ms: number | null, values: number) => latency(ms) + (isFew(values) ? FOOTNOTE : '');
+const formatAge = orDash((ms) => secondsWithTenths(msToUs(ms)));
+const formatRate = orDash((perS) => formatDecimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
+const isTooFewForP99 = (values: number) => values > 0 && values < P99_MIN_COUNT;
+const p99 = (ms: number | null, values: number) =>
+  latency(ms) + (isTooFewForP99(values) ? FOOTNOTE_MARK : '');
 
 /** Formats a time range as `3.82–5.5 s`, rounded to the millisecond. */
 export function formatTimeRange({ from, to }: TimeRange): string {
@@ -49,22 +50,24 @@ export function timeRangeTableRows(
     columns.some(applies) ? [row(...given)] : [];
   const designRows: Record<PublishedDesignId, () => TimeRangeTableRow[]> = {
     'rawkv-cdc': () => [],
-    ticdc: () => [row(say.designs.rows.usualLag, ({ medianLagMs }) => [age(medianLagMs)])],
-    undo: () => [row(words.atRisk, (each) => [age(each.medianAtRiskMs), age(each.worstAtRiskMs)])],
+    ticdc: () => [row(say.designs.rows.usualLag, ({ medianLagMs }) => [formatAge(medianLagMs)])],
+    undo: () => [
+      row(words.atRisk, (each) => [formatAge(each.medianAtRiskMs), formatAge(each.worstAtRiskMs)]),
+    ],
     'follower-replication': () => [
       row(say.designs.rows.crossZone, (each) => [orDash(bytes)(each.crossZoneBytes)]),
     ],
     'partial-checkpoints': () =>
       (columns[0]?.streams ?? []).map(({ id }, i, all) =>
         row(words.viewAge(all.length > 1 ? id : null), ({ streams }) => [
-          age(streams[i]?.medianAgeMs),
-          age(streams[i]?.worstAgeMs),
+          formatAge(streams[i]?.medianAgeMs),
+          formatAge(streams[i]?.worstAgeMs),
         ]),
       ),
   };
   const hasCdc = columns.some(({ cdcCount }) => cdcCount > 0);
   return [
-    row(words.writes, ({ answered, writesPerS }) => [formatCount(answered), rate(writesPerS)]),
+    row(words.writes, ({ answered, writesPerS }) => [formatCount(answered), formatRate(writesPerS)]),
     ...rowIf(
       ({ failed, waiting }) => failed + waiting > 0,
       words.unanswered,
@@ -79,12 +82,12 @@ export function timeRangeTableRows(
     ...rowIf(
       ({ readsPerS }) => hasReads && (readsPerS ?? 0) > 0,
       words.reads,
-      ({ readsPerS }) => [rate(readsPerS)],
+      ({ readsPerS }) => [formatRate(readsPerS)],
     ),
     ...rowIf(
       ({ worstLagMs }) => hasCdc || worstLagMs !== null,
       hasCdc ? words.cdc : say.designs.rows.worstLag,
-      (each) => [...(hasCdc ? [p99(each.cdcP99Ms, each.cdcCount)] : []), age(each.worstLagMs)],
+      (each) => [...(hasCdc ? [p99(each.cdcP99Ms, each.cdcCount)] : []), formatAge(each.worstLagMs)],
     ),
     ...(design === null ? [] : designRows[design]()),
   ];
@@ -94,7 +97,7 @@ export function timeRangeTableRows(
 export function timeRangeTableNote(columns: readonly RangeFigures[]): string {
   const words = say.range;
   if (columns.some(({ isExact }) => !isExact)) return words.approximate;
-  const writes = columns.map(({ latencyCount }) => latencyCount).filter(isFew);
-  const changes = columns.map(({ cdcCount }) => cdcCount).filter(isFew);
-  return writes.length + changes.length > 0 ? FOOTNOTE + words.few(writes, changes) : '';
+  const writes = columns.map(({ latencyCount }) => latencyCount).filter(isTooFewForP99);
+  const smallCdcCounts = columns.map(({ cdcCount }) => cdcCount).filter(isTooFewForP99);
+  return writes.length + smallCdcCounts.length > 0 ? FOOTNOTE_MARK + words.few(writes, smallCdcCounts) : '';
 }

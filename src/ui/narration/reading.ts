@@ -12,13 +12,13 @@ import { stripMarkup } from './markup.ts';
 const READ_MIN_US = 3 * US_PER_S;
 const READ_LETTER_US = 50_000;
 /** Playback returns to the story's own speed this much real time before a command. */
-const BEFORE_US = 500_000;
-const AFTER_US = 2 * US_PER_S;
+const COMMAND_LEAD_IN_US = 500_000;
+const AFTER_COMMAND_HOLD_US = 2 * US_PER_S;
 /**
  * The idle time between two captions or commands is fast-forwarded to take at most this much real time, unless `BLIND_SPEED_MAX` limits the
  * speed.
  */
-const QUIET_US = 2.5 * US_PER_S;
+const IDLE_VIEWING_MAX_US = 2.5 * US_PER_S;
 /**
  * The largest fast-forward factor while it is unknown when playback must slow down again: a caption may wait for an event, or the run may
  * end by itself.
@@ -53,11 +53,11 @@ export function captionReadingPace(
   const to = Math.min(times.reached, ...times.at.flatMap((at) => (at !== null && at > now ? at : [])));
   if (to === Infinity) return [];
   const caption = authoredCaptionsSoFar(scenario, marks, now, Infinity).at(-1);
-  const stop = { from: to, to, rate };
-  if (caption === undefined) return [stop];
+  const stopRange = { from: to, to, rate };
+  if (caption === undefined) return [stopRange];
   const from = Math.max(caption.at, shownFrom);
-  const slower = (to - from) / readingTimeUs(caption.words);
-  return [slower < rate ? { from, to, rate: slower } : stop];
+  const readingRate = (to - from) / readingTimeUs(caption.words);
+  return [readingRate < rate ? { from, to, rate: readingRate } : stopRange];
 }
 
 /** How far playback has got through a story's captions and commands. */
@@ -77,18 +77,19 @@ export function storyProgressAt(
 ): StoryProgress {
   const captions = authoredCaptionsSoFar(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
-  const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
-  const timed = scenario.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
-  const ahead = [...timed, ...scenario.commands.map((command) => command.at)].filter(
+  const lastCommandAt = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
+  const captionTimes = scenario.beats.flatMap(({ on }) => ('at' in on ? [on.at] : []));
+  const upcomingTimes = [...captionTimes, ...scenario.commands.map((command) => command.at)].filter(
     (moment) => moment > now,
   );
   return {
     seenAt: Math.max(
       Math.max(at, shownFrom) + readingTimeUs(words) * scenario.rate,
-      done + AFTER_US * scenario.rate,
+      lastCommandAt + AFTER_COMMAND_HOLD_US * scenario.rate,
     ),
-    nextAt: ahead.length === 0 ? null : Math.min(...ahead),
-    awaitsEvent: captions.length + timed.filter((moment) => moment > now).length < scenario.beats.length,
+    nextAt: upcomingTimes.length === 0 ? null : Math.min(...upcomingTimes),
+    awaitsEvent:
+      captions.length + captionTimes.filter((moment) => moment > now).length < scenario.beats.length,
   };
 }
 
@@ -108,9 +109,10 @@ export function isStoryOver(
 export function fastForwardRanges(scenario: ScenarioDoc, progress: StoryProgress): SpeedRange[] {
   const { seenAt: from, nextAt, awaitsEvent } = progress;
   if (isStoryOver(scenario, progress, from)) return [];
-  const to = nextAt === null ? scenario.untilUs : nextAt - BEFORE_US * scenario.rate;
-  const needed = (to - from) / QUIET_US;
-  const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * scenario.rate) : needed;
+  const to = nextAt === null ? scenario.untilUs : nextAt - COMMAND_LEAD_IN_US * scenario.rate;
+  const neededRate = (to - from) / IDLE_VIEWING_MAX_US;
+  const rate =
+    awaitsEvent || nextAt === null ? Math.min(neededRate, BLIND_SPEED_MAX * scenario.rate) : neededRate;
   // Round up to a whole multiple of the story's playback speed, which is easier to read on the speed control.
   return rate > scenario.rate ? [{ from, to, rate: Math.ceil(rate / scenario.rate) * scenario.rate }] : [];
 }
@@ -125,18 +127,23 @@ export function watchDurationUs(
     at: authoredCaptionsSoFar(scenario, marks, endAt, Infinity).map(({ at }) => at),
     reached: Infinity,
   };
-  let viewerUs = 0;
+  let viewingTimeUs = 0;
   for (let now = 0; now < endAt;) {
     const progress = storyProgressAt(scenario, marks, now);
     if (isStoryOver(scenario, progress, now)) break;
-    const pace = [
+    const speedRanges = [
       ...captionReadingPace(scenario, marks, times, now, scenario.rate),
       ...fastForwardRanges(scenario, progress),
     ];
-    const edges = [endAt, progress.seenAt, progress.nextAt ?? endAt, ...pace.map(({ to }) => to)];
-    const next = Math.min(...edges.filter((edge) => edge > now));
-    viewerUs += (next - now) / playbackRateAt(pace, now, scenario.rate);
+    const boundaryTimes = [
+      endAt,
+      progress.seenAt,
+      progress.nextAt ?? endAt,
+      ...speedRanges.map(({ to }) => to),
+    ];
+    const next = Math.min(...boundaryTimes.filter((edge) => edge > now));
+    viewingTimeUs += (next - now) / playbackRateAt(speedRanges, now, scenario.rate);
     now = next;
   }
-  return viewerUs;
+  return viewingTimeUs;
 }

@@ -11,36 +11,53 @@ import {
 import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
-const BURST_US = 50_000;
+const BURST_WINDOW_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
 export function splitEventsOf({ region }: ActionOf['splitRegion'], data: CommandNarrationData) {
-  const proposed = firstEventSinceCommand(data, 'region.split-proposed', (event) => event.region === region);
-  const newRegionId = proposed?.newRegion ?? 0;
-  const cut = firstEventSinceCommand(
+  const splitProposal = firstEventSinceCommand(
+    data,
+    'region.split-proposed',
+    (event) => event.region === region,
+  );
+  const newRegionId = splitProposal?.newRegion ?? 0;
+  const splitEvent = firstEventSinceCommand(
     data,
     'region.updated',
     (event) => event.region === newRegionId && event.reason === 'split-new',
   );
-  const elected = leaderOf(data, newRegionId);
-  return { proposed, cut, elected, ready: readyAfter(data, newRegionId, elected, elected?.store) };
+  const electionWin = leaderOf(data, newRegionId);
+  return {
+    proposed: splitProposal,
+    cut: splitEvent,
+    elected: electionWin,
+    ready: readyAfter(data, newRegionId, electionWin, electionWin?.store),
+  };
 }
 
 export function mergeEventsOf({ region }: ActionOf['mergeRegion'], data: CommandNarrationData) {
-  const frozen = firstEventSinceCommand(
+  const freezeEvent = firstEventSinceCommand(
     data,
     'region.updated',
     (event) => event.region === region && event.reason === 'prepare-merge',
   );
-  const closed = firstEventSinceCommand(data, 'region.merge-committed', (event) => event.source === region);
-  return { frozen, closed, ready: readyAfter(data, closed?.region ?? 0, closed) };
+  const mergeCommit = firstEventSinceCommand(
+    data,
+    'region.merge-committed',
+    (event) => event.source === region,
+  );
+  return {
+    frozen: freezeEvent,
+    closed: mergeCommit,
+    ready: readyAfter(data, mergeCommit?.region ?? 0, mergeCommit),
+  };
 }
 
 export function leaderTransferEventsOf(
   { region, store }: ActionOf['transferLeader'],
   data: CommandNarrationData,
 ) {
-  const started = firstEventSinceCommand(
+  const transferStart = firstEventSinceCommand(
     data,
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
@@ -50,8 +67,13 @@ export function leaderTransferEventsOf(
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'candidate',
   );
-  const elected = leaderOf(data, region, store);
-  return { started, asks: candidacy, elected, ready: readyAfter(data, region, elected, store) };
+  const electionWin = leaderOf(data, region, store);
+  return {
+    started: transferStart,
+    asks: candidacy,
+    elected: electionWin,
+    ready: readyAfter(data, region, electionWin, store),
+  };
 }
 
 export function splitProtocolSteps(
@@ -121,14 +143,14 @@ export function membershipProtocolSteps(
   data: CommandNarrationData,
 ): ProtocolStep[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
-  const changed = firstEventSinceCommand(
+  const regionUpdate = firstEventSinceCommand(
     data,
     'region.updated',
     (event) => ofRegion(event) && event.reason === 'conf-change',
   );
   const { steps } = say.story;
   return [
-    expectedProtocolStep(steps.membershipChanges, changed),
+    expectedProtocolStep(steps.membershipChanges, regionUpdate),
     ...protocolStepIfFound(steps.snapshotSent, firstEventSinceCommand(data, 'raft.snapshot-sent', ofRegion)),
     expectedProtocolStep(steps.done, firstEventSinceCommand(data, 'pd.operator-finished', ofRegion)),
   ];
@@ -138,11 +160,11 @@ export function membershipProtocolSteps(
 export function operatorCancellation(
   data: CommandNarrationData,
 ): TimedEvent<'pd.operator-cancelled'> | undefined {
-  const created = firstEventSinceCommand(data, 'pd.operator-created', ({ at }) => at === data.at);
+  const operatorCreation = firstEventSinceCommand(data, 'pd.operator-created', ({ at }) => at === data.at);
   return firstEventSinceCommand(
     data,
     'pd.operator-cancelled',
-    ({ operator }) => operator === created?.operator,
+    ({ operator }) => operator === operatorCreation?.operator,
   );
 }
 
@@ -161,9 +183,12 @@ function readyAfter(
   after: { readonly at: SimTime } | undefined,
   store?: StoreId,
 ) {
-  const test = (event: TimedEvent<'ts.synced' | 'ts.led'>) =>
+  const isMatchingEvent = (event: TimedEvent<'ts.synced' | 'ts.led'>) =>
     event.region === region && event.store === (store ?? event.store) && event.at >= (after?.at ?? Infinity);
-  return firstEventSinceCommand(data, 'ts.led', test) ?? firstEventSinceCommand(data, 'ts.synced', test);
+  return (
+    firstEventSinceCommand(data, 'ts.led', isMatchingEvent) ??
+    firstEventSinceCommand(data, 'ts.synced', isMatchingEvent)
+  );
 }
 
 function capturesFollow(
@@ -177,7 +202,7 @@ function capturesFollow(
     'cdc.initialized',
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
-  const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
+  const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_WINDOW_US);
   const subscribeEvent = firstEventSinceCommand(
     data,
     'cdc.subscribed',

@@ -51,32 +51,39 @@ export function remainingRepairButtons(
   commands: readonly ScenarioCommand[],
   original: OriginalScenario | null,
 ) {
-  const mine = commands.filter(userAddedPredicate(original));
-  if (mine.length === 0) return [];
-  const ends = faultEndingCommands(commands);
-  const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(inverseAction);
-  const ways = new Map<string, RepairButton>();
-  const offer = (action: Action, words: string, isDue = due.some((each) => isDeepEqual(each, action))) => {
-    if (isDue) ways.set(words, { action, words });
+  const userCommands = commands.filter(userAddedPredicate(original));
+  if (userCommands.length === 0) return [];
+  const endingCommands = faultEndingCommands(commands);
+  const dueRepairs = commands
+    .filter((each, i) => !userCommands.includes(each) && endingCommands[i] === undefined)
+    .map(inverseAction);
+  const repairButtons = new Map<string, RepairButton>();
+  const addRepair = (
+    action: Action,
+    words: string,
+    isDue = dueRepairs.some((each) => isDeepEqual(each, action)),
+  ) => {
+    if (isDue) repairButtons.set(words, { action, words });
   };
   const words = say.offers;
   for (const { id, az, health } of frame.processes.filter((row) => row.health !== 'up' && !row.isGone)) {
     const signal = health === 'down' ? 'restart' : 'resume';
-    offer({ do: signal, process: id }, words[signal](say.story.process(id)));
-    if (health === 'down') offer({ do: 'restartAz', az }, words.restartAz(zoneInSentence(frame, az)));
+    addRepair({ do: signal, process: id }, words[signal](say.story.process(id)));
+    if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(zoneInSentence(frame, az)));
   }
   const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
   for (const { id, says } of frame.faults)
-    if (!says.some(isGone)) offer({ do: 'heal', id }, words.heal(describeCause(says, frame)));
+    if (!says.some(isGone)) addRepair({ do: 'heal', id }, words.heal(describeCause(says, frame)));
   for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
     if (state === 'stopped' || state === 'failed')
-      offer({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
-  for (const { id } of frame.stores) offer({ do: 'evictLeader', store: id, state: 'off' }, words.letLead(id));
+      addRepair({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
+  for (const { id } of frame.stores)
+    addRepair({ do: 'evictLeader', store: id, state: 'off' }, words.letLead(id));
   const [slow] = materializedViewActionVerbs({ frame, selection: null });
-  const slowedByMe = mine.flatMap((each) => (each.do === 'slowView' ? each.view : []));
+  const slowedByMe = userCommands.flatMap((each) => (each.do === 'slowView' ? each.view : []));
   if (slow?.name === 'restore-speed' && slow.action !== null)
-    offer(slow.action, say.story.waysOut.speedUp(slow.target), !slowedByMe.includes(slow.target));
-  return [...ways.values()];
+    addRepair(slow.action, say.story.waysOut.speedUp(slow.target), !slowedByMe.includes(slow.target));
+  return [...repairButtons.values()];
 }
 
 /** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
@@ -119,8 +126,8 @@ export function unresponsiveNodeOf(
   { streams, at }: Frame,
   commands: readonly ScenarioCommand[],
 ): { node: string; way: RepairButton } | null {
-  const all = streams.flatMap(({ views }) => views.flatMap((view) => pendingViewMove(view) ?? []));
-  const [first] = all;
+  const pendingMoves = streams.flatMap(({ views }) => views.flatMap((view) => pendingViewMove(view) ?? []));
+  const [first] = pendingMoves;
   if (first === undefined) return null;
   const { node, process } = first;
   if (
@@ -130,7 +137,7 @@ export function unresponsiveNodeOf(
   )
     return null;
   const twins = new Set(
-    all.flatMap((each) => (each.node === node && each.process !== process ? each.process : [])),
+    pendingMoves.flatMap((each) => (each.node === node && each.process !== process ? each.process : [])),
   );
   const unregister = (id: string): Action => ({ do: 'unregisterNode', process: id });
   return {

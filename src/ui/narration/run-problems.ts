@@ -51,13 +51,14 @@ export function appendReadProblems(words: string, outcome: Outcome): string {
 
 function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): string | null {
   const words = say.outcome.troubles;
-  const oldest = gaps.find(({ untilMs }) => untilMs === null);
-  if (!stalled || oldest === undefined)
+  const oldestOpenGap = gaps.find(({ untilMs }) => untilMs === null);
+  if (!stalled || oldestOpenGap === undefined)
     return blockedThreads > 0 ? tell(['outcome.blocked', blockedThreads]) : null;
-  if (oldest.lockedKey !== undefined) return words.locked(oldest.lockedKey, oldest.fromMs);
-  return oldest.cause === 'client'
-    ? words.clientStopped(oldest.fromMs)
-    : words.stalled(oldest.fromMs, oldest.regions.length === 0);
+  if (oldestOpenGap.lockedKey !== undefined)
+    return words.locked(oldestOpenGap.lockedKey, oldestOpenGap.fromMs);
+  return oldestOpenGap.cause === 'client'
+    ? words.clientStopped(oldestOpenGap.fromMs)
+    : words.stalled(oldestOpenGap.fromMs, oldestOpenGap.regions.length === 0);
 }
 
 function deliveryWords({ delivery }: Outcome): string | null {

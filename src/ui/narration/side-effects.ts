@@ -39,19 +39,19 @@ function partsAt(paths: readonly (readonly string[])[], { document, original }: 
   const commands = paths.flatMap(([field, index]) =>
     field === 'commands' ? (document.commands[Number(index)] ?? []) : [],
   );
-  const isOwn = userAddedPredicate(original);
-  const named = (some: readonly ScenarioCommand[], counted: (count: number) => string) =>
+  const isUserAdded = userAddedPredicate(original);
+  const describeCommands = (some: readonly ScenarioCommand[], counted: (count: number) => string) =>
     some.length > NAMED_COMMANDS_MAX ? [counted(some.length)] : some.map((each) => commandAt(each, document));
   const captions = new Set(paths.filter(([field]) => field === 'beats').map(([, id]) => id)).size;
-  const others = paths.filter(([field]) => field !== 'commands' && field !== 'beats');
+  const otherPaths = paths.filter(([field]) => field !== 'commands' && field !== 'beats');
   return [
-    ...named(commands.filter(isOwn), words.ownCommands),
-    ...named(
-      commands.filter((command) => !isOwn(command)),
+    ...describeCommands(commands.filter(isUserAdded), words.ownCommands),
+    ...describeCommands(
+      commands.filter((command) => !isUserAdded(command)),
       words.scriptedCommands,
     ),
     ...(captions === 0 ? [] : [words.captions(captions)]),
-    ...new Set(others.map((fields) => partAt(fields, document))),
+    ...new Set(otherPaths.map((fields) => partAt(fields, document))),
   ];
 }
 

@@ -84,12 +84,12 @@ function gravest(
   const first =
     refusal ?? narratedWaiter ?? (narrated && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (first === undefined) return null;
-  const all = currentWaitsOf(frame.outcome).filter(({ what }) => what[0] === first.what[0]);
-  const similarWaiters = all.filter(
+  const sameKindWaiters = currentWaitsOf(frame.outcome).filter(({ what }) => what[0] === first.what[0]);
+  const similarWaiters = sameKindWaiters.filter(
     ({ cause, refused }) => cause.end === first.cause.end && refused === first.refused,
   );
   // Any one of several repairs would give a majority back, so waits with the same root may name different ones.
-  const sameCauseWaiters = all.filter(
+  const sameCauseWaiters = sameKindWaiters.filter(
     (each) =>
       isDeepEqual(each.cause.says, first.cause.says) &&
       (similarWaiters.includes(each) ||
@@ -97,21 +97,23 @@ function gravest(
   );
   // Waits for the same end are told as one, although each Region or reader has a root of its own. A root that needs repair is still named.
   const { end } = first.cause;
-  const isJoined =
+  const joinsSimilarWaiters =
     end !== 'step' &&
     (narratedWaiter ?? refusal) === undefined &&
     isJoinable(first) &&
     similarWaiters.length > sameCauseWaiters.length;
-  const group = isJoined ? similarWaiters : sameCauseWaiters;
+  const group = joinsSimilarWaiters ? similarWaiters : sameCauseWaiters;
   const wait = { ...first, what: waiterOfAll(first, group) };
-  const words = isJoined
+  const sentence = joinsSimilarWaiters
     ? markUpEntityNames(describeCause(['wait.for', wait.what, [`end.${end}`]], frame))
     : describeOneWait(wait, frame, narratedWaiter !== undefined);
-  const others = all.filter((each) => !group.includes(each) && !isPassing(each.cause, narrated));
-  const otherRegionIds = regionsOf(others).filter((id) => !regionsOf(group).includes(id));
+  const otherWaiters = sameKindWaiters.filter(
+    (each) => !group.includes(each) && !isPassing(each.cause, narrated),
+  );
+  const otherRegionIds = regionsOf(otherWaiters).filter((id) => !regionsOf(group).includes(id));
   return otherRegionIds.length === 0
-    ? words
-    : `${words}${say.story.space}${say.story.situations.alsoWaiting(otherRegionIds)}`;
+    ? sentence
+    : `${sentence}${say.story.space}${say.story.situations.alsoWaiting(otherRegionIds)}`;
 }
 
 function isJoinable({ what, cause }: WaiterWithCause): boolean {
@@ -133,12 +135,12 @@ function waiterOfAll({ what }: WaiterWithCause, group: readonly WaiterWithCause[
 }
 
 function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootNamed: boolean): string {
-  const dedicated =
+  const specificText =
     wait.refused === true
       ? null
       : (clientWords(wait, frame, isRootNamed) ?? commonWords(wait, frame, isRootNamed));
   return (
-    dedicated ?? markUpEntityNames(describeCause(isRootNamed ? tellEnd(wait) : describeWait(wait), frame))
+    specificText ?? markUpEntityNames(describeCause(isRootNamed ? tellEnd(wait) : describeWait(wait), frame))
   );
 }
 
@@ -179,7 +181,7 @@ function clientWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed
 /** Returns a dedicated sentence for the most common kinds of wait, such as a Region without a leader; null for any other wait. */
 function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed: boolean): string | null {
   const words = say.story.situations;
-  const root = markUpEntityNames(describeCause(cause.says, frame));
+  const rootCauseText = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
   const regions = regionsOf([{ what, cause }]);
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
@@ -190,10 +192,10 @@ function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed
   const isProcessNamed = isRootNamed && cause.fault === null;
   if (isProcessNamed && first === 'via.span' && cause.end === 'lease') return words.spansStand;
   if (!blocksUntilUserActs(cause)) return null;
-  if (first === 'via.replicas') return words.mergeWaits(root);
+  if (first === 'via.replicas') return words.mergeWaits(rootCauseText);
   if (first === 'via.majority' && regions.length > 0)
-    return words.noMajority(regions.length, upstreamRegions(frame.regions).length, root);
-  return innermostChainLink(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, root);
+    return words.noMajority(regions.length, upstreamRegions(frame.regions).length, rootCauseText);
+  return innermostChainLink(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, rootCauseText);
 }
 
 /** Describes a disaster and the recovery from it as one event, however many processes went down; null if there was none. */

@@ -3,7 +3,7 @@ import type { LessonStop } from '../../scenario/library/lessons/step.ts';
 import type { SpeedRange } from './pace.ts';
 
 /** A healthy write is answered within this time. */
-const WRITE_US = 4_000;
+const HEALTHY_WRITE_MAX_US = 4_000;
 /** The playback speed of the first write. It is slower than that of later writes, because every step is new to the viewer. */
 const FIRST_RATE = 1 / 3_000;
 const LATER_RATE = 1 / 1_500;
@@ -14,7 +14,7 @@ export function writeSlowMotion(commands: readonly ScenarioCommand[]): SpeedRang
     .filter((command) => command.do === 'put')
     .map(({ at }, nth) => ({
       from: at,
-      to: at + WRITE_US,
+      to: at + HEALTHY_WRITE_MAX_US,
       rate: nth === 0 ? FIRST_RATE : LATER_RATE,
     }));
 }

@@ -16,21 +16,23 @@ export function slowStoreNote(
   { config }: ScenarioDoc,
   mine: readonly ScenarioCommand[],
 ): SlowStoreNote | null {
-  const slowed = frame.faults.flatMap(({ id, says }) => {
+  const slowedStores = frame.faults.flatMap(({ id, says }) => {
     if (says[0] !== 'fault.disk-slow') return [];
     const store = frame.stores.find(({ process }) => process === says[1]);
     return store?.cluster === 'upstream' && store.health === 'up' ? { id, store, addUs: says[2] } : [];
   });
-  const newest = slowed.findLast(({ id }) => mine.some((each) => each.do === 'fault' && each.id === id));
-  const pd = frame.pd.find(({ cluster, leader }) => cluster === 'upstream' && leader);
-  if (newest === undefined || pd?.schedulers === undefined) return null;
-  const { store } = newest;
+  const lastSlowedStore = slowedStores.findLast(({ id }) =>
+    mine.some((each) => each.do === 'fault' && each.id === id),
+  );
+  const pdLeader = frame.pd.find(({ cluster, leader }) => cluster === 'upstream' && leader);
+  if (lastSlowedStore === undefined || pdLeader?.schedulers === undefined) return null;
+  const { store } = lastSlowedStore;
   const words = say.slowStore;
-  const addUs = slowed.reduce((sum, each) => sum + (each.store === store ? each.addUs : 0), 0);
+  const addUs = slowedStores.reduce((sum, each) => sum + (each.store === store ? each.addUs : 0), 0);
   if (addUs < config.store.slowWriteUs && store.slowScore <= 1)
-    return { words: words.tooMild(config.store.slowWriteUs), ways: [], fault: newest.id };
+    return { words: words.tooMild(config.store.slowWriteUs), ways: [], fault: lastSlowedStore.id };
   const name = 'evict-slow-store';
-  if (!pd.schedulers.includes(name))
+  if (!pdLeader.schedulers.includes(name))
     return {
       words: words.isOff,
       ways: [{ action: { do: 'pdScheduler', name, state: 'on' }, words: words.switchOn }],

@@ -18,17 +18,17 @@ import { spanTakeoverProtocolSteps } from './outage-steps.ts';
  */
 export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], data: CommandNarrationData) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
-  const began = firstEventSinceCommand(
+  const moveStart = firstEventSinceCommand(
     data,
     'span.state-changed',
     ({ from, to, secondary }) => from === 'Replicating' && to === 'Prepare' && isTarget(secondary),
   );
-  const done = firstEventSinceCommand(
+  const moveEnd = firstEventSinceCommand(
     data,
     'span.state-changed',
-    ({ span, to, primary }) => span === began?.span && to === 'Replicating' && isTarget(primary),
+    ({ span, to, primary }) => span === moveStart?.span && to === 'Replicating' && isTarget(primary),
   );
-  return { began, done };
+  return { began: moveStart, done: moveEnd };
 }
 
 export function spanMoveProtocolSteps(
@@ -44,10 +44,10 @@ export function spanMoveProtocolSteps(
 }
 
 export function captureJoinProtocolSteps(_: unknown, data: CommandNarrationData): ProtocolStep[] {
-  const registered = firstEventSinceCommand(data, 'capture.registered');
+  const registration = firstEventSinceCommand(data, 'capture.registered');
   return [
-    expectedProtocolStep(say.story.steps.registers, registered),
-    ...stepsOf(data, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
+    expectedProtocolStep(say.story.steps.registers, registration),
+    ...stepsOf(data, ({ primary, secondary }) => (secondary ?? primary) === registration?.capture),
   ];
 }
 
@@ -56,11 +56,11 @@ export function spanMovedAgainText(action: Action, data: CommandNarrationData): 
   if (action.do !== 'moveSpan') return null;
   const { done } = spanMoveEventsOf(action, data);
   if (!hasHappened(done, data) || data.frame.at < done.at) return null;
-  const holders = data.frame.captures.filter(({ spans }) =>
+  const holdingCaptures = data.frame.captures.filter(({ spans }) =>
     spans.some(({ changefeed, span }) => changefeed === done.changefeed && span === done.span),
   );
-  const [holder] = holders;
-  return holder === undefined || holders.some(({ process }) => process === action.to)
+  const [holder] = holdingCaptures;
+  return holder === undefined || holdingCaptures.some(({ process }) => process === action.to)
     ? null
     : say.story.movedOn(say.story.process(holder.process));
 }

@@ -41,10 +41,10 @@ export function narrateRun(
   const write = latestUserWriteAt(episodes, now);
   const follower = write && run.followCommand?.(write);
   while (follower?.advance(now + aheadUs, 10_000) === false);
-  const copies = episode === null ? null : run.experiment(episode.spec);
-  while (copies?.advance(now + aheadUs, 10_000) === false);
-  while (copies?.follow(now, followsUs, 10_000) === false);
-  const experiment = copies?.view(now) ?? null;
+  const experimentRuns = episode === null ? null : run.experiment(episode.spec);
+  while (experimentRuns?.advance(now + aheadUs, 10_000) === false);
+  while (experimentRuns?.follow(now, followsUs, 10_000) === false);
+  const experiment = experimentRuns?.view(now) ?? null;
   const state = {
     scenario,
     commands,

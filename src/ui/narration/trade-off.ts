@@ -52,9 +52,9 @@ export function pointsAtSelectedValue(curves: TradeOffCurves): TradeOffPointWith
 
 /** Returns the display name of a scenario field; '' if the field is known only by its path. */
 export function nameOfField({ cluster }: ScenarioDoc, path: string): string {
-  const pair = cluster.distances?.[Number(/^cluster\.distances[.[](\d+)/.exec(path)?.[1])]?.between;
-  const [a = '', b = ''] = pair?.map((zone) => zoneNameIn(cluster, zone)) ?? [];
-  if (pair !== undefined) return say.tradeOff.roundTrip(a, b);
+  const zonePair = cluster.distances?.[Number(/^cluster\.distances[.[](\d+)/.exec(path)?.[1])]?.between;
+  const [a = '', b = ''] = zonePair?.map((zone) => zoneNameIn(cluster, zone)) ?? [];
+  if (zonePair !== undefined) return say.tradeOff.roundTrip(a, b);
   const names: Readonly<Record<string, string>> = say.tradeOff.fields;
   return names[path.replaceAll(/\.\d+|\[\d+\]/g, '')] ?? '';
 }
@@ -85,11 +85,11 @@ export function plotLineName(
   if (against === 'dial') return lines[dial === 'ycsb-a' ? 'timestamps' : 'lease'][line];
   if (against === 'clicks') return lines.clicks[line];
   if (against === 'flags' || design === null) return lines.flags[line];
-  const way = run.commands.findLast((each) => each.do === 'recover')?.way;
+  const recoveryMethod = run.commands.findLast((each) => each.do === 'recover')?.way;
   const side =
     design === 'partial-checkpoints'
       ? run.cluster.streaming?.[stream]?.scope
-      : comparisonSideIdOf(design, run, way, line === 'baseline');
+      : comparisonSideIdOf(design, run, recoveryMethod, line === 'baseline');
   return say.designs.sides[side ?? 'view'].short;
 }
 
@@ -119,12 +119,12 @@ export function describePointStatus({ status, why }: PointResult): string {
 export function describeTradeOff(curves: TradeOffCurves): string {
   const { plan, chosen } = curves;
   const words = say.tradeOff;
-  const all = pointsAtSelectedValue(curves);
+  const selectedPoints = pointsAtSelectedValue(curves);
   const value = marked`[[|${formatSettingValue(plan, chosen.value)}]]`;
   const opening = plan.dial
     ? words.dials[plan.dial].opening(value)
     : words.opening(nameOfSetting(plan), value);
-  const result = all.find(({ point }) => point === chosen)?.result ?? null;
+  const result = selectedPoints.find(({ point }) => point === chosen)?.result ?? null;
   if (result === null) return words.running(opening);
   if (result.status !== 'ok') {
     const bounds = unplottedLowerBoundFigures(result, plan.figures).map((id) =>
@@ -134,10 +134,16 @@ export function describeTradeOff(curves: TradeOffCurves): string {
     return words.bad(opening, words.endings[result.status], reasons.slice(0, 3).join(' '));
   }
 
-  const fine = all.filter((each) => each.result?.status === 'ok');
-  const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, fine));
-  const isDial = plan.against !== 'flags' && fine.length === all.length;
-  if (plan.dial && upper && lower && isDial && isDeepEqual(plan.figures, TRADE_OFF_DIALS[plan.dial].figures))
+  const okPoints = selectedPoints.filter((each) => each.result?.status === 'ok');
+  const [upper, lower] = plan.figures.map((id) => contrastOf(plan, id, okPoints));
+  const isSettingSweep = plan.against !== 'flags' && okPoints.length === selectedPoints.length;
+  if (
+    plan.dial &&
+    upper &&
+    lower &&
+    isSettingSweep &&
+    isDeepEqual(plan.figures, TRADE_OFF_DIALS[plan.dial].figures)
+  )
     return words.dials[plan.dial].says(opening, upper, lower);
   return words.says(opening, [upper ?? [], lower ?? []].flat());
 }
@@ -154,7 +160,7 @@ function contrastOf(
       : { value, words: formatPlottedValue(id, value), line: plotLineName(plan, point) };
   });
   if (own === undefined) return null;
-  const gap =
+  const valueDifference =
     other !== undefined && other.words !== own.words && isSignificantDifference(id, own.value, other.value)
       ? own.value - other.value
       : 0;
@@ -164,7 +170,7 @@ function contrastOf(
     other: other?.words ?? '',
     ownLine: own.line,
     otherLine: other?.line ?? '',
-    sign: Math.sign(gap),
+    sign: Math.sign(valueDifference),
   };
 }
 
@@ -181,18 +187,20 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
   const words = say.tradeOff;
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
-  const all = tradeOffPointsWithResults(curves);
+  const allPoints = tradeOffPointsWithResults(curves);
   // Skip the warnings of individual runs, which are too long for the note under the plot. The popover for choosing the setting shows them.
   const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOnTradeOff(plan)];
-  const has = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
+  const hasCaution = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
   const offer =
-    has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
+    hasCaution('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
       ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
       : undefined;
   // These warnings already explain why a plotted line is flat, so add no other note about that.
   const note =
-    noteOnPoints(plan, all) ??
-    (has('ignored') || has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
+    noteOnPoints(plan, allPoints) ??
+    (hasCaution('ignored') || hasCaution('throttled') || hasCaution('rpoMoment')
+      ? null
+      : noteOnFlatness(plan, allPoints));
   const sentences = [note?.words ?? [], cautions.map(describePointReason)].flat();
   return { ...note, words: sentences.join(' ') || words.hint(chosen.run.seed), offer: note?.offer ?? offer };
 }

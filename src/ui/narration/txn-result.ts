@@ -32,8 +32,9 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
       ),
   'txn-deadlock': (timelines) =>
     timelines.flatMap((timeline) => {
-      const closing = timeline.waits.find(({ deadlockAt }) => deadlockAt !== null);
-      if (closing !== undefined) return [words().victim(timeline.name, timeline.end.at - closing.from)];
+      const deadlockWait = timeline.waits.find(({ deadlockAt }) => deadlockAt !== null);
+      if (deadlockWait !== undefined)
+        return [words().victim(timeline.name, timeline.end.at - deadlockWait.from)];
       return isCommitted(timeline) ? [words().survivor(timeline.name, waitedUs(timeline))] : [];
     }),
   'txn-fair-queue': (timelines) =>

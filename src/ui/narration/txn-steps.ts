@@ -29,10 +29,10 @@ export function txnStatementProtocolSteps(action: Statement, data: CommandNarrat
   const answers = answersTo(action.txn, data);
   const ownAnswer = answerTo(action, data);
   const earlierSteps = (['txnBegin', 'txnUpdate'] as const).flatMap((kind) => {
-    const found = answers.find((answer) => isOf(kind, answer));
-    return found === undefined || kind === action.do || isFailure(found)
+    const answerEvent = answers.find((answer) => isOf(kind, answer));
+    return answerEvent === undefined || kind === action.do || isFailure(answerEvent)
       ? []
-      : [expectedProtocolStep(words[kind], found)];
+      : [expectedProtocolStep(words[kind], answerEvent)];
   });
   return [
     ...(action.do === 'txnBegin' ? [] : earlierSteps),
@@ -93,21 +93,23 @@ function isStatement(action: Action): action is Statement {
 }
 
 function answerWords(action: Statement, data: CommandNarrationData): string {
-  const found = answerTo(action, data);
-  if (!hasHappened(found, data)) return '';
+  const answerEvent = answerTo(action, data);
+  if (!hasHappened(answerEvent, data)) return '';
   const words = say.txn.answered;
   // Report the first failure, since the statements after a failure are only skipped.
-  const { answer, at } = answersTo(action.txn, data).find(isFailure) ?? found;
-  const us = at - data.at;
-  const skipped = answersTo(action.txn, data).find((each) => each.answer[0] === 'answer.txn-not-moved');
-  if (skipped !== undefined && skipped.at <= at && !isFailure({ ...found, answer }))
-    return say.story.answer(tell(skipped.answer));
+  const { answer, at } = answersTo(action.txn, data).find(isFailure) ?? answerEvent;
+  const elapsedUs = at - data.at;
+  const notMovedAnswer = answersTo(action.txn, data).find(
+    (each) => each.answer[0] === 'answer.txn-not-moved',
+  );
+  if (notMovedAnswer !== undefined && notMovedAnswer.at <= at && !isFailure({ ...answerEvent, answer }))
+    return say.story.answer(tell(notMovedAnswer.answer));
   if (answer[0] === 'answer.txn-committed')
-    return words.committed(us, answer[2] && say.txn.protocols[answer[2]]);
-  if (answer[0] === 'answer.txn-updated') return words.locked(us, answer[1]);
-  if (answer[0] === 'answer.txn-rolled-back') return words.rolledBack(us);
+    return words.committed(elapsedUs, answer[2] && say.txn.protocols[answer[2]]);
+  if (answer[0] === 'answer.txn-updated') return words.locked(elapsedUs, answer[1]);
+  if (answer[0] === 'answer.txn-rolled-back') return words.rolledBack(elapsedUs);
   return answer[0] === 'answer.txn-failed'
-    ? words.failed(us, tell(answer[1]))
+    ? words.failed(elapsedUs, tell(answer[1]))
     : say.story.answer(tell(answer));
 }
 
@@ -117,11 +119,11 @@ function outcomeOfLocks(data: CommandNarrationData, isMove: boolean): string {
   const countOf = (events: readonly { readonly at: number; readonly count: number }[]) =>
     events.reduce((sum, { at, count }) => sum + (at <= data.now ? count : 0), 0);
   const lostLockCount = countOf(eventsSinceCommand(data, 'txn.locks-lost'));
-  const moved = (['split', 'transfer', 'merge'] as const).flatMap((reason) => {
+  const lockMoveClauses = (['split', 'transfer', 'merge'] as const).flatMap((reason) => {
     const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', (event) => event.why === reason));
     return count === 0 ? [] : [words[reason](count)];
   });
-  const sentences = [...moved, ...(lostLockCount === 0 ? [] : [words.lost(lostLockCount)])];
+  const sentences = [...lockMoveClauses, ...(lostLockCount === 0 ? [] : [words.lost(lostLockCount)])];
   if (sentences.length > 0 || !isMove || (data.experiment?.closedAt ?? Infinity) > data.now)
     return sentences.join(say.story.space);
   const { open = [], locks = [] } = data.frame.transactions ?? {};

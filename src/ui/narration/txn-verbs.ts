@@ -13,7 +13,7 @@ import type { BankAccountRange } from '../subjects/banks.ts';
 import { disabledActionVerb, actionVerbNeedingRewind } from './verbs.ts';
 import type { TxnActionVerbId, ActionButtonVerb } from './verbs.ts';
 
-const IDS: readonly TxnActionVerbId[] = ['hold-row', 'large-txn'];
+const TXN_VERB_IDS: readonly TxnActionVerbId[] = ['hold-row', 'large-txn'];
 const LARGE_BYTES = 16_384_000;
 const ROW_BYTES_MAX = 262_144;
 
@@ -31,12 +31,12 @@ export function txnActionVerbs(
   const [largest] = banks.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return [];
   const wayBack = rewindTargetOf(frame);
-  if (wayBack !== null) return IDS.map((id) => actionVerbNeedingRewind(id, wayBack));
+  if (wayBack !== null) return TXN_VERB_IDS.map((id) => actionVerbNeedingRewind(id, wayBack));
   const client = frame.processes.find(
     ({ id, kind, cluster, health }) =>
       kind === 'client' && cluster === 'upstream' && health === 'up' && !isReadClient(id),
   );
-  if (client === undefined) return IDS.map((id) => disabledActionVerb(id, say.txn.why.noClient));
+  if (client === undefined) return TXN_VERB_IDS.map((id) => disabledActionVerb(id, say.txn.why.noClient));
   const [hold, large] = [unusedTxnName('hold', commands), unusedTxnName('large', commands)];
   const account = accountToHold(banks, commands, frame, region) ?? largest.first;
   const rows = Math.min(UPDATE_ROWS_MAX, largest.count);
@@ -63,9 +63,11 @@ export function txnActionVerbs(
 }
 
 export function unusedTxnName(stem: string, commands: readonly Action[]): string {
-  const taken = new Set(commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : [])));
+  const usedTxnNames = new Set(
+    commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : [])),
+  );
   let name = stem;
-  for (let n = 2; taken.has(name); n++) name = `${stem}-${n}`;
+  for (let n = 2; usedTxnNames.has(name); n++) name = `${stem}-${n}`;
   return name;
 }
 
@@ -76,25 +78,27 @@ function accountToHold(
   { transactions }: Frame,
   region: RegionRow | undefined,
 ): number | undefined {
-  const named = new Set(transactions?.open.flatMap(({ name, startTs }) => (name === null ? [] : [startTs])));
-  const held = (transactions?.locks ?? []).filter(({ startTs }) => named.has(startTs));
-  const taken = new Set(held.flatMap(({ firstKey, lastKey }) => [firstKey, lastKey]));
-  const ended = new Set(
+  const namedTxnStartTss = new Set(
+    transactions?.open.flatMap(({ name, startTs }) => (name === null ? [] : [startTs])),
+  );
+  const namedTxnLocks = (transactions?.locks ?? []).filter(({ startTs }) => namedTxnStartTss.has(startTs));
+  const lockedKeys = new Set(namedTxnLocks.flatMap(({ firstKey, lastKey }) => [firstKey, lastKey]));
+  const endedTxns = new Set(
     commands.flatMap((each) => (each.do === 'txnCommit' || each.do === 'txnRollback' ? each.txn : [])),
   );
   for (const each of commands)
-    if (each.do === 'txnUpdate' && !ended.has(each.txn))
-      taken.add(recordKey(ACCOUNTS_TABLE.id, each.account));
+    if (each.do === 'txnUpdate' && !endedTxns.has(each.txn))
+      lockedKeys.add(recordKey(ACCOUNTS_TABLE.id, each.account));
   // This code runs on every render, so only a sample of a large bank's accounts is considered.
-  const free = banks
+  const freeAccounts = banks
     .flatMap(({ first, count }) => {
       const length = Math.min(count, 32);
       return Array.from({ length }, (_, i) => first + Math.floor((i * count) / length));
     })
-    .filter((account) => !taken.has(recordKey(ACCOUNTS_TABLE.id, account)));
-  const inRegion = free.filter((account) => {
+    .filter((account) => !lockedKeys.has(recordKey(ACCOUNTS_TABLE.id, account)));
+  const inRegion = freeAccounts.filter((account) => {
     const key = encodeRawKey(recordKey(ACCOUNTS_TABLE.id, account));
     return region !== undefined && key >= region.startKey && (region.endKey === '' || key < region.endKey);
   });
-  return inRegion[Math.floor(inRegion.length / 2)] ?? free[0];
+  return inRegion[Math.floor(inRegion.length / 2)] ?? freeAccounts[0];
 }

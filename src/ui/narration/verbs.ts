@@ -157,10 +157,10 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   if (leader === 0) return why.noLeader(id);
   // A paused PD member still believes that it leads, after another has taken over.
   const isUp = (process: string) => frame.processes.some((row) => row.id === process && row.health === 'up');
-  const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader && isUp(row.process));
-  if (pd === undefined) return why.noPd;
-  if (pd.unheard?.includes(id) === true) return why.unheard(id);
-  return pd.operators.some((operator) => blocksUserOperators(operator, id)) ? why.busy(id) : null;
+  const pdLeader = frame.pd.find((row) => row.cluster === 'upstream' && row.leader && isUp(row.process));
+  if (pdLeader === undefined) return why.noPd;
+  if (pdLeader.unheard?.includes(id) === true) return why.unheard(id);
+  return pdLeader.operators.some((operator) => blocksUserOperators(operator, id)) ? why.busy(id) : null;
 }
 
 /** PD does not merge a Region that has a learner. A busy Region's learner does not count, because its operator may yet promote it. */
@@ -206,16 +206,17 @@ function nextLeaderOf(
  */
 function cutVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb | null {
   const readers = frame.reads?.readers ?? [];
-  const az = (readers.find(({ process }) => process === processOfRef(selection, frame)) ?? readers[0])?.az;
-  if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
-  const cut = zoneCutFault(frame.faults, az);
-  const action: Action = cut === undefined ? cutZoneAction(az) : { do: 'heal', id: cut.id };
+  const readerZone = (readers.find(({ process }) => process === processOfRef(selection, frame)) ?? readers[0])
+    ?.az;
+  if (readerZone === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
+  const zoneCut = zoneCutFault(frame.faults, readerZone);
+  const action: Action = zoneCut === undefined ? cutZoneAction(readerZone) : { do: 'heal', id: zoneCut.id };
   return {
     id: 'cut',
     action,
-    target: zoneInSentence(frame, az),
-    about: [refTo.zone(az)],
-    ...(cut && { name: 'reconnect' }),
+    target: zoneInSentence(frame, readerZone),
+    about: [refTo.zone(readerZone)],
+    ...(zoneCut && { name: 'reconnect' }),
   };
 }
 
@@ -225,9 +226,12 @@ function cutVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb | 
  */
 export function killCaptureActionVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb {
   const { why, target } = say.story.verbs;
-  const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
-  const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
-  const victim = alive.find(({ process }) => process === processOfRef(selection, frame)) ?? alive[0];
+  const loadOf = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
+  const liveCaptures = frame.captures
+    .filter(({ health }) => health !== 'down')
+    .sort((a, b) => loadOf(b) - loadOf(a));
+  const victim =
+    liveCaptures.find(({ process }) => process === processOfRef(selection, frame)) ?? liveCaptures[0];
   if (victim === undefined)
     return disabledActionVerb('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
   const { process } = victim;

@@ -48,16 +48,16 @@ function writeRows(experiment: ExperimentState): WithAndWithoutActionRow[] {
   if (hasFailures) return [slowest, row(words.failed, 'failedWrites', direction)];
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOnMetric(experiment, 'latency');
-  const retried = row(words.retried, 'retriedWrites', 1);
+  const retriedRow = row(words.retried, 'retriedWrites', 1);
   // If the user's action slowed the test write sent with it, omit the mean latency: that one write would raise the mean, as if the other
   // writes were slower.
-  if (experiment.pair.testWrites.length > 0) return [slowest, retried];
-  if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
+  if (experiment.pair.testWrites.length > 0) return [slowest, retriedRow];
+  if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retriedRow];
   // Highlight the row only if it agrees with the measured latency effect. That effect may concern one Region and ends with the measurement,
   // whereas the row covers all writes up to the playhead.
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
-  const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
-  return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];
+  const isSameDirection = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
+  return [{ name: words.mean, cells, isLit: isSameDirection && cells[0] !== cells[1] }, retriedRow];
 }
 
 function stallsAlone(own: ExperimentFigures, other: ExperimentFigures): boolean {
@@ -68,9 +68,9 @@ function stallsAlone(own: ExperimentFigures, other: ExperimentFigures): boolean 
 
 function lagRows(experiment: ExperimentState, changefeed: string | null): WithAndWithoutActionRow[] {
   const effect = effectOnMetric(experiment, 'lag', changefeed) ?? effectOnMetric(experiment, 'lag');
-  const worstOf = ({ lags }: ExperimentFigures) =>
+  const worstLagOf = ({ lags }: ExperimentFigures) =>
     lags.find(({ id }) => id === (effect?.subject ?? changefeed))?.worstUs;
-  const [a, b] = [worstOf(experiment.latest.with), worstOf(experiment.latest.without)];
+  const [a, b] = [worstLagOf(experiment.latest.with), worstLagOf(experiment.latest.without)];
   if (a === undefined) return [];
   return [
     {

@@ -28,7 +28,7 @@ export interface FollowedWriteProgress extends WriteAttempt {
   readonly isTest?: true;
 }
 
-const UNSTAMPED = {
+const UNSTAMPED_ATTEMPT = {
   store: 0,
   ts: TS_ZERO,
   stampedAt: Infinity,
@@ -51,10 +51,10 @@ export function protocolStepsOfWrite(
 ): ProtocolStep[] {
   const { steps } = say.story;
   const replicas = voterCountOf(frame, attempt.region) ?? 1;
-  const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
+  const commitLabel = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
   return [
     { words: steps.stamped, at: attempt.stampedAt === Infinity ? null : attempt.stampedAt },
-    { words: committed, at: attempt.committedAt },
+    { words: commitLabel, at: attempt.committedAt },
     { words: steps.answered, at: attempt.answeredAt },
     { words: steps.underTide, at: attempt.resolvedAt },
     { words: steps.copied, at: attempt.copiedAt },
@@ -90,26 +90,33 @@ export function followUserWrite(
     return null;
   const { write, attempts, failedAt } = own;
   const region = upstreamRegions(frame.regions).find((each) => rangeContains(each, encodeRawKey(write.key)));
-  const nth = Math.max(
+  const attemptIndex = Math.max(
     0,
     attempts.findLastIndex(({ stampedAt }) => stampedAt <= now),
   );
-  const followed: FollowedWriteProgress = { write, ...(attempts[nth] ?? UNSTAMPED), region: region?.id ?? 0 };
-  const all = protocolStepsOfWrite(followed, frame, isDurable).slice(
+  const followedWrite: FollowedWriteProgress = {
+    write,
+    ...(attempts[attemptIndex] ?? UNSTAMPED_ATTEMPT),
+    region: region?.id ?? 0,
+  };
+  const allSteps = protocolStepsOfWrite(followedWrite, frame, isDurable).slice(
     0,
-    isCopied(followed, frame) ? undefined : 3,
+    isCopied(followedWrite, frame) ? undefined : 3,
   );
-  const steps = nth === 0 ? all : all.with(0, { words: say.ownWrite.stampedAgain, at: followed.stampedAt });
-  const done = steps.filter(({ at }) => at !== null && at <= now);
-  const common = { followed, stepsFrom: write.at };
+  const steps =
+    attemptIndex === 0
+      ? allSteps
+      : allSteps.with(0, { words: say.ownWrite.stampedAgain, at: followedWrite.stampedAt });
+  const doneSteps = steps.filter(({ at }) => at !== null && at <= now);
+  const sharedFields = { followed: followedWrite, stepsFrom: write.at };
   if (failedAt !== null && failedAt <= now)
-    return { ...common, steps: [...done, { words: say.ownWrite.failed, at: failedAt }] };
-  const cause = done.length < steps.length ? obstacleOf(followed, region, frame, now) : null;
-  if (cause === null) return { ...common, steps };
+    return { ...sharedFields, steps: [...doneSteps, { words: say.ownWrite.failed, at: failedAt }] };
+  const cause = doneSteps.length < steps.length ? obstacleOf(followedWrite, region, frame, now) : null;
+  if (cause === null) return { ...sharedFields, steps };
   return {
-    ...common,
+    ...sharedFields,
     steps: [
-      ...done,
+      ...doneSteps,
       { words: say.ownWrite.waits(describeCause(cause.says, frame)), at: null, isObstacle: true },
     ],
   };
@@ -142,8 +149,8 @@ export function describeWriteReply({ ownWrite, at, now }: CommandNarrationData) 
   const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
   if (attempt === undefined || attempt.answeredAt === null) return undefined;
   const { ts, answeredAt, copiedAt } = attempt;
-  const copied = copiedAt !== null && copiedAt <= now ? [say.ownWrite.copied(copiedAt - at)] : [];
-  return { at: answeredAt, words: [say.ownWrite.answered(ts), ...copied].join(say.story.space) };
+  const copiedClauses = copiedAt !== null && copiedAt <= now ? [say.ownWrite.copied(copiedAt - at)] : [];
+  return { at: answeredAt, words: [say.ownWrite.answered(ts), ...copiedClauses].join(say.story.space) };
 }
 
 /** True if the write has been or will be copied downstream. A changefeed of tables, or of another key range, does not copy a raw key. */
@@ -175,10 +182,10 @@ function obstacleOf(
     cause === null || (copiedAt ?? Infinity) <= now ? undefined : innermostChainLink(cause, 'via.span');
   const span = spanOf(write.key, frame);
   if (spanLink === undefined || span === undefined) return cause;
-  const isOwn =
+  const isAboutThisSpan =
     spanLink[1] === span.span ||
     (span.primary !== null && cause?.who.includes(processOfCapture(span.primary)) === true);
-  return isOwn ? cause : null;
+  return isAboutThisSpan ? cause : null;
 }
 
 function spanOf(key: string, { changefeeds }: Frame) {

@@ -34,10 +34,10 @@ export function commonOfferedActions(
     possible.every(({ action }) => action.do !== 'kill') ||
     possible.some(({ action }) => action.do === 'restart');
   return COMMON_ACTION_KINDS.flatMap((kind) => {
-    const found = possible.find(({ action }) => kindOf(action, frame) === kind);
-    return found === undefined || (isDown && kind === 'slow-disk')
+    const matchingOffer = possible.find(({ action }) => kindOf(action, frame) === kind);
+    return matchingOffer === undefined || (isDown && kind === 'slow-disk')
       ? []
-      : { ...found, label: say.offers.labels[kind] };
+      : { ...matchingOffer, label: say.offers.labels[kind] };
   });
 }
 

@@ -32,21 +32,23 @@ export function dropTargetsFor(
   const region = frame.regions.find((row) => row.id === regionOfRef(ref) && row.cluster === 'upstream');
   if (region === undefined || from === null) return [];
   const { id } = region;
-  const all = judged ?? offeredRegionActions(frame, region).filter(isOneClickAction);
+  const regionOffers = judged ?? offeredRegionActions(frame, region).filter(isOneClickAction);
   return frame.stores
     .filter((row) => row.cluster === region.cluster && row.id !== from)
     .map(({ id: store }) => {
-      const transfer: readonly Action[] =
+      const transferActions: readonly Action[] =
         region.leader === from ? [{ do: 'transferLeader', region: id, store }] : [];
-      const wanted: readonly Action[] = region.stores.includes(store)
-        ? transfer
+      const dropActions: readonly Action[] = region.stores.includes(store)
+        ? transferActions
         : [
             { do: 'movePeer', region: id, from, to: store },
             { do: 'addPeer', region: id, store },
           ];
-      const offers = wanted.flatMap((action) => all.filter((offer) => isDeepEqual(offer.action, action)));
+      const offers = dropActions.flatMap((action) =>
+        regionOffers.filter((offer) => isDeepEqual(offer.action, action)),
+      );
       const possible = offers.filter((offer) => offer.impossible === '');
-      const why = offers[0]?.impossible ?? say.drag.hasReplica;
-      return { store, offers: possible, impossible: possible.length > 0 ? '' : why };
+      const refusalReason = offers[0]?.impossible ?? say.drag.hasReplica;
+      return { store, offers: possible, impossible: possible.length > 0 ? '' : refusalReason };
     });
 }

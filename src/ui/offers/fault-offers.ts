@@ -41,15 +41,15 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
       );
   }
   for (const [a, b] of pairsOf(frame.azs)) {
-    const ends = { from: `az:${a.id}`, to: `az:${b.id}` };
-    const words = say.map.link(zoneInSentence(frame, a.id), zoneInSentence(frame, b.id));
-    const about = [refTo.link(a.id, b.id)];
-    const withZones = [...about, refTo.zone(a.id), refTo.zone(b.id)];
+    const linkEnds = { from: `az:${a.id}`, to: `az:${b.id}` };
+    const linkLabel = say.map.link(zoneInSentence(frame, a.id), zoneInSentence(frame, b.id));
+    const targetRefs = [refTo.link(a.id, b.id)];
+    const withZones = [...targetRefs, refTo.zone(a.id), refTo.zone(b.id)];
     offers.push(
-      start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), withZones),
-      start(`slow-${a.id}-${b.id}`, 'slow-link', ends, say.offers.slowLink(words), about),
-      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), withZones),
-      start(`lossy-${a.id}-${b.id}`, 'lossy-link', ends, say.offers.lossyLink(words), about),
+      start(`cut-${a.id}-${b.id}`, 'cut-link', linkEnds, say.offers.cutLink(linkLabel), withZones),
+      start(`slow-${a.id}-${b.id}`, 'slow-link', linkEnds, say.offers.slowLink(linkLabel), targetRefs),
+      asking('slow-link', linkEnds, 'addUs', say.offers.byAmount(say.offers.slowLink(linkLabel)), withZones),
+      start(`lossy-${a.id}-${b.id}`, 'lossy-link', linkEnds, say.offers.lossyLink(linkLabel), targetRefs),
     );
   }
   for (const row of frame.processes) {
@@ -57,35 +57,40 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
       frame.targets.some(({ process }) => process === row.id) ||
       (row.kind === 'store' && row.cluster === 'recovery');
     if (row.kind !== 'store' && row.kind !== 'pd' && !isTarget) continue;
-    const about = refsOfProcess(frame, row);
+    const targetRefs = refsOfProcess(frame, row);
     const name = processDisplayName(frame, row.id);
-    const given = { process: row.id, ...(row.kind === 'store' && { io: 'all' }) };
+    const faultParams = { process: row.id, ...(row.kind === 'store' && { io: 'all' }) };
     offers.push(
-      start(`stall-${row.id}`, 'stall-disk', given, say.offers.stallDisk(name), about),
+      start(`stall-${row.id}`, 'stall-disk', faultParams, say.offers.stallDisk(name), targetRefs),
       start(
         `slow-${row.id}`,
         'slow-disk',
-        isTarget ? { process: row.id, addUs: SLOW_TARGET_US } : given,
+        isTarget ? { process: row.id, addUs: SLOW_TARGET_US } : faultParams,
         say.offers.slowDisk(name),
-        about,
+        targetRefs,
       ),
     );
     // Keep these actions out of a replica's menu, which includes the actions on its store's process and is long enough already.
-    const own = row.kind === 'store' ? about.filter((ref) => ref !== refTo.process(row.id)) : about;
-    offers.push(asking('slow-disk', given, 'addUs', say.offers.byAmount(say.offers.slowDisk(name)), own));
+    const storeRefs =
+      row.kind === 'store' ? targetRefs.filter((ref) => ref !== refTo.process(row.id)) : targetRefs;
+    offers.push(
+      asking('slow-disk', faultParams, 'addUs', say.offers.byAmount(say.offers.slowDisk(name)), storeRefs),
+    );
     if (!isTarget)
-      offers.push(asking('clock-skew', { process: row.id }, 'offsetUs', say.offers.skewClock(name), own));
+      offers.push(
+        asking('clock-skew', { process: row.id }, 'offsetUs', say.offers.skewClock(name), storeRefs),
+      );
   }
   for (const row of frame.processes)
     for (const error of injectableErrorsOf(row)) {
       const detail = nameOfError(error, row.kind) ?? error;
-      const words = say.offers.targetError(row.id, detail);
+      const label = say.offers.targetError(row.id, detail);
       offers.push({
         ...start(
           `${error}-${row.id}`,
           'target-error',
           { process: row.id, error },
-          words,
+          label,
           refsOfProcess(frame, row),
         ),
         detail,
@@ -102,28 +107,28 @@ function asking(
   words: string,
   about: readonly EntityRef[],
 ): OfferedMenuAction {
-  const draft = { do: 'fault', fault, with: given } as const;
-  return offerFormAction('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
+  const faultAction = { do: 'fault', fault, with: given } as const;
+  return offerFormAction('faults', faultAction, asks, words, about, { ...faultAction, id: 'unnamed' });
 }
 
 function healOffers(frame: Frame): readonly OfferedMenuAction[] {
   return frame.faults.map((fault) => {
-    const strikes = (name: string) => fault.says.some((each) => each === name);
-    const about = frame.processes
-      .filter((process) => strikes(process.id))
+    const faultAffects = (name: string) => fault.says.some((each) => each === name);
+    const targetRefs = frame.processes
+      .filter((process) => faultAffects(process.id))
       .flatMap((process) => refsOfProcess(frame, process));
-    const zones = frame.azs.filter((zone) => strikes(zone.id) || strikes(`az:${zone.id}`));
+    const zones = frame.azs.filter((zone) => faultAffects(zone.id) || faultAffects(`az:${zone.id}`));
     const links = pairsOf(frame.azs).filter(([a, b]) =>
       fault.fault === 'partition-az'
         ? zones.includes(a) || zones.includes(b)
         : zones.includes(a) && zones.includes(b),
     );
-    const words = say.offers.undoing(
+    const label = say.offers.undoing(
       say.offers.labels[healLabelKeyOf(fault.fault)],
       describeCause(fault.says, frame),
     );
-    return offerOneClickAction('faults', { do: 'heal', id: fault.id }, words, [
-      ...about,
+    return offerOneClickAction('faults', { do: 'heal', id: fault.id }, label, [
+      ...targetRefs,
       ...zones.map((zone) => refTo.zone(zone.id)),
       ...links.map(([a, b]) => refTo.link(a.id, b.id)),
     ]);

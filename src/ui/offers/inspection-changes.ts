@@ -15,11 +15,12 @@ export function diffInspections(
   now: Inspection<string>,
 ): readonly InspectionChange[] {
   const key = (fact: InspectionFact<string>) => `${fact.group}/${fact.name}`;
-  const old = new Map(before.facts.map((fact) => [key(fact), fact.value]));
+  const oldValues = new Map(before.facts.map((fact) => [key(fact), fact.value]));
   const changes: InspectionChange[] = [];
   for (const fact of now.facts) {
-    const was = old.get(key(fact));
-    if (was !== undefined && was !== fact.value) changes.push({ name: fact.name, was, now: fact.value });
+    const oldValue = oldValues.get(key(fact));
+    if (oldValue !== undefined && oldValue !== fact.value)
+      changes.push({ name: fact.name, was: oldValue, now: fact.value });
   }
   return changes;
 }

@@ -11,7 +11,7 @@ import {
   type OfferedOneClickAction,
 } from './offer.ts';
 
-const FACTORS = [0, 1, 10, 30];
+const LOAD_FACTORS = [0, 1, 10, 30];
 /** The page computes a run beside the one without the last click, and keeps up with real time to about this load. */
 const PLAYABLE_WRITES_PER_S = 1_000;
 
@@ -21,15 +21,15 @@ export interface OfferedLoad extends OfferedOneClickAction {
 
 /** Returns the factors on the clients' load. Those that the page cannot play say so; if all higher ones do, the highest playable is added. */
 export function offeredLoadFactors({ load }: Frame): readonly OfferedLoad[] {
-  const most = Math.max(1, Math.floor(PLAYABLE_WRITES_PER_S / Math.max(1, load.plannedPerS)));
-  const factors = [...new Set([...FACTORS, Math.min(most, 10)])].sort((a, b) => a - b);
+  const maxFactor = Math.max(1, Math.floor(PLAYABLE_WRITES_PER_S / Math.max(1, load.plannedPerS)));
+  const factors = [...new Set([...LOAD_FACTORS, Math.min(maxFactor, 10)])].sort((a, b) => a - b);
   return factors.map((times) => ({
     ...offerOneClickAction(
       'processes',
       { do: 'setLoad', times },
       say.load.set(times),
       [refTo.process('client-1')],
-      times > most ? say.load.tooMuch(PLAYABLE_WRITES_PER_S) : '',
+      times > maxFactor ? say.load.tooMuch(PLAYABLE_WRITES_PER_S) : '',
     ),
     times,
   }));
@@ -44,13 +44,19 @@ export function offeredLoadChanges(frame: Frame): readonly OfferedLoad[] {
 
 /** Returns the actions that put extra load on a Region of raw keys, for the menus of that Region and of the client. */
 export function offeredExtraLoadActions({ regions }: Frame): readonly OfferedMenuAction[] {
-  const raw = regions.filter(({ cluster, startKey }) => cluster === 'upstream' && !isTableKey(startKey));
-  const hot = (region: number, asks: string, words: string, about: EntityRef) => {
+  const rawKvRegions = regions.filter(
+    ({ cluster, startKey }) => cluster === 'upstream' && !isTableKey(startKey),
+  );
+  const hotRegionOffer = (region: number, asks: string, words: string, about: EntityRef) => {
     const action = { do: 'hotRegion', region, perSecond: 200, forUs: 10 * US_PER_S } as const;
     return offerFormAction('regions', action, asks, words, [about], action);
   };
   return [
-    ...raw.map(({ id }) => hot(id, 'perSecond', say.offers.hotRegion(id), refTo.region(id))),
-    ...raw.slice(0, 1).map(({ id }) => hot(id, 'region', say.offers.hotAnyRegion, refTo.process('client-1'))),
+    ...rawKvRegions.map(({ id }) =>
+      hotRegionOffer(id, 'perSecond', say.offers.hotRegion(id), refTo.region(id)),
+    ),
+    ...rawKvRegions
+      .slice(0, 1)
+      .map(({ id }) => hotRegionOffer(id, 'region', say.offers.hotAnyRegion, refTo.process('client-1'))),
   ];
 }

@@ -18,29 +18,36 @@ export function offeredMessageActions(frame: Frame, ref: EntityRef): readonly Of
   if (message === null) return [];
   const flight = inFlightMessageOfRef(ref, frame);
   // Work out the refusals here: a click on a message's arrow may rewind the run, and the engine cannot be asked about that beforehand.
-  const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
-  const gone = acceptsActions(frame) ? doomed : tell(['no.run-left']);
+  const doomedReason = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
+  const dropRefusal = acceptsActions(frame) ? doomedReason : tell(['no.run-left']);
   const sender = frame.processes.find(({ id }) => id === flight?.from);
-  const late = gone || (sender?.health === 'down' ? tell(['no.message-sender', sender.id]) : '');
+  const delayRefusal =
+    dropRefusal || (sender?.health === 'down' ? tell(['no.message-sender', sender.id]) : '');
   const delay = { do: 'delayMessage', message } as const;
-  const about = [ref];
+  const targetRefs = [ref];
   const { dropMessage, delayMessage, delayBy, duplicateMessage, duplicateLater } = say.offers;
   return [
-    offerOneClickAction('messages', { do: 'dropMessage', message }, dropMessage, about, gone),
+    offerOneClickAction('messages', { do: 'dropMessage', message }, dropMessage, targetRefs, dropRefusal),
     ...DELAYS.map(({ words, byUs }) =>
-      offerOneClickAction('messages', { ...delay, byUs }, delayMessage(words), about, late),
+      offerOneClickAction('messages', { ...delay, byUs }, delayMessage(words), targetRefs, delayRefusal),
     ),
     {
-      ...offerFormAction('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }),
-      impossible: late,
+      ...offerFormAction('messages', delay, 'byUs', delayBy, targetRefs, { ...delay, byUs: 1 }),
+      impossible: delayRefusal,
     },
-    offerOneClickAction('messages', { do: 'duplicateMessage', message }, duplicateMessage, about, gone),
+    offerOneClickAction(
+      'messages',
+      { do: 'duplicateMessage', message },
+      duplicateMessage,
+      targetRefs,
+      dropRefusal,
+    ),
     offerOneClickAction(
       'messages',
       { do: 'duplicateMessage', message, byUs: DELAYS[1].byUs },
       duplicateLater(DELAYS[1].words),
-      about,
-      gone,
+      targetRefs,
+      dropRefusal,
     ),
   ];
 }

@@ -39,14 +39,14 @@ export function offeredActionsFor(
 ): readonly OfferedMenuAction[] {
   // There are too many messages for `allOfferedActions`, so a message's menu actions are built on request.
   if (messageOfRef(ref) !== null) return offeredMessageActions(frame, ref);
-  const wanted = new Set<EntityRef>([ref]);
+  const relatedRefs = new Set<EntityRef>([ref]);
   const region = regionOfRef(ref);
-  if (region !== null) wanted.add(refTo.region(region));
+  if (region !== null) relatedRefs.add(refTo.region(region));
   const store = storeOfRef(ref);
   const process =
     store !== null ? frame.stores.find((row) => row.id === store)?.process : processOfRef(ref, frame);
-  if (process !== undefined && process !== null) wanted.add(refTo.process(process));
-  return all.filter((offer) => offer.about.some((about) => wanted.has(about)));
+  if (process !== undefined && process !== null) relatedRefs.add(refTo.process(process));
+  return all.filter((offer) => offer.about.some((about) => relatedRefs.has(about)));
 }
 
 /** Returns the one-click menu actions of the given kind for the entity `ref`. */

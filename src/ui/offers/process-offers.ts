@@ -11,20 +11,20 @@ import type { OfferedMenuAction } from './offer.ts';
 
 export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[] {
   const offers = frame.processes.flatMap((row) => {
-    const about = refsOfProcess(frame, row);
+    const targetRefs = refsOfProcess(frame, row);
     const name = processDisplayName(frame, row.id);
     return (['kill', 'restart', 'pause', 'resume'] as const).map((kind) =>
-      offerOneClickAction('processes', { do: kind, process: row.id }, say.offers[kind](name), about),
+      offerOneClickAction('processes', { do: kind, process: row.id }, say.offers[kind](name), targetRefs),
     );
   });
   if (frame.etcd !== null) {
     const owner = frame.etcd.ownerProcess;
-    const about = [
+    const targetRefs = [
       ...(frame.etcd.insidePd ? [] : [refTo.process(frame.etcd.process)]),
       ...(owner === null ? [] : [refTo.process(owner), refTo.capture(owner)]),
       ...frame.changefeeds.map(({ id }) => refTo.changefeed(id)),
     ];
-    offers.push(offerOneClickAction('processes', { do: 'resignOwner' }, say.offers.resignOwner, about));
+    offers.push(offerOneClickAction('processes', { do: 'resignOwner' }, say.offers.resignOwner, targetRefs));
   }
   const members = frame.pd
     .filter(({ cluster }) => cluster === 'upstream')
@@ -38,31 +38,35 @@ export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[
 function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
   const captures = frame.captures.map((capture) => capture.process);
   const changefeeds = frame.changefeeds.flatMap(({ id, spans }) => {
-    const about = [refTo.changefeed(id)];
-    const moves = spans.flatMap(({ startWords, span, primary }) => {
-      const holder = frame.captures.find((row) => row.capture === primary)?.process;
+    const targetRefs = [refTo.changefeed(id)];
+    const spanMoves = spans.flatMap(({ startWords, span, primary }) => {
+      const holderProcess = frame.captures.find((row) => row.capture === primary)?.process;
       const detail = nameOfSpan(frame.tables?.catalogue, span) ?? span;
       return captures
-        .filter((to) => clusterOf(to) === clusterOf(holder ?? to))
+        .filter((to) => clusterOf(to) === clusterOf(holderProcess ?? to))
         .map((to) => ({
           ...offerOneClickAction(
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
             say.offers.moveSpan(detail, say.story.process(to)),
-            [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
-            to === holder ? say.offers.hasSpan : '',
+            [
+              ...targetRefs,
+              refTo.capture(to),
+              ...(holderProcess === undefined ? [] : [refTo.capture(holderProcess)]),
+            ],
+            to === holderProcess ? say.offers.hasSpan : '',
           ),
           detail,
         }));
     });
     return [
       ...(['pauseChangefeed', 'resumeChangefeed', 'removeChangefeed'] as const).map((kind) =>
-        offerOneClickAction('processes', { do: kind, changefeed: id }, say.offers[kind](id), about),
+        offerOneClickAction('processes', { do: kind, changefeed: id }, say.offers[kind](id), targetRefs),
       ),
-      ...moves,
+      ...spanMoves,
     ];
   });
-  const drains = captures.map((process) =>
+  const drainOffers = captures.map((process) =>
     offerOneClickAction(
       'processes',
       { do: 'drainCapture', process },
@@ -70,7 +74,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
       [refTo.capture(process), refTo.process(process)],
     ),
   );
-  const joins = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
+  const addCaptureOffers = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
     offerOneClickAction(
       'processes',
       { do: 'addCapture', az: zone },
@@ -83,7 +87,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
       ],
     ),
   );
-  return [...changefeeds, ...drains, ...joins];
+  return [...changefeeds, ...drainOffers, ...addCaptureOffers];
 }
 
 export function refsOfProcess(frame: Frame, process: ProcessRow): readonly EntityRef[] {

@@ -17,28 +17,32 @@ export function offeredReadClientActions(frame: Frame): readonly OfferedMenuActi
   const hasLearners = frame.peers.some(({ learner }) => learner);
   return readers.flatMap((reader) => {
     const { offers: words, names, stale } = say.reads;
-    const about = [refTo.process(reader.process)];
+    const targetRefs = [refTo.process(reader.process)];
     const to = (name: string, change: Change) => {
       const already = isSo(reader, change) ? words.already : '';
       const action = { do: 'setReads', reader: reader.id, ...change } as const;
       return {
-        ...offerOneClickAction('reads', action, words.change(reader.id, name), about, already),
+        ...offerOneClickAction('reads', action, words.change(reader.id, name), targetRefs, already),
         detail: name,
       };
     };
-    const past = (us: number, isBounded: boolean) =>
+    const staleReadOffer = (us: number, isBounded: boolean) =>
       to(stale(us, isBounded), {
         replicaRead: 'closest-replicas',
         stalenessUs: Math.round(us),
         bounded: isBounded ? 'yes' : 'no',
       });
-    const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) => ({
+    const formOffer = (
+      example: ActionOf['setReads' | 'read'],
+      asks: 'stalenessUs' | 'key',
+      name: string,
+    ) => ({
       ...offerFormAction(
         'reads',
         { do: example.do, reader: reader.id },
         asks,
         words.change(reader.id, name),
-        about,
+        targetRefs,
         example,
       ),
       detail: name,
@@ -47,11 +51,11 @@ export function offeredReadClientActions(frame: Frame): readonly OfferedMenuActi
       ...REPLICA_READS.filter((way) => way !== 'learner' || hasLearners).map((replicaRead) =>
         to(names[replicaRead], { replicaRead, stalenessUs: 0, bounded: 'no' }),
       ),
-      past(recentUs, false),
-      past(pastUs, false),
-      past(pastUs, true),
-      asking({ do: 'setReads', reader: reader.id, stalenessUs: 0 }, 'stalenessUs', words.otherMoment),
-      asking({ do: 'read', reader: reader.id, key: 't1_r0' }, 'key', words.once),
+      staleReadOffer(recentUs, false),
+      staleReadOffer(pastUs, false),
+      staleReadOffer(pastUs, true),
+      formOffer({ do: 'setReads', reader: reader.id, stalenessUs: 0 }, 'stalenessUs', words.otherMoment),
+      formOffer({ do: 'read', reader: reader.id, key: 't1_r0' }, 'key', words.once),
     ];
   });
 }

@@ -11,29 +11,29 @@ export function offeredRegionActions(frame: Frame, region: RegionRow): readonly 
   if (region.cluster !== 'upstream') return [];
   const { id, stores } = region;
   const words = say.offers;
-  const about = [refTo.region(id)];
-  const toRegion = (action: Action, text: string) => offerOneClickAction('regions', action, text, about);
+  const targetRefs = [refTo.region(id)];
+  const toRegion = (action: Action, text: string) => offerOneClickAction('regions', action, text, targetRefs);
   const toPeer = (store: StoreId, action: Action, text: string) =>
-    offerOneClickAction('regions', action, text, [...about, refTo.peer(id, store)]);
+    offerOneClickAction('regions', action, text, [...targetRefs, refTo.peer(id, store)]);
   const merge = (side: 'left' | 'right', text: typeof words.mergeLeft) => {
     const target = neighbour(frame, region, side);
     return target === null ? [] : [toRegion({ do: 'mergeRegion', region: id, target }, text(id, target))];
   };
-  const free = frame.stores
+  const freeStores = frame.stores
     .filter((row) => row.cluster === 'upstream' && !stores.includes(row.id))
     .map((row) => row.id);
   const split = { do: 'splitRegion', region: id } as const;
   return [
     toRegion(split, words.splitMiddle(id)),
-    offerFormAction('regions', split, 'key', words.splitAt(id), about, split),
+    offerFormAction('regions', split, 'key', words.splitAt(id), targetRefs, split),
     ...merge('right', words.mergeRight),
     ...merge('left', words.mergeLeft),
     ...stores.map((store) =>
       toPeer(store, { do: 'transferLeader', region: id, store }, words.transfer(id, store)),
     ),
-    ...free.map((store) => toRegion({ do: 'addPeer', region: id, store }, words.addPeer(id, store))),
+    ...freeStores.map((store) => toRegion({ do: 'addPeer', region: id, store }, words.addPeer(id, store))),
     ...stores.flatMap((from) => [
-      ...free.map((to) =>
+      ...freeStores.map((to) =>
         toPeer(from, { do: 'movePeer', region: id, from, to }, words.movePeer(id, from, to)),
       ),
       toPeer(from, { do: 'removePeer', region: id, store: from }, words.removePeer(id, from)),
@@ -42,11 +42,11 @@ export function offeredRegionActions(frame: Frame, region: RegionRow): readonly 
 }
 
 function neighbour(frame: Frame, region: RegionRow, side: 'left' | 'right'): RegionId | null {
-  const other = frame.regions.find(
+  const otherRegion = frame.regions.find(
     (row) =>
       row.cluster === region.cluster &&
       row.id !== region.id &&
       (side === 'right' ? rangesTouch(region, row) : rangesTouch(row, region)),
   );
-  return other?.id ?? null;
+  return otherRegion?.id ?? null;
 }

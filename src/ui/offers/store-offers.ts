@@ -9,13 +9,13 @@ import { offerOneClickAction, type OfferedMenuAction, type OfferedOneClickAction
 export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] {
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const { rollingRestart, addStore } = say.offers;
-  const all = stores.map(({ process }) => refTo.process(process));
+  const storeRefs = stores.map(({ process }) => refTo.process(process));
   return [
     ...stores.flatMap(offersOf),
     ...offeredPdBalancingActions(frame),
     ...(stores.length === 0
       ? []
-      : [offerOneClickAction('processes', { do: 'rollingRestart' }, rollingRestart, all)]),
+      : [offerOneClickAction('processes', { do: 'rollingRestart' }, rollingRestart, storeRefs)]),
     ...frame.azs.map(({ id }) =>
       offerOneClickAction('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [
         refTo.zone(id),
@@ -30,12 +30,14 @@ const BALANCERS = ['balance-leader', 'balance-region', 'rule-checker'] as const;
 /** Returns one menu action that switches on those of PD's `BALANCERS` that are off; none if all are on, or if PD has no leader. */
 export function offeredPdBalancingActions({ pd }: Frame): readonly OfferedOneClickAction[] {
   const members = pd.filter(({ cluster }) => cluster === 'upstream');
-  const on = members.find(({ leader }) => leader)?.schedulers ?? BALANCERS;
-  const [action, ...also] = BALANCERS.filter((name) => !on.includes(name)).map((name): Action => ({
-    do: 'pdScheduler',
-    name,
-    state: 'on',
-  }));
+  const enabledSchedulers = members.find(({ leader }) => leader)?.schedulers ?? BALANCERS;
+  const [action, ...also] = BALANCERS.filter((name) => !enabledSchedulers.includes(name)).map(
+    (name): Action => ({
+      do: 'pdScheduler',
+      name,
+      state: 'on',
+    }),
+  );
   if (action === undefined) return [];
   return [
     {
@@ -58,25 +60,25 @@ function offersOf({
   evicted,
 }: StoreRow): readonly OfferedMenuAction[] {
   const words = say.offers;
-  const about = [refTo.process(process), refTo.store(store)];
-  const stays =
+  const targetRefs = [refTo.process(process), refTo.store(store)];
+  const removalOffer =
     service === 'Offline'
       ? offerOneClickAction(
           'processes',
           { do: 'cancelDeleteStore', store },
           words.cancelDeleteStore(store),
-          about,
+          targetRefs,
         )
-      : offerOneClickAction('processes', { do: 'deleteStore', store }, words.deleteStore(store), about);
-  const leads = evicted
+      : offerOneClickAction('processes', { do: 'deleteStore', store }, words.deleteStore(store), targetRefs);
+  const evictionOffer = evicted
     ? offerOneClickAction(
         'processes',
         { do: 'evictLeader', store, state: 'off' },
         words.letLead(store),
-        about,
+        targetRefs,
       )
-    : offerOneClickAction('processes', { do: 'evictLeader', store }, words.evictLeader(store), about);
-  const reuse =
+    : offerOneClickAction('processes', { do: 'evictLeader', store }, words.evictLeader(store), targetRefs);
+  const reuseOffers =
     service !== 'Tombstone'
       ? []
       : [
@@ -84,13 +86,13 @@ function offersOf({
             'processes',
             { do: 'addStore', az: zone, addressOf: store },
             words.addStoreAt(store),
-            about,
+            targetRefs,
           ),
         ];
   return [
-    stays,
-    leads,
-    ...reuse,
-    offerOneClickAction('processes', { do: 'loseDisk', store }, words.loseDisk(store), about),
+    removalOffer,
+    evictionOffer,
+    ...reuseOffers,
+    offerOneClickAction('processes', { do: 'loseDisk', store }, words.loseDisk(store), targetRefs),
   ];
 }

@@ -7,8 +7,8 @@ import { say } from '../strings/index.ts';
 import { offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
-const COLUMNS = ['fee', 'tax', 'rate'];
-const TABLES = ['ledger', 'audit', 'archive'];
+const NEW_COLUMN_NAMES = ['fee', 'tax', 'rate'];
+const NEW_TABLE_NAMES = ['ledger', 'audit', 'archive'];
 
 /**
  * Returns the schema changes offered for each table, with names that are still free. They build on changes that are submitted and not yet
@@ -20,27 +20,34 @@ export function offeredTableActions({ tables }: Frame): readonly OfferedMenuActi
   const words = say.offers.ddl;
   const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) =>
     offerOneClickAction('data', { do: 'ddl', ...request }, text, about);
-  const free = unused(TABLES, (name) =>
+  const unusedTableName = unused(NEW_TABLE_NAMES, (name) =>
     schema.tables.some((table) => table.name === qualifiedTableName(name)),
   );
-  const own = schema.tables.flatMap(({ name, columns, indexes = [] }) => {
+  const tableOffers = schema.tables.flatMap(({ name, columns, indexes = [] }) => {
     const table = name.slice(qualifiedTableName('').length);
-    const about = [refTo.table(name)];
+    const targetRefs = [refTo.table(name)];
     const names = columns.map((column) => column.name);
-    const added = unused(COLUMNS, (column) => names.includes(column));
+    const newColumn = unused(NEW_COLUMN_NAMES, (column) => names.includes(column));
     const last = names.at(-1) ?? '';
-    const indexed = names.find((column) => !indexes.includes(column)) ?? last;
+    const columnToIndex = names.find((column) => !indexes.includes(column)) ?? last;
     return [
-      to({ op: 'addColumn', table, column: added, default: 0 }, words.addColumn(table, added), about),
-      to({ op: 'addIndex', table, column: indexed }, words.addIndex(table, indexed), about),
-      to({ op: 'truncateTable', table }, words.truncate(table), about),
-      to({ op: 'renameTable', table, to: free }, words.rename(table, free), about),
-      to({ op: 'dropColumn', table, column: last }, words.dropColumn(table, last), about),
-      to({ op: 'dropTable', table }, words.drop(table), about),
+      to(
+        { op: 'addColumn', table, column: newColumn, default: 0 },
+        words.addColumn(table, newColumn),
+        targetRefs,
+      ),
+      to({ op: 'addIndex', table, column: columnToIndex }, words.addIndex(table, columnToIndex), targetRefs),
+      to({ op: 'truncateTable', table }, words.truncate(table), targetRefs),
+      to({ op: 'renameTable', table, to: unusedTableName }, words.rename(table, unusedTableName), targetRefs),
+      to({ op: 'dropColumn', table, column: last }, words.dropColumn(table, last), targetRefs),
+      to({ op: 'dropTable', table }, words.drop(table), targetRefs),
     ];
   });
-  const all = schema.tables.map(({ name }) => refTo.table(name));
-  return [...own, to({ op: 'createTable', table: free }, words.create(free), all)];
+  const tableRefs = schema.tables.map(({ name }) => refTo.table(name));
+  return [
+    ...tableOffers,
+    to({ op: 'createTable', table: unusedTableName }, words.create(unusedTableName), tableRefs),
+  ];
 }
 
 /** Returns the first of `names` that is not taken, or else the first name with a number appended. */

@@ -15,14 +15,24 @@ export function txnEndActions(txn: string): { readonly action: Action; readonly 
 
 export function offeredTxnActions({ transactions }: Frame): readonly OfferedMenuAction[] {
   return (transactions?.open ?? []).flatMap((txn) => {
-    const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
+    const targetRefs = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
     const { name, client } = txn;
     if (name === null) return [];
     const update = { do: 'txnUpdate', txn: name } as const;
     return [
-      ...txnEndActions(name).map(({ action, words }) => offerOneClickAction('data', action, words, about)),
-      offerFormAction('data', update, 'account', say.txn.lockRow(name), about, { ...update, account: 0 }),
-      offerOneClickAction('data', { do: 'kill', process: client }, say.txn.killClient(name, client), about),
+      ...txnEndActions(name).map(({ action, words }) =>
+        offerOneClickAction('data', action, words, targetRefs),
+      ),
+      offerFormAction('data', update, 'account', say.txn.lockRow(name), targetRefs, {
+        ...update,
+        account: 0,
+      }),
+      offerOneClickAction(
+        'data',
+        { do: 'kill', process: client },
+        say.txn.killClient(name, client),
+        targetRefs,
+      ),
     ];
   });
 }

@@ -9,13 +9,18 @@ import type { OfferedMenuAction } from './offer.ts';
 export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
   return frame.azs.flatMap(({ id }) => {
     const name = zoneInSentence(frame, id);
-    const own = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
-    const down = own.filter((process) => process.health === 'down').length;
-    const about = [refTo.zone(id)];
+    const zoneServers = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
+    const down = zoneServers.filter((process) => process.health === 'down').length;
+    const targetRefs = [refTo.zone(id)];
     const { killAz: killZone, restartAz: restartZone } = say.offers;
     return [
-      offerOneClickAction('processes', { do: 'killAz', az: id }, killZone(name, own.length - down), about),
-      offerOneClickAction('processes', { do: 'restartAz', az: id }, restartZone(name), about),
+      offerOneClickAction(
+        'processes',
+        { do: 'killAz', az: id },
+        killZone(name, zoneServers.length - down),
+        targetRefs,
+      ),
+      offerOneClickAction('processes', { do: 'restartAz', az: id }, restartZone(name), targetRefs),
     ];
   });
 }

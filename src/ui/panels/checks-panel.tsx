@@ -30,7 +30,7 @@ export function ChecksPanel() {
     marks: state.marks,
   }));
   const checks = shown?.checks ?? [];
-  const seen = new Set<TermId>();
+  const seenTerms = new Set<TermId>();
   const faults = shown?.faults ?? [];
   const caveats = shown?.caveats ?? [];
   const violations = firstViolations(marks);
@@ -90,12 +90,12 @@ export function ChecksPanel() {
       </div>
       <ul>
         {checks.map((check) => {
-          const broken = check.violations > 0;
+          const isViolated = check.violations > 0;
           return (
             <li key={check.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               <CheckIcon check={check} hasCaveat={caveats.some((caveat) => caveat.check === check.id)} />
-              <span className={`min-w-0 flex-1 ${broken ? 'font-semibold text-bad' : ''}`}>
-                <TextPiecesWithTerms pieces={splitTerms(translateCheck(check.id, check.title), seen)} />
+              <span className={`min-w-0 flex-1 ${isViolated ? 'font-semibold text-bad' : ''}`}>
+                <TextPiecesWithTerms pieces={splitTerms(translateCheck(check.id, check.title), seenTerms)} />
               </span>
               <span className="num shrink-0 text-2xs text-ink-3">{tallyOf(check)}</span>
             </li>

@@ -47,12 +47,12 @@ function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState):
   if (verb.action === null) return say.story.verbs.cannot(actionButtonLabel(verb), verb.why);
   const { action, also = [] } = verb;
   if (action.do !== 'put') return [action, ...also];
-  const get = { do: 'get', key: action.key } as const;
+  const getAction = { do: 'get', key: action.key } as const;
   const follower = frame.stores.find(
     ({ id, process }) =>
       region?.stores.includes(id) === true &&
       id !== region.leader &&
       frame.processes.some((each) => each.id === process && each.health === 'up'),
   );
-  return [action, get, ...(follower === undefined ? [] : [{ ...get, store: follower.id }])];
+  return [action, getAction, ...(follower === undefined ? [] : [{ ...getAction, store: follower.id }])];
 }

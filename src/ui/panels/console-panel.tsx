@@ -10,7 +10,7 @@ import { say, tell, eventLogText } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
 import { runConsoleExample } from './console-example.ts';
 
-const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
+const RAW_ACTION_NAMES: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
 /** A console for RawKV, transaction and disaster recovery commands. A typed line is sent at the playhead, and the simulated cluster answers. */
 export function ConsolePanel() {
@@ -97,11 +97,11 @@ function Prompt() {
   const send = async (): Promise<void> => {
     const [word = ''] = line.trim().split(/\s/);
     if (
-      !TYPED.has(word) &&
+      !RAW_ACTION_NAMES.has(word) &&
       !Object.hasOwn({ ...TXN_ACTIONS, ...DISASTER_ACTIONS }, word) &&
       !isCommandLine(line)
     ) {
-      setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
+      setProblem(say.console.notTyped(word, [...RAW_ACTION_NAMES].join(', ')));
       return;
     }
     const action = parseAction(line.trim());
@@ -113,12 +113,12 @@ function Prompt() {
     setBack(0);
     setLine('');
     setProblem('');
-    const done = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
-    if (!done.ok) setProblem(tell(done.error));
+    const actionResult = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
+    if (!actionResult.ok) setProblem(tell(actionResult.error));
     controller.refresh();
   };
 
-  const recall = (by: number): void => {
+  const recallHistory = (by: number): void => {
     const next = Math.max(0, Math.min(typed.length, back + by));
     setBack(next);
     setLine(next === 0 ? '' : (typed[typed.length - next] ?? ''));
@@ -145,7 +145,7 @@ function Prompt() {
           onKeyDown={(event) => {
             if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
             event.preventDefault();
-            recall(event.key === 'ArrowUp' ? 1 : -1);
+            recallHistory(event.key === 'ArrowUp' ? 1 : -1);
           }}
           className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs placeholder:text-ink-3"
         />
@@ -157,7 +157,7 @@ function Prompt() {
         </button>
       </div>
       <p id="console-hint" className="mt-1 text-2xs text-ink-3">
-        {say.console.hint([...TYPED].join(', '))}
+        {say.console.hint([...RAW_ACTION_NAMES].join(', '))}
         <br />
         {say.console.tools}
       </p>

@@ -7,13 +7,13 @@ import { say } from '../strings/index.ts';
 /** A button that downloads everything that changefeeds have written up to the playhead, as one ZIP archive. */
 export function DownloadFilesButton() {
   const { controller, crashed, engine, store } = usePage();
-  const take = async (): Promise<void> => {
+  const downloadFiles = async (): Promise<void> => {
     const files = await engine.written();
     if (files.length === 0) controller.toast('info', say.written.nothing);
     else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await zipFiles(files));
   };
   return (
-    <button type="button" className="btn self-start" onClick={() => void take().catch(crashed)}>
+    <button type="button" className="btn self-start" onClick={() => void downloadFiles().catch(crashed)}>
       <Download size={13} aria-hidden="true" />
       {say.written.take}
     </button>

@@ -13,7 +13,7 @@ const PHRASE_MIN = 26;
 /** The maximum number of rows in one column of the inspector's short facts. A longer column would overflow the tool panel. */
 const COLUMN_ROWS = 6;
 /** The facts that are rates. Scripts depend on these labels, so the period of measurement is given in a tooltip instead. */
-const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
+const RATE_LABELS = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
 
 /** Renders an inspection's groups of facts in the inspector's grid. A value that differs from its value in `before` is highlighted. */
 export function InspectorFacts({
@@ -34,7 +34,7 @@ export function InspectorFacts({
     if (fact.group === shownElsewhere) continue;
     groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
   }
-  const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
+  const oldValues = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
   return [...groups].map(([group, facts]) => {
     const shape = shapeOf(facts);
     const rows = 1 + (shape === 'list' ? Math.ceil(facts.length / 2) : facts.length);
@@ -47,7 +47,7 @@ export function InspectorFacts({
       >
         <dt>{group}</dt>
         {facts.map((fact) => (
-          <Row key={fact.name} fact={fact} was={old.get(`${group}/${fact.name}`)} />
+          <Row key={fact.name} fact={fact} was={oldValues.get(`${group}/${fact.name}`)} />
         ))}
       </dl>
     );
@@ -55,14 +55,14 @@ export function InspectorFacts({
 }
 
 function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }) {
-  const isText = fact.value.length > TEXT_MIN;
-  const isRate = RATES.some((label) => tell(['inspect.label', label]) === fact.name);
+  const isLongText = fact.value.length > TEXT_MIN;
+  const isRate = RATE_LABELS.some((label) => tell(['inspect.label', label]) === fact.name);
   const term = findTerm(fact.term) ?? findTerm(fact.name);
   return (
-    <dd data-text={isText || undefined} title={isRate ? say.range.lastSeconds(1) : undefined}>
+    <dd data-text={isLongText || undefined} title={isRate ? say.range.lastSeconds(1) : undefined}>
       <span className="text-ink-3">{term === null ? fact.name : <Term id={term}>{fact.name}</Term>}</span>
       <span
-        className={`${isText ? 'num' : ''} ${was === fact.value ? 'text-ink' : 'font-semibold text-accent'}`}
+        className={`${isLongText ? 'num' : ''} ${was === fact.value ? 'text-ink' : 'font-semibold text-accent'}`}
       >
         {fact.value}
       </span>
@@ -72,8 +72,8 @@ function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }
 
 /** Classifies a group of facts by their number and length. `inspector.css` gives each class its number of columns. */
 function shapeOf(facts: readonly Fact[]): 'texts' | 'phrases' | 'list' | 'figures' {
-  const longest = Math.max(...facts.map(({ value }) => value.length));
-  if (longest > 2 * TEXT_MIN) return 'texts';
-  if (longest > PHRASE_MIN) return 'phrases';
+  const maxValueLength = Math.max(...facts.map(({ value }) => value.length));
+  if (maxValueLength > 2 * TEXT_MIN) return 'texts';
+  if (maxValueLength > PHRASE_MIN) return 'phrases';
   return facts.length > COLUMN_ROWS ? 'list' : 'figures';
 }

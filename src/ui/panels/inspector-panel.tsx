@@ -39,8 +39,8 @@ export function InspectorPanel() {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }
   const now = worded(inspection, frame);
-  const was = playing || before?.ref !== selection ? null : worded(before, frame);
-  const isOwn = ({ about }: OfferedMenuAction): number => Number(about.includes(selection));
+  const previousInspection = playing || before?.ref !== selection ? null : worded(before, frame);
+  const selectionRank = ({ about }: OfferedMenuAction): number => Number(about.includes(selection));
   const target = frame.targets.find(({ process }) => refTo.process(process) === selection);
   const changefeed = frame.changefeeds.find(
     ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
@@ -54,7 +54,9 @@ export function InspectorPanel() {
         <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
           {withDisplayNames(withIds(now.subtitle))}
         </p>
-        <Actions offers={offeredActionsFor(frame, selection).toSorted((a, b) => isOwn(b) - isOwn(a))} />
+        <Actions
+          offers={offeredActionsFor(frame, selection).toSorted((a, b) => selectionRank(b) - selectionRank(a))}
+        />
         <button
           type="button"
           className="btn btn-ghost min-h-[24px] self-start px-1"
@@ -65,14 +67,14 @@ export function InspectorPanel() {
           <X size={14} />
         </button>
       </div>
-      {was !== null && <Changes before={was} now={now} />}
+      {previousInspection !== null && <Changes before={previousInspection} now={now} />}
       <div className="inspector-grid">
         <div className="inspector-lead">
           {changefeed !== undefined && <LagCause frame={frame} changefeed={changefeed} />}
           {target !== undefined && <DownloadFilesButton />}
           {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
         </div>
-        <InspectorFacts inspection={now} before={was} />
+        <InspectorFacts inspection={now} before={previousInspection} />
         {inspection.log !== null && <FollowerProgressTable log={inspection.log} />}
       </div>
     </div>

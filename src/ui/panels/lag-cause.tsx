@@ -46,8 +46,8 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
     endsAtMs,
   } = cause;
   const command = commandBehind(cause, commands, frame);
-  const isMine = userAddedPredicate(original);
-  const leftMs = endsAtMs === null ? null : Math.max(0, endsAtMs - frame.outcome.atMs);
+  const isUserAdded = userAddedPredicate(original);
+  const remainingMs = endsAtMs === null ? null : Math.max(0, endsAtMs - frame.outcome.atMs);
   return (
     <p className="mt-1 grid grid-cols-[auto_1fr] items-baseline gap-x-2 text-xs text-ink-2">
       {chain.map((link, index) => (
@@ -58,12 +58,12 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
         />
       ))}
       <Step
-        words={describeCause(['wait.since', says, sinceMs, leftMs], frame)}
+        words={describeCause(['wait.since', says, sinceMs, remainingMs], frame)}
         onClick={() => controller.select(process === undefined ? from : refTo.process(process))}
       />
       {command !== undefined && (
         <Step
-          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
+          words={`${say.lane[isUserAdded(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
           onClick={() => {
             controller.pause();
             void controller.seek(command.at);

@@ -17,7 +17,9 @@ import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-real-ids.ts';
 
-const FAMILIES: readonly string[] = [...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.'))))];
+const EVENT_FAMILIES: readonly string[] = [
+  ...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.')))),
+];
 /** The log of events up to the playhead, in plain language. A click on a line seeks to its time and selects its entity. */
 export function LogPanel() {
   const { log, at } = useUi((state) => ({ log: state.log, at: Math.round(state.shownAt) }));
@@ -60,7 +62,7 @@ export function LogPanel() {
 function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
-  const go = () => {
+  const goToEvent = () => {
     controller.pause();
     void controller.seek(record.at);
     const ref = refOfEvent(record.event);
@@ -72,7 +74,7 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
       type="button"
       data-line={record.n}
       title={withDisplayNames(withIds(record.by))}
-      onClick={go}
+      onClick={goToEvent}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
@@ -94,12 +96,14 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
 /** Formats a log line. A command's line also says whether the script or the user gave the command, which only the page knows. */
 function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return eventLogText(event);
-  const added = commands
+  const addedCommands = commands
     .filter((command) => command.at === at && command.do === event.action)
     .filter(userAddedPredicate(original));
-  const mine = added.every((command) => isTestWrite(command, commands)) ? 'byTest' : 'byYou';
+  const authorLabelKey = addedCommands.every((command) => isTestWrite(command, commands))
+    ? 'byTest'
+    : 'byYou';
   if (event.action === 'continueRun') return eventLogText(event);
-  return say.log[added.length === 0 ? 'byScript' : mine](
+  return say.log[addedCommands.length === 0 ? 'byScript' : authorLabelKey](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
   );
 }
@@ -133,7 +137,7 @@ function Filters() {
         className="field ml-auto w-[92px] px-1"
       >
         <option value="">{words.anyKind}</option>
-        {FAMILIES.map((family) => (
+        {EVENT_FAMILIES.map((family) => (
           <option key={family} value={family}>
             {family}
           </option>

@@ -37,25 +37,25 @@ export function FollowerProgressTable({ log }: { log: LogMatrix }) {
 function Follower({ store, progress }: { store: StoreId; progress: FollowerProgress }) {
   const words = say.inspector;
   const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = progress;
-  const cell = 'py-[3px] pr-3 align-baseline';
+  const cellClass = 'py-[3px] pr-3 align-baseline';
   return (
     <tr className="border-t border-hairline">
-      <th scope="row" className={`${cell} text-left font-normal whitespace-nowrap text-ink-2`}>
+      <th scope="row" className={`${cellClass} text-left font-normal whitespace-nowrap text-ink-2`}>
         {say.map.storeName(store)}
       </th>
-      <td className={`num ${cell}`}>{match}</td>
-      <td className={`num ${cell}`}>{next}</td>
-      <td className={cell}>
+      <td className={`num ${cellClass}`}>{match}</td>
+      <td className={`num ${cellClass}`}>{next}</td>
+      <td className={cellClass}>
         <span className="num">{state}</span>
         <span className="text-ink-3">
           : {words.sending[state]}
           {paused && `, ${words.paused}`}
         </span>
       </td>
-      <td className={cell}>
+      <td className={cellClass}>
         {pendingSnapshot > 0 ? words.snapshotTo(pendingSnapshot) : words.appends(inflight)}
       </td>
-      <td className={`${cell} ${recentActive ? '' : 'font-semibold'}`}>
+      <td className={`${cellClass} ${recentActive ? '' : 'font-semibold'}`}>
         {recentActive ? words.heardLately : words.heardNot}
       </td>
     </tr>

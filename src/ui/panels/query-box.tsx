@@ -5,12 +5,12 @@ import type { ProcessId } from '../../model/ids.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
-const FIRST = 'SELECT count(*), sum(balance) FROM bank.accounts';
+const DEFAULT_QUERY = 'SELECT count(*), sum(balance) FROM bank.accounts';
 
 /** A box for SQL queries against a real SQLite that holds a simulated database's rows at the playhead. The result updates as the run moves. */
 export function QueryBox({ process }: { process: ProcessId }) {
-  const [line, setLine] = useState(FIRST);
-  const [text, setText] = useState(FIRST);
+  const [line, setLine] = useState(DEFAULT_QUERY);
+  const [text, setText] = useState(DEFAULT_QUERY);
   const answer = useAnswer(process, text);
   return (
     <section aria-label={say.database.title} data-view="database">
@@ -83,32 +83,32 @@ function useAnswer(process: ProcessId, text: string): Result<QueryResult> | null
   const at = useUi((state) => state.shownAt);
   const [database, setDatabase] = useState<Database | null>(null);
   const [answer, setAnswer] = useState<Result<QueryResult> | null>(null);
-  const asked = useRef({ wanted: '', busy: false });
+  const queryRequest = useRef({ wanted: '', busy: false });
   useEffect(() => {
-    let open = true;
-    const opened = openDatabase(process);
-    void opened.then((found) => {
-      if (open) setDatabase(found);
+    let isEffectActive = true;
+    const databasePromise = openDatabase(process);
+    void databasePromise.then((found) => {
+      if (isEffectActive) setDatabase(found);
     });
     return () => {
-      open = false;
+      isEffectActive = false;
       setDatabase(null);
-      void opened.then((found) => found.close());
+      void databasePromise.then((found) => found.close());
     };
   }, [openDatabase, process]);
   useEffect(() => {
-    const question = asked.current;
-    question.wanted = `${at} ${text}`;
-    if (database === null || question.busy) return;
-    const ask = async (): Promise<void> => {
-      for (let done = ''; done !== question.wanted;) {
-        done = question.wanted;
+    const request = queryRequest.current;
+    request.wanted = `${at} ${text}`;
+    if (database === null || request.busy) return;
+    const runQuery = async (): Promise<void> => {
+      for (let done = ''; done !== request.wanted;) {
+        done = request.wanted;
         setAnswer(await database.query(done.slice(done.indexOf(' ') + 1)).catch(failure));
       }
     };
-    question.busy = true;
-    void ask().finally(() => {
-      question.busy = false;
+    request.busy = true;
+    void runQuery().finally(() => {
+      request.busy = false;
     });
   }, [database, text, at]);
   return answer;

@@ -12,12 +12,12 @@ import { formatLongDuration } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
 
 /** The id of the introductory story, which is offered to newcomers. Links rely on this id. */
-const PRIMER = 'resolved-ts';
+const INTRO_STORY_ID = 'resolved-ts';
 
 type Config = ScenarioDoc['config'];
 
 /** The rows of the table of timers: the timeouts and intervals that decide most durations on the page. */
-const ROWS: Readonly<Record<keyof typeof say.timers.rows, (config: Config) => string>> = {
+const TIMER_FORMATTERS: Readonly<Record<keyof typeof say.timers.rows, (config: Config) => string>> = {
   election: ({ raft }) =>
     say.timers.between(
       String((raft.electionTicks * raft.tickUs) / US_PER_S),
@@ -53,8 +53,8 @@ export const RunSummary = memo(function RunSummary() {
         <p className="text-ink-2">{translateStory(scenario.id, scenario.shows)}</p>
         <p className="text-ink-3">{say.inspector.hint}</p>
         <p className="flex flex-wrap gap-[6px]">
-          {scenario.id !== PRIMER && (
-            <button type="button" className="btn" onClick={() => openStory(PRIMER)}>
+          {scenario.id !== INTRO_STORY_ID && (
+            <button type="button" className="btn" onClick={() => openStory(INTRO_STORY_ID)}>
               {say.inspector.beginHere}
             </button>
           )}
@@ -95,15 +95,19 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
           </tr>
         </thead>
         <tbody>
-          {(Object.keys(ROWS) as (keyof typeof ROWS)[]).map((row) => (
+          {(Object.keys(TIMER_FORMATTERS) as (keyof typeof TIMER_FORMATTERS)[]).map((row) => (
             <tr key={row} className="h-[24px] border-t border-hairline">
               <th className="text-left font-normal">{words.rows[row]}</th>
               {columns.map(({ id, config }) => (
                 <td key={id} className={id === timers ? 'font-semibold' : 'text-ink-3'}>
-                  {ROWS[row](config)}
-                  {id === 'real' && ROWS[row](config) !== ROWS[row](DEFAULT_CONFIG) && (
-                    <small className="font-normal"> {words.byDefault(ROWS[row](DEFAULT_CONFIG))}</small>
-                  )}
+                  {TIMER_FORMATTERS[row](config)}
+                  {id === 'real' &&
+                    TIMER_FORMATTERS[row](config) !== TIMER_FORMATTERS[row](DEFAULT_CONFIG) && (
+                      <small className="font-normal">
+                        {' '}
+                        {words.byDefault(TIMER_FORMATTERS[row](DEFAULT_CONFIG))}
+                      </small>
+                    )}
                 </td>
               ))}
             </tr>

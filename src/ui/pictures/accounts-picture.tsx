@@ -17,11 +17,11 @@ const FIGURES_MAX = 14;
 export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accounts'> }) {
   const { accounts, sum, cluster, right, rolledBack = [] } = picture;
   const { syncpoint, redo } = picture.points;
-  const isWrong = right !== null && sum !== right && accounts.length > 0;
+  const isSumWrong = right !== null && sum !== right && accounts.length > 0;
   // Draw nothing until the bank's accounts have been created.
   if (accounts.length === 0) return null;
   const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
-  const most = Math.max(1, ...accounts.map(({ balance }) => balance));
+  const maxBalance = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
     <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
       <Source picture={picture} />
@@ -30,7 +30,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
           {accounts.map(({ key, balance, pending }) => (
             <li key={key} data-locked={pending !== null || undefined}>
               <b className="num">{balance}</b>
-              <i style={{ height: `${(Math.max(0, balance) / most) * 70}%` }} />
+              <i style={{ height: `${(Math.max(0, balance) / maxBalance) * 70}%` }} />
               <small className="num">{accountNumber(key)}</small>
             </li>
           ))}
@@ -65,7 +65,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
         </div>
       )}
       <span className="subject-sign">=</span>
-      <span className="subject-sum" data-parts="accounts:sum" data-wrong={isWrong || undefined}>
+      <span className="subject-sum" data-parts="accounts:sum" data-wrong={isSumWrong || undefined}>
         <small>{together}</small>
         <b>{sum}</b>
         <small className="subject-points">

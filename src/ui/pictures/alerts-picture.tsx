@@ -15,19 +15,19 @@ export function AlertsPicture({ gauges, area }: { gauges: readonly AlertGauge[];
   const words = say.pictures.alerts;
   const isWide = w > 52 * em;
   const maxRows = Math.max(1, Math.floor(h / (2.5 * em)));
-  const kept = gauges.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, maxRows);
-  const rowH = h / Math.max(1, kept.length);
+  const shownGauges = gauges.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, maxRows);
+  const rowH = h / Math.max(1, shownGauges.length);
   const barW = hasLabels ? (isWide ? 13 : 7.5) * em : w;
   return (
     <SvgFigure area={area} name={words.name}>
       {gauges
-        .filter((gauge) => kept.includes(gauge))
+        .filter((gauge) => shownGauges.includes(gauge))
         .map((gauge, index) => {
           const { alert, expr, value, comparison, threshold, heldS, forS } = gauge;
           const y = (index + 0.5) * rowH;
-          const fires = heldS !== null && heldS >= forS;
+          const isFiring = heldS !== null && heldS >= forS;
           const bar = rect(w - barW, y - 0.8 * em, barW, 1.6 * em);
-          const reading = words.reading(
+          const readingText = words.reading(
             value === null ? '–' : formatDecimal(value, Number.isInteger(value) ? 0 : 1),
             `${comparison} ${threshold}`,
           );
@@ -38,32 +38,32 @@ export function AlertsPicture({ gauges, area }: { gauges: readonly AlertGauge[];
               <Text
                 x={0}
                 y={y - 0.55 * em}
-                tone={fires ? 'accent' : 'ink'}
+                tone={isFiring ? 'accent' : 'ink'}
                 isBold={heldS !== null}
                 size={isWide ? 1 : 0.9}
               >
                 {alert}
               </Text>
               <Text x={0} y={y + 0.55 * em} size={0.85}>
-                {isWide ? `${metric}: ${reading}` : reading}
+                {isWide ? `${metric}: ${readingText}` : readingText}
               </Text>
               <Box {...bar} tone="band" />
               {heldS !== null && (
                 <Box
                   {...bar}
                   w={Math.max(4, barW * Math.min(1, heldS / forS))}
-                  tone={fires ? 'accent' : 'pale'}
+                  tone={isFiring ? 'accent' : 'pale'}
                 />
               )}
               <Text
                 x={bar.x + barW / 2}
                 y={y}
                 align="middle"
-                tone={firstTrueKey({ on: fires, quiet: heldS === null }, 'ink')}
+                tone={firstTrueKey({ on: isFiring, quiet: heldS === null }, 'ink')}
                 size={0.9}
                 isBold={heldS !== null}
               >
-                {stateOf(fires, heldS, forS)}
+                {stateOf(isFiring, heldS, forS)}
               </Text>
             </g>
           );

@@ -15,7 +15,7 @@ import { roleOrHealthText } from './status.ts';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
 /** The time in which the hand of a drawn clock goes round once. */
-const TURN_MS = 4_000;
+const HAND_REVOLUTION_MS = 4_000;
 
 /**
  * Draws each clock and each version of a key on an axis in timestamp order. The shaded area is the past, from which no new timestamp may be
@@ -46,7 +46,7 @@ export function ClocksPicture({ picture, area }: { picture: Picture; area: Drawi
     w - (hasLabels ? 9.2 : 2.4) * em,
     3.2 * em,
   );
-  const edge = pastTs === TS_ZERO ? left : x(pastTs);
+  const pastEdgeX = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
     <SvgFigure area={area} name={words.name}>
@@ -61,14 +61,14 @@ export function ClocksPicture({ picture, area }: { picture: Picture; area: Drawi
             tone="band"
           />
         ))}
-      <rect className="drawing-past" x={left} y={0} width={edge - left} height={axisY} />
-      {pastTs !== TS_ZERO && <path d={`M${edge} 0V${axisY}`} data-tone="water" />}
-      {edge - left > 7 * em && (
-        <Text x={edge - 0.6 * em} y={0.9 * em} align="end" tone="water">
+      <rect className="drawing-past" x={left} y={0} width={pastEdgeX - left} height={axisY} />
+      {pastTs !== TS_ZERO && <path d={`M${pastEdgeX} 0V${axisY}`} data-tone="water" />}
+      {pastEdgeX - left > 7 * em && (
+        <Text x={pastEdgeX - 0.6 * em} y={0.9 * em} align="end" tone="water">
           {key === null ? words.granted : words.past}
         </Text>
       )}
-      <Text x={edge + 0.6 * em} y={0.9 * em}>
+      <Text x={pastEdgeX + 0.6 * em} y={0.9 * em}>
         {pastTs !== TS_ZERO && words.unused}
       </Text>
       {clocks.map((clock, index) => (
@@ -91,9 +91,9 @@ interface VersionsProps {
 function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }, x, axisY }: VersionsProps) {
   const words = say.pictures.clocks;
   const [previous, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
-  const isInverted = previous !== undefined && last !== undefined && last.ts <= previous.ts;
-  const isLost = read !== null && last !== undefined && read.value !== last.value;
-  const labelled = dropCrowdedItems(
+  const isOutOfOrder = previous !== undefined && last !== undefined && last.ts <= previous.ts;
+  const isWriteLost = read !== null && last !== undefined && read.value !== last.value;
+  const labelledVersions = dropCrowdedItems(
     versions.toReversed(),
     x,
     boldTextWidth(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
@@ -107,7 +107,8 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
         </Text>
       )}
       {versions.map((version, index) => {
-        const tone = version === last ? firstTrueKey({ accent: isInverted, water: index > 0 }, 'ink') : 'ink';
+        const tone =
+          version === last ? firstTrueKey({ accent: isOutOfOrder, water: index > 0 }, 'ink') : 'ink';
         const label = (version.value ?? '∅').slice(0, 4);
         return (
           <g
@@ -121,7 +122,7 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
             <Text x={0} y={pinY + 0.9 * em} align="middle" tone="on" size={1.1} isBold isKept>
               {label}
             </Text>
-            {labelled.includes(version) && (
+            {labelledVersions.includes(version) && (
               <Text x={0} y={axisY + 0.9 * em} align="middle" size={Math.max(0.85, 11 / em)}>
                 {shortTs(version.ts)}
               </Text>
@@ -134,7 +135,7 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
           from={[x(previous.ts), pinY - 3]}
           to={[x(last.ts), pinY - 3]}
           rise={0.9 * em}
-          tone={isInverted ? 'accent' : 'water'}
+          tone={isOutOfOrder ? 'accent' : 'water'}
         />
       )}
       {previous === undefined && key !== null && read === null && (
@@ -143,8 +144,8 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
         </Text>
       )}
       {previous !== undefined && (
-        <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
-          {isInverted ? words.stampedEarlier : words.stampedLater}
+        <Text x={w} y={h - em} align="end" tone={isOutOfOrder ? 'accent' : 'water'} isBold>
+          {isOutOfOrder ? words.stampedEarlier : words.stampedLater}
         </Text>
       )}
       {read !== null && (
@@ -152,7 +153,7 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
           parts="clocks:read"
           x={0}
           y={h - em}
-          tone={isLost ? 'accent' : 'ink'}
+          tone={isWriteLost ? 'accent' : 'ink'}
           size={w > 40 * em ? 1.5 : 1.1}
           isBold
         >
@@ -209,8 +210,8 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
   const tag = area.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, area) : null;
   // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
-  const reading = readingOf(clock, pastTs, area.w - dialX > 14 * em);
-  const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(reading, em);
+  const readingText = readingOf(clock, pastTs, area.w - dialX > 14 * em);
+  const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(readingText, em);
   return (
     <g>
       <ClockName {...{ clock, em, y, rowH }} />
@@ -233,7 +234,7 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
           tone={tone}
           isBold={leads || isBehind}
         >
-          {reading}
+          {readingText}
         </Text>
       </g>
     </g>
@@ -257,7 +258,7 @@ function Jump({
 }: { clock: TimestampClock } & Record<'from' | 'to' | 'y' | 'radius' | 'em', number>) {
   const { jumpedFrom, jumpMs, process } = clock;
   if (to - from < 2 * radius) return null;
-  const choices =
+  const labelChoices =
     jumpMs === undefined
       ? [say.pictures.clocks.jumped]
       : [say.maxTs.jumped(formatAge(jumpMs)), `+${formatAge(jumpMs)}`];
@@ -266,7 +267,7 @@ function Jump({
       <Dial x={from} y={y} r={0.75 * radius} ts={jumpedFrom ?? TS_ZERO} tone="quiet" />
       <Arrow from={[from + radius, y]} to={[to - 3, y]} tone="water" />
       <Text x={from + radius + 4} y={y - 0.8 * em} tone="water" size={Math.max(0.9, 11 / em)} isBold>
-        {firstFittingLabel(choices, Math.max(11, 0.9 * em), to - from - radius - 8)}
+        {firstFittingLabel(labelChoices, Math.max(11, 0.9 * em), to - from - radius - 8)}
       </Text>
     </g>
   );
@@ -276,7 +277,7 @@ function Dial({ x, y, r, ts, tone }: { x: number; y: number; r: number; ts: Ts; 
   return (
     <g transform={`translate(${x} ${y})`} data-tone={tone}>
       <circle r={r} />
-      <path d={`M0 0V${-0.68 * r}`} transform={`rotate(${(physicalMs(ts) / TURN_MS) * 360})`} />
+      <path d={`M0 0V${-0.68 * r}`} transform={`rotate(${(physicalMs(ts) / HAND_REVOLUTION_MS) * 360})`} />
     </g>
   );
 }

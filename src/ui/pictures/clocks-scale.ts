@@ -14,31 +14,35 @@ export function timestampScaleOf(
 ): (ts: Ts) => number {
   // While the window is resized, a picture can be narrower than its margins.
   const w = Math.max(0, to - from);
-  const written = new Set(versions.map(({ ts }) => ts));
-  const marks = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
+  const versionTss = new Set(versions.map(({ ts }) => ts));
+  const clockTss = clocks.flatMap(({ ts, jumpedFrom, boundTs, health, tag }) =>
     health === 'down' ? [] : [ts, jumpedFrom ?? TS_ZERO, boundTs ?? TS_ZERO, tag?.ts ?? TS_ZERO],
   );
-  const points = [...new Set([...marks, ...written, pastTs])]
+  const points = [...new Set([...clockTss, ...versionTss, pastTs])]
     .filter((ts) => ts !== TS_ZERO)
     .sort((a, b) => a - b);
-  const places = [0];
+  const offsets = [0];
   for (const [index, ts] of points.slice(1).entries()) {
-    const before = points[index] ?? ts;
-    const gap = Math.log10(1 + (physicalMs(ts) - physicalMs(before)) / 20) ** 2;
-    places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
+    const previousTs = points[index] ?? ts;
+    const gap = Math.log10(1 + (physicalMs(ts) - physicalMs(previousTs)) / 20) ** 2;
+    offsets.push(
+      (offsets[index] ?? 0) + Math.max(gap, versionTss.has(ts) && versionTss.has(previousTs) ? 1.6 : 0.25),
+    );
   }
-  const whole = Math.max(5, places.at(-1) ?? 0);
+  const totalLength = Math.max(5, offsets.at(-1) ?? 0);
   // Keep the timestamp axis anchored at the left. If it were centred, a stopped clock would drift left while the others advance.
   const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
-  const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
-  const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;
+  const centringOffset = isAnchored ? 0 : (totalLength - (offsets.at(-1) ?? 0)) / 2;
+  const axisFractionOf = (ts: Ts) => ((offsets[points.indexOf(ts)] ?? 0) + centringOffset) / totalLength;
   // Long gaps in time compress the rest of the axis, so first reserve width for the key's versions if they would overlap.
-  const ordered = [...written].sort((a, b) => a - b);
-  const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * w < versionW);
-  const later = ordered.slice(1);
-  const gap = isCrowded ? Math.min(versionW, w / later.length) : 0;
+  const sortedTss = [...versionTss].sort((a, b) => a - b);
+  const isCrowded = pairs(sortedTss).some(([a, b]) => (axisFractionOf(b) - axisFractionOf(a)) * w < versionW);
+  const laterTss = sortedTss.slice(1);
+  const gap = isCrowded ? Math.min(versionW, w / laterTss.length) : 0;
   return (ts) =>
-    from + shareOf(ts) * (w - gap * later.length) + gap * later.filter((each) => each <= ts).length;
+    from +
+    axisFractionOf(ts) * (w - gap * laterTss.length) +
+    gap * laterTss.filter((each) => each <= ts).length;
 }
 
 /** Leaves out each item that lies within `px` of an earlier item that was kept. */
@@ -47,7 +51,8 @@ export function dropCrowdedItems<T extends { readonly ts: Ts }>(
   x: (ts: Ts) => number,
   px: number,
 ): T[] {
-  const kept: T[] = [];
-  for (const item of items) if (kept.every(({ ts }) => Math.abs(x(ts) - x(item.ts)) >= px)) kept.push(item);
-  return kept;
+  const keptItems: T[] = [];
+  for (const item of items)
+    if (keptItems.every(({ ts }) => Math.abs(x(ts) - x(item.ts)) >= px)) keptItems.push(item);
+  return keptItems;
 }

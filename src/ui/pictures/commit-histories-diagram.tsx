@@ -33,8 +33,8 @@ export function CommitHistoriesDiagram({
 }) {
   const pair = picture.pairs.at(-1);
   const showsTool = !useIsSpoilerHidden('recovery-tool');
-  const settled = layoutCommitHistories({ ...picture, isLost: picture.isLost && showsTool }, area, left);
-  const layout = useAnimatedLayout(settled, pair?.primaryTs ?? TS_ZERO);
+  const targetLayout = layoutCommitHistories({ ...picture, isLost: picture.isLost && showsTool }, area, left);
+  const layout = useAnimatedLayout(targetLayout, pair?.primaryTs ?? TS_ZERO);
   const hasTimestamps = !useIsSpoilerHidden('timestamps');
   const { band, lineX, em, tool } = layout;
   const { torn, missing } = picture.counts;
@@ -63,14 +63,14 @@ export function CommitHistoriesDiagram({
       {layout.txns.map((txn) => (
         <Txn key={txn.ts} txn={txn} {...props} />
       ))}
-      {tool !== null && <RecoveryCards picture={picture} layout={settled} box={tool} />}
+      {tool !== null && <RecoveryCards picture={picture} layout={targetLayout} box={tool} />}
       {layout.commits.map((commit) => (
         <Commit key={commit.ts} commit={commit} {...props} />
       ))}
       {area.hasLabels && (
         <>
           <Stamps {...props} />
-          {layout === settled && <Counts {...props} />}
+          {layout === targetLayout && <Counts {...props} />}
         </>
       )}
       {layout.headingH > 0 && <Headings {...props} />}
@@ -92,7 +92,7 @@ function Txn({
   const { txnY, boxH, commitY, commits, band } = layout;
   return arrivals.map((at, row) => {
     const isCrossing = crossesSyncpoint(ts, at, picture.pairs.at(-1));
-    const isWrong = state === 'torn' || isCrossing;
+    const isInconsistent = state === 'torn' || isCrossing;
     const commit =
       commits.find((each) => each.ts === at) ??
       (isCrossing ? { x: band.x + 4, w: 0, isUndone: false } : undefined);
@@ -100,11 +100,11 @@ function Txn({
     // Spread the curves that end at the same downstream commit over that commit's width, in the order of their transactions.
     const endX = commit && commit.x + clamp((x - commit.x) / 6, -0.4 * commit.w, 0.4 * commit.w);
     return (
-      <g key={row} data-edge={isWrong ? 'accent' : undefined}>
+      <g key={row} data-edge={isInconsistent ? 'accent' : undefined}>
         {endX !== undefined && arrivals.indexOf(at) === row && (
           <path
             d={thread(x, txnY + arrivals.length * (boxH + 2) - 1, endX, commitY)}
-            data-tone={firstTrueKey({ quiet: isUndone, accent: isWrong }, 'water')}
+            data-tone={firstTrueKey({ quiet: isUndone, accent: isInconsistent }, 'water')}
             data-dashed={isUndone || undefined}
             opacity={isUndone ? 0.5 : 1}
           />
@@ -115,7 +115,7 @@ function Txn({
             y={txnY + row * (boxH + 2)}
             w={w}
             h={boxH}
-            tone={firstTrueKey({ hollow: at === null || state === 'missing', accent: isWrong }, 'ink')}
+            tone={firstTrueKey({ hollow: at === null || state === 'missing', accent: isInconsistent }, 'ink')}
           />
         </g>
       </g>
@@ -131,10 +131,10 @@ function Commit({
 }: Props & { commit: CommitHistoriesLayout['commits'][number] }) {
   const { ts, x, w, sum, rows, isUndone, isLater } = commit;
   const words = say.histories;
-  const isNow = isLater && picture.commits.after.findLast((each) => !each.isUndone)?.ts === ts;
-  const isFilled = isNow || picture.commits.before.at(-1)?.ts === ts;
-  const isWrong = sum !== null && sum !== picture.rightSum;
-  const hasNote = isLater && h >= 2.5 * em && (hasTimestamps || isNow || isUndone);
+  const isCurrentCommit = isLater && picture.commits.after.findLast((each) => !each.isUndone)?.ts === ts;
+  const isFilled = isCurrentCommit || picture.commits.before.at(-1)?.ts === ts;
+  const isSumWrong = sum !== null && sum !== picture.rightSum;
+  const hasNote = isLater && h >= 2.5 * em && (hasTimestamps || isCurrentCommit || isUndone);
   const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
   const size = isLater && w > 4 * em ? 1.25 : 1;
   // Among a bank's sums, a bare number of rows would read as a sum.
@@ -142,12 +142,12 @@ function Commit({
   return (
     <g
       data-dashed={isUndone || undefined}
-      data-parts={`histories:commits histories:${firstTrueKey({ now: isNow, safe: isFilled }, 'earlier')}`}
+      data-parts={`histories:commits histories:${firstTrueKey({ now: isCurrentCommit, safe: isFilled }, 'earlier')}`}
     >
       <Box
         x={x - w / 2}
         {...{ y, w, h }}
-        tone={firstTrueKey({ hollow: isUndone, card: !isFilled, accent: isWrong }, 'deep')}
+        tone={firstTrueKey({ hollow: isUndone, card: !isFilled, accent: isSumWrong }, 'deep')}
       />
       <g data-struck={isUndone || undefined}>
         <Text
@@ -156,14 +156,18 @@ function Commit({
           align="middle"
           size={size}
           isBold
-          tone={firstTrueKey({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
+          tone={firstTrueKey({ quiet: isUndone, on: isFilled, accent: isSumWrong }, 'ink')}
         >
           {firstFittingLabel(sum === null ? ofRows : [String(sum)], size * em, w)}
         </Text>
       </g>
       {hasNote && (
         <Text x={x} y={y + h / 2 + 0.7 * em} align="middle" tone={isFilled ? 'on' : 'quiet'}>
-          {firstFittingLabel([notes[firstTrueKey({ undone: isUndone, now: isNow }, 'ts')]], em, w + 4)}
+          {firstFittingLabel(
+            [notes[firstTrueKey({ undone: isUndone, now: isCurrentCommit }, 'ts')]],
+            em,
+            w + 4,
+          )}
         </Text>
       )}
     </g>
@@ -280,13 +284,13 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
     });
   return entries.map(({ state, name }, i) => {
     const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);
-    const isLit = counts[state] > 0 && (state === 'torn' || (state === 'missing' && isLost));
+    const isHighlighted = counts[state] > 0 && (state === 'torn' || (state === 'missing' && isLost));
     return (
       <g key={state} data-parts={`histories:${state}`} data-edge={state === 'torn' ? 'accent' : undefined}>
         {GLYPHS[state].map((tone, row) => (
           <Box key={row} x={x} y={y + (row - 1) * 0.62 * em} w={0.7 * em} h={0.52 * em} tone={tone} />
         ))}
-        <Text x={x + 1.2 * em} y={y} tone={isLit ? 'accent' : 'quiet'} isBold={isLit}>
+        <Text x={x + 1.2 * em} y={y} tone={isHighlighted ? 'accent' : 'quiet'} isBold={isHighlighted}>
           {counts[state]} {name}
         </Text>
       </g>
@@ -331,9 +335,9 @@ function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool
 function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em }, hasTimestamps }: Props) {
   const words = say.histories;
   const isTall = band.h > 9.5 * em;
-  const shown = pairs.slice(band.h > 5.4 * em ? -2 : -1);
-  const heads = band.h > 12 * em && shown.length > 0 ? 1.3 : 0;
-  const [x, w, h] = [0.9 * em, left - 1.6 * em, (2 + heads + 1.5 * shown.length) * em];
+  const shownPairs = pairs.slice(band.h > 5.4 * em ? -2 : -1);
+  const headerHeightEm = band.h > 12 * em && shownPairs.length > 0 ? 1.3 : 0;
+  const [x, w, h] = [0.9 * em, left - 1.6 * em, (2 + headerHeightEm + 1.5 * shownPairs.length) * em];
   const y = band.y + (band.h - h) / 2;
   const nameH = (isTall ? 2.4 : 1) * em;
   const names = [
@@ -370,7 +374,7 @@ function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em
           <Text x={x} y={y + em} tone="water" isBold>
             {words.map}
           </Text>
-          {heads > 0 && (
+          {headerHeightEm > 0 && (
             <>
               <Text x={x} y={y + 2.3 * em}>
                 {words.upstream.toLowerCase()}
@@ -380,9 +384,9 @@ function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em
               </Text>
             </>
           )}
-          {shown.map(({ primaryTs, secondaryTs }, i) => {
-            const rowY = y + (2.45 + heads + 1.5 * i) * em;
-            const tone = i === shown.length - 1 ? 'on' : 'quiet';
+          {shownPairs.map(({ primaryTs, secondaryTs }, i) => {
+            const rowY = y + (2.45 + headerHeightEm + 1.5 * i) * em;
+            const tone = i === shownPairs.length - 1 ? 'on' : 'quiet';
             return (
               <g key={primaryTs}>
                 {tone === 'on' && (

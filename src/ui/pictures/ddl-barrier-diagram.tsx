@@ -9,7 +9,7 @@ import type { DrawingArea } from '../base/drawing-area.ts';
 import { PartitionMessages, TableCard } from './ddl-target.tsx';
 
 /** The age of a row change that is drawn halfway down its table's lane. The scale is fixed, and compresses older ages. */
-const HALF_MS = 2_500;
+const HALFWAY_AGE_MS = 2_500;
 const TICKS_MS = [0, 1_000, 10_000];
 /** The fewest waiting rows for which a lane shows a count; a healthy changefeed has fewer. */
 const PILE_MIN = 8;
@@ -27,22 +27,22 @@ export function layoutDdlBarriers(
   const narrowShare = hasLabels ? 0.25 : 0.16;
   const jobsW = (w - left) * (isWide ? 0.2 : narrowShare);
   const laneW = (w - left - jobsW) / Math.max(1, lanes.length);
-  const tide = rect(left, cardH + 0.4 * em, w - left, h - cardH - footH - 1.1 * em);
-  const jobs = { ...tide, x: w - jobsW, w: jobsW };
+  const lanesBox = rect(left, cardH + 0.4 * em, w - left, h - cardH - footH - 1.1 * em);
+  const jobs = { ...lanesBox, x: w - jobsW, w: jobsW };
   const foot = rect(left, h - footH, w - left - jobsW - gap, footH);
-  const across = Math.ceil(captures.length / 3);
-  const down = Math.ceil(captures.length / Math.max(1, across));
+  const columnCount = Math.ceil(captures.length / 3);
+  const rowCount = Math.ceil(captures.length / Math.max(1, columnCount));
   return {
-    ...{ isWide, tide, jobs, foot, cardH },
-    lane: (index: number): Rect => ({ ...tide, x: left + index * laneW, w: laneW - gap }),
+    ...{ isWide, tide: lanesBox, jobs, foot, cardH },
+    lane: (index: number): Rect => ({ ...lanesBox, x: left + index * laneW, w: laneW - gap }),
     capture: (index: number): Rect =>
       rect(
-        jobs.x + (Math.floor(index / down) * jobsW) / across,
-        foot.y + ((index % down) * (footH + 2)) / down,
-        jobsW / across - (across > 1 ? 2 : 0),
-        (footH + 2) / down - 2,
+        jobs.x + (Math.floor(index / rowCount) * jobsW) / columnCount,
+        foot.y + ((index % rowCount) * (footH + 2)) / rowCount,
+        jobsW / columnCount - (columnCount > 1 ? 2 : 0),
+        (footH + 2) / rowCount - 2,
       ),
-    yOf: (ageMs: number) => tide.y + (tide.h * ageMs) / (ageMs + HALF_MS),
+    yOf: (ageMs: number) => lanesBox.y + (lanesBox.h * ageMs) / (ageMs + HALFWAY_AGE_MS),
   };
 }
 
@@ -65,15 +65,16 @@ export function DdlBarrierDiagram({ picture, area }: { picture: Picture; area: D
   const { lane, tide, foot, cardH, yOf, isWide } = layout;
   const props = { picture, layout, area };
   const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
-  const absent = ({ name }: TableLane) => (target?.kind === 'sql-server' ? words.noTable : name);
+  const absentLabel = ({ name }: TableLane) => (target?.kind === 'sql-server' ? words.noTable : name);
   const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
   return (
     <SvgFigure area={area} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
       {lanes.map((each, index) => {
         const box = lane(index);
         const { upstream, downstream } = each;
-        const isWiped = gates.some((gate) => gate.lane === index && gate.is === 'twice');
-        const isShort = (isWiped || each.lost > 0) && (downstream?.rows ?? 0) < (upstream?.rows ?? 0);
+        const wasDdlRunTwice = gates.some((gate) => gate.lane === index && gate.is === 'twice');
+        const isMissingRows =
+          (wasDdlRunTwice || each.lost > 0) && (downstream?.rows ?? 0) < (upstream?.rows ?? 0);
         return (
           <g key={index}>
             {upstream !== null && (
@@ -87,14 +88,14 @@ export function DdlBarrierDiagram({ picture, area }: { picture: Picture; area: D
                 other={upstream}
                 box={{ ...box, y: foot.y, h: cardH }}
                 showsGaps
-                {...{ area, isShort }}
+                {...{ area, isShort: isMissingRows }}
               />
             )}
             {downstream === null && partitions === null && (
               <>
                 <Box {...box} y={foot.y} h={cardH} tone="band" round={6} />
                 <Text x={box.x + box.w / 2} y={foot.y + cardH / 2} align="middle" size={0.9}>
-                  {each.isLeftOut === true ? words.leftOut : absent(each)}
+                  {each.isLeftOut === true ? words.leftOut : absentLabel(each)}
                 </Text>
               </>
             )}
@@ -143,7 +144,7 @@ function Water({
   picture: { checkpointMs },
   layout: { yOf },
 }: Props & { box: Rect; resolvedMs: number | null }) {
-  const below = (ageMs: number) => ({
+  const boxBelowAge = (ageMs: number) => ({
     x: box.x,
     y: yOf(ageMs),
     width: box.w,
@@ -154,11 +155,11 @@ function Water({
       <Box {...box} tone="band" round={0} />
       {resolvedMs !== null && (
         <>
-          <rect className="drawing-tide" {...below(resolvedMs)} />
+          <rect className="drawing-tide" {...boxBelowAge(resolvedMs)} />
           <path data-tone="water" d={`M${box.x} ${yOf(resolvedMs)}h${box.w}`} />
         </>
       )}
-      {checkpointMs !== null && <rect className="drawing-past" {...below(checkpointMs)} />}
+      {checkpointMs !== null && <rect className="drawing-past" {...boxBelowAge(checkpointMs)} />}
     </>
   );
 }
@@ -299,40 +300,40 @@ function Jobs(props: Props) {
 function Gates({ picture: { gates, lanes }, layout, area }: Props) {
   const { lane, yOf, foot, tide } = layout;
   const { em } = area;
-  const placed = gates.map((gate) => {
+  const placedBarriers = gates.map((gate) => {
     const laneBox = lane(gate.lane);
     const last = lane(lanes.length - 1);
     const box = gate.barsAll ? { ...laneBox, x: tide.x, w: last.x + last.w - tide.x } : laneBox;
     const y = yOf(gate.ageMs);
     return { gate, own: laneBox, box, y, labelY: Math.min(y + 0.85 * em, tide.y + tide.h - 0.3 * em) };
   });
-  const labelled: typeof placed = [];
-  for (const each of placed.toSorted(
+  const labelledBarriers: typeof placedBarriers = [];
+  for (const each of placedBarriers.toSorted(
     (a, b) =>
-      URGENCY.indexOf(a.gate.is) - URGENCY.indexOf(b.gate.is) ||
+      STATES_BY_URGENCY.indexOf(a.gate.is) - STATES_BY_URGENCY.indexOf(b.gate.is) ||
       (a.gate.is === 'open' ? a.y - b.y : b.y - a.y),
   ))
     if (
-      !labelled.some(
+      !labelledBarriers.some(
         ({ box, labelY }) =>
           (each.gate.is === 'open' || Math.abs(labelY - each.labelY) < 1.4 * em) &&
           box.x < each.box.x + each.box.w &&
           each.box.x < box.x + box.w,
       )
     )
-      labelled.push(each);
+      labelledBarriers.push(each);
   return (
     <>
-      {placed.map(({ gate: { is }, own, box, y }, i) => {
+      {placedBarriers.map(({ gate: { is }, own, box, y }, i) => {
         const bar = rect(box.x, y - 0.2 * em, box.w, 0.4 * em);
-        const post = Math.min(1.6 * em, box.w / 6);
+        const postWidth = Math.min(1.6 * em, box.w / 6);
         const x = own.x + own.w - 0.8 * em;
         return (
           <g key={i} data-gate={is}>
             {is === 'open' || is === 'replayed' ? (
               <>
-                <Box {...bar} w={post} tone="ink" round={2} />
-                <Box {...bar} x={box.x + box.w - post} w={post} tone="ink" round={2} />
+                <Box {...bar} w={postWidth} tone="ink" round={2} />
+                <Box {...bar} x={box.x + box.w - postWidth} w={postWidth} tone="ink" round={2} />
               </>
             ) : (
               <Box {...bar} tone={is === 'skipped' ? 'pale' : 'accent'} round={2} />
@@ -355,9 +356,9 @@ function Gates({ picture: { gates, lanes }, layout, area }: Props) {
           </g>
         );
       })}
-      {labelled.map(({ gate, box, labelY }, i) => {
+      {labelledBarriers.map(({ gate, box, labelY }, i) => {
         const text = labelOf(gate, box.w - 2 * em, em);
-        const half = boldTextWidth(text, em) / 2;
+        const halfTextWidth = boldTextWidth(text, em) / 2;
         const tone = firstTrueKey(
           { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
           'accent',
@@ -365,7 +366,7 @@ function Gates({ picture: { gates, lanes }, layout, area }: Props) {
         return (
           <Tag
             key={i}
-            x={clamp(box.x + box.w / 2, half, area.w - half)}
+            x={clamp(box.x + box.w / 2, halfTextWidth, area.w - halfTextWidth)}
             y={labelY}
             {...{ text, tone, area }}
           />
@@ -375,7 +376,7 @@ function Gates({ picture: { gates, lanes }, layout, area }: Props) {
   );
 }
 
-const URGENCY: readonly DdlBarrier['is'][] = [
+const STATES_BY_URGENCY: readonly DdlBarrier['is'][] = [
   'refused',
   'replayed',
   'twice',
@@ -392,11 +393,14 @@ const URGENCY: readonly DdlBarrier['is'][] = [
 function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: number): string {
   const words = say.pictures.gate;
   const state = runningUs === null ? words.gates[is] : words.running(secondsWithTenths(runningUs));
-  const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
-  const short = verb.replace(' TABLE', '');
-  const timed = runningUs === null ? short : `${short} · ${secondsWithTenths(runningUs)}`;
-  const fallbackText = URGENCY.indexOf(is) < URGENCY.indexOf('running') ? `${short} · ${state}` : timed;
-  return choices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? fallbackText;
+  const labelChoices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
+  const shortVerb = verb.replace(' TABLE', '');
+  const labelWithDuration = runningUs === null ? shortVerb : `${shortVerb} · ${secondsWithTenths(runningUs)}`;
+  const fallbackText =
+    STATES_BY_URGENCY.indexOf(is) < STATES_BY_URGENCY.indexOf('running')
+      ? `${shortVerb} · ${state}`
+      : labelWithDuration;
+  return labelChoices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? fallbackText;
 }
 
 function Captures({ picture: { captures }, layout: { capture }, area: { em } }: Props) {

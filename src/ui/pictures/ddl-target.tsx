@@ -40,10 +40,10 @@ export function TableCard({
 }) {
   const words = say.pictures.gate;
   const [ownParts, others] = [partsOf(table), other === null ? null : partsOf(other)];
-  const gaps = showsGaps ? (others ?? []).filter((part) => !ownParts.includes(part)) : [];
-  const chips = [...ownParts, ...gaps].map((part) => {
+  const missingParts = showsGaps ? (others ?? []).filter((part) => !ownParts.includes(part)) : [];
+  const chips = [...ownParts, ...missingParts].map((part) => {
     const tone: ColourRole = firstTrueKey(
-      { pale: gaps.includes(part), accent: others?.includes(part) === false },
+      { pale: missingParts.includes(part), accent: others?.includes(part) === false },
       'shallow',
     );
     return { tone, words: tone === 'pale' ? words.lacks(part) : part };
@@ -56,14 +56,14 @@ export function TableCard({
   // left.
   for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
     if (total(chips) > availableW) chip.words = '';
-  const squeeze = Math.min(1, availableW / total(chips));
-  const figure =
+  const shrinkFactor = Math.min(1, availableW / total(chips));
+  const rowCountText =
     isShort && other !== null
       ? words.rowsOf(formatCount(table.rows), formatCount(other.rows))
       : say.pictures.sink.rows(formatCount(table.rows));
   const rows =
-    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < availableW
-      ? figure
+    boldTextWidth(`${tableName(table.name, 0, em)}  ${rowCountText}`, em) < availableW
+      ? rowCountText
       : formatCount(table.rows);
   const chipY = box.y + box.h - 1.55 * em;
   return (
@@ -88,8 +88,8 @@ export function TableCard({
         {rows}
       </Text>
       {chips.map((chip, i) => {
-        const x = box.x + pad + (total(chips.slice(0, i)) + 3) * squeeze;
-        const w = widthFor(chip) * squeeze;
+        const x = box.x + pad + (total(chips.slice(0, i)) + 3) * shrinkFactor;
+        const w = widthFor(chip) * shrinkFactor;
         return (
           <g key={i}>
             <Box
@@ -134,22 +134,22 @@ export function PartitionMessages({
   const rowH = box.h / Math.max(1, tapes.length);
   const left = box.x + (hasLabels ? 1.8 * em : 0);
   const cutW = (box.w > 26 * em ? 7.4 : 4.2) * em;
-  const side = (box.x + box.w - left - cutW) / 2;
-  const fit = Math.max(1, Math.min(8, Math.floor(side / (2.5 * em))));
-  const step = side / fit;
+  const sideWidth = (box.x + box.w - left - cutW) / 2;
+  const tilesPerSide = Math.max(1, Math.min(8, Math.floor(sideWidth / (2.5 * em))));
+  const tilePitch = sideWidth / tilesPerSide;
   const hasArrived = tapes.some(({ hasDdl }) => hasDdl);
   return tapes.map(({ before, hasDdl, after }, partition) => {
     const y = box.y + partition * rowH;
     const h = rowH - Math.min(3, rowH * 0.2);
     // Shift the visible messages so that a wrong one is shown even if it is far from the schema change.
-    const from = Math.max(0, Math.min(after.findIndex(hasWrongColumnState), after.length - fit));
+    const from = Math.max(0, Math.min(after.findIndex(hasWrongColumnState), after.length - tilesPerSide));
     const tiles = [
       ...before
-        .slice(-fit)
-        .map((message, i, { length }) => ({ message, x: left + side - (length - i) * step })),
+        .slice(-tilesPerSide)
+        .map((message, i, { length }) => ({ message, x: left + sideWidth - (length - i) * tilePitch })),
       ...after
-        .slice(from, from + fit)
-        .map((message, i) => ({ message, x: left + side + cutW + 2 + i * step })),
+        .slice(from, from + tilesPerSide)
+        .map((message, i) => ({ message, x: left + sideWidth + cutW + 2 + i * tilePitch })),
     ];
     return (
       <g key={partition}>
@@ -159,17 +159,17 @@ export function PartitionMessages({
         <Box {...rect(left, y, box.x + box.w - left, h)} tone="band" round={4} />
         {tiles.map(({ message, x }) => (
           <g key={x}>
-            <Box {...rect(x, y, step - 2, h)} tone={TONES[message]} round={3} />
-            <Text x={x + step / 2 - 1} y={y + h / 2} align="middle" size={0.75} tone="on">
+            <Box {...rect(x, y, tilePitch - 2, h)} tone={TONES[message]} round={3} />
+            <Text x={x + tilePitch / 2 - 1} y={y + h / 2} align="middle" size={0.75} tone="on">
               {message !== 'without' && (message === 'null' ? 'NULL' : column?.slice(0, 4))}
             </Text>
           </g>
         ))}
         {hasArrived && (
           <>
-            {hasDdl && <Box {...rect(left + side, y, cutW, h)} tone="accent" round={3} />}
+            {hasDdl && <Box {...rect(left + sideWidth, y, cutW, h)} tone="accent" round={3} />}
             <Text
-              x={left + side + cutW / 2}
+              x={left + sideWidth + cutW / 2}
               y={y + h / 2}
               align="middle"
               size={0.8}

@@ -25,15 +25,15 @@ export function DragHandle({
   const [drag, setDrag] = useState<{ readonly from: Point; readonly by: Point } | null>(null);
   const [isOpen, setOpen] = useState(false);
   const isMoved = drag !== null && Math.hypot(drag.by.x, drag.by.y) > DRAG_MIN_PX;
-  const held = { ...box, x: box.x + (drag?.by.x ?? 0), y: box.y + (drag?.by.y ?? 0) };
-  const over = isMoved ? destinations.find((each) => holds(each.box, held)) : undefined;
+  const draggedBox = { ...box, x: box.x + (drag?.by.x ?? 0), y: box.y + (drag?.by.y ?? 0) };
+  const dropTarget = isMoved ? destinations.find((each) => holds(each.box, draggedBox)) : undefined;
   const pointOf = ({ clientX, clientY }: PointerEvent): Point => ({ x: clientX, y: clientY });
   return (
     <>
       <button
         type="button"
         className="drawing-handle"
-        style={rectStyle(held)}
+        style={rectStyle(draggedBox)}
         aria-label={name}
         title={name}
         aria-expanded={isOpen}
@@ -48,7 +48,7 @@ export function DragHandle({
           if (drag !== null) setDrag({ from: drag.from, by: { x: x - drag.from.x, y: y - drag.from.y } });
         }}
         onPointerUp={() => {
-          over?.take();
+          dropTarget?.take();
           setOpen(!isMoved && !isOpen);
         }}
         onLostPointerCapture={() => setDrag(null)}
@@ -64,7 +64,7 @@ export function DragHandle({
             aria-label={each.name}
             title={each.name}
             data-destination=""
-            data-over={each === over || undefined}
+            data-over={each === dropTarget || undefined}
             onClick={() => {
               setOpen(false);
               each.take();

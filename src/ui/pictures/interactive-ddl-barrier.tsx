@@ -16,7 +16,7 @@ export function InteractiveDdlBarrierDiagram({ picture, frame }: { picture: Pict
     <SizedContainer>
       {(area) => {
         const { lane, capture } = layoutDdlBarriers(picture, area);
-        const mendOf = (index: number) => ({
+        const restartButtonBox = (index: number) => ({
           ...capture(index),
           x: capture(index).x + capture(index).w - 5.4 * area.em,
         });
@@ -38,7 +38,7 @@ export function InteractiveDdlBarrierDiagram({ picture, frame }: { picture: Pict
                 )
               );
             })}
-            <CaptureClickTargets frame={frame} boxOf={capture} mendOf={mendOf} />
+            <CaptureClickTargets frame={frame} boxOf={capture} mendOf={restartButtonBox} />
           </>
         );
       }}

@@ -30,26 +30,26 @@ export function InteractiveStoryDiagram({
     () => pictureDataAt(subject, frame, records, changefeed),
     [subject, frame, records, changefeed],
   );
-  const receipt = useMemo(
+  const evidence = useMemo(
     () =>
       subject.is === 'accounts' && subject.isDownstream !== true ? bankTotalEvidenceAt(frame, records) : null,
     [subject, frame, records],
   );
-  const compared = currentBaselineComparison(state);
+  const comparison = currentBaselineComparison(state);
   if (picture.is === 'relay')
     return ribbons === undefined ? (
-      <ReplicationRouteComparison picture={picture} compared={compared} />
+      <ReplicationRouteComparison picture={picture} compared={comparison} />
     ) : (
       <LessonReplicationRoutes
         picture={picture}
         frame={frame}
-        baseline={compared?.baseline?.frame}
+        baseline={comparison?.baseline?.frame}
         ribbons={ribbons}
       />
     );
   return (
     <>
-      {receipt !== null && <ExpectedVersusFoundView receipt={receipt} />}
+      {evidence !== null && <ExpectedVersusFoundView receipt={evidence} />}
       {lists === 'regions' && picture.is !== 'log' && (
         <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
       )}
@@ -90,14 +90,14 @@ function WithHandles({
         <SizedContainer>
           {(area) => {
             const { sender } = layoutSink(picture, area);
-            const mendOf = (index: number) => ({
+            const restartButtonBox = (index: number) => ({
               ...sender(index),
               x: sender(index).x + sender(index).w - 5.6 * area.em,
             });
             return (
               <>
                 <SinkPicture picture={picture} area={area} />
-                <CaptureClickTargets frame={frame} boxOf={sender} mendOf={mendOf} />
+                <CaptureClickTargets frame={frame} boxOf={sender} mendOf={restartButtonBox} />
               </>
             );
           }}

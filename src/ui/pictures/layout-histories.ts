@@ -6,7 +6,7 @@ import { boldTextWidth } from './drawing.tsx';
 export type CommitHistoriesLayout = ReturnType<typeof layoutCommitHistories>;
 
 /** Below this width the picture of upstream and downstream commits has no column of labels, and no TSO map. */
-const WIDE_PX = 640;
+const WIDE_MIN_WIDTH_PX = 640;
 
 /**
  * Lays out the upstream and downstream rows in a band that the syncpoint divides, and after a disaster the recovery tool's cards below.
@@ -17,7 +17,7 @@ export function layoutCommitHistories(
   { w, h, hasLabels }: DrawingArea,
   axisX: number,
 ) {
-  const left = w >= WIDE_PX ? axisX : 0;
+  const left = w >= WIDE_MIN_WIDTH_PX ? axisX : 0;
   const columnEm = left === 0 ? Infinity : left / 13.5;
   const em = hasLabels
     ? clamp(Math.min(w / 72, h / (isLost ? 28 : 13), columnEm), 11, LABEL_FONT_MAX_PX)
@@ -36,10 +36,10 @@ export function layoutCommitHistories(
   const share = isNarrow ? 0.17 : 0.265;
   const lineX = band.x + (pairs.length === 0 ? 0 : share * band.w);
   const [pad, right] = [0.55 * em, band.x + band.w];
-  const spread = <T>(all: readonly T[], from: number, to: number, slots: number) =>
+  const spreadEvenly = <T>(all: readonly T[], from: number, to: number, slots: number) =>
     all.map((item, i) => ({ item, x: from + ((i + 0.5) * (to - from)) / slots, step: (to - from) / slots }));
-  const before = <T>(all: readonly T[], slots: number) =>
-    spread(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
+  const spreadBeforeLine = <T>(all: readonly T[], slots: number) =>
+    spreadEvenly(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
   const foldW = (hidden: number) => (hidden > 0 && hasLabels ? boldTextWidth(`+ ${hidden}`, em) + pad : 0);
 
   const boxH = clamp(band.h / 11, 0.6 * em, 1.1 * em);
@@ -57,12 +57,17 @@ export function layoutCommitHistories(
     commitH,
     txnY: band.y + pad,
     txns: [
-      ...before(txns.before, isNarrow ? 2 : 5),
-      ...spread(txns.after, lineX + pad + foldW(txns.hidden), right - pad, Math.max(16, txns.after.length)),
+      ...spreadBeforeLine(txns.before, isNarrow ? 2 : 5),
+      ...spreadEvenly(
+        txns.after,
+        lineX + pad + foldW(txns.hidden),
+        right - pad,
+        Math.max(16, txns.after.length),
+      ),
     ].map(({ item, x, step }) => ({ ...item, x, w: Math.min(1.35 * em, 0.76 * Math.abs(step)) })),
     commits: [
-      ...before(commits.before, isNarrow ? 1 : boxesIn(share * band.w - pad, rightSum, em)),
-      ...spread(commits.after, lineX + pad + foldW(commits.hidden), right - pad, 4),
+      ...spreadBeforeLine(commits.before, isNarrow ? 1 : boxesIn(share * band.w - pad, rightSum, em)),
+      ...spreadEvenly(commits.after, lineX + pad + foldW(commits.hidden), right - pad, 4),
     ].map(({ item, x, step }) => ({
       ...item,
       x,
@@ -92,18 +97,21 @@ export function interpolateLayouts(
   to: CommitHistoriesLayout,
   share: number,
 ): CommitHistoriesLayout {
-  const mix = (start: number, end: number) => start + (end - start) * share;
+  const interpolate = (start: number, end: number) => start + (end - start) * share;
   const right = to.band.x + to.band.w - to.em;
-  const moved = <T extends Record<'ts' | 'x' | 'w', number>>(before: readonly T[], after: readonly T[]) =>
+  const interpolateBoxes = <T extends Record<'ts' | 'x' | 'w', number>>(
+    before: readonly T[],
+    after: readonly T[],
+  ) =>
     after.map((box) => {
       const { x = right, w = 0 } = before.find(({ ts }) => ts === box.ts) ?? {};
-      return { ...box, x: mix(x, box.x), w: mix(w, box.w) };
+      return { ...box, x: interpolate(x, box.x), w: interpolate(w, box.w) };
     });
   return {
     ...to,
-    lineX: mix(Math.max(from.lineX, ...from.commits.map(({ x, w }) => x + w / 2)), to.lineX),
-    txns: moved(from.txns, to.txns),
-    commits: moved(from.commits, to.commits),
+    lineX: interpolate(Math.max(from.lineX, ...from.commits.map(({ x, w }) => x + w / 2)), to.lineX),
+    txns: interpolateBoxes(from.txns, to.txns),
+    commits: interpolateBoxes(from.commits, to.commits),
   };
 }
 

@@ -36,14 +36,14 @@ export function layoutSorter(
   const sentY = h - sentLines * (sentH + 3);
   const floorY = sentY - 0.9 * em;
   const markY = floorY - 1.6 * em;
-  const slots = Math.max(1, Math.floor((markY - 6) / (1.85 * em + Math.max(0, markY - 12 * em) / 12)));
-  const pitch = (markY - 6) / slots;
-  const yOf = (slot: number) => markY - 3 - (slot + 0.5) * pitch;
+  const slotCount = Math.max(1, Math.floor((markY - 6) / (1.85 * em + Math.max(0, markY - 12 * em) / 12)));
+  const slotPitch = (markY - 6) / slotCount;
+  const yOf = (slot: number) => markY - 3 - (slot + 0.5) * slotPitch;
   const lines = view.lines
-    .slice(0, view.linesTotal > slots ? Math.max(1, slots - 1) : slots)
+    .slice(0, view.linesTotal > slotCount ? Math.max(1, slotCount - 1) : slotCount)
     .map((line, i) => ({ ...line, y: yOf(i), chips: chipsOf(line.rows, axis, em) }));
 
-  const lowest = Math.min(...view.streams.map(({ resolved }) => resolved));
+  const minResolvedTs = Math.min(...view.streams.map(({ resolved }) => resolved));
   const columns = axis.columns.flatMap((column, i) => {
     const range = { startKey: column.startKey, endKey: axis.columns[i + 1]?.startKey ?? '' };
     const [stream] = view.streams
@@ -51,8 +51,9 @@ export function layoutSorter(
       .sort((a, b) => Number(b.isScanning) - Number(a.isScanning) || a.resolved - b.resolved);
     if (stream === undefined) return [];
     const { resolved, isScanning } = stream;
-    const covered = Math.min(slots, view.lines.filter(({ ts }) => ts <= resolved).length);
-    const level = resolved <= view.watermark || isScanning ? markY : markY - 3 - covered * pitch;
+    const resolvedLineCount = Math.min(slotCount, view.lines.filter(({ ts }) => ts <= resolved).length);
+    const resolvedY =
+      resolved <= view.watermark || isScanning ? markY : markY - 3 - resolvedLineCount * slotPitch;
     const gutter = columnGapFor(column.w) / 2;
     const [x, right] = [column.x + gutter, column.x + column.w - gutter];
     return {
@@ -60,12 +61,13 @@ export function layoutSorter(
       x,
       w: right - x,
       /** The space for a label just below the Region's resolved-ts level; null if the level is too close to the watermark. */
-      surface: level + em < markY ? roomBeside(lines[covered - 1]?.chips ?? [], x, right) : null,
+      surface:
+        resolvedY + em < markY ? roomBeside(lines[resolvedLineCount - 1]?.chips ?? [], x, right) : null,
       resolved,
       isScanning,
-      level,
+      level: resolvedY,
       // The watermark may be held back by a Region that has no change stream, and so no column. Then no column is marked as the lowest.
-      isLowest: resolved === lowest && resolved <= view.watermark,
+      isLowest: resolved === minResolvedTs && resolved <= view.watermark,
     };
   });
   return {
@@ -78,11 +80,11 @@ export function layoutSorter(
     markY,
     floorY,
     columns,
-    chipH: Math.min(1.9 * em, pitch - 4),
+    chipH: Math.min(1.9 * em, slotPitch - 4),
     lines,
     newer: { count: view.linesTotal - lines.length, y: yOf(lines.length) },
     /** The y of the heading above the commit timestamps; null if the heading is hidden, as when a commit takes its place. */
-    headingY: lines.length < slots && !hasShortLabels ? yOf(slots - 1) : null,
+    headingY: lines.length < slotCount && !hasShortLabels ? yOf(slotCount - 1) : null,
     sent: Array.from({ length: sentLines }, (_, i) =>
       rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),
     ),
@@ -91,10 +93,10 @@ export function layoutSorter(
 
 /** Returns the free space at the wider end of a column, beside a commit's rows and the line that joins them. */
 function roomBeside(chips: readonly { x: number; w: number }[], left: number, right: number) {
-  const before = Math.min(right, ...chips.map(({ x, w }) => x - w / 2)) - left;
-  const after = right - Math.max(left, ...chips.map(({ x, w }) => x + w / 2));
-  const w = Math.max(before, after);
-  return { w, isLeft: before >= after - 1 || w === right - left };
+  const spaceLeft = Math.min(right, ...chips.map(({ x, w }) => x - w / 2)) - left;
+  const spaceRight = right - Math.max(left, ...chips.map(({ x, w }) => x + w / 2));
+  const w = Math.max(spaceLeft, spaceRight);
+  return { w, isLeft: spaceLeft >= spaceRight - 1 || w === right - left };
 }
 
 /**
@@ -106,21 +108,21 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
     axis.columns.findLast(({ startKey }) => startKey <= encodeRawKey(key));
   return groups(rows, columnOf).flatMap(([column, own]) => {
     if (column === undefined) return [];
-    const shown =
+    const shownRows =
       column.w / own.length >= 7 * em
         ? own
         : groups(own, ({ state }) => state).map(([, alike]) =>
             alike.reduce((a, b) => ({ ...a, count: a.count + b.count, amount: null })),
           );
-    const room = (column.w - columnGapFor(column.w)) / shown.length;
-    return shown.map((row, i) => {
-      const label = firstFittingLabel(labelsOf(row), em, room - em);
+    const widthPerRow = (column.w - columnGapFor(column.w)) / shownRows.length;
+    return shownRows.map((row, i) => {
+      const label = firstFittingLabel(labelsOf(row), em, widthPerRow - em);
       return {
         ...row,
         label,
         region: column.regions[0],
-        x: column.x + ((i + 0.5) * column.w) / shown.length,
-        w: Math.max(3, Math.min(room - 4, boldTextWidth(label, em) + 1.6 * em)),
+        x: column.x + ((i + 0.5) * column.w) / shownRows.length,
+        w: Math.max(3, Math.min(widthPerRow - 4, boldTextWidth(label, em) + 1.6 * em)),
       };
     });
   });
@@ -134,8 +136,10 @@ export function rowName(key: string): string {
 /** Returns alternative labels for a row, from the longest to the shortest. */
 function labelsOf({ key, count, amount, state }: SorterRow): string[] {
   const name = count > 1 ? say.sorter.rows(count) : rowName(key);
-  const change = amount === null ? '' : `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;
-  return [[name, change, say.sorter.states[state]], [name, change], [count > 1 ? String(count) : change]].map(
-    (parts) => parts.filter((part) => part !== '').join('\u2002'),
-  );
+  const amountText = amount === null ? '' : `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;
+  return [
+    [name, amountText, say.sorter.states[state]],
+    [name, amountText],
+    [count > 1 ? String(count) : amountText],
+  ].map((parts) => parts.filter((part) => part !== '').join('\u2002'));
 }

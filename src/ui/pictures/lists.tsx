@@ -15,13 +15,13 @@ import './lists.css';
 export function RegionList({ frame, followed }: { frame: Frame; followed: string | null }) {
   const words = say.pictures.lists;
   const regions = upstreamRegions(frame.regions);
-  const home = regions.findLast(({ startKey }) => startKey <= encodeRawKey(followed ?? ''));
+  const followedRegion = regions.findLast(({ startKey }) => startKey <= encodeRawKey(followed ?? ''));
   return (
     <ol className="subject-list" data-parts="list:regions" data-aside="">
       {regions.map(({ id, startKey, endKey, leader }, index) => (
         <li key={id} data-parts={refTo.region(id)}>
           <b>Region {id}</b>
-          {followed !== null && id === home?.id && <mark>{say.pictures.clocks.key(followed)}</mark>}
+          {followed !== null && id === followedRegion?.id && <mark>{say.pictures.clocks.key(followed)}</mark>}
           {followed !== null && (
             <small>
               {words.keys(

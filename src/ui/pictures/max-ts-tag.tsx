@@ -22,23 +22,26 @@ export function layoutMaxTsTag(
 ) {
   if (tag === undefined) return null;
   const words = say.maxTs;
-  const px = Math.max(11, 0.8 * em);
+  const fontPx = Math.max(11, 0.8 * em);
   const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
   // If a clock is behind its max ts, the max-ts tag is in the same row as the clock's dial and reading. In a tall, narrow row, put the tag
   // below them.
   const isBelow = clockTs < tag.ts && areaW <= 480 && rowH > 7 * em;
   const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
-  const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
-  const choices = tag.ts === TS_ZERO ? [[name]] : [...(areaW > 480 ? [full] : []), [name], [words.tag('')]];
+  const fullLines = rowH > 2.9 * fontPx ? [name, origin] : [`${name} · ${origin}`];
+  const lineChoices =
+    tag.ts === TS_ZERO ? [[name]] : [...(areaW > 480 ? [fullLines] : []), [name], [words.tag('')]];
   const widthOfAll = (all: readonly string[]) =>
-    Math.max(...all.map((line) => boldTextWidth(line, px))) + 1.7 * px;
-  const lines = choices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [''];
-  const [w, h] = [widthOfAll(lines), Math.min(rowH - 2, (0.6 + 1.2 * lines.length) * px)];
+    Math.max(...all.map((line) => boldTextWidth(line, fontPx))) + 1.7 * fontPx;
+  const lines = lineChoices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [
+    '',
+  ];
+  const [w, h] = [widthOfAll(lines), Math.min(rowH - 2, (0.6 + 1.2 * lines.length) * fontPx)];
   return {
     ...tag,
     lines,
-    px,
+    px: fontPx,
     isBelow,
     ...rect(tag.ts === TS_ZERO ? left : x(tag.ts) - w, y - h / 2 + (isBelow ? 2.6 * em : 0), w, h),
   };
@@ -62,13 +65,13 @@ export function MaxTsTag({
   leads: boolean;
   em: number;
 }) {
-  const body = x + w - 0.8 * px;
+  const bodyRight = x + w - 0.8 * px;
   return (
     <g data-max-ts={ts} data-store={store} data-parts="clocks:max-ts">
       <polygon
         className="drawing-tag"
         data-leads={leads || undefined}
-        points={`${x},${y} ${body},${y} ${x + w},${y + h / 2} ${body},${y + h} ${x},${y + h}`}
+        points={`${x},${y} ${bodyRight},${y} ${x + w},${y + h / 2} ${bodyRight},${y + h} ${x},${y + h}`}
       />
       {lines.map((line, i) => (
         <Text

@@ -6,7 +6,7 @@ import { ackedWithoutMajority, type LogPicture as Picture } from '../subjects/lo
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
-const KEY_PX = 20;
+const LEGEND_HEIGHT_PX = 20;
 const ROW_MAX_PX = 92;
 
 /** The stand-alone picture of a Region's Raft log, with a row for each store. */
@@ -14,13 +14,13 @@ export function RaftLogPicture({ picture, area }: { picture: Picture; area: Draw
   const { hasLabels } = area;
   const hidesTerms = useIsSpoilerHidden('terms');
   const hasKey = hasLabels && !hidesTerms;
-  const acked = hidesTerms ? ackedWithoutMajority(picture) : undefined;
+  const minorityAckedWrite = hidesTerms ? ackedWithoutMajority(picture) : undefined;
   // Log entries have a fixed font size, so a wide picture is scaled up as a whole.
   const scale = Math.max(1, Math.min(area.w / 700, area.em / 12));
   const [w, h] = [area.w / scale, area.h / scale];
   const rowH = Math.min(
     ROW_MAX_PX,
-    (h - (hasKey || acked ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3,
+    (h - (hasKey || minorityAckedWrite ? LEGEND_HEIGHT_PX : 0)) / Math.max(1, picture.rows.length) - 3,
   );
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
@@ -53,9 +53,9 @@ export function RaftLogPicture({ picture, area }: { picture: Picture; area: Draw
         </div>
       ))}
       {hasKey && <LogLegend hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
-      {acked && (
+      {minorityAckedWrite && (
         <figcaption className="log-told">
-          {say.causes.log.toldAt(formatWrite(acked), formatTimeToMs(acked.at))}
+          {say.causes.log.toldAt(formatWrite(minorityAckedWrite), formatTimeToMs(minorityAckedWrite.at))}
         </figcaption>
       )}
     </figure>

@@ -129,17 +129,20 @@ function WayBack({ picture: { way, undo }, layout: { commits, commitY, commitH, 
 function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRecoveryRow }) {
   const { em, commits, band } = layout;
   const perLine = mode === 'reverse' ? 1 : columnsIn(box.w / inverses.length, em);
-  const needed = Math.max(...inverses.map(({ count }) => Math.ceil(count / perLine)));
-  const lines = clamp(Math.min(needed, Math.floor((box.h / em - 5.6) / 1.5)), 1, ROWS_MAX);
+  const neededLines = Math.max(...inverses.map(({ count }) => Math.ceil(count / perLine)));
+  const lines = clamp(Math.min(neededLines, Math.floor((box.h / em - 5.6) / 1.5)), 1, ROWS_MAX);
   const sqlY = box.y + (3.3 + 1.5 * lines) * em;
-  const present = inverses.findLast(({ state }) => state !== 'next');
+  const currentInverse = inverses.findLast(({ state }) => state !== 'next');
   return (
     <>
       {inverses.map((inverse, i) => {
         const step = box.w / inverses.length;
-        const own = mode === 'reverse' ? commits.find(({ ts }) => ts === inverse.ts) : undefined;
-        const [x, w] = own === undefined ? [box.x + box.w - (i + 0.5) * step, step] : [own.x, own.step];
-        const top = band.y + band.h + (own === undefined ? 0.95 : -0.6) * em;
+        const undoneCommit = mode === 'reverse' ? commits.find(({ ts }) => ts === inverse.ts) : undefined;
+        const [x, w] =
+          undoneCommit === undefined
+            ? [box.x + box.w - (i + 0.5) * step, step]
+            : [undoneCommit.x, undoneCommit.step];
+        const top = band.y + band.h + (undoneCommit === undefined ? 0.95 : -0.6) * em;
         const gap = inverses.length === 1 ? 0 : 0.06 * w;
         return (
           <g
@@ -148,7 +151,7 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRe
             data-edge={inverse.state === 'running' ? 'accent' : undefined}
           >
             <path
-              d={`M${x} ${top}V${inverse === present ? sqlY : box.y}`}
+              d={`M${x} ${top}V${inverse === currentInverse ? sqlY : box.y}`}
               data-tone={inverse.state === 'running' ? 'accent' : 'plain'}
             />
             <g data-parts={`inverse:${inverse.number}`}>
@@ -157,8 +160,8 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRe
           </g>
         );
       })}
-      {present !== undefined && (
-        <Sql inverse={present} box={{ ...box, y: sqlY, h: box.y + box.h - sqlY }} layout={layout} />
+      {currentInverse !== undefined && (
+        <Sql inverse={currentInverse} box={{ ...box, y: sqlY, h: box.y + box.h - sqlY }} layout={layout} />
       )}
     </>
   );
@@ -170,17 +173,17 @@ function Sql({
   box: { x, y, w, h },
   layout: { em, isNarrow, headingH },
 }: Omit<Props, 'picture'> & { inverse: Inverse }) {
-  const shown = rows.slice(0, clamp(Math.floor(((h - 2 * headingH) / em - 0.7) / 1.5), 1, ROWS_MAX));
-  const more = count === shown.length || isNarrow ? '' : say.sorter.more(count - shown.length);
+  const shownRows = rows.slice(0, clamp(Math.floor(((h - 2 * headingH) / em - 0.7) / 1.5), 1, ROWS_MAX));
+  const more = count === shownRows.length || isNarrow ? '' : say.sorter.more(count - shownRows.length);
   const yOf = (line: number) => y + (1.05 + 1.5 * line) * em;
   return (
     <>
       <Box
         {...{ x, y, w }}
-        h={(0.6 + 1.5 * shown.length) * em}
+        h={(0.6 + 1.5 * shownRows.length) * em}
         tone={state === 'running' ? 'pale' : 'card'}
       />
-      {shown.map((row, i) => (
+      {shownRows.map((row, i) => (
         <SqlText
           key={row.key}
           x={x + 0.8 * em}
@@ -190,7 +193,7 @@ function Sql({
           text={shortSql(row) ?? row.key}
         />
       ))}
-      <Text x={x + w - 0.8 * em} y={yOf(shown.length - 1)} align="end">
+      <Text x={x + w - 0.8 * em} y={yOf(shownRows.length - 1)} align="end">
         {more}
       </Text>
     </>
@@ -211,9 +214,12 @@ function Card({
 }: Point & { inverse: Inverse; w: number; lines: number; em: number }) {
   const words = say.histories;
   const columns = columnsIn(w, em);
-  const room = Math.min(rows.length, columns * lines);
-  const shown = rows.slice(0, count > room && room === columns * lines ? room - 1 : room);
-  const used = Math.ceil((shown.length + Number(count > shown.length)) / columns);
+  const rowCapacity = Math.min(rows.length, columns * lines);
+  const shownRows = rows.slice(
+    0,
+    count > rowCapacity && rowCapacity === columns * lines ? rowCapacity - 1 : rowCapacity,
+  );
+  const usedLines = Math.ceil((shownRows.length + Number(count > shownRows.length)) / columns);
   const hasIds = w > 8.6 * em;
   const pad = (hasIds ? 0.7 : 0.3) * em;
   const cell = (i: number) => ({
@@ -224,7 +230,7 @@ function Card({
   const valueOf = (value: string | null = null) => parseAccountBalance(value) ?? (value === null ? '∅' : '…');
   return (
     <>
-      <Box {...{ x, y, w }} h={(2.6 + 1.5 * used) * em} tone="card" round={8} />
+      <Box {...{ x, y, w }} h={(2.6 + 1.5 * usedLines) * em} tone="card" round={8} />
       <Text x={x + pad} y={y + 1.2 * em} tone={tone} isBold>
         {hasIds ? words.card(number) : number}
       </Text>
@@ -236,7 +242,7 @@ function Card({
       >
         {words.states[state]}
       </Text>
-      {shown.map(({ key, value, oldValue }, i) => (
+      {shownRows.map(({ key, value, oldValue }, i) => (
         <g key={key}>
           {hasIds && <Text {...cell(i)}>id {accountNumber(key)}</Text>}
           <Text
@@ -251,7 +257,9 @@ function Card({
           </Text>
         </g>
       ))}
-      {count > shown.length && <Text {...cell(shown.length)}>{say.sorter.more(count - shown.length)}</Text>}
+      {count > shownRows.length && (
+        <Text {...cell(shownRows.length)}>{say.sorter.more(count - shownRows.length)}</Text>
+      )}
     </>
   );
 }

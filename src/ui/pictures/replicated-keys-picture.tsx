@@ -21,9 +21,9 @@ export function ReplicatedKeysPicture({
   const em = Math.max(area.em, Math.min(w / 70, h / 12));
   const words = say.pictures.copies;
   const { keys: all = 0, equal = 0, stale = 0, missing = 0, extra = 0 } = keys ?? {};
-  const each = Math.ceil((all + extra) / SQUARES_MAX) || 1;
+  const keysPerSquare = Math.ceil((all + extra) / SQUARES_MAX) || 1;
   const squares = (many: number, tone: ColourRole) =>
-    Array.from({ length: Math.ceil(many / each) }, () => tone);
+    Array.from({ length: Math.ceil(many / keysPerSquare) }, () => tone);
   // Ignore the counter workload's tally if it has fewer keys than exist: in a large run it covers only the newest trace records.
   const validCounter = counter !== undefined && counter.keys >= all && counter.holding > 0 ? counter : null;
   const sides = [
@@ -36,7 +36,7 @@ export function ReplicatedKeysPicture({
           : say.maxTs.holding(validCounter.holding, validCounter.keys),
       tones: squares(validCounter?.keys ?? all, 'ink').fill(
         'hollow',
-        Math.ceil((validCounter?.holding ?? all) / each),
+        Math.ceil((validCounter?.holding ?? all) / keysPerSquare),
       ),
     },
     {
@@ -55,27 +55,33 @@ export function ReplicatedKeysPicture({
   const [top, bottom] = hasLabels ? [1.9 * em, h - 1.9 * em] : [0, h];
   const maxCells = Math.max(24, ...sides.map(({ tones }) => tones.length));
   const columns = Math.ceil(Math.sqrt((maxCells * sideW) / (bottom - top)));
-  const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(maxCells / columns));
+  const cellPitch = Math.min(sideW / columns, (bottom - top) / Math.ceil(maxCells / columns));
   return (
     <SvgFigure
       area={{ ...area, em }}
       name={sides.map(({ name, figure }) => (figure === null ? name : `${name}: ${figure}`)).join('; ')}
     >
       {sides.map(({ part, name, figure, tones }, side) => {
-        const left = side === 0 ? 0 : w - columns * step;
+        const left = side === 0 ? 0 : w - columns * cellPitch;
         return (
           <g key={name}>
             <Text parts={part} x={left} y={0.8 * em} tone="ink" size={1.1} isBold>
               {name}
             </Text>
-            <Box x={left} y={top} w={columns * step} h={Math.ceil(maxCells / columns) * step} tone="band" />
+            <Box
+              x={left}
+              y={top}
+              w={columns * cellPitch}
+              h={Math.ceil(maxCells / columns) * cellPitch}
+              tone="band"
+            />
             {tones.map((tone, index) => (
               <Box
                 key={index}
-                x={left + ((index % columns) + 0.12) * step}
-                y={top + (Math.floor(index / columns) + 0.12) * step}
-                w={step * 0.76}
-                h={step * 0.76}
+                x={left + ((index % columns) + 0.12) * cellPitch}
+                y={top + (Math.floor(index / columns) + 0.12) * cellPitch}
+                w={cellPitch * 0.76}
+                h={cellPitch * 0.76}
                 tone={tone}
                 round={3}
               />
@@ -83,7 +89,7 @@ export function ReplicatedKeysPicture({
             <Text
               parts={`${part}-figure`}
               x={side * w}
-              y={top + Math.ceil(maxCells / columns) * step + 1.1 * em}
+              y={top + Math.ceil(maxCells / columns) * cellPitch + 1.1 * em}
               align={side === 0 ? 'start' : 'end'}
               tone={side === 1 && equal < all + extra ? 'accent' : 'ink'}
               isBold
@@ -94,7 +100,7 @@ export function ReplicatedKeysPicture({
         );
       })}
       <Text parts="copies:capture" x={w / 2} y={(top + bottom) / 2 - 1.3 * em} align="middle" tone="water">
-        {firstFittingLabel([words.capture, 'CDC'], em, w - 2 * columns * step)}
+        {firstFittingLabel([words.capture, 'CDC'], em, w - 2 * columns * cellPitch)}
       </Text>
       <Arrow from={[w * 0.46, (top + bottom) / 2]} to={[w * 0.54, (top + bottom) / 2]} tone="water" />
     </SvgFigure>

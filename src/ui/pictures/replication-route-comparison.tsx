@@ -48,9 +48,9 @@ export function ReplicationRouteComparison({
         const destinations = stores.flatMap(({ id, role, health }) => {
           const to = boxes.get(id);
           if (to === undefined || health !== 'up' || (role !== 'relay' && role !== 'follower')) return [];
-          const take = () =>
+          const moveLeaderHere = () =>
             void applyClickedAction(controller, { do: 'transferLeader', region: picture.region, store: id });
-          return { box: to, name: words.to(id), take };
+          return { box: to, name: words.to(id), take: moveLeaderHere };
         });
         return (
           <>

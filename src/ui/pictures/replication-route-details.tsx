@@ -29,16 +29,16 @@ const CARD_ROOM_EM = 8.4;
  * other zone.
  */
 export function ReplicationRouteDetails({ picture: measured, frame, area, detail }: Props) {
-  const relaying = frame.replication?.relaying;
-  const picture = relaying === undefined ? measured : withPresentWork(measured, relaying);
+  const relayRow = frame.replication?.relaying;
+  const picture = relayRow === undefined ? measured : withPresentWork(measured, relayRow);
   const { w, h } = area;
   const isNarrow = w < 46 * area.em;
   const headEm = isNarrow ? CARD_ROOM_EM : 0.4;
   const { stores, areas } = layoutReplicationRoutes(picture, area, headEm);
   const boxOf = (store = 0) => stores.get(store) ?? rect(0, 0, 0, 0);
   const note =
-    relaying &&
-    (detail === 'zones' ? zonesNote(relaying, picture, boxOf) : agentNote(relaying, picture, boxOf));
+    relayRow &&
+    (detail === 'zones' ? zonesNote(relayRow, picture, boxOf) : agentNote(relayRow, picture, boxOf));
   const size = isNarrow ? 1.2 : 1;
   const em = size * area.em;
   const lines = note?.lines ?? [];
@@ -46,13 +46,13 @@ export function ReplicationRouteDetails({ picture: measured, frame, area, detail
   const cardH = (0.8 + 1.35 * lines.length) * em;
   // Keep the envelope that represents a message clear of the zone's name at the right edge.
   const envelopeMaxX = w - 3.6 * area.em - em;
-  const corners = {
+  const cardPositions = {
     zones: { x: (areas[0]?.w ?? 0) + 2 * em, y: h - 3 * em - cardH },
     messages: { x: (areas[1]?.x ?? w) - cardW - em, y: 3.9 * em },
   };
   const { x, y } = isNarrow
     ? { x: clamp((note?.point.x ?? 0) - cardW / 2, 2, w - cardW - 2), y: 2 }
-    : corners[detail];
+    : cardPositions[detail];
   return (
     <ReplicationRouteDiagram picture={picture} area={area} headEm={headEm} hasBill={false}>
       {note && (
@@ -120,11 +120,11 @@ type BoxOf = (store: number | undefined) => Rect;
 
 function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf): Note {
   const words = say.pictures.relay;
-  const all = picture.zones.flatMap(({ stores }) => stores);
-  const { x, y, w, h } = boxOf(all.find(({ role }) => role === 'leader')?.id);
+  const allStores = picture.zones.flatMap(({ stores }) => stores);
+  const { x, y, w, h } = boxOf(allStores.find(({ role }) => role === 'leader')?.id);
   const rows = zones.map(({ zone, stores }) => {
     const zoneRow = picture.zones.find((each) => each.zone.id === zone)?.zone;
-    const agent = all.find(({ id, role }) => role === 'relay' && stores.includes(id))?.id ?? null;
+    const agent = allStores.find(({ id, role }) => role === 'relay' && stores.includes(id))?.id ?? null;
     return words.zoneRow(zoneRow === undefined ? zone : zoneName(zoneRow), stores, agent);
   });
   return { lines: [words.table, ...rows], point: { x: x + w, y: y + 0.95 * h }, isMessage: false };
@@ -158,14 +158,14 @@ function agentNote(
   if (message === undefined) return undefined;
   const { isBroadcast, first, last, ranges } = message;
   const { x, y, w, h } = boxOf(message.to);
-  const carried = words.carries(words.entries(first, last));
+  const entriesText = words.carries(words.entries(first, last));
   const lines = isBroadcast
     ? [
         'MsgBroadcast',
-        carried,
+        entriesText,
         ...ranges.map((range) => words.passOn(range.store, words.entries(range.first, range.last))),
       ]
-    : ['MsgAppend', carried, words.fromLog(message.from)];
+    : ['MsgAppend', entriesText, words.fromLog(message.from)];
   return {
     lines,
     point: isBroadcast ? { x: x - 0.4 * w, y: y + h / 2 } : { x: x + 0.44 * w, y: y - 0.5 * h },

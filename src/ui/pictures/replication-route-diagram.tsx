@@ -34,15 +34,18 @@ export function layoutReplicationRoutes(
       index === 0
         ? rect(0, top, storeW * 1.4, bottom - top)
         : rect(w - storeW * 2.8, top + (index - 1) * farH, storeW * 2.8, farH - 4);
-    const sorted = zoneStores.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
+    const storesByRole = zoneStores.toSorted(
+      (a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role),
+    );
     const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, zoneStores.length) - 3);
     // In a short picture, the leader's box shrinks to make room for the store below.
     const leaderH = clamp(area.h * 0.8 - storeH - 8, area.h * 0.2, area.h * 0.36);
-    for (const [place, { id }] of sorted.entries()) {
-      const down = (area.h - storeH - 10) * (zoneStores.length === 1 ? 0.5 : place / (zoneStores.length - 1));
+    for (const [place, { id }] of storesByRole.entries()) {
+      const offsetY =
+        (area.h - storeH - 10) * (zoneStores.length === 1 ? 0.5 : place / (zoneStores.length - 1));
       const remoteBox = rect(
         area.x + storeW * (place === 0 ? 0.15 : 1.65),
-        area.y + 5 + down,
+        area.y + 5 + offsetY,
         storeW,
         storeH,
       );
@@ -57,7 +60,13 @@ export function layoutReplicationRoutes(
   return { areas, stores };
 }
 
-const RANKS: readonly ReplicationRouteStore['role'][] = ['leader', 'relay', 'follower', 'learner', 'empty'];
+const ROLE_ORDER: readonly ReplicationRouteStore['role'][] = [
+  'leader',
+  'relay',
+  'follower',
+  'learner',
+  'empty',
+];
 
 interface Props {
   readonly picture: Picture;
@@ -87,20 +96,23 @@ export function ReplicationRouteDiagram({
   const { w, h, em } = drawingArea;
   const words = say.pictures.relay;
   const { areas, stores } = layoutReplicationRoutes(picture, drawingArea, headEm);
-  const all = zones.flatMap((zone) => zone.stores);
-  const isAgent = (store: number) => all.some(({ id, role }) => id === store && role === 'relay');
+  const allStores = zones.flatMap((zone) => zone.stores);
+  const isAgent = (store: number) => allStores.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
-  const saved = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
-  const terms = saved > 0.02 ? ` ${words.aMonth} · −${Math.round(saved * 100)} %` : ` ${words.aMonth}`;
-  const billW = hasBill ? boldTextWidth(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + boldTextWidth(terms, em) : 0;
+  const savedFraction = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
+  const costSuffix =
+    savedFraction > 0.02 ? ` ${words.aMonth} · −${Math.round(savedFraction * 100)} %` : ` ${words.aMonth}`;
+  const billW = hasBill
+    ? boldTextWidth(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + boldTextWidth(costSuffix, em)
+    : 0;
   const showsCount = usdPerMonth !== null && billW + boldTextWidth(words.paid(paid.length), em) < w;
   const ribbons = copies.flatMap((copy) => {
     const [from, to] = [stores.get(copy.from), stores.get(copy.to)];
     if (from === undefined || to === undefined) return [];
-    const outgoing = paid
+    const outgoingCopies = paid
       .filter((each) => each.from === copy.from)
       .toSorted((a, b) => (stores.get(a.to)?.y ?? 0) - (stores.get(b.to)?.y ?? 0));
-    const share = (outgoing.indexOf(copy) + 0.5) / Math.max(1, outgoing.length);
+    const share = (outgoingCopies.indexOf(copy) + 0.5) / Math.max(1, outgoingCopies.length);
     const width = clamp((copy.bytesPerS / BYTES_PER_EM) * em * 0.8, 2, to.h * 0.7);
     return [
       { copy, width, path: copy.isPaid ? across(from, to, share, areas[1]?.x ?? w) : within(from, to) },
@@ -144,7 +156,7 @@ export function ReplicationRouteDiagram({
           {width > 6 && <path d={path} className="drawing-flow" />}
         </g>
       ))}
-      {all.map((store) => (
+      {allStores.map((store) => (
         <Store key={store.id} store={store} box={stores.get(store.id) ?? rect(0, 0, 0, 0)} em={em} />
       ))}
       {hasBill && usdPerMonth !== null && (
@@ -152,7 +164,7 @@ export function ReplicationRouteDiagram({
           ${usd(usdPerMonth)}
           {drawingArea.hasLabels && (
             <tspan fontSize="0.45em" fontWeight={500}>
-              {terms}
+              {costSuffix}
             </tspan>
           )}
         </Text>
@@ -178,8 +190,8 @@ function across(from: Rect, to: Rect, share: number, gate: number): string {
   const [x0, y0, y1] = [from.x + from.w, from.y + from.h * share, to.y + to.h / 2];
   if (to.x < from.x) return `M${from.x} ${from.y + from.h / 2}L${to.x + to.w} ${y1}`;
   if (from.x >= gate) return `M${from.x + from.w / 2} ${from.y + from.h / 2}L${to.x + to.w / 2} ${y1}`;
-  const bend = (x0 + gate) / 2;
-  return `M${x0} ${y0}C${bend} ${y0} ${bend} ${y1} ${gate} ${y1}H${to.x}`;
+  const bendX = (x0 + gate) / 2;
+  return `M${x0} ${y0}C${bendX} ${y0} ${bendX} ${y1} ${gate} ${y1}H${to.x}`;
 }
 
 function within(from: Rect, to: Rect): string {

@@ -42,8 +42,8 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
   const rowH = box.h / stores.length;
   return stores.map(({ id, health, isTroubled, cells, locks = [] }, row) => {
     const band = rect(box.x, box.y + row * rowH, box.w, rowH * 0.88);
-    const step = band.w / cells.length;
-    const gap = Math.min(6, step * 0.1);
+    const cellPitch = band.w / cells.length;
+    const gap = Math.min(6, cellPitch * 0.1);
     return (
       <g key={id}>
         <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
@@ -56,16 +56,25 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
               cell !== 'none' && (
                 <Box
                   key={column}
-                  {...rect(box.x + column * step + gap, band.y + band.h * 0.2, step - 2 * gap, band.h * 0.6)}
+                  {...rect(
+                    box.x + column * cellPitch + gap,
+                    band.y + band.h * 0.2,
+                    cellPitch - 2 * gap,
+                    band.h * 0.6,
+                  )}
                   tone={CELLS[cell]}
                 />
               ),
           )}
         {locks.map((lock, index) => {
           const columnLocks = locks.filter(({ column }) => column === lock.column);
-          const share = (step - 2 * gap) / columnLocks.length;
-          const [w, h] = [lock.isMany ? share * 0.85 : Math.min(share * 0.85, band.h * 0.8), band.h * 0.8];
-          const x = box.x + lock.column * step + gap + (columnLocks.indexOf(lock) + 0.5) * share - w / 2;
+          const lockWidth = (cellPitch - 2 * gap) / columnLocks.length;
+          const [w, h] = [
+            lock.isMany ? lockWidth * 0.85 : Math.min(lockWidth * 0.85, band.h * 0.8),
+            band.h * 0.8,
+          ];
+          const x =
+            box.x + lock.column * cellPitch + gap + (columnLocks.indexOf(lock) + 0.5) * lockWidth - w / 2;
           return (
             <rect
               key={index}
@@ -98,43 +107,49 @@ export function SimplifiedResolvedTsPicture({
   const { columns, checkpointAgeMs } = picture;
   const { h, em } = area;
   const words = say.story.stage;
-  const tide = columnsBox(area, h * 0.42, h * 0.58);
+  const resolvedTsBox = columnsBox(area, h * 0.42, h * 0.58);
   const rangeMs =
     Math.max(1_200, checkpointAgeMs ?? 0, ...columns.flatMap(({ ageMs }) => ageMs ?? [])) * 1.25;
-  const y = (ageMs: number) => tide.y + (ageMs / rangeMs) * tide.h;
-  const step = tide.w / columns.length;
+  const y = (ageMs: number) => resolvedTsBox.y + (ageMs / rangeMs) * resolvedTsBox.h;
+  const columnWidth = resolvedTsBox.w / columns.length;
   return (
     <SvgFigure area={area} name={words.resolvedTs}>
       <Stores picture={picture} box={columnsBox(area, 0, h * 0.4)} />
-      <Text x={0} y={tide.y + em} tone="water">
+      <Text x={0} y={resolvedTsBox.y + em} tone="water">
         {words.resolvedTs}
       </Text>
       {columns.map(({ region, ageMs, locks }, index) => {
-        const x = tide.x + index * step;
-        const surface = ageMs === null ? h : y(ageMs);
+        const x = resolvedTsBox.x + index * columnWidth;
+        const resolvedY = ageMs === null ? h : y(ageMs);
         const isStuck = (ageMs ?? 0) > 1_000;
         return (
           <g key={region}>
-            <Box {...rect(x + 1, tide.y, step - 2, tide.h)} tone="band" round={3} />
-            <rect className="drawing-tide" x={x + 1} y={surface} width={step - 2} height={h - surface} />
+            <Box {...rect(x + 1, resolvedTsBox.y, columnWidth - 2, resolvedTsBox.h)} tone="band" round={3} />
+            <rect
+              className="drawing-tide"
+              x={x + 1}
+              y={resolvedY}
+              width={columnWidth - 2}
+              height={h - resolvedY}
+            />
             {ageMs !== null && (
               <path
-                d={`M${x + 2} ${surface - 1.5}h${step - 4}`}
+                d={`M${x + 2} ${resolvedY - 1.5}h${columnWidth - 4}`}
                 data-tone={isStuck ? 'accent' : 'water'}
                 style={{ strokeWidth: 3 }}
               />
             )}
             {isStuck && locks > 0 && (
               <Box
-                {...rect(x + step / 2 - 0.6 * em, surface - 1.7 * em, 1.2 * em, 1.2 * em)}
+                {...rect(x + columnWidth / 2 - 0.6 * em, resolvedY - 1.7 * em, 1.2 * em, 1.2 * em)}
                 tone="accent"
                 round={3}
               />
             )}
-            {step > 5 * em && ageMs !== null && (
+            {columnWidth > 5 * em && ageMs !== null && (
               <Text
-                x={x + step / 2}
-                y={tide.y + em}
+                x={x + columnWidth / 2}
+                y={resolvedTsBox.y + em}
                 align="middle"
                 tone={isStuck ? 'accent' : 'quiet'}
                 isBold={isStuck}
@@ -149,10 +164,14 @@ export function SimplifiedResolvedTsPicture({
       })}
       {checkpointAgeMs !== null && (
         <>
-          <Box {...rect(tide.x, y(checkpointAgeMs), tide.w, h - y(checkpointAgeMs))} tone="water" round={3} />
+          <Box
+            {...rect(resolvedTsBox.x, y(checkpointAgeMs), resolvedTsBox.w, h - y(checkpointAgeMs))}
+            tone="water"
+            round={3}
+          />
           <Text
             x={0}
-            y={Math.min(h - 0.6 * em, Math.max(tide.y + 2.2 * em, y(checkpointAgeMs)))}
+            y={Math.min(h - 0.6 * em, Math.max(resolvedTsBox.y + 2.2 * em, y(checkpointAgeMs)))}
             tone="water"
             isBold
           >
@@ -173,7 +192,7 @@ export function SimplifiedViewAgeBars({
   area: DrawingArea;
 }) {
   const { w, h, em, hasLabels } = area;
-  const mostUs = Math.max(
+  const maxDurationUs = Math.max(
     4_000_000,
     ...clusters.flatMap(({ views }) => views.map(({ ageUs }) => ageUs ?? 0)),
   );
@@ -191,7 +210,7 @@ export function SimplifiedViewAgeBars({
               {ageUs !== null && (
                 <Box
                   {...bar}
-                  w={Math.max(4, (bar.w * ageUs) / mostUs)}
+                  w={Math.max(4, (bar.w * ageUs) / maxDurationUs)}
                   tone={isLate ? 'accent' : 'water'}
                   round={4}
                 />

@@ -49,14 +49,14 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
   const tapes = targets.flatMap((target) => target.tapes.map((tape) => ({ target, tape })));
   const tapesH = balances === null ? bottom - top : Math.min(4.6 * em, (bottom - top) * 0.42);
   const rowH = Math.min(tapesH / Math.max(1, tapes.length), 12 * em);
-  const repeated = tapes.reduce((sum, { tape }) => sum + tape.repeated, 0);
+  const repeatedCount = tapes.reduce((sum, { tape }) => sum + tape.repeated, 0);
   // If changes arrived out of order, highlight one key across the partitions over which it was wrongly spread.
-  const followed =
+  const highlightedKey =
     (only?.backwards ?? 0) > 0
       ? (tapes[0]?.tape.before.findLast(({ key }) => key !== '')?.key ?? null)
       : null;
   return (
-    <SvgFigure area={area} name={words.name(repeated)}>
+    <SvgFigure area={area} name={words.name(repeatedCount)}>
       {senders.map((sender, index) => (
         <Sender key={sender.process} {...{ sender, area }} box={senderBox(index)} />
       ))}
@@ -75,7 +75,10 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
                 {roleOrHealthText(target.health, words.rows(formatCount(tape.rows)))}
               </Text>
             )}
-            <TapeRow {...{ target, tape, box, area, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
+            <TapeRow
+              {...{ target, tape, box, area, followed: highlightedKey }}
+              rise={Math.min(0.8 * em, rowH * 0.12)}
+            />
             {only === undefined && (
               <g data-parts={`sink:lags lag:${target.process}`}>
                 <Lag target={target} x={right + 0.6 * em} y={middle} room={w - right - 0.6 * em} em={em} />
@@ -98,7 +101,7 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
             area={area}
             {...(only.backwards > 0
               ? { figure: only.backwards, words: words.outOfOrder }
-              : { figure: repeated, words: words.twice })}
+              : { figure: repeatedCount, words: words.twice })}
           />
         </g>
       )}
@@ -139,20 +142,20 @@ interface TapeProps {
 }
 
 function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps) {
-  const isFiles = target.kind === 'object-store';
+  const isObjectStore = target.kind === 'object-store';
   const pad = Math.min(0.35 * em, box.h * 0.14);
-  const step = isFiles ? Math.max(1.8 * em, box.h * 0.72) : Math.min(1.75 * em, box.h * 0.8);
-  const maxTiles = Math.floor((box.w - 2 * pad) / step);
-  const isCut = tape.repeated > 0 || tape.after.length > 0;
-  const before = tape.before.slice(-(isCut ? Math.ceil((maxTiles - 1) / 2) : maxTiles));
+  const tilePitch = isObjectStore ? Math.max(1.8 * em, box.h * 0.72) : Math.min(1.75 * em, box.h * 0.8);
+  const maxTiles = Math.floor((box.w - 2 * pad) / tilePitch);
+  const hasReplay = tape.repeated > 0 || tape.after.length > 0;
+  const before = tape.before.slice(-(hasReplay ? Math.ceil((maxTiles - 1) / 2) : maxTiles));
   const after = tape.after.slice(0, Math.floor((maxTiles - 1) / 2));
-  const cut = box.x + pad + (isCut ? Math.ceil((maxTiles - 1) / 2) : before.length) * step;
+  const replayX = box.x + pad + (hasReplay ? Math.ceil((maxTiles - 1) / 2) : before.length) * tilePitch;
   const placedTiles = [
-    ...before.map((tile, index) => ({ tile, x: cut - (before.length - index) * step })),
-    ...after.map((tile, index) => ({ tile, x: cut + (index + 1) * step })),
+    ...before.map((tile, index) => ({ tile, x: replayX - (before.length - index) * tilePitch })),
+    ...after.map((tile, index) => ({ tile, x: replayX + (index + 1) * tilePitch })),
   ];
   const middleOf = (tileKind: SinkOutputItem['is']) => {
-    const xs = placedTiles.filter(({ tile }) => tile.is === tileKind).map(({ x }) => x + step / 2);
+    const xs = placedTiles.filter(({ tile }) => tile.is === tileKind).map(({ x }) => x + tilePitch / 2);
     return xs.length === 0 ? null : xs.reduce((sum, x) => sum + x, 0) / xs.length;
   };
   const [from, to] = [middleOf('original'), middleOf('repeat')];
@@ -161,12 +164,12 @@ function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps)
       <g data-parts="sink:tapes">
         <Box {...box} tone={target.health === 'down' ? 'dead' : 'band'} round={8} />
       </g>
-      {isCut && <path d={`M${cut + step / 2 - 1} ${box.y}v${box.h}`} />}
+      {hasReplay && <path d={`M${replayX + tilePitch / 2 - 1} ${box.y}v${box.h}`} />}
       {placedTiles.map(({ tile, x }) => (
         <TileMark
           key={x}
-          {...{ tile, isFiles, em }}
-          box={rect(x, box.y + pad, step - Math.max(2, step * 0.12), box.h - 2 * pad)}
+          {...{ tile, isFiles: isObjectStore, em }}
+          box={rect(x, box.y + pad, tilePitch - Math.max(2, tilePitch * 0.12), box.h - 2 * pad)}
           isFollowed={tile.key === followed}
         />
       ))}
@@ -204,7 +207,7 @@ function TileMark({
     const hasCount = box.h > 4 * em;
     const rows = say.pictures.sink.rows(formatCount(tile.rows));
     const stripes = Math.max(2, Math.min(STRIPES_MAX, Math.floor(box.h / 9)));
-    const gap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
+    const stripeGap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
     const repeatedStripes = Math.ceil((stripes * tile.repeated) / tile.rows);
     return (
       <>
@@ -212,7 +215,7 @@ function TileMark({
         {Array.from({ length: stripes }, (_, index) => (
           <Box
             key={index}
-            {...rect(box.x + box.w * 0.14, box.y + (index + 0.75) * gap, box.w * 0.72, gap * 0.5)}
+            {...rect(box.x + box.w * 0.14, box.y + (index + 0.75) * stripeGap, box.w * 0.72, stripeGap * 0.5)}
             tone={index < repeatedStripes ? 'accent' : 'shallow'}
           />
         ))}

@@ -159,14 +159,14 @@ function Figure({
         </Text>
       )
     );
-  const isWrong = balances !== null && balances.sum !== balances.expected && !hasStamps;
+  const isSumWrong = balances !== null && balances.sum !== balances.expected && !hasStamps;
   return (
-    <g data-parts={isWrong ? 'sorter:sum' : undefined}>
-      <Text x={x} y={4.9 * em} tone={isWrong ? 'accent' : 'ink'} size={2.2} isBold>
-        {isWrong ? balances.sum : formatCount(depth)}
+    <g data-parts={isSumWrong ? 'sorter:sum' : undefined}>
+      <Text x={x} y={4.9 * em} tone={isSumWrong ? 'accent' : 'ink'} size={2.2} isBold>
+        {isSumWrong ? balances.sum : formatCount(depth)}
       </Text>
       <Text x={x} y={6.8 * em}>
-        {isWrong ? say.histories.shouldBe(balances.expected) : words.wait(depth)}
+        {isSumWrong ? say.histories.shouldBe(balances.expected) : words.wait(depth)}
       </Text>
     </g>
   );
@@ -179,27 +179,27 @@ function Stream({
   const { region, x, w, surface: surfaceSpace, level, resolved, isScanning, isLowest } = column;
   const words = say.sorter;
   const ts = hasStamps ? shortTs(resolved) : 'ts';
-  const waves = Math.max(1, Math.round(w / 22));
-  const surface = `M${x} ${level}q${w / waves / 2} -3 ${w / waves} 0${`t${w / waves} 0`.repeat(waves - 1)}`;
-  const choices = [
+  const waveCount = Math.max(1, Math.round(w / 22));
+  const wavePath = `M${x} ${level}q${w / waveCount / 2} -3 ${w / waveCount} 0${`t${w / waveCount} 0`.repeat(waveCount - 1)}`;
+  const labelChoices = [
     ...(isLowest && columns.length > 1 ? [words.lowest(ts)] : []),
     words.resolved(ts),
     hasStamps ? ts : '',
   ];
-  const atSurface = firstFittingLabel(choices, em, (surfaceSpace?.w ?? 0) - em);
+  const atSurface = firstFittingLabel(labelChoices, em, (surfaceSpace?.w ?? 0) - em);
   return (
     <g data-stream={region} data-resolved={resolved}>
       <Box x={x} y={2} w={w} h={markY - 2} tone="band" />
       <rect className="drawing-tide" x={x} y={markY} width={w} height={floorY - markY} />
       {level < markY && (
         <>
-          <path className="drawing-water" d={`${surface}V${markY}H${x}z`} />
-          <path d={surface} data-tone="water" />
+          <path className="drawing-water" d={`${wavePath}V${markY}H${x}z`} />
+          <path d={wavePath} data-tone="water" />
         </>
       )}
       {surfaceSpace === null || atSurface === '' ? (
         <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
-          {firstFittingLabel(isScanning ? [words.scanning] : choices, em, w - 4)}
+          {firstFittingLabel(isScanning ? [words.scanning] : labelChoices, em, w - 4)}
         </Text>
       ) : (
         <Text
@@ -244,26 +244,26 @@ function Lines({ view: { sent, held }, layout }: Props) {
     };
   });
   // Pick the commit that a lesson points at as its example of a bank transfer: the newest waiting commit with rows in several Regions.
-  const example = layout.lines.findLast(
+  const exampleTs = layout.lines.findLast(
     ({ chips }) => new Set(chips.map(({ region }) => region)).size > 1,
   )?.ts;
-  const waiting = layout.lines.map(({ ts, y, chips, isTxn }) => {
-    const isHalf = chips.some(({ state }) => state === 'coming');
+  const waitingLines = layout.lines.map(({ ts, y, chips, isTxn }) => {
+    const isIncomplete = chips.some(({ state }) => state === 'coming');
     const body = (
       <>
         {stamp(ts)}
         {isTxn && (
           <path
             d={`M${chips[0]?.x ?? 0} 0H${chips.at(-1)?.x ?? 0}`}
-            data-tone={isHalf ? 'accent' : 'ink'}
-            data-dashed={isHalf || undefined}
+            data-tone={isIncomplete ? 'accent' : 'ink'}
+            data-dashed={isIncomplete || undefined}
           />
         )}
         {chips.map(({ key, state, x, w, label }) => (
           <g
             key={key}
             data-change={state}
-            data-parts={`sorter:${state}${ts === example ? ' sorter:transfer' : ''}`}
+            data-parts={`sorter:${state}${ts === exampleTs ? ' sorter:transfer' : ''}`}
             data-ts={ts}
             data-dashed={state === 'coming' || undefined}
             data-edge={state === 'coming' ? 'accent' : undefined}
@@ -286,7 +286,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
   });
   return (
     <>
-      {[...sentLines.toReversed(), ...waiting].map(({ key, y, body }) => (
+      {[...sentLines.toReversed(), ...waitingLines].map(({ key, y, body }) => (
         <g key={key} className="drawing-moves" transform={`translate(0 ${y})`}>
           {body}
         </g>
@@ -318,7 +318,7 @@ function Sent({
   box: Rect;
   layout: SorterLayout;
 }) {
-  const px = Math.max(11, 0.9 * em);
+  const fontPx = Math.max(11, 0.9 * em);
   const w = (isNarrow || all === 1 ? box.w : box.w / 2) - 0.8 * em;
   return (
     <g data-parts="sorter:sent" data-edge={rows.some(({ text }) => text === null) ? 'accent' : undefined}>
@@ -338,7 +338,7 @@ function Sent({
             {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
-          <SqlText key={key} {...point} {...{ w, px }} text={valueWithoutPadding(text)} />
+          <SqlText key={key} {...point} {...{ w, px: fontPx }} text={valueWithoutPadding(text)} />
         );
       })}
     </g>

@@ -27,14 +27,14 @@ export function SpansPicture({ picture, area }: { picture: Picture; area: Drawin
         const box = lane(row);
         const whyIdle = isDrained === true ? words.drained : words.idle;
         const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : whyIdle;
-        const office = isOwner ? say.story.stage.owner : idle;
+        const roleLabel = isOwner ? say.story.stage.owner : idle;
         // A low lane has room for the capture's name only.
         const role =
           box.h < 1.7 * em
             ? ''
             : roleOrHealthText(
                 health,
-                rowsPerS === undefined || idle !== '' ? office : withLoad(office, rowsPerS, box.x, em),
+                rowsPerS === undefined || idle !== '' ? roleLabel : withLoad(roleLabel, rowsPerS, box.x, em),
               );
         return (
           <g key={process}>
@@ -66,10 +66,10 @@ export function SpansPicture({ picture, area }: { picture: Picture; area: Drawin
 
 /** Returns a capture's role with its load in rows per second, or only the role if both do not fit. */
 function withLoad(office: string, rowsPerS: number, room: number, em: number): string {
-  const choices = say.pictures.spans
+  const labelChoices = say.pictures.spans
     .load(formatCount(rowsPerS))
     .map((load) => (office === '' ? load : `${office} ${load}`));
-  return choices.find((each) => boldTextWidth(each, 0.85 * em) <= room) ?? office;
+  return labelChoices.find((each) => boldTextWidth(each, 0.85 * em) <= room) ?? office;
 }
 
 interface ColumnProps {
@@ -84,51 +84,51 @@ interface ColumnProps {
 function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em }: ColumnProps) {
   const { startWords, endWords, table, holdings, isLate = false } = span;
   const words = say.pictures.spans;
-  const floor = lane(captures.length).y;
-  const writers = holdings.flatMap((holding, row) => (mayWriteSpan(holding) ? [row] : []));
-  const isShared = writers.filter((row) => captures[row]?.health === 'up').length > 1;
-  const head = cell(0, column);
+  const lanesBottom = lane(captures.length).y;
+  const writerRows = holdings.flatMap((holding, row) => (mayWriteSpan(holding) ? [row] : []));
+  const hasMultipleWriters = writerRows.filter((row) => captures[row]?.health === 'up').length > 1;
+  const headerCell = cell(0, column);
   const range =
-    table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, head.w, em);
-  const middle = head.x + head.w / 2;
-  const [first = 0, last = first] = [writers[0], writers.at(-1)];
+    table === undefined ? say.story.stage.range(startWords, endWords) : tableName(table, headerCell.w, em);
+  const middle = headerCell.x + headerCell.w / 2;
+  const [first = 0, last = first] = [writerRows[0], writerRows.at(-1)];
   return (
     <g data-parts={table === undefined ? undefined : refTo.table(table)}>
-      {head.w + (table === undefined ? 0 : 14) > boldTextWidth(range, em) && (
+      {headerCell.w + (table === undefined ? 0 : 14) > boldTextWidth(range, em) && (
         <Text x={middle} y={0.7 * em} align="middle">
           {range}
         </Text>
       )}
-      {isShared && (
+      {hasMultipleWriters && (
         <Box
           {...rect(
-            head.x - 4,
+            headerCell.x - 4,
             lane(first).y - 2,
-            head.w + 8,
+            headerCell.w + 8,
             lane(last).y + lane(last).h - lane(first).y + 4,
           )}
           tone="pale"
           round={9}
         />
       )}
-      {writers.map((row, index) => {
-        const x = middle + (isShared ? (index - 0.5) * head.w * 0.5 : 0);
+      {writerRows.map((row, index) => {
+        const x = middle + (hasMultipleWriters ? (index - 0.5) * headerCell.w * 0.5 : 0);
         const { inFlight = 0, health } = captures[row] ?? {};
         // Rows in flight are counted per capture, not per span. A handful is normal, and is not drawn.
-        const squares = Math.min(
+        const squareCount = Math.min(
           SQUARES_MAX,
           Math.ceil((inFlight - 8) / 8),
-          (target.y - floor - 10) / (0.95 * em),
+          (target.y - lanesBottom - 10) / (0.95 * em),
         );
-        const tone = firstTrueKey({ accent: isShared, water: squares >= 1 }, 'quiet');
+        const tone = firstTrueKey({ accent: hasMultipleWriters, water: squareCount >= 1 }, 'quiet');
         return (
-          (health === 'up' || squares >= 1) && (
+          (health === 'up' || squareCount >= 1) && (
             <g key={row}>
-              <Arrow from={[x, cell(row, column).y + head.h]} to={[x, target.y - 3]} tone={tone} />
-              {Array.from({ length: Math.max(0, Math.floor(squares)) }, (_, i) => (
+              <Arrow from={[x, cell(row, column).y + headerCell.h]} to={[x, target.y - 3]} tone={tone} />
+              {Array.from({ length: Math.max(0, Math.floor(squareCount)) }, (_, i) => (
                 <Box
                   key={i}
-                  {...rect(x - 0.38 * em, floor + i * 0.95 * em, 0.76 * em, 0.76 * em)}
+                  {...rect(x - 0.38 * em, lanesBottom + i * 0.95 * em, 0.76 * em, 0.76 * em)}
                   tone={tone}
                   round={2}
                 />
@@ -142,7 +142,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
           holding !== null && (
             <Held
               key={row}
-              {...{ holding, isShared, em }}
+              {...{ holding, isShared: hasMultipleWriters, em }}
               box={cell(row, column)}
               isFrozen={captures[row]?.health === 'paused'}
             />
@@ -154,8 +154,8 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
           holdings[row] === null && <Fenced key={row} rows={rows} box={cell(row, column)} em={em} />,
       )}
       <Box
-        {...rect(head.x, target.y, head.w, target.h)}
-        tone={isLate || isShared ? 'pale' : 'shallow'}
+        {...rect(headerCell.x, target.y, headerCell.w, target.h)}
+        tone={isLate || hasMultipleWriters ? 'pale' : 'shallow'}
         round={6}
       />
       <Text
@@ -167,7 +167,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
         isBold={isLate}
         size={0.95}
       >
-        {isShared ? words.twoWriters : lagWords(span, head.w > 7 * em)}
+        {hasMultipleWriters ? words.twoWriters : lagWords(span, headerCell.w > 7 * em)}
       </Text>
     </g>
   );
@@ -200,11 +200,11 @@ interface HeldProps {
 /** A span's box in a capture's lane, solid while that capture can write the span. */
 function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   const isSolid = mayWriteSpan(holding);
-  const solid = firstTrueKey({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
-  const outlined = holding === 'orphan' ? 'pale' : 'hollow';
+  const solidTone = firstTrueKey({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');
+  const outlineTone = holding === 'orphan' ? 'pale' : 'hollow';
   return (
     <g data-parts={`spans:held spans:${holding}`}>
-      <Box {...box} tone={isSolid ? solid : outlined} round={6} />
+      <Box {...box} tone={isSolid ? solidTone : outlineTone} round={6} />
       {box.w > 4.5 * em && (
         <Text
           x={box.x + box.w / 2}

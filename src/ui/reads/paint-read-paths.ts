@@ -29,11 +29,11 @@ const LARGE_BYTES = 4_000;
  */
 export function paintReadPaths(context: PaintContext): void {
   const { frame, state, axis, now } = context;
-  for (const placed of layoutReadClients(readClientsAt(frame, state.journal, now), context)) {
-    const { pill, reader } = placed;
-    const nearby = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
-    const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
-    if (read !== undefined) new WayPainter(context, placed, read).paint();
+  for (const clientLayout of layoutReadClients(readClientsAt(frame, state.journal, now), context)) {
+    const { pill, reader } = clientLayout;
+    const nearbyRegions = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
+    const read = readToDraw(reader, nearbyRegions, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
+    if (read !== undefined) new WayPainter(context, clientLayout, read).paint();
   }
 }
 
@@ -110,10 +110,10 @@ class WayPainter {
     const line = this.lineOf(store);
     if (line === undefined) return null;
     const { pill } = this.placedClient;
-    const isUp = line.cellY < pill.y;
+    const isStoreAbove = line.cellY < pill.y;
     return [
-      { x: this.pillX - track * this.pitch, y: isUp ? pill.y : pill.y + pill.h },
-      { x: this.cellX - track * this.pitch, y: isUp ? line.cellY + line.cellH : line.cellY },
+      { x: this.pillX - track * this.pitch, y: isStoreAbove ? pill.y : pill.y + pill.h },
+      { x: this.cellX - track * this.pitch, y: isStoreAbove ? line.cellY + line.cellH : line.cellY },
     ];
   }
 
@@ -133,9 +133,9 @@ class WayPainter {
     const style = { colour: this.colour, dashes: DASHES };
     const from = { x: this.pillX - this.pitch, y: placedClient.pill.y };
     const endpoints = this.between(read.store, 1) ?? [from, { ...from, y: placedClient.zone.y }];
-    const isCut =
+    const isZoneCutOff =
       zoneCutFault(context.frame.faults, placedClient.reader.az) !== undefined && this.isAway(read.store);
-    if (!isCut) return arrow(context, endpoints[0], endpoints[1], style);
+    if (!isZoneCutOff) return arrow(context, endpoints[0], endpoints[1], style);
     const edge = {
       x: endpoints[0].x,
       y: endpoints[1].y < endpoints[0].y ? placedClient.zone.y : placedClient.zone.y + placedClient.zone.h,
@@ -149,8 +149,8 @@ class WayPainter {
     const storeLine = this.lineOf(read.store);
     const leader = this.lineOf(regionsById(context.frame.regions).get(read.region)?.leader ?? 0);
     if (storeLine === undefined || leader === undefined || storeLine === leader) return;
-    const isUp = leader.cellY < storeLine.cellY;
-    const [nearY, farY] = isUp
+    const isLeaderAbove = leader.cellY < storeLine.cellY;
+    const [nearY, farY] = isLeaderAbove
       ? [storeLine.cellY, leader.cellY + leader.cellH]
       : [storeLine.cellY + storeLine.cellH, leader.cellY];
     const style = { colour, dashes: DASHES };
@@ -160,33 +160,39 @@ class WayPainter {
     if (spareH >= 15)
       this.label(say.reads.way.readIndex, 1, colour, {
         x: cellX,
-        y: nearY + ((isUp ? -1 : 1) * Math.min(spareH, 36)) / 2,
+        y: nearY + ((isLeaderAbove ? -1 : 1) * Math.min(spareH, 36)) / 2,
       });
   }
 
   private pipe(from: Point, to: Point): void {
     const { context, read, pitch, placedClient } = this;
     const { ctx, colours, state, now } = context;
-    const isPaid = this.isAway(read.store);
-    const colour = isPaid ? colours.accent : colours.shallow;
+    const isCrossZone = this.isAway(read.store);
+    const colour = isCrossZone ? colours.accent : colours.shallow;
     const width = pitch * (read.bytes >= LARGE_BYTES ? 0.62 : 0.34);
     const length = Math.hypot(to.x - from.x, to.y - from.y);
-    const along = (px: number, sideOffsetPx = 0): Point => ({
+    const pointAlong = (px: number, sideOffsetPx = 0): Point => ({
       x: from.x + ((to.x - from.x) * px - (to.y - from.y) * sideOffsetPx) / length,
       y: from.y + ((to.y - from.y) * px + (to.x - from.x) * sideOffsetPx) / length,
     });
-    const neck = length - 0.5 * width - 5;
-    stroke(context, [from, along(neck + 1)], { colour, width });
-    tracePath(context, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
+    const shaftLength = length - 0.5 * width - 5;
+    stroke(context, [from, pointAlong(shaftLength + 1)], { colour, width });
+    tracePath(context, [
+      to,
+      pointAlong(shaftLength, 0.5 * width + 4),
+      pointAlong(shaftLength, -0.5 * width - 4),
+    ]);
     ctx.fillStyle = colour;
     ctx.fill();
-    const drift = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
-    if (width >= 6) for (let px = drift; px < neck; px += 12) drawDot(context, along(px), 1.4, colours.panel);
+    const dotOffsetPx = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
+    if (width >= 6)
+      for (let px = dotOffsetPx; px < shaftLength; px += 12)
+        drawDot(context, pointAlong(px), 1.4, colours.panel);
     const textStyle = { colour: colours.accent, weight: 600, size: 12.5 };
     const x = this.pillX + 0.5 * width + 5;
     const size = bytes(read.bytes);
     if (
-      isPaid &&
+      isCrossZone &&
       read.bytes >= LARGE_BYTES &&
       x + penTextWidth(context, size, textStyle) < placedClient.slot.x + placedClient.slot.w + 14
     )
@@ -204,11 +210,11 @@ class WayPainter {
     const textStyle = { colour, weight: 600, size: 12.5, align: 'right' } as const;
     const x = point.x - track * this.pitch - 8;
     const availableW = x - placedClient.slot.x;
-    const isWhole = penTextWidth(context, words, textStyle) <= availableW;
-    if (isWhole || availableW > 100)
+    const isLabelFitting = penTextWidth(context, words, textStyle) <= availableW;
+    if (isLabelFitting || availableW > 100)
       drawText(
         context,
-        isWhole ? words : truncateToWidth(context, words, availableW, textStyle),
+        isLabelFitting ? words : truncateToWidth(context, words, availableW, textStyle),
         x,
         point.y,
         textStyle,
@@ -218,12 +224,12 @@ class WayPainter {
 
 function arrow(context: PaintContext, from: Point, to: Point, style: Stroke): void {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
-  const barb = (turn: number) => ({
+  const arrowheadCorner = (turn: number) => ({
     x: to.x - 8 * Math.cos(angle + turn),
     y: to.y - 8 * Math.sin(angle + turn),
   });
   stroke(context, [from, to], { ...style, width: 1.4 });
-  stroke(context, [barb(0.5), to, barb(-0.5)], { colour: style.colour, width: 1.4 });
+  stroke(context, [arrowheadCorner(0.5), to, arrowheadCorner(-0.5)], { colour: style.colour, width: 1.4 });
 }
 
 function cross(context: PaintContext, point: Point): void {

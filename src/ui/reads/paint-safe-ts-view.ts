@@ -51,35 +51,37 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const columns = safeTsColumns(frame, axis.columns, reader.az).map((column): Levels => {
-    const surface = (name: string, ts: Ts) =>
+    const timestampLevel = (name: string, ts: Ts) =>
       ts === TS_ZERO
         ? null
         : yOf(ease(`${name} ${column.column.regions[0]}`, timestampAgeUs(ts, context), 70));
-    const safeY = surface('safe', column.replica?.ts ?? TS_ZERO);
-    return { ...column, resolvedY: surface('resolved', column.resolvedTs), safeY };
+    const safeY = timestampLevel('safe', column.replica?.ts ?? TS_ZERO);
+    return { ...column, resolvedY: timestampLevel('resolved', column.resolvedTs), safeY };
   });
   horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const column of columns) paintColumn(context, box, column);
   paintUnvouched(context, columns, yOf);
   if (reader.gcSafePoint !== TS_ZERO)
     paintCollected(context, box, yOf(timestampAgeUs(reader.gcSafePoint, context)));
-  const stuck = columns
+  const stuckColumns = columns
     .flatMap((column) => {
-      const hold =
+      const causeLine =
         column.replica && !column.column.isBin ? lineToCauseOfStuckSafeTs(frame, column.replica) : null;
-      return hold === null || column.safeY === null ? [] : [{ ...column, hold, y: column.safeY }];
+      return causeLine === null || column.safeY === null
+        ? []
+        : [{ ...column, hold: causeLine, y: column.safeY }];
     })
     .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
   // Draw only one line for each cause.
-  const causes = stuck.filter(
-    ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
+  const causes = stuckColumns.filter(
+    ({ hold }, i) => stuckColumns.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
-  const tags: Rect[] = [];
+  const tagBoxes: Rect[] = [];
   for (const start of causes.slice(0, CAUSE_LINES_MAX))
-    paintLineToRootCause(context, box, [start], start.hold, tags);
-  const askedUs = requestedStalenessUs(reader);
-  if (askedUs !== null) paintStaleReads(context, box, reader, columns, yOf(askedUs), askedUs);
-  paintNames(context, box, reader, columns, askedUs === null ? null : yOf(askedUs));
+    paintLineToRootCause(context, box, [start], start.hold, tagBoxes);
+  const stalenessUs = requestedStalenessUs(reader);
+  if (stalenessUs !== null) paintStaleReads(context, box, reader, columns, yOf(stalenessUs), stalenessUs);
+  paintNames(context, box, reader, columns, stalenessUs === null ? null : yOf(stalenessUs));
 }
 
 function paintColumn(
@@ -110,14 +112,14 @@ function paintColumn(
 /** Hatches the area below the GC safe point, at `y`, where old versions may be gone. */
 function paintCollected(context: PaintContext, box: Rect, y: number): void {
   const { ctx, colours } = context;
-  const floor = { ...box, y, h: box.y + box.h - y };
-  if (floor.h < 1) return;
+  const boxBelow = { ...box, y, h: box.y + box.h - y };
+  if (boxBelow.h < 1) return;
   ctx.fillStyle = colours.paper;
-  withOpacity(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
-  drawHatching(ctx, floor, 0, colours.hatch);
+  withOpacity(context, 0.8, () => ctx.fillRect(boxBelow.x, boxBelow.y, boxBelow.w, boxBelow.h));
+  drawHatching(ctx, boxBelow, 0, colours.hatch);
   horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
   const textStyle = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
-  if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, textStyle);
+  if (boxBelow.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, textStyle);
 }
 
 /** Paints a dot for each acknowledged write in the journal that a stuck safe ts does not cover, unless the dot would touch the safe ts line. */
@@ -127,12 +129,12 @@ function paintUnvouched(
   yOf: (us: number) => number,
 ): void {
   const { state, axis, colours, unit } = context;
-  for (const each of state.journal?.writes ?? []) {
-    const x = xOfWrite(each, axis);
+  for (const write of state.journal?.writes ?? []) {
+    const x = xOfWrite(write, axis);
     const tsColumn = columns.findLast(({ column }) => column.x <= x);
-    if (each.outcome !== 'acked' || !tsColumn?.replica?.cause || each.ts <= tsColumn.replica.ts) continue;
+    if (write.outcome !== 'acked' || !tsColumn?.replica?.cause || write.ts <= tsColumn.replica.ts) continue;
     const { column, safeY } = tsColumn;
-    const y = yOf(timestampAgeUs(each.ts, context));
+    const y = yOf(timestampAgeUs(write.ts, context));
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
     const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
@@ -196,11 +198,11 @@ function paintTimeLeft(
     paintArrowhead(context, x, bottom - 2, 3, colour);
   }
   const y = h >= 20 ? top + h / 2 : top - 12;
-  const large = { colour, size: 17, weight: 700 };
-  const figure = secondsWithTenths(leftUs);
-  const figureW = penTextWidth(context, figure, large);
+  const largeTextStyle = { colour, size: 17, weight: 700 };
+  const remainingText = secondsWithTenths(leftUs);
+  const figureW = penTextWidth(context, remainingText, largeTextStyle);
   const { left } = say.reads.tide;
-  drawText(context, figure, x + 9, y, large);
+  drawText(context, remainingText, x + 9, y, largeTextStyle);
   if (figureW + 6 + penTextWidth(context, left, { colour }) < room)
     drawText(context, left, x + 15 + figureW, y + 1, { colour });
 }
@@ -249,11 +251,11 @@ function paintNames(
   const hasMeanings = !isCompact && box.h > names.length * (2 * lineH + 6);
   const blockH = hasMeanings ? 2 * lineH + 6 : lineH + 3;
   const left = isCompact ? 4 : 12 * unit;
-  let above = box.y + 6 - blockH;
+  let aboveY = box.y + 6 - blockH;
   for (const [i, { name, means, colour, at }] of names.entries()) {
-    const y = clamp(at ?? 0, above + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
+    const y = clamp(at ?? 0, aboveY + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
     const textStyle = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    above = y;
+    aboveY = y;
     drawText(context, name, left, y, textStyle);
     if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (at === null || isCompact) continue;

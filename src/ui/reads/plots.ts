@@ -36,7 +36,7 @@ import { oldestSafeTsInZone } from './safe-ts-columns.ts';
 import { lineSegmentsOf } from '../chart/samples.ts';
 import { quantile } from 'd3-array';
 
-const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
+const NICE_AXIS_STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
 /**
  * Returns the range of the age axis for reads: enough for the moment that the shown read client asks for, and for the largest age of its
@@ -44,9 +44,14 @@ const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
  */
 export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
-  const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
-  const askedUs = reader === undefined ? 0 : (requestedStalenessUs(reader) ?? 0);
-  return roundUpToNiceNumber(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
+  const safeTsAges = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) =>
+    at >= from && us > 0 ? us : [],
+  );
+  const stalenessUs = reader === undefined ? 0 : (requestedStalenessUs(reader) ?? 0);
+  return roundUpToNiceNumber(
+    1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), stalenessUs, ...safeTsAges),
+    NICE_AXIS_STEPS,
+  );
 }
 
 export function readLatencyAndAgePlots(
@@ -58,9 +63,9 @@ export function readLatencyAndAgePlots(
   const { frame, state, layout, now } = context;
   const readers = readClientsAt(frame, state.journal, now);
   const shown = readClientOfSafeTsView(readers, state.reader);
-  const age =
+  const agePlots =
     layout.lag === null || shown === undefined ? [] : [agePlot(context, axis, layout.lag, depth, shown)];
-  return [latencyPlot(context, axis, readers, ease), ...age];
+  return [latencyPlot(context, axis, readers, ease), ...agePlots];
 }
 
 /**
@@ -68,9 +73,9 @@ export function readLatencyAndAgePlots(
  * added.
  */
 function readsOf({ history, ended }: ShownReadClient, from: number): ReadRow[] {
-  const sampled = history?.reads ?? [];
-  const newest = sampled.at(-1)?.until ?? -1;
-  return [...sampled, ...ended.filter(({ until }) => (until ?? 0) > newest)].filter(
+  const sampledReads = history?.reads ?? [];
+  const newestReadAt = sampledReads.at(-1)?.until ?? -1;
+  return [...sampledReads, ...ended.filter(({ until }) => (until ?? 0) > newestReadAt)].filter(
     ({ until }) => (until ?? 0) >= from,
   );
 }
@@ -87,30 +92,30 @@ function latencyPlot(
 ): Plot {
   const { layout, colours, state, unit } = context;
   const box = layout.latency;
-  const silentUs = readOutageThresholdUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
+  const outageThresholdUs = readOutageThresholdUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
   // Scale by the 90th percentile: a first read also looks up its route, and should not set the scale.
   const typicalLatencies = reads.map(
     (own) =>
       quantile(
-        own.map(readLatencyUs).filter((us) => us <= silentUs),
+        own.map(readLatencyUs).filter((us) => us <= outageThresholdUs),
         0.9,
       ) ?? 0,
   );
-  const present = readers.map(({ typical }) => (typical === null ? 0 : readLatencyUs(typical)));
+  const typicalLatenciesUs = readers.map(({ typical }) => (typical === null ? 0 : readLatencyUs(typical)));
   const hasBands = readers.some(
     (reader) => isReadClientUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
   );
-  const goalUs = roundUpToNiceNumber(
-    (hasBands ? 1.6 : 1.25) * Math.max(1_000, ...typicalLatencies, ...present),
-    STEPS,
+  const targetAxisTopUs = roundUpToNiceNumber(
+    (hasBands ? 1.6 : 1.25) * Math.max(1_000, ...typicalLatencies, ...typicalLatenciesUs),
+    NICE_AXIS_STEPS,
   );
-  const topUs = ease('read top', goalUs);
+  const axisTopUs = ease('read top', targetAxisTopUs);
   const values: ValueAxis = {
     box,
     scale: {
-      heightOf: (us) => us / topUs,
-      ticks: (count) => innerTicks(goalUs, count).filter((us) => us < topUs),
+      heightOf: (us) => us / axisTopUs,
+      ticks: (count) => innerTicks(targetAxisTopUs, count).filter((us) => us < axisTopUs),
     },
     padding: { top: 0, bottom: Math.min(box.h / 8, 26 * unit) },
     grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : formatAxisTickMs(us / 1_000)) },
@@ -118,7 +123,7 @@ function latencyPlot(
   const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
     const latencySamples = all.map((read) => ({ at: read.until ?? read.at, value: readLatencyUs(read) }));
     // A slow read's dot is clamped to the plot, but its tooltip gives the full latency.
-    const samples = latencySamples.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
+    const samples = latencySamples.map(({ at, value }) => ({ at, value: Math.min(0.99 * axisTopUs, value) }));
     const describe = (dot: Sample) =>
       tooltipFormatter(say.reads.chart.latency)(latencySamples[samples.indexOf(dot)] ?? dot);
     return { is: 'dots', samples, describe, radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 };
@@ -133,7 +138,7 @@ function latencyPlot(
           context,
           axis,
           reader,
-          (row) => topUs * (1 - (i + row) * Math.min(0.12, 0.8 / readers.length)),
+          (row) => axisTopUs * (1 - (i + row) * Math.min(0.12, 0.8 / readers.length)),
         ),
       ),
       ...readers.map(({ colour }, i) =>
@@ -160,39 +165,41 @@ function silenceLayers(
 ): PlotLayer[] {
   const { colours, now, layout } = context;
   const { silent, failing } = say.reads.state;
-  const open =
+  const ongoingOutages =
     isReadClientUnanswered(reader) && reader.silentSince !== null
       ? [{ from: reader.silentSince, to: now }]
       : [];
-  return [...(reader.history?.silences ?? []), ...open].flatMap(({ from: since, to }): PlotLayer[] => {
-    const from = Math.max(since, axis.window.from);
-    if (to <= from) return [];
-    const edge = (row: number): Sample[] => [from, to].map((at) => ({ at, value: valueAt(row) }));
-    const band: PlotLayer = {
-      is: 'area',
-      samples: edge(0.12),
-      base: edge(1),
-      colour: colours.bad,
-      opacity: 0.16,
-    };
-    const textStyle = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
-    const statusText = to === now && reader.state === 'failing' ? failing : silent;
-    const name = readPolicyName(reader, true);
-    const words = [
-      `${name}: ${statusText}, ${secondsWithTenths(to - since)}`,
-      `${name}: ${statusText}`,
-      statusText,
-    ].find((each) => penTextWidth(context, each, textStyle) < xOfTime(axis, to) - xOfTime(axis, from) - 4);
-    const readerEdge: PlotLayer = {
-      is: 'curve',
-      samples: edge(1),
-      colour: colours[reader.colour],
-      width: 1.5,
-    };
-    if (words === undefined || layout.latency.h < 120) return [band, readerEdge];
-    const sample = { at: (from + to) / 2, value: valueAt(0.56) };
-    return [band, readerEdge, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...textStyle }];
-  });
+  return [...(reader.history?.silences ?? []), ...ongoingOutages].flatMap(
+    ({ from: since, to }): PlotLayer[] => {
+      const from = Math.max(since, axis.window.from);
+      if (to <= from) return [];
+      const edge = (row: number): Sample[] => [from, to].map((at) => ({ at, value: valueAt(row) }));
+      const band: PlotLayer = {
+        is: 'area',
+        samples: edge(0.12),
+        base: edge(1),
+        colour: colours.bad,
+        opacity: 0.16,
+      };
+      const textStyle = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
+      const statusText = to === now && reader.state === 'failing' ? failing : silent;
+      const name = readPolicyName(reader, true);
+      const label = [
+        `${name}: ${statusText}, ${secondsWithTenths(to - since)}`,
+        `${name}: ${statusText}`,
+        statusText,
+      ].find((each) => penTextWidth(context, each, textStyle) < xOfTime(axis, to) - xOfTime(axis, from) - 4);
+      const readerEdge: PlotLayer = {
+        is: 'curve',
+        samples: edge(1),
+        colour: colours[reader.colour],
+        width: 1.5,
+      };
+      if (label === undefined || layout.latency.h < 120) return [band, readerEdge];
+      const sample = { at: (from + to) / 2, value: valueAt(0.56) };
+      return [band, readerEdge, { is: 'label', sample, offset: { x: 0, y: 0 }, words: label, ...textStyle }];
+    },
+  );
 }
 
 function titleNotes({ layout, colours, state }: PaintContext): Shape[] {
@@ -222,11 +229,11 @@ function latencyLabel(
   const { colours, layout, unit, now } = context;
   const { box } = values;
   const words = say.reads;
-  const unanswered = readers.filter(isReadClientUnanswered);
-  const waitUs = now - Math.min(...unanswered.map(({ silentSince }) => silentSince ?? now));
-  const isFailing = unanswered.every(({ state }) => state === 'failing');
-  const all = [
-    ...(unanswered.length === 0
+  const unansweredReaders = readers.filter(isReadClientUnanswered);
+  const waitUs = now - Math.min(...unansweredReaders.map(({ silentSince }) => silentSince ?? now));
+  const isFailing = unansweredReaders.every(({ state }) => state === 'failing');
+  const valueLabels = [
+    ...(unansweredReaders.length === 0
       ? []
       : [
           {
@@ -238,18 +245,18 @@ function latencyLabel(
         ]),
     ...readers.flatMap((reader) => {
       if (reader.typical === null) return [];
-      const us = readLatencyUs(reader.typical);
+      const latencyUs = readLatencyUs(reader.typical);
       return [
         {
-          y: yOfValue(values, us),
-          figure: briefDuration(us),
+          y: yOfValue(values, latencyUs),
+          figure: briefDuration(latencyUs),
           means: readPolicyName(reader, true),
           colour: colours[reader.colour],
         },
       ];
     }),
   ].sort((a, b) => a.y - b.y);
-  if (all.length === 0) {
+  if (valueLabels.length === 0) {
     const hasRead = readers.some(({ ended }) => ended.length > 0);
     const textStyle = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;
     return hasRead || layout.isStacked
@@ -257,11 +264,15 @@ function latencyLabel(
       : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, textStyle)];
   }
   const rowH = layout.isCompact ? 16 : Math.max(32, 42 * unit);
-  const shownFigures = all.slice(0, Math.max(1, Math.floor(box.h / rowH)));
-  let above = box.y + 0.4 * rowH - rowH;
+  const shownFigures = valueLabels.slice(0, Math.max(1, Math.floor(box.h / rowH)));
+  let previousLabelY = box.y + 0.4 * rowH - rowH;
   return shownFigures.flatMap(({ y, figure, means, colour }, i) => {
-    above = clamp(y - 4, above + rowH, box.y + box.h - (shownFigures.length - i - 0.35) * rowH);
-    return playheadValueShapes(context, axis, above, figure, means, colour);
+    previousLabelY = clamp(
+      y - 4,
+      previousLabelY + rowH,
+      box.y + box.h - (shownFigures.length - i - 0.35) * rowH,
+    );
+    return playheadValueShapes(context, axis, previousLabelY, figure, means, colour);
   });
 }
 
@@ -279,13 +290,13 @@ function agePlot(
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const replica = oldestSafeTsInZone(frame, reader);
   const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : timestampAgeUs(replica.ts, context);
-  const past = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
+  const ageSamples = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
     at <= now ? [{ at, value: us }] : [],
   );
-  const samples = [...past, { at: now, value: ageUs }];
-  const askedUs = reader.bounded ? null : requestedStalenessUs(reader);
+  const samples = [...ageSamples, { at: now, value: ageUs }];
+  const stalenessUs = reader.bounded ? null : requestedStalenessUs(reader);
   const titleY = box.y + box.h - Math.max(10, 14 * unit);
-  const askedY = askedUs === null ? Infinity : yOfValue(values, askedUs);
+  const askedY = stalenessUs === null ? Infinity : yOfValue(values, stalenessUs);
   const title = text(
     words.chart.age(zoneInSentence(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
@@ -316,12 +327,12 @@ function agePlot(
         width: 1.8,
         describe: tooltipFormatter(words.chart.behind),
       },
-      ...(askedUs === null
+      ...(stalenessUs === null
         ? []
         : [
             {
               is: 'level',
-              value: askedUs,
+              value: stalenessUs,
               colour: colours[reader.colour],
               width: 2,
               dashes: [7, 5],
@@ -359,7 +370,7 @@ function endLayers(
   if (leftUs === null) return [];
   const end = { at: now + leftUs, value: ageUs + leftUs };
   const textStyle = { colour: colours.bad, weight: 600, size: 12.5, align: 'right' } as const;
-  const words = say.reads.chart.endsAt(end.at);
+  const label = say.reads.chart.endsAt(end.at);
   return [
     {
       is: 'curve',
@@ -376,7 +387,7 @@ function endLayers(
             is: 'label',
             sample: { at: window.to, value: end.value },
             offset: { x: -6, y: 14 },
-            words,
+            words: label,
             ...textStyle,
           } as const,
         ]),

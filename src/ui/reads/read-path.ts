@@ -21,10 +21,10 @@ export function readToDraw(
   if (state === 'down' || state === 'early') return undefined;
   if (open !== null && (now - open.at > waitsUs || state === 'silent')) return open;
 
-  const wrong = recent.filter(
+  const wrongReads = recent.filter(
     (read) => hasReadJustEnded(read, now) && (read.trouble !== null || read.refusedBy !== 0),
   );
-  const candidates = wrong.length > 0 ? wrong : recent;
+  const candidates = wrongReads.length > 0 ? wrongReads : recent;
   return candidates.findLast(({ region }) => nearby.includes(region)) ?? candidates.at(-1);
 }
 

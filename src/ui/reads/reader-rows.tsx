@@ -22,8 +22,8 @@ import { min } from 'd3-array';
 export function ReadClientRows(props: StageRowProps) {
   const { layout, frame, state } = props;
   const { header, readCosts } = layout;
-  const placed = layoutReadClients(readClientsAt(frame, state.journal, frame.at), props);
-  const lanes = new Map(placed.map(({ reader, pill }) => [reader.az, { ...pill, x: 0, w: header.x }]));
+  const placedReaders = layoutReadClients(readClientsAt(frame, state.journal, frame.at), props);
+  const lanes = new Map(placedReaders.map(({ reader, pill }) => [reader.az, { ...pill, x: 0, w: header.x }]));
   return (
     <>
       {[...lanes].map(([zone, box]) => (
@@ -31,10 +31,10 @@ export function ReadClientRows(props: StageRowProps) {
           <b>{say.reads.readers}</b>
         </div>
       ))}
-      {placed.map((each) => (
+      {placedReaders.map((each) => (
         <Pill key={each.reader.id} {...props} {...each} />
       ))}
-      {readCosts !== null && <Costs placed={placed} box={readCosts} unit={layout.unit} />}
+      {readCosts !== null && <Costs placed={placedReaders} box={readCosts} unit={layout.unit} />}
     </>
   );
 }
@@ -56,12 +56,12 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
   const { store } = usePage();
   const ref = refTo.process(reader.process);
   const [name, state] = [readPolicyName(reader, false), stateWords(reader)];
-  const room = pill.w - 52 * layout.unit;
+  const textRoomPx = pill.w - 52 * layout.unit;
   const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
   // The state text has a minimum width, so that the name does not change whenever the number does.
   const stateW = Math.max(widthOf('00.0 ms'), widthOf(state));
-  const shownName = readPolicyName(reader, room < widthOf(name) + stateW);
-  const left = room - widthOf(shownName);
+  const shownName = readPolicyName(reader, textRoomPx < widthOf(name) + stateW);
+  const remainingPx = textRoomPx - widthOf(shownName);
   return (
     <StageButton
       target={ref}
@@ -76,10 +76,10 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
     >
       <span style={tint(reader)}>
         <b className="truncate">{shownName}</b>
-        {left >= stateW && (
+        {remainingPx >= stateW && (
           <small title={reader.state === 'answered' ? say.range.lastSeconds(2) : undefined}>{state}</small>
         )}
-        {left > 0 && <ChevronDown size={13} aria-hidden="true" />}
+        {remainingPx > 0 && <ChevronDown size={13} aria-hidden="true" />}
       </span>
     </StageButton>
   );
@@ -87,28 +87,28 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
 
 function Costs({ placed, box, unit }: { placed: readonly PlacedReadClient[]; box: Rect; unit: number }) {
   const words = say.reads.costs;
-  const time = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
-  const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
+  const timeLabelBox = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
+  const costLabelBox = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
   // A read client that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
-  const usual = ({ typical, ended }: ShownReadClient) =>
+  const typicalLatencyUs = ({ typical, ended }: ShownReadClient) =>
     typical === null ? (min(ended, readLatencyUs) ?? 0) : readLatencyUs(typical);
-  const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
+  const slowestUs = Math.max(1, ...placed.map(({ reader }) => typicalLatencyUs(reader)));
   return (
     <>
-      <div className="stage-label reads-label" style={rectStyle(time)}>
+      <div className="stage-label reads-label" style={rectStyle(timeLabelBox)}>
         <b>{words.time}</b>
         <small>{words.timeMeans}</small>
       </div>
-      <div className="stage-label" style={rectStyle(bill)}>
+      <div className="stage-label" style={rectStyle(costLabelBox)}>
         <b>{words.bill}</b>
       </div>
       {placed.flatMap(({ reader, slot, pill }) => {
-        const across = { x: pill.x, w: slot.x + slot.w - pill.x };
+        const horizontalExtent = { x: pill.x, w: slot.x + slot.w - pill.x };
         return [
           <div
             key={`time ${reader.id}`}
             className="reads-time"
-            style={{ ...rectStyle({ ...time, ...across }), ...tint(reader) }}
+            style={{ ...rectStyle({ ...timeLabelBox, ...horizontalExtent }), ...tint(reader) }}
           >
             {reader.typical === null ? (
               <small data-bad={isReadClientUnanswered(reader) || undefined}>{stateWords(reader)}</small>
@@ -116,8 +116,12 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReadClient[]; box
               <Steps read={reader.typical} pxPerUs={pill.w / slowestUs} unit={unit} />
             )}
           </div>,
-          <div key={`bill ${reader.id}`} className="reads-bill" style={rectStyle({ ...bill, ...across })}>
-            <Bill reader={reader} isRoomy={across.w > Math.max(180, 200 * unit)} />
+          <div
+            key={`bill ${reader.id}`}
+            className="reads-bill"
+            style={rectStyle({ ...costLabelBox, ...horizontalExtent })}
+          >
+            <Bill reader={reader} isRoomy={horizontalExtent.w > Math.max(180, 200 * unit)} />
           </div>,
         ];
       })}
@@ -128,12 +132,16 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReadClient[]; box
 /** Two bars for a read's latency, the wait for a timestamp and the rest, on the scale of the slowest read client. */
 function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: number }) {
   const { costs, way } = say.reads;
-  const stampUs = (read.stampedAt ?? read.at) - read.at;
+  const timestampWaitUs = (read.stampedAt ?? read.at) - read.at;
   const steps = [
-    { is: 'stamp', name: costs.timestamp, us: stampUs },
-    { is: 'get', name: read.way === 'follower' ? way.readIndex : way.get, us: readLatencyUs(read) - stampUs },
+    { is: 'stamp', name: costs.timestamp, us: timestampWaitUs },
+    {
+      is: 'get',
+      name: read.way === 'follower' ? way.readIndex : way.get,
+      us: readLatencyUs(read) - timestampWaitUs,
+    },
   ].filter(({ us }) => us > 0);
-  const wordsOf = ({ name, us }: (typeof steps)[number]) =>
+  const stepLabelOf = ({ name, us }: (typeof steps)[number]) =>
     [`${name}, ${briefDuration(us)}`, briefDuration(us)].find(
       (each) => textWidth(each, labelFont(12.5, unit)) + 8 < us * pxPerUs,
     );
@@ -141,10 +149,10 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
     <>
       {steps.map((step) => (
         <span key={step.is} data-step={step.is} style={{ width: Math.max(4, step.us * pxPerUs - 2) }}>
-          {wordsOf(step)}
+          {stepLabelOf(step)}
         </span>
       ))}
-      {steps.every((step) => wordsOf(step) === undefined) && (
+      {steps.every((step) => stepLabelOf(step) === undefined) && (
         <small>{briefDuration(readLatencyUs(read))}</small>
       )}
     </>

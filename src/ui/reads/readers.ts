@@ -8,7 +8,7 @@ import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 
 /** A read counts as recent for this long after it ends. A read client's displayed state and typical latency use its recent reads. */
-const RECENT_US = 2 * US_PER_S;
+const RECENT_READ_WINDOW_US = 2 * US_PER_S;
 /** The number of recent reads whose median is the typical latency; small, so that the value follows a change quickly. */
 const TYPICAL_OF = 5;
 const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
@@ -30,12 +30,13 @@ export function readClientsAt(
   journal: WriteAndLagWindow | null,
   now: SimTime,
 ): ShownReadClient[] {
-  const silentUs = readOutageThresholdUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
+  const outageThresholdUs = readOutageThresholdUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
   return (frame.reads?.readers ?? []).map((row, i) => {
-    const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_US);
+    const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_READ_WINDOW_US);
     const health = frame.processes.find(({ id }) => id === row.process)?.health ?? 'up';
-    const state = health === 'up' ? stateOf(row, recent, now - (row.silentSince ?? now) > silentUs) : health;
-    const answered = recent
+    const state =
+      health === 'up' ? stateOf(row, recent, now - (row.silentSince ?? now) > outageThresholdUs) : health;
+    const answeredReads = recent
       .filter(({ trouble }) => trouble === null)
       .slice(-TYPICAL_OF)
       .sort((a, b) => readLatencyUs(a) - readLatencyUs(b));
@@ -44,7 +45,7 @@ export function readClientsAt(
       colour: COLOURS[i % COLOURS.length] ?? 'ink',
       state,
       recent,
-      typical: state === 'answered' ? (answered[Math.floor(answered.length / 2)] ?? null) : null,
+      typical: state === 'answered' ? (answeredReads[Math.floor(answeredReads.length / 2)] ?? null) : null,
       history: journal?.readers?.find(({ id }) => id === row.id),
     };
   });
@@ -55,12 +56,13 @@ function stateOf(
   recent: readonly ReadRow[],
   isSilent: boolean,
 ): ShownReadClient['state'] {
-  const newest = recent.at(-1);
+  const newestRead = recent.at(-1);
   if (startsAt !== null && open === null) return 'early';
   // A read client that waited in vain and tries again is `silent`; one that is refused at once is `failing`.
-  if (newest?.trouble && !(isSilent && readLatencyUs(newest) > RECENT_US)) return 'failing';
+  if (newestRead?.trouble && !(isSilent && readLatencyUs(newestRead) > RECENT_READ_WINDOW_US))
+    return 'failing';
   if (isSilent) return 'silent';
-  return newest === undefined ? 'idle' : 'answered';
+  return newestRead === undefined ? 'idle' : 'answered';
 }
 
 export function readLatencyUs({ at, until }: ReadRow): number {
@@ -69,7 +71,7 @@ export function readLatencyUs({ at, until }: ReadRow): number {
 
 /** True if the read has only just ended, so that the cluster's drawing still looks as it did during the read. */
 export function hasReadJustEnded({ until }: ReadRow, now: SimTime): boolean {
-  return now - (until ?? now) < RECENT_US / 4;
+  return now - (until ?? now) < RECENT_READ_WINDOW_US / 4;
 }
 
 export function isReadClientUnanswered({ state }: ShownReadClient): boolean {
@@ -105,8 +107,8 @@ export function requestedStalenessUs({ stalenessUs, bounded, typical }: ShownRea
  * client gives up without PD. Null if they have stopped already.
  */
 export function staleReadsLeftUs(reader: ShownReadClient, ageUs: number, now: SimTime): number | null {
-  const leftUs = Math.min(reader.stalenessUs - ageUs, (reader.givesUpAt ?? Infinity) - now);
-  return reader.state === 'answered' && !reader.bounded && leftUs > 0 ? leftUs : null;
+  const remainingUs = Math.min(reader.stalenessUs - ageUs, (reader.givesUpAt ?? Infinity) - now);
+  return reader.state === 'answered' && !reader.bounded && remainingUs > 0 ? remainingUs : null;
 }
 
 export function readPolicyName(

@@ -22,19 +22,24 @@ export interface SafeTsColumn {
 
 export function safeTsColumns(frame: Frame, columns: readonly KeyAxisColumn[], zone: ZoneId): SafeTsColumn[] {
   const stores = storesById(frame.stores);
-  const newest = new Map<number, Ts>();
+  const newestTsByRegion = new Map<number, Ts>();
   const inZone = new Map<number, SafeTsRow>();
   for (const row of frame.reads?.replicas ?? []) {
-    newest.set(row.region, maxTs(row.ts, newest.get(row.region) ?? TS_ZERO));
+    newestTsByRegion.set(row.region, maxTs(row.ts, newestTsByRegion.get(row.region) ?? TS_ZERO));
     if (stores.get(row.store)?.az === zone && row.ts < (inZone.get(row.region)?.ts ?? TS_MAX))
       inZone.set(row.region, row);
   }
   return columns.map((column) => {
-    const own = column.regions.flatMap((region) => inZone.get(region) ?? []).sort((a, b) => a.ts - b.ts);
+    const columnRows = column.regions
+      .flatMap((region) => inZone.get(region) ?? [])
+      .sort((a, b) => a.ts - b.ts);
     return {
       column,
-      resolvedTs: column.regions.reduce<Ts>((ts, region) => minTs(ts, newest.get(region) ?? TS_ZERO), TS_MAX),
-      replica: own.length < column.regions.length ? undefined : own[0],
+      resolvedTs: column.regions.reduce<Ts>(
+        (ts, region) => minTs(ts, newestTsByRegion.get(region) ?? TS_ZERO),
+        TS_MAX,
+      ),
+      replica: columnRows.length < column.regions.length ? undefined : columnRows[0],
     };
   });
 }

@@ -21,9 +21,9 @@ import { recoveryMethodStroke } from './method-stroke.ts';
 /** The chart shrinks in a low dock, so that it fits below its headings without scrolling. */
 const HEIGHT = 'clamp(90px, 100cqh - 28px, 140px)';
 const AXIS_H = 20;
-const LEFT = 40;
-const RIGHT = 14;
-const DRAWN = ['nothing', 'undo', 'redo'] as const;
+const MARGIN_LEFT_PX = 40;
+const MARGIN_RIGHT_PX = 14;
+const PLOTTED_METHODS = ['nothing', 'undo', 'redo'] as const;
 const GRID = { tickPx: 28, label: (ms: number) => `${ms / 1_000} s` };
 
 /** Plots the RPO that a disaster would cause at evenly spaced moments of the run. The disaster's moment is a marker that can be dragged. */
@@ -39,23 +39,28 @@ export function LossChart({
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
   const colours = useColours();
-  const chosen = must(forecasts[place], 'prospect');
+  const chosenForecast = must(forecasts[place], 'prospect');
   // The candidate disaster times are evenly spaced, except for that of the run's own disaster.
   const stepUs = max(pairs(forecasts, (a, b) => b.at - a.at)) ?? 1;
   const window = { from: forecasts[0]?.at ?? 0, to: forecasts.at(-1)?.at ?? 0 };
-  const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), Math.max(0, size.h - AXIS_H));
+  const box = rect(
+    MARGIN_LEFT_PX,
+    0,
+    Math.max(0, size.w - MARGIN_LEFT_PX - MARGIN_RIGHT_PX),
+    Math.max(0, size.h - AXIS_H),
+  );
   const axis: TimeAxis = { box: { ...box, y: box.h, h: AXIS_H }, window };
-  const worst = Math.max(
+  const worstLossMs = Math.max(
     1_000,
-    ...forecasts.flatMap(({ losses }) => DRAWN.map((way) => losses[way]?.rpoMs ?? 0)),
+    ...forecasts.flatMap(({ losses }) => PLOTTED_METHODS.map((way) => losses[way]?.rpoMs ?? 0)),
   );
   const plot: Plot = {
     box,
-    scale: linearScale(roundUpToNiceNumber(worst, [1, 1.5, 2, 3, 4, 6, 8])),
+    scale: linearScale(roundUpToNiceNumber(worstLossMs, [1, 1.5, 2, 3, 4, 6, 8])),
     padding: { top: 12, bottom: 0 },
     grid: GRID,
-    layers: layersOf(forecasts, chosen, colours),
-    notes: gripAt(xOfTime(axis, chosen.at), colours),
+    layers: layersOf(forecasts, chosenForecast, colours),
+    notes: gripAt(xOfTime(axis, chosenForecast.at), colours),
   };
   return (
     <div ref={area} className="num relative mt-1 text-2xs" style={{ height: HEIGHT }}>
@@ -63,8 +68,8 @@ export function LossChart({
       <ChartScrubber
         box={{ ...box, h: size.h }}
         label={say.recovery.moment}
-        valueText={formatTimeToMs(chosen.at)}
-        at={chosen.at}
+        valueText={formatTimeToMs(chosenForecast.at)}
+        at={chosenForecast.at}
         range={window}
         stepUs={stepUs}
         onSeek={(at) => onPlace(minIndex(forecasts, (each) => Math.abs(each.at - at)))}
@@ -78,11 +83,11 @@ function layersOf(
   chosen: DisasterForecast,
   colours: Palette,
 ): PlotLayer[] {
-  const curves = DRAWN.map((method): PlotLayer => {
+  const curves = PLOTTED_METHODS.map((method): PlotLayer => {
     const samples = forecasts.map(({ at, losses }) => ({ at, value: losses[method]?.rpoMs ?? Number.NaN }));
     return { is: 'curve', samples, ...recoveryMethodStroke(method, colours) };
   });
-  const dots = DRAWN.map((method): PlotLayer => {
+  const dots = PLOTTED_METHODS.map((method): PlotLayer => {
     const loss = chosen.losses[method];
     const samples = loss === null ? [] : [{ at: chosen.at, value: loss.rpoMs }];
     return { is: 'dots', samples, radius: 4, colour: recoveryMethodStroke(method, colours).colour };

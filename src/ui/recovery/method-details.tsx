@@ -21,7 +21,7 @@ export function RecoveryMethodDetails({
   rehearsal: DrillResult | null;
 }) {
   const { controller } = usePage();
-  const logged = useUi(
+  const redoChangefeedId = useUi(
     (state) => state.scenario?.cluster.changefeeds.find(({ redo }) => redo !== undefined)?.id,
   );
   const words = say.recovery;
@@ -32,12 +32,12 @@ export function RecoveryMethodDetails({
     undo: 'cdc cli undo',
     switchover: 'switchover',
     flashback: `FLASHBACK CLUSTER TO TSO ${forecast.secondaryTs}`,
-    redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
+    redo: `cdc redo apply --storage s3://redo/${redoChangefeedId ?? ''} --sink-uri tidb://`,
   }[way];
-  const play = async ({ commands }: DrillResult): Promise<void> => {
-    const rewritten = setCommands(controller, commands);
+  const playRecovery = async ({ commands }: DrillResult): Promise<void> => {
+    const rewriteResult = setCommands(controller, commands);
     void controller.seek(forecast.at - RUN_UP_US);
-    await controller.playAfter(rewritten);
+    await controller.playAfter(rewriteResult);
   };
   return (
     <div className="mt-3 space-y-2 border-t border-line pt-3" data-details={way}>
@@ -47,7 +47,7 @@ export function RecoveryMethodDetails({
       {rehearsal !== null && report !== null && (
         <>
           <p className="flex flex-wrap items-center gap-2">
-            <button type="button" className="btn btn-ink" onClick={() => void play(rehearsal)}>
+            <button type="button" className="btn btn-ink" onClick={() => void playRecovery(rehearsal)}>
               {words.play}
             </button>
             <code className="num rounded-md bg-shade px-2 py-1">{line}</code>

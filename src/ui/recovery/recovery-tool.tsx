@@ -17,7 +17,7 @@ export function RecoveryTool() {
     commands: state.commands,
     ready: state.phase === 'ready',
   }));
-  const run = useMemo(() => JSON.stringify([scenario, commands]), [scenario, commands]);
+  const runKey = useMemo(() => JSON.stringify([scenario, commands]), [scenario, commands]);
   return (
     <section
       aria-label={say.dock.tools.recovery}
@@ -28,7 +28,7 @@ export function RecoveryTool() {
         {scenario?.cluster.recovery === null ? (
           <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.noSecond}</p>
         ) : (
-          ready && <Survey key={run} />
+          ready && <Survey key={runKey} />
         )}
         {scenario?.cluster.changefeeds.some(
           ({ redo, syncpointIntervalUs }) => redo !== undefined && syncpointIntervalUs !== undefined,

@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { usePage } from '../state/context.ts';
 
 /** Recoveries are simulated once the dragged disaster time has been unchanged for this long. */
-const REST_MS = 150;
+const DEBOUNCE_MS = 150;
 
 /** Returns what a disaster would cost at many moments of the open run; null until that is computed. */
 export function useDisasterForecasts(): readonly DisasterForecast[] | null {
@@ -24,17 +24,17 @@ export function useSimulatedRecoveries(at: SimTime): readonly DrillResult[] {
   useEffect(() => {
     let isActive = true;
     const rehearse = async (): Promise<void> => {
-      const all: DrillResult[] = [];
+      const drillResults: DrillResult[] = [];
       for (const method of DRILL_RECOVERY_METHODS) {
         const rehearsal = await engine.rehearse(at, method);
         if (!isActive || rehearsal === null) return;
-        all.push(rehearsal);
-        setKnown({ at, all: [...all] });
+        drillResults.push(rehearsal);
+        setKnown({ at, all: [...drillResults] });
       }
     };
     const timer = setTimeout(
       () => void rehearse().catch((error: unknown) => controller.toast('info', String(error))),
-      REST_MS,
+      DEBOUNCE_MS,
     );
     return () => {
       isActive = false;

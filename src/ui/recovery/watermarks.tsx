@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { recoveryMethodStroke } from './method-stroke.ts';
 
 /** The recovery method that can restore data up to each watermark. The watermark's bar gets that method's colour. */
-const WAYS: Partial<Record<(typeof RECOVERY_WATERMARK_KINDS)[number], DrillRecoveryMethod>> = {
+const METHOD_BY_WATERMARK: Partial<Record<(typeof RECOVERY_WATERMARK_KINDS)[number], DrillRecoveryMethod>> = {
   durable: 'redo',
   syncpoint: 'undo',
 };
@@ -21,7 +21,7 @@ export function Watermarks({ forecast: { at, marks } }: { forecast: DisasterFore
     ...RECOVERY_WATERMARK_KINDS.filter((mark) => marks[mark] > 0).map((mark) => ({
       name: say.recovery.marks[mark],
       ms: Math.min(nowMs, physicalMs(marks[mark])),
-      colour: recoveryMethodStroke(WAYS[mark] ?? 'nothing', colours).colour,
+      colour: recoveryMethodStroke(METHOD_BY_WATERMARK[mark] ?? 'nothing', colours).colour,
     })),
   ];
   const spanMs = 1.25 * Math.max(1_000, ...rows.map(({ ms }) => nowMs - ms));

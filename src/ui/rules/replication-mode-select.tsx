@@ -20,7 +20,7 @@ export function ReplicationModeSelect({
   onChange: (mode: ReplicationMode) => void;
 }) {
   const words = say.rules.replication;
-  const saved = mode === 'leader' ? null : Math.round(100 * crossZoneSavingShare(cluster));
+  const savedPercent = mode === 'leader' ? null : Math.round(100 * crossZoneSavingShare(cluster));
   return (
     <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1 pb-3 text-xs">
       <label className="flex items-baseline gap-2">
@@ -38,7 +38,7 @@ export function ReplicationModeSelect({
         </select>
       </label>
       <output className="min-w-0 flex-1 basis-[240px] text-ink-2">
-        {words.modes[mode]} {saved !== null && words.saved(saved)}
+        {words.modes[mode]} {savedPercent !== null && words.saved(savedPercent)}
       </output>
     </div>
   );

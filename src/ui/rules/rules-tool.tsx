@@ -36,15 +36,15 @@ export function RulesTool() {
   const words = say.rules;
   const query = text.trim();
   const rules = query === '' ? RULES.filter((rule) => areaOfRule(rule) === area) : searchRules(query);
-  const off = rulesSwitchedOff(switched, original?.rules ?? switched);
+  const disabledRules = rulesSwitchedOff(switched, original?.rules ?? switched);
   const offIn = (id: RuleArea) =>
-    RULES.filter((rule) => areaOfRule(rule) === id && off.includes(rule.id)).length;
+    RULES.filter((rule) => areaOfRule(rule) === id && disabledRules.includes(rule.id)).length;
   const chips = RULE_AREAS.map((id) => ({
     id,
     words: offIn(id) === 0 ? words.areas[id] : `${words.areas[id]} · ${say.header.rulesOff(offIn(id))}`,
   }));
-  const seen = new Set<TermId>();
-  const isDial = query === '' && area === 'replication';
+  const seenTerms = new Set<TermId>();
+  const showsModeSelect = query === '' && area === 'replication';
 
   return (
     <div className="flex h-full min-h-0 flex-col max-sm:overflow-y-auto" data-view="rules">
@@ -69,7 +69,7 @@ export function RulesTool() {
         />
       </div>
       <div className="min-h-0 flex-1 px-[14px] sm:overflow-y-auto">
-        {isDial && (
+        {showsModeSelect && (
           <ReplicationModeSelect
             cluster={scenario.cluster}
             mode={config.replication.mode}
@@ -80,13 +80,13 @@ export function RulesTool() {
             }
           />
         )}
-        {!isDial && rules.length === 0 && <p className="tool-empty chart-voice">{words.none}</p>}
+        {!showsModeSelect && rules.length === 0 && <p className="tool-empty chart-voice">{words.none}</p>}
         <ul>
           {rules.map((rule) => (
             <RuleRow
               key={rule.id}
               rule={rule}
-              pieces={splitTerms(translateRule(rule), seen)}
+              pieces={splitTerms(translateRule(rule), seenTerms)}
               on={ruleHolds(switched, rule.id)}
               onSwitch={(on) =>
                 void rerun(controller, (open) => ({ rules: withRuleSwitched(open.rules, rule.id, on) }))
@@ -94,7 +94,9 @@ export function RulesTool() {
             />
           ))}
         </ul>
-        {!isDial && <p className="border-t border-hairline py-2 text-2xs text-ink-3">{words.intro}</p>}
+        {!showsModeSelect && (
+          <p className="border-t border-hairline py-2 text-2xs text-ink-3">{words.intro}</p>
+        )}
       </div>
     </div>
   );

@@ -7,7 +7,7 @@ import { translateRule } from '../strings/index.ts';
  * Synonyms for the rule search: the common names of each topic, and a pattern for the English text of its rules. For example, a rule about
  * a transfer says "a new leader".
  */
-const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
+const SUBJECT_PATTERNS: readonly (readonly [names: string, said: RegExp])[] = [
   [
     'transfer, move, handover, 迁移, 转移, 切换, 切主',
     /(new|former) leader|transfers leadership|(current|later) term|term ends|Region includes log|carries the largest/,
@@ -32,18 +32,18 @@ const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
  * matches.
  */
 export function searchRules(query: string): readonly RuleSpec[] {
-  const typed = query.trim().toLowerCase();
+  const normalizedQuery = query.trim().toLowerCase();
   const words = wordsOf(query);
   const textOf = (rule: RuleSpec) => `${rule.id} ${rule.words} ${translateRule(rule)}`;
-  const literal = RULES.filter((rule) => textOf(rule).toLowerCase().includes(typed));
+  const literalMatches = RULES.filter((rule) => textOf(rule).toLowerCase().includes(normalizedQuery));
   // A query that is a rule id is matched only literally, since an id's parts mean nothing on their own.
-  if (words.length === 0 || typed.startsWith('r-')) return literal;
-  const related = RULES.filter((rule) => {
-    const subjects = SUBJECTS.flatMap(([names, said]) =>
+  if (words.length === 0 || normalizedQuery.startsWith('r-')) return literalMatches;
+  const relatedRules = RULES.filter((rule) => {
+    const subjects = SUBJECT_PATTERNS.flatMap(([names, said]) =>
       said.test(`${rule.id} ${rule.words}`) ? names : [],
     );
     const text = toSearchableText([textOf(rule), ...subjects].join(' '));
     return words.every((word) => hasSimilarWord(text, word));
   });
-  return [...new Set([...literal, ...related])];
+  return [...new Set([...literalMatches, ...relatedRules])];
 }

@@ -46,7 +46,7 @@ export interface CaptionAnchor extends CaptionTrigger {
 const COUNTED_MAX = 5_000;
 
 /** The fault events. A caption can be attached to these whatever is selected, since a network cut belongs to no Region or process. */
-const FAULTS: readonly TraceKind[] = [
+const FAULT_EVENT_KINDS: readonly TraceKind[] = [
   'fault.began',
   'fault.healed',
   'process.crashed',
@@ -68,8 +68,8 @@ export async function captionAnchorsAtPlayhead(
   if (scenario === null) return fail('unselected');
   const region = regionOfRef(selection);
   const process = processOfRef(selection, frame);
-  const isSelected = region !== null || process !== null;
-  const find = (kinds: readonly TraceKind[], scope: Pick<EventPattern, 'region' | 'process'> = {}) =>
+  const hasSelection = region !== null || process !== null;
+  const findEvents = (kinds: readonly TraceKind[], scope: Pick<EventPattern, 'region' | 'process'> = {}) =>
     engine.trace({
       before: cursor,
       region: null,
@@ -79,24 +79,29 @@ export async function captionAnchorsAtPlayhead(
       limit: COUNTED_MAX,
       kinds,
     });
-  const selected = { ...(region !== null && { region }), ...(process !== null && { process }) };
-  const selectionRecord = isSelected
-    ? (await find(MAJOR_EVENT_KINDS, selected)).records.findLast(isOffered)
+  const selectionScope = { ...(region !== null && { region }), ...(process !== null && { process }) };
+  const selectionRecord = hasSelection
+    ? (await findEvents(MAJOR_EVENT_KINDS, selectionScope)).records.findLast(isOffered)
     : undefined;
-  const fault = (await find(FAULTS)).records.findLast(({ n }) => n > (selectionRecord?.n ?? -1));
-  const moments = scenario.beats.map((beat) => captionTimeOf(beat, marks));
-  const horizon = latestCaptionTime({ ...scenario, commands }, moments);
+  const fault = (await findEvents(FAULT_EVENT_KINDS)).records.findLast(
+    ({ n }) => n > (selectionRecord?.n ?? -1),
+  );
+  const captionTimes = scenario.beats.map((beat) => captionTimeOf(beat, marks));
+  const horizon = latestCaptionTime({ ...scenario, commands }, captionTimes);
   const anchors: CaptionAnchor[] = [];
-  let whyNot: NoAnchorReason = isSelected ? 'eventless' : 'unselected';
+  let whyNot: NoAnchorReason = hasSelection ? 'eventless' : 'unselected';
   for (const record of [selectionRecord, fault].filter((each) => each !== undefined)) {
     const pattern = patternOf(record.event);
     const { kind, role: _, ...subject } = pattern;
-    const all = await find([kind], subject);
+    const eventsOfKind = await findEvents([kind], subject);
     if (record.at > horizon) whyNot = 'late';
-    else if (all.oldestKept > 0 || all.matched > all.records.length) whyNot = 'forgotten';
+    else if (eventsOfKind.oldestKept > 0 || eventsOfKind.matched > eventsOfKind.records.length)
+      whyNot = 'forgotten';
     else {
-      const nth = all.records.filter((each) => each.n <= record.n && matchesPattern(pattern, each)).length;
-      anchors.push({ on: { ...pattern, nth }, at: record.at, event: record.event });
+      const occurrence = eventsOfKind.records.filter(
+        (each) => each.n <= record.n && matchesPattern(pattern, each),
+      ).length;
+      anchors.push({ on: { ...pattern, nth: occurrence }, at: record.at, event: record.event });
     }
   }
   return anchors.length === 0 ? fail(whyNot) : ok(anchors);
@@ -143,8 +148,8 @@ export function withCaptionTriggerChanged(
 ): ScenarioTexts {
   const beat = texts.beats.find((each) => each.id === id);
   if (beat === undefined) return texts;
-  const others = texts.beats.filter((each) => each !== beat);
-  return { ...texts, beats: insertCaption(others, { ...beat, on }, at, marks) };
+  const otherCaptions = texts.beats.filter((each) => each !== beat);
+  return { ...texts, beats: insertCaption(otherCaptions, { ...beat, on }, at, marks) };
 }
 
 /** Applies a change to a caption's texts or target, dropping an empty `points` or `button`. */
@@ -190,13 +195,13 @@ export function editableCaptionsOf({
   const { document, original } = history.present;
   const until = traceNarrationStart(original, document, document.commands);
   if (until === Infinity) return document.beats;
-  const borrowed = new Set(libraryDoc(document.id)?.beats.map(({ caption }) => caption));
+  const libraryCaptions = new Set(libraryDoc(document.id)?.beats.map(({ caption }) => caption));
   let previous = 0;
   return document.beats.filter((beat) => {
     // Captions are listed in order, so one that still waits for its event comes no earlier than the one before it.
-    const earliest = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
-    previous = earliest;
-    return isAddedCaption(beat) || !borrowed.has(beat.caption) || earliest < until;
+    const earliestAt = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
+    previous = earliestAt;
+    return isAddedCaption(beat) || !libraryCaptions.has(beat.caption) || earliestAt < until;
   });
 }
 
@@ -208,11 +213,11 @@ export function moveCaptionsBeforeUserActions(
   beats: readonly CaptionSpec[],
   { original, document }: Pick<Version, 'original' | 'document'>,
 ): readonly CaptionSpec[] {
-  const clicked = new Set(document.commands.filter(userAddedPredicate(original)).map(({ at }) => at));
+  const clickTimes = new Set(document.commands.filter(userAddedPredicate(original)).map(({ at }) => at));
   return beats.map((beat) => {
     const { id, on } = beat;
-    const isOlder = original.beats.some((old) => old.id === id && isDeepEqual(old.on, on));
-    return isOlder && 'at' in on && on.at > 0 && clicked.has(on.at)
+    const isOriginalCaption = original.beats.some((old) => old.id === id && isDeepEqual(old.on, on));
+    return isOriginalCaption && 'at' in on && on.at > 0 && clickTimes.has(on.at)
       ? { ...beat, on: { at: on.at - 1 } }
       : beat;
   });
@@ -220,9 +225,10 @@ export function moveCaptionsBeforeUserActions(
 
 /** Returns the scenario with other texts; fails with a one-line message if the result is not a valid document. */
 export function withScenarioTexts(scenario: ScenarioDoc, texts: ScenarioTexts): Result<ScenarioDoc> {
-  const long = texts.beats.find(({ caption }) => caption.length > LIMITS.textChars);
-  if (long !== undefined) return fail(say.author.longCaption(long.caption.length, LIMITS.textChars));
+  const tooLongCaption = texts.beats.find(({ caption }) => caption.length > LIMITS.textChars);
+  if (tooLongCaption !== undefined)
+    return fail(say.author.longCaption(tooLongCaption.caption.length, LIMITS.textChars));
   const next = { ...scenario, ...texts };
-  const read = parseEditedScenario(omitDefaults(next));
-  return read.ok ? ok(next) : fail(read.error);
+  const parseResult = parseEditedScenario(omitDefaults(next));
+  return parseResult.ok ? ok(next) : fail(parseResult.error);
 }

@@ -47,7 +47,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
       isRunUnchanged(state.lesson.run, state) &&
       unreachedLessonStops(state.lesson).some((stop) => stop.id === id),
   );
-  const unreached = isMissed ? say.author.never : say.author.notYet;
+  const unreachedLabel = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =
     captionAt === null || nextAt === null
@@ -74,7 +74,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
               )}
             </span>
             <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>
-              {captionAt === null ? unreached : formatTimeToMs(captionAt)}
+              {captionAt === null ? unreachedLabel : formatTimeToMs(captionAt)}
             </span>
           </>
         )}
@@ -129,12 +129,14 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
   const toggle = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const { moment, events, whyNot } = bindings;
-  const bind = async (offer: CaptionTriggerOption) => {
+  const bindTrigger = async (offer: CaptionTriggerOption) => {
     setOpen(false);
     toggle.current?.focus();
     const { marks } = page.store.getState();
-    const done = await editStoryText(page, (texts) => ok(withCaptionTriggerChanged(texts, id, offer, marks)));
-    if (!done.ok) page.controller.toast('problem', done.error);
+    const editResult = await editStoryText(page, (texts) =>
+      ok(withCaptionTriggerChanged(texts, id, offer, marks)),
+    );
+    if (!editResult.ok) page.controller.toast('problem', editResult.error);
   };
   return (
     <>
@@ -155,7 +157,7 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
               key={offer.words}
               type="button"
               className="btn h-auto max-w-full py-1 text-left text-2xs whitespace-normal"
-              onClick={() => void bind(offer)}
+              onClick={() => void bindTrigger(offer)}
             >
               {offer.words}
             </button>

@@ -15,12 +15,14 @@ interface Props {
  * nothing.
  */
 export function CaptionTargetField({ points, onChange }: Props) {
-  const selected = useUi(({ selection }) => captionTargetOf(selection));
+  const selectedTarget = useUi(({ selection }) => captionTargetOf(selection));
   const withIds = useRealIds();
   const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
   const parts = new Map<string, string>(Object.entries(say.author.parts));
-  const offered = [...parts.keys()].filter((ref) => hasTide || ref === 'stage:chart');
-  const choices = [...new Set([points, selected, ...offered])].filter((ref) => ref !== undefined);
+  const offeredTargets = [...parts.keys()].filter((ref) => hasTide || ref === 'stage:chart');
+  const choices = [...new Set([points, selectedTarget, ...offeredTargets])].filter(
+    (ref) => ref !== undefined,
+  );
   return (
     <label className="flex items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
       {say.author.points}

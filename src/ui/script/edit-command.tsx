@@ -23,7 +23,7 @@ export function EditCommand() {
     store.setState({ editing: null });
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-command="${editing}"]`)?.focus());
   };
-  const closing = (act: () => Promise<unknown>) => () => {
+  const withClose = (act: () => Promise<unknown>) => () => {
     close();
     void act();
   };
@@ -31,24 +31,24 @@ export function EditCommand() {
     // Do not check a command that moves to a later time: the unedited command would have run by then, and could cause a false refusal.
     const refusal = at > formerAt ? null : await newRefusal(page, action, former, at);
     if (refusal !== null) return refusal;
-    const done = await editCommand(controller, editing, at, formatAction(action));
-    return done.ok ? null : done.error;
+    const editResult = await editCommand(controller, editing, at, formatAction(action));
+    return editResult.ok ? null : editResult.error;
   };
-  const active = frame.faults.find(
+  const activeFault = frame.faults.find(
     ({ id, since }) => former.do === 'fault' && id === former.id && since === formerAt,
   );
   return (
     <ActionForm question={{ action: former }} at={formerAt} onSubmit={save} onClose={close}>
-      {active !== undefined && screen.kind !== 'builder' && (
+      {activeFault !== undefined && screen.kind !== 'builder' && (
         <button
           type="button"
           className="btn"
-          onClick={closing(() => applyClickedAction(controller, { do: 'heal', id: active.id }))}
+          onClick={withClose(() => applyClickedAction(controller, { do: 'heal', id: activeFault.id }))}
         >
           {formStrings().healNow}
         </button>
       )}
-      <button type="button" className="btn" onClick={closing(() => removeCommand(controller, editing))}>
+      <button type="button" className="btn" onClick={withClose(() => removeCommand(controller, editing))}>
         {say.timeline.edit.remove}
       </button>
     </ActionForm>

@@ -21,22 +21,22 @@ export async function editStoryText(
   { controller }: Author,
   edit: (texts: ScenarioTexts) => Result<ScenarioTexts>,
 ): Promise<Result<unknown>> {
-  const done = await controller.edit(async (present, state) => {
-    const listed = { ...present.document, beats: editableCaptionsOf(state) };
-    const edited = edit(listed);
-    if (!edited.ok) return edited;
-    const { title, shows, beats } = edited.value;
-    const next = withScenarioTexts(listed, {
+  const editResult = await controller.edit(async (present, state) => {
+    const editableDoc = { ...present.document, beats: editableCaptionsOf(state) };
+    const editedTexts = edit(editableDoc);
+    if (!editedTexts.ok) return editedTexts;
+    const { title, shows, beats } = editedTexts.value;
+    const next = withScenarioTexts(editableDoc, {
       title,
       shows,
       beats: moveCaptionsBeforeUserActions(beats, present),
     });
     if (!next.ok) return next;
     // The story's captions that no longer fit the run are not listed, so the user has not asked to remove them.
-    const names = documentDifferences(listed, next.value).map(({ path }) => path);
+    const names = documentDifferences(editableDoc, next.value).map(({ path }) => path);
     return ok({ document: next.value, original: await fetchOriginalScenario(next.value), names });
   });
-  return done.ok ? done : fail(tell(done.error));
+  return editResult.ok ? editResult : fail(tell(editResult.error));
 }
 
 export function removeCaptions(

@@ -20,7 +20,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
   const caption = useDraftText(draftKey) ?? '';
   const { moment, events, whyNot } = bindings;
   const [picked, pick] = useState<CaptionTriggerOption['on'] | null>(null);
-  const bound = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
+  const chosenTrigger = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
   const { playing, selection } = useUi((state) => ({
     playing: state.playing,
     selection: state.selection,
@@ -31,9 +31,9 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
   );
   const points = chosen?.selection === selection ? chosen.points : captionTargetOf(selection);
   const submit = async () => {
-    const added = {
+    const newCaption = {
       caption: caption.trim(),
-      on: bound.on,
+      on: chosenTrigger.on,
       ...(points !== undefined && { points }),
     };
     const { marks } = store.getState();
@@ -41,12 +41,12 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
     pick(null);
     // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
-    const done = await editStoryText(page, (texts) =>
-      ok({ ...texts, beats: insertCaption(texts.beats, added, bound.at, marks) }),
+    const editResult = await editStoryText(page, (texts) =>
+      ok({ ...texts, beats: insertCaption(texts.beats, newCaption, chosenTrigger.at, marks) }),
     );
-    if (done.ok) return;
+    if (editResult.ok) return;
     setDraftText(draftKey, caption + (getDraftText(draftKey) ?? ''));
-    controller.toast('problem', done.error);
+    controller.toast('problem', editResult.error);
   };
   return (
     <fieldset className="mt-2 flex flex-col gap-2 rounded-xl border border-line bg-sea p-3">
@@ -79,7 +79,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
               <input
                 type="radio"
                 name="bound"
-                checked={offer === bound}
+                checked={offer === chosenTrigger}
                 onChange={() => pick(offer.on)}
                 className="accent-[var(--accent)]"
               />

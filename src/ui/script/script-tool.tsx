@@ -64,7 +64,7 @@ function Head() {
   );
 }
 
-const ROW = 'flex min-h-[28px] items-center gap-2 border-t border-hairline';
+const ROW_CLASS = 'flex min-h-[28px] items-center gap-2 border-t border-hairline';
 
 function CommandList() {
   const { controller, store } = usePage();
@@ -80,7 +80,7 @@ function CommandList() {
     original: state.original,
   }));
   const withIds = useRealIds();
-  const isMine = userAddedPredicate(original);
+  const isUserAdded = userAddedPredicate(original);
   const flags = timelineFlagsOf({
     marks,
     commands,
@@ -95,11 +95,11 @@ function CommandList() {
         // Hide the command that the page adds automatically when a run continues past its end.
         if (isContinueRunCommand(command)) return null;
         const flag = flags.find((each) => each.command === index);
-        const words = capitaliseWithServerNames(
+        const commandText = capitaliseWithServerNames(
           withIds(withZoneNames(flag?.words ?? commandLabel(command, commands), { azs })),
         );
         return (
-          <li key={`${index} ${command.at}`} className={ROW}>
+          <li key={`${index} ${command.at}`} className={ROW_CLASS}>
             <button
               type="button"
               className="flex min-h-[24px] min-w-0 flex-1 items-baseline gap-3 py-1 text-left hover:underline"
@@ -107,12 +107,12 @@ function CommandList() {
             >
               <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(command.at)}</span>
               <span className={`min-w-0 break-words ${flag?.pending === true ? 'text-ink-3' : ''}`}>
-                {words}
+                {commandText}
               </span>
               {isTestWrite(command, commands) ? (
                 <span className="shrink-0 text-2xs text-ink-3">{say.script.testWrite}</span>
               ) : (
-                isMine(command) && (
+                isUserAdded(command) && (
                   <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
                 )
               )}
@@ -120,7 +120,7 @@ function CommandList() {
             <button
               type="button"
               className="btn btn-ghost min-h-[24px] px-[6px]"
-              aria-label={say.script.edit(words)}
+              aria-label={say.script.edit(commandText)}
               onClick={() => store.setState({ editing: index })}
             >
               {say.header.edit}
@@ -128,7 +128,7 @@ function CommandList() {
             <button
               type="button"
               className="btn btn-ghost min-h-[24px] px-[6px]"
-              aria-label={say.script.remove(words)}
+              aria-label={say.script.remove(commandText)}
               onClick={() => void removeCommand(controller, index)}
             >
               {say.timeline.edit.remove}
@@ -154,16 +154,16 @@ function Branches() {
       <h3 className="mt-3 mb-1 text-sm font-semibold">{say.timeline.branches}</h3>
       <ul>
         {branches.toReversed().map((branch) => {
-          const words = withDisplayNames(withIds(describeBranch(branch, commands)));
-          const fork = formatTimeToMs(divergenceTimeOf(branch, commands));
+          const branchLabel = withDisplayNames(withIds(describeBranch(branch, commands)));
+          const forkTimeLabel = formatTimeToMs(divergenceTimeOf(branch, commands));
           return (
-            <li key={branches.indexOf(branch)} className={ROW}>
-              <span className="num shrink-0 text-2xs text-ink-3">{fork}</span>
-              <span className="min-w-0 flex-1 break-words">{sentenceCase(words)}</span>
+            <li key={branches.indexOf(branch)} className={ROW_CLASS}>
+              <span className="num shrink-0 text-2xs text-ink-3">{forkTimeLabel}</span>
+              <span className="min-w-0 flex-1 break-words">{sentenceCase(branchLabel)}</span>
               <button
                 type="button"
                 className="btn min-h-[24px]"
-                aria-label={say.timeline.branch(words, fork)}
+                aria-label={say.timeline.branch(branchLabel, forkTimeLabel)}
                 onClick={() => void switchToAbandonedBranch(controller, branch)}
               >
                 {say.script.switchTo}
@@ -178,9 +178,14 @@ function Branches() {
 
 /** Describes the first thing that a branch does and the present run does not. */
 function describeBranch(branch: AbandonedBranch, now: Commands): string {
-  const isOwn = absentCommandPredicate(now);
-  const own = branch.commands.find((command) => isOwn(command) && !isContinueRunCommand(command));
-  return own === undefined
+  const isOnlyInBranch = absentCommandPredicate(now);
+  const firstBranchCommand = branch.commands.find(
+    (command) => isOnlyInBranch(command) && !isContinueRunCommand(command),
+  );
+  return firstBranchCommand === undefined
     ? say.timeline.branchWithout
-    : say.timeline.branchWith(commandLabel(own, branch.commands), formatTimeToMs(own.at));
+    : say.timeline.branchWith(
+        commandLabel(firstBranchCommand, branch.commands),
+        formatTimeToMs(firstBranchCommand.at),
+      );
 }

@@ -16,20 +16,20 @@ export function SuggestedActionButton({ text }: { text: string }) {
     const action = parseAction(text);
     return action.ok ? [offerOneClickAction('data', action.value, text, [])] : [];
   }, [text]);
-  const suggested = useCheckedOfferedActions(offers)?.find(
+  const suggestedAction = useCheckedOfferedActions(offers)?.find(
     ({ words, impossible }) => words === text && impossible === '',
   );
-  if (suggested === undefined) return null;
+  if (suggestedAction === undefined) return null;
   return (
     <button
       type="button"
       className="btn max-w-full text-left whitespace-normal"
       title={text}
-      onClick={() => void applyActionKeepingScript(controller, suggested.action)}
+      onClick={() => void applyActionKeepingScript(controller, suggestedAction.action)}
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>
-      {withDisplayNames(tell(actionStatement(suggested.action)))}
+      {withDisplayNames(tell(actionStatement(suggestedAction.action)))}
     </button>
   );
 }

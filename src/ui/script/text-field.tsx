@@ -35,13 +35,13 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
       return (opening?.scenario ?? scenario)?.id === story;
     };
     if (text === null || !isOpen()) return;
-    const done = await editStoryText(page, (texts) => (isOpen() ? edit(texts, text.trim()) : fail('')));
-    setProblem(done.ok ? '' : done.error);
-    if (!done.ok || !isOpen()) return;
+    const editResult = await editStoryText(page, (texts) => (isOpen() ? edit(texts, text.trim()) : fail('')));
+    setProblem(editResult.ok ? '' : editResult.error);
+    if (!editResult.ok || !isOpen()) return;
     // The user may have typed more while the edit was applied. Keep that text as a draft of the new value.
-    const newest = getDraftText(key);
+    const latestDraft = getDraftText(key);
     setDraftText(key, null);
-    if (newest !== null && newest !== text) setDraftText(keyOf(text.trim()), newest);
+    if (latestDraft !== null && latestDraft !== text) setDraftText(keyOf(text.trim()), latestDraft);
   };
   // Apply the typed but unsaved text on mount and unmount too: a field can be removed without a blur event, and be mounted again with such
   // text.
@@ -50,7 +50,7 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     queueMicrotask(() => void applyNewest());
     return () => void applyNewest();
   }, []);
-  const field = {
+  const fieldProps = {
     ...attributes,
     value: draft ?? value,
     autoComplete: 'off',
@@ -64,9 +64,9 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
   return (
     <>
       {rows === undefined ? (
-        <input {...field} onKeyDown={applyOnEnter} />
+        <input {...fieldProps} onKeyDown={applyOnEnter} />
       ) : (
-        <textarea {...field} rows={rows} />
+        <textarea {...fieldProps} rows={rows} />
       )}
       {draft !== null && problem !== '' && (
         <span className="w-full text-2xs whitespace-normal text-warn" role="alert">

@@ -36,12 +36,12 @@ export function useCaptionTriggerOptions(): CaptionTriggerOptions {
   );
   useEffect(() => {
     if (isMoving) return undefined;
-    let open = true;
+    let isEffectActive = true;
     void captionAnchorsAtPlayhead(engine, store.getState()).then((found) => {
-      if (open) setAnchors(found);
+      if (isEffectActive) setAnchors(found);
     });
     return () => {
-      open = false;
+      isEffectActive = false;
     };
   }, [engine, store, at, isMoving, selection, commands]);
   return {

@@ -6,18 +6,18 @@ import { tabStorage } from '../storage/storage.ts';
  * changes of tool or story.
  */
 
-const PREFIX = 'raftide.draft/';
+const STORAGE_KEY_PREFIX = 'raftide.draft/';
 const drafts = new Map<string, string | null>();
 const listeners = new Set<() => void>();
 
 export function getDraftText(key: string): string | null {
-  if (!drafts.has(key)) drafts.set(key, tabStorage.get(PREFIX + key));
+  if (!drafts.has(key)) drafts.set(key, tabStorage.get(STORAGE_KEY_PREFIX + key));
   return drafts.get(key) ?? null;
 }
 
 export function setDraftText(key: string, text: string | null): void {
   drafts.set(key, text);
-  tabStorage.set(PREFIX + key, text);
+  tabStorage.set(STORAGE_KEY_PREFIX + key, text);
   for (const listener of listeners) listener();
 }
 

@@ -13,14 +13,14 @@ const SPANS_MAX = 6;
 
 export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) {
   const words = say.lane;
-  const queues = `${words.sorter} ${formatCount(row.sorterDepth)} · ${words.sink} ${formatCount(row.sinkInFlight)}`;
+  const queueSizesText = `${words.sorter} ${formatCount(row.sorterDepth)} · ${words.sink} ${formatCount(row.sinkInFlight)}`;
   return (
     <Card
       width={row.spans.length > 2 ? 'double' : 'wide'}
       refName={refTo.process(row.process)}
       title={serverName(row.process)}
       health={row.health}
-      tag={row.owner ? `${words.owner} · ${queues}` : queues}
+      tag={row.owner ? `${words.owner} · ${queueSizesText}` : queueSizesText}
     >
       {row.spans.slice(0, SPANS_MAX).map((span) => (
         <SpanLine key={`${span.changefeed}/${span.span}`} span={span} nowMs={nowMs} />
@@ -41,10 +41,10 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
   const scaleMs = useUi(({ scenario }) =>
     scenario === null ? 1 : (SPAN_SCALE * scenario.config.cdc.minTsIntervalUs) / US_PER_MS,
   );
-  const share = (ts: CaptureSpanRow['resolvedTs']) =>
+  const lagFractionOf = (ts: CaptureSpanRow['resolvedTs']) =>
     isNonSentinelTs(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
   const table = useUi((state) => nameOfSpan(state.shown?.tables?.catalogue, span.span));
-  const scanning = span.regionsInitialized < span.regions;
+  const isScanning = span.regionsInitialized < span.regions;
   const resolvedAge = isNonSentinelTs(span.resolvedTs)
     ? formatAge(Math.max(0, nowMs - tsMs(span.resolvedTs)))
     : '–';
@@ -62,16 +62,16 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
       >
         <span
           className="absolute inset-y-0 left-0 rounded-full"
-          style={{ width: `${share(span.resolvedTs) * 100}%`, background: 'var(--water)' }}
+          style={{ width: `${lagFractionOf(span.resolvedTs) * 100}%`, background: 'var(--water)' }}
         />
         <span
           className="absolute inset-y-0 w-[2px]"
-          style={{ left: `calc(${share(span.checkpointTs) * 100}% - 1px)`, background: 'var(--ink)' }}
+          style={{ left: `calc(${lagFractionOf(span.checkpointTs) * 100}% - 1px)`, background: 'var(--ink)' }}
         />
       </span>
       <span className="num w-[46px] shrink-0 text-right text-ink-2">{resolvedAge}</span>
       <span className="w-[66px] shrink-0 text-ink-3">
-        {scanning && span.tableState !== 'Stopped'
+        {isScanning && span.tableState !== 'Stopped'
           ? `${span.tableState} ${span.regionsInitialized}/${span.regions}`
           : span.tableState}
       </span>

@@ -50,14 +50,14 @@ export function DownstreamCard({
 /** Summarizes the downstream cluster after the upstream cluster is gone: the data lost, and the state of the recovery. */
 function AfterDisaster({ bill }: { bill: RecoveryReport }) {
   const { rpoMs, lostTxns, way, rtoMs } = bill;
-  const moving = way === 'switchover' && rtoMs === null;
+  const isSwitchingOver = way === 'switchover' && rtoMs === null;
   return (
     <>
       <div className="num mt-[3px] text-[18px] leading-[22px] text-ink font-semibold tracking-tight">
         {formatAge(rpoMs)}
       </div>
-      <div className="text-2xs text-ink-3">{moving ? say.lane.behind : say.lane.newestLost}</div>
-      {!moving && lostTxns > 0 && (
+      <div className="text-2xs text-ink-3">{isSwitchingOver ? say.lane.behind : say.lane.newestLost}</div>
+      {!isSwitchingOver && lostTxns > 0 && (
         <div className="mt-[7px] text-2xs text-ink-2">{say.lane.lostTxns(formatCount(lostTxns))}</div>
       )}
       <div className="mt-auto w-full text-2xs text-ink-2">{stateOf(bill)}</div>
@@ -87,8 +87,9 @@ function DownstreamStatus({
   downstream: DownstreamRow;
   delivery: Delivery | undefined;
 }) {
-  const differ = downstream.missing + downstream.stale + downstream.extra;
-  const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [formatCount(differ), say.lane.lost];
+  const mismatchCount = downstream.missing + downstream.stale + downstream.extra;
+  const atRest =
+    mismatchCount === 0 ? [say.lane.same, say.lane.drained] : [formatCount(mismatchCount), say.lane.lost];
   const lagMs = delivery?.lagMs ?? null;
   const underWay = [
     lagMs === null ? '–' : formatAge(lagMs),
@@ -98,7 +99,7 @@ function DownstreamStatus({
   return (
     <>
       <div
-        className={`num mt-[3px] text-[18px] leading-[22px] font-semibold tracking-tight ${downstream.drained && differ > 0 ? 'text-bad' : 'text-ink'}`}
+        className={`num mt-[3px] text-[18px] leading-[22px] font-semibold tracking-tight ${downstream.drained && mismatchCount > 0 ? 'text-bad' : 'text-ink'}`}
       >
         {figure}
       </div>

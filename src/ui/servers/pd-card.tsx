@@ -10,11 +10,11 @@ export function PdCard({ frame, server: { id, health } }: { frame: Frame; server
   if (row === undefined) return null;
   const [operator] = row.operators;
   const members = frame.pd.filter(({ cluster }) => cluster === row.cluster);
-  const follows = members.length > 1 && !row.leader && health !== 'down';
+  const isFollower = members.length > 1 && !row.leader && health !== 'down';
   const holdsEtcd = frame.etcd?.process === id;
   return (
     <Card refName={refTo.process(id)} title={members.length > 1 ? id : say.lane.pdTitle} health={health}>
-      {follows ? (
+      {isFollower ? (
         <Follower frame={frame} members={members} />
       ) : (
         <>
@@ -34,10 +34,10 @@ export function PdCard({ frame, server: { id, health } }: { frame: Frame; server
 /** The status of a PD member that does not lead, and so grants no timestamps: the leader that it follows, or why there is none. */
 function Follower({ frame, members }: { frame: Frame; members: readonly PdRow[] }) {
   const leader = members.find((row) => row.leader)?.process;
-  const up = members.filter(({ process }) =>
+  const upCount = members.filter(({ process }) =>
     frame.processes.some(({ id, health }) => id === process && health === 'up'),
   ).length;
-  const hasMajority = frame.etcd?.insidePd !== true || up * 2 > members.length;
+  const hasMajority = frame.etcd?.insidePd !== true || upCount * 2 > members.length;
   return (
     <div>
       {leader === undefined ? (

@@ -25,10 +25,10 @@ export function ServersTool() {
   if (frame === null) return null;
   const nowMs = pdNowMs(frame, at);
   const targets = new Set(frame.targets.map(({ process }) => process));
-  const copying = frame.changefeeds.filter(
+  const activeChangefeeds = frame.changefeeds.filter(
     ({ id, copiesBack }) => copiesBack !== true && !frame.targets.some(({ changefeed }) => changefeed === id),
   );
-  const slowest = copying.toSorted(
+  const slowestChangefeed = activeChangefeeds.toSorted(
     (a, b) => (changefeedLagUs(frame, b.id) ?? -1) - (changefeedLagUs(frame, a.id) ?? -1),
   )[0];
   const hasSecond = frame.stores.some(({ cluster }) => cluster === 'recovery');
@@ -60,7 +60,7 @@ export function ServersTool() {
         })}
         {(hasSecond || targets.size > 0) && (
           <CardRow name={say.lane.elsewhere}>
-            {hasSecond && <DownstreamCard frame={frame} changefeed={slowest} />}
+            {hasSecond && <DownstreamCard frame={frame} changefeed={slowestChangefeed} />}
             {frame.targets.map((row) => (
               <TargetCard key={row.changefeed} frame={frame} row={row} nowMs={nowMs} />
             ))}

@@ -37,7 +37,7 @@ export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow
 /** Returns the lines of a target's card, the most important first. */
 function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   const { balances, difference, parts, reader } = row;
-  const newest = parts.reduce((ts, { upToTs }) => (upToTs > ts ? upToTs : ts), TS_ZERO);
+  const newestTs = parts.reduce((ts, { upToTs }) => (upToTs > ts ? upToTs : ts), TS_ZERO);
   const lines: ReactElement[] = [];
   if (balances !== null) lines.push(<Sum key="sum" {...balances} />);
   if (reader !== null && reader.backwards > 0)
@@ -47,10 +47,10 @@ function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
       </div>,
     );
   if (difference !== null) lines.push(<Difference key="difference" {...difference} />);
-  if (newest > TS_ZERO)
+  if (newestTs > TS_ZERO)
     lines.push(
       <div key="up-to" className="text-ink-2">
-        {say.lane.readable(formatAge(Math.max(0, nowMs - physicalMs(newest))), row.kind === 'broker')}
+        {say.lane.readable(formatAge(Math.max(0, nowMs - physicalMs(newestTs))), row.kind === 'broker')}
       </div>,
     );
   for (const part of parts)
@@ -71,7 +71,7 @@ function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
 
 /** Counts the keys in which the target differs from upstream. Differences are normal while changes are in flight. */
 function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRow['difference']>) {
-  const differing = (
+  const mismatchCounts = (
     [
       [missing, say.lane.missing],
       [stale, say.lane.stale],
@@ -80,9 +80,9 @@ function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRo
   ).filter(([figure]) => figure > 0);
   return (
     <div className="text-ink-2">
-      {differing.length === 0
+      {mismatchCounts.length === 0
         ? say.lane.equal(formatCount(equal), formatCount(keys))
-        : differing.map(([figure, word]) => `${formatCount(figure)} ${word}`).join(' · ')}
+        : mismatchCounts.map(([figure, word]) => `${formatCount(figure)} ${word}`).join(' · ')}
     </div>
   );
 }

@@ -20,14 +20,14 @@ export function TraceExportSection({ run }: { run: ShownRun }) {
   const [busy, setBusy] = useState(false);
   const save = async (format: TraceFormat, file: string) => {
     setBusy(true);
-    const made = await engine.exportTrace(
+    const exportResult = await engine.exportTrace(
       run.document,
       Math.max(run.at, run.isInEngine ? store.getState().newest : 0),
       format,
     );
     setBusy(false);
-    if (made.ok) saveFile(`raftide-${run.document.id}.${file}`, made.value, 'text/plain');
-    else controller.toast('problem', say.sharing.failed(made.error));
+    if (exportResult.ok) saveFile(`raftide-${run.document.id}.${file}`, exportResult.value, 'text/plain');
+    else controller.toast('problem', say.sharing.failed(exportResult.error));
   };
   return (
     <ShareSection title={say.sharing.trace} words={say.sharing.traceWords}>

@@ -47,31 +47,35 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
   actions: DemoAction[];
 } {
   const { commands, isClick, continues } = run;
-  const continuation = commands.findIndex(isContinueRunCommand);
+  const continueIndex = commands.findIndex(isContinueRunCommand);
   // A command before the `continueRun` command was not a user's click. If the demo clicked it, the run would be continued too early.
-  const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
+  const isContinued = (index: number) => !continues || (continueIndex >= 0 && index > continueIndex);
   const actions = new Map<ScenarioCommand, DemoAction>();
-  const given = new Set<ScenarioCommand>();
+  const coveredCommands = new Set<ScenarioCommand>();
   for (const [index, command] of [...commands.entries()].reverse()) {
     const next = commands[index + 1];
     // An action that the demo performs is added after all other commands with the same time. So only the last commands of a moment can be
     // replayed as such actions.
-    const isLast = next?.at !== command.at || given.has(next);
-    if (!isLast || isTestWrite(command, commands)) continue;
+    const isLastOfClick = next?.at !== command.at || coveredCommands.has(next);
+    if (!isLastOfClick || isTestWrite(command, commands)) continue;
     if (isContinueRunCommand(command)) {
-      if (continues && next?.at === command.at) given.add(command);
+      if (continues && next?.at === command.at) coveredCommands.add(command);
     } else if (isClick(command) && isContinued(index)) {
       const click = run.designClicks.get(command);
-      const isWhole = click?.also.every((each) => actions.has(each)) === true;
-      const verb = verbOf(command, run) ?? (isWhole ? ({ method: 'verb', ...click } as const) : null);
+      const hasAllClickActions = click?.also.every((each) => actions.has(each)) === true;
+      const verb =
+        verbOf(command, run) ?? (hasAllClickActions ? ({ method: 'verb', ...click } as const) : null);
       for (const each of verb?.method === 'verb' ? verb.also : []) actions.delete(each);
       const write = verb === null ? undefined : testWriteOf(command, commands);
       actions.set(command, { command, verb });
-      given.add(command);
-      if (write !== undefined) given.add(write);
+      coveredCommands.add(command);
+      if (write !== undefined) coveredCommands.add(write);
     }
   }
-  return { script: commands.filter((each) => !given.has(each)), actions: [...actions.values()].reverse() };
+  return {
+    script: commands.filter((each) => !coveredCommands.has(each)),
+    actions: [...actions.values()].reverse(),
+  };
 }
 
 function verbOf(command: ScenarioCommand, run: RunWithUserCommands): DriverActionCall | null {
@@ -99,7 +103,7 @@ function hasButtonsTestWrite(
   const write = testWriteOf(operation, commands);
   if (freezes === null || write === undefined) return freezes === null && write === undefined;
   const start = write.key.replace(/-test\d+$/, '');
-  const earlier = commands.filter(({ at }) => at < write.at);
-  const isNextKey = write.key === unusedTestKey(start, earlier);
+  const earlierCommands = commands.filter(({ at }) => at < write.at);
+  const isNextKey = write.key === unusedTestKey(start, earlierCommands);
   return isNextKey && (operation.do !== 'mergeRegion' || freezes.includes(write.at));
 }

@@ -33,15 +33,15 @@ export async function planDemo(
   const { theme } = state;
   const { marks, newest } = isInEngine ? state : { marks: [], newest: playhead };
   const { commands, beats } = scenario;
-  const isAuthored = beats.some(isAddedCaption);
+  const hasAddedCaptions = beats.some(isAddedCaption);
   // Adding a caption makes the user's earlier actions part of the scenario, but the demo script should still perform them as clicks.
-  const isVisitors = isAuthored
+  const isUserCommand = hasAddedCaptions
     ? absentCommandPredicate(libraryDoc(scenario.id)?.commands ?? [])
     : userAddedPredicate(original);
-  const refused = new Set(
+  const refusedCommands = new Set(
     marks.flatMap(({ kind, command }) => (kind === 'refused' ? [commands[command ?? -1]] : [])),
   );
-  const isClick = (command: ScenarioCommand) => isVisitors(command) && !refused.has(command);
+  const isClick = (command: ScenarioCommand) => isUserCommand(command) && !refusedCommands.has(command);
   const { script, actions } = splitScriptAndDemoActions({
     commands,
     isClick,
@@ -49,13 +49,13 @@ export async function planDemo(
     continues: !isImportedScenario(scenario),
     freezes: isInEngine && storyNeedsTestWrite(state) ? await freezesIn(engine, newest) : null,
   });
-  const captions = (isAuthored ? beats : []).flatMap((beat) => {
+  const captions = (hasAddedCaptions ? beats : []).flatMap((beat) => {
     const at = captionTimeOf(beat, marks);
     return at === null ? [] : { at, words: captionOf(beat) };
   });
   const clicks = actions.map(({ command }) => command);
   return {
-    scenario: { ...scenario, commands: script, beats: isAuthored ? [] : beats },
+    scenario: { ...scenario, commands: script, beats: hasAddedCaptions ? [] : beats },
     actions,
     captions,
     endAt: Math.max(endOf(scenario, clicks, playhead, newest), ...captions.map(({ at }) => at)),
@@ -76,12 +76,12 @@ async function designClicksIn(
     const isOfClient = 'txn' in command || command.do === 'put' || isContinueRunCommand(command);
     if (isOfClient || !isClick(command) || command.at > newest) continue;
     // A recovery's report and obstacles are results of the checks. Each obstacle says since when it holds, so the present ones serve.
-    const before = {
+    const frameBefore = {
       ...(await engine.frameBeforeCommand(index)),
       recovery: recoveryAfter(scenario.commands.slice(0, index), frame?.recovery ?? null),
       recoverability: frame?.recoverability ?? null,
     };
-    const click = designClickFor(scenario, index, before);
+    const click = designClickFor(scenario, index, frameBefore);
     if (click !== null) clicks.set(command, click);
   }
   return clicks;
@@ -89,9 +89,9 @@ async function designClicksIn(
 
 /** Takes the `present` report of a recovery back to the time when only the `earlier` commands had been given. */
 function recoveryAfter(earlier: readonly ScenarioCommand[], present: Frame['recovery']): Frame['recovery'] {
-  const has = (name: ScenarioCommand['do']) => earlier.some((command) => command.do === name);
-  if (present === null || has('recover') || has('switchover')) return present;
-  return has('disaster') ? { ...present, way: null, phases: [] } : null;
+  const hasEarlierCommand = (name: ScenarioCommand['do']) => earlier.some((command) => command.do === name);
+  if (present === null || hasEarlierCommand('recover') || hasEarlierCommand('switchover')) return present;
+  return hasEarlierCommand('disaster') ? { ...present, way: null, phases: [] } : null;
 }
 
 async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): Promise<SimTime[]> {

@@ -9,8 +9,8 @@ import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
 import { ShareSection } from './share-section.tsx';
 
-const COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
-const SOURCE = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
+const SHELL_COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
+const SOURCE_BOX_CLASS = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
 
 /** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
 export function DemoScriptSection({ run }: { run: ShownRun }) {
@@ -18,12 +18,12 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
   const [script, setScript] = useState('');
   const buttons = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isEffectActive = true;
     planDemo(engine, run, store.getState())
-      .then((plan) => isWanted && setScript(writeDemoScript(plan)))
+      .then((plan) => isEffectActive && setScript(writeDemoScript(plan)))
       .catch(crashed);
     return () => {
-      isWanted = false;
+      isEffectActive = false;
     };
   }, [run, engine, store, crashed]);
   useEffect(() => {
@@ -37,7 +37,14 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
   };
   return (
     <ShareSection title={words.demo} words={words.demoWords}>
-      <textarea readOnly wrap="off" value={script} rows={7} aria-label={words.demo} className={SOURCE} />
+      <textarea
+        readOnly
+        wrap="off"
+        value={script}
+        rows={7}
+        aria-label={words.demo}
+        className={SOURCE_BOX_CLASS}
+      />
       <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
         <button type="button" className="btn" disabled={script === ''} onClick={() => void copy()}>
           {words.copyScript}
@@ -51,7 +58,7 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
           {words.saveScript(SCRIPT_FILE)}
         </button>
       </div>
-      <pre className={`${SOURCE} whitespace-pre-wrap`}>{COMMANDS}</pre>
+      <pre className={`${SOURCE_BOX_CLASS} whitespace-pre-wrap`}>{SHELL_COMMANDS}</pre>
       <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>
     </ShareSection>
   );

@@ -43,7 +43,10 @@ export function writeDemoScript(plan: DemoPlan): string {
   const { scenario, actions, captions, endAt, options } = plan;
   const story = storyUnder(scenario);
   const stop = story && scriptStop(story.doc.commands, plan);
-  const opened = opening(story && stop ? { ...scenario, commands: story.doc.commands } : scenario, story);
+  const openingCode = opening(
+    story && stop ? { ...scenario, commands: story.doc.commands } : scenario,
+    story,
+  );
   const steps = [
     ...actionSteps(plan, stop ?? undefined),
     ...captions.map(({ at, words }) => ({ at, call: `caption(${jsLiteral(words)})` })),
@@ -54,11 +57,11 @@ export function writeDemoScript(plan: DemoPlan): string {
     call,
   ]);
   return [
-    ...opened.imports,
+    ...openingCode.imports,
     "import { runDemo } from 'raftide/playwright';",
     '',
-    ...opened.declaration,
-    `await runDemo(${opened.run}, ${jsLiteral({ ...options, ...(actions.length > 0 && { wait: false }) })}, async (demo) => {`,
+    ...openingCode.declaration,
+    `await runDemo(${openingCode.run}, ${jsLiteral({ ...options, ...(actions.length > 0 && { wait: false }) })}, async (demo) => {`,
     ...[`record('${VIDEO_FILE}')`, ...calls].map((call) => `  await demo.${call};`),
     '});',
     '',
@@ -99,14 +102,14 @@ function scriptStop(
 
 /** Returns the source code that specifies the demo's run: a story's id, a story with the fields that differ, or a whole document. */
 function opening(scenario: ScenarioDoc, story: Story | null) {
-  const declared = (source: string) => ({ declaration: [`const run = ${source};`, ''], run: 'run' });
-  if (story === null) return { imports: [], ...declared(jsLiteral(written(scenario))) };
+  const runDeclaration = (source: string) => ({ declaration: [`const run = ${source};`, ''], run: 'run' });
+  if (story === null) return { imports: [], ...runDeclaration(jsLiteral(written(scenario))) };
   const changes = jsFields(changedFields(story.doc, scenario));
   if (changes.length === 0 && story.from === 'libraryDoc')
     return { imports: [], declaration: [], run: jsLiteral(scenario.id) };
   return {
     imports: [`import { ${story.from} } from 'raftide';`],
-    ...declared(changes.length === 0 ? story.source : jsObject([`...${story.source}`, ...changes])),
+    ...runDeclaration(changes.length === 0 ? story.source : jsObject([`...${story.source}`, ...changes])),
   };
 }
 
@@ -155,13 +158,13 @@ function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefin
 
 /** Returns the driver calls that advance the run from one step's time to the next. `rate` is in simulated seconds per second of video. */
 function travel(from: SimTime, to: SimTime, rate: number): string[] {
-  const call = (method: string, at: SimTime) => `${method}('${formatSeconds(at)}')`;
+  const formatCall = (method: string, at: SimTime) => `${method}('${formatSeconds(at)}')`;
   const simulatedUs = (videoS: number) => Math.ceil(videoS * rate * US_PER_S);
   if (to === from) return [];
-  if (to - from < simulatedUs(GAP_S.longest)) return [call('playTo', to)];
+  if (to - from < simulatedUs(GAP_S.longest)) return [formatCall('playTo', to)];
   return [
-    call('playTo', from + simulatedUs(GAP_S.start)),
-    call('seek', to - simulatedUs(GAP_S.end)),
-    call('playTo', to),
+    formatCall('playTo', from + simulatedUs(GAP_S.start)),
+    formatCall('seek', to - simulatedUs(GAP_S.end)),
+    formatCall('playTo', to),
   ];
 }

@@ -33,14 +33,14 @@ export function designClickFor(scenario: ScenarioDoc, index: number, frame: Fram
     const verbs = actionButtonVerbsForDesign(design, { scenario, frame, selection, region, usual: [] });
     return verbs.flatMap((verb) => {
       if (verb.action === null || verb.strideUs !== undefined) return [];
-      const wanted = [verb.action, ...(verb.also ?? [])].map((action) => ({ ...action, at }));
-      const given = commands.slice(index, index + wanted.length);
-      return isDeepEqual(wanted.map(timedText), given.map(timedText))
-        ? { id: verb.id, also: given.slice(1) }
+      const expectedCommands = [verb.action, ...(verb.also ?? [])].map((action) => ({ ...action, at }));
+      const actualCommands = commands.slice(index, index + expectedCommands.length);
+      return isDeepEqual(expectedCommands.map(timedText), actualCommands.map(timedText))
+        ? { id: verb.id, also: actualCommands.slice(1) }
         : [];
     })[0];
   };
-  const things = [
+  const selectableRefs = [
     ...frame.streams.flatMap(({ id, views }) => views.map(({ name }) => refTo.view(id, name))),
     ...frame.captures.map(({ process }) => refTo.process(process)),
     ...frame.stores.map(({ id }) => refTo.store(id)),
@@ -48,9 +48,11 @@ export function designClickFor(scenario: ScenarioDoc, index: number, frame: Fram
   // Only the buttons of follower replication depend on a Region.
   const regions = design === 'follower-replication' ? upstreamRegions(frame.regions) : [];
   const replicas = regions.flatMap(({ id, stores }) => stores.map((store) => refTo.peer(id, store)));
-  const isSure = (selection: EntityRef | null) =>
+  const reproducesClick = (selection: EntityRef | null) =>
     [null, ...regions].every((last) => clickWith(selection, last) !== undefined);
-  const ref = [null, ...things].every(isSure) ? null : [...things, ...replicas].find(isSure);
+  const ref = [null, ...selectableRefs].every(reproducesClick)
+    ? null
+    : [...selectableRefs, ...replicas].find(reproducesClick);
   const click = ref === undefined ? undefined : clickWith(ref, null);
   return click === undefined ? null : { ...click, ref: ref ?? null };
 }

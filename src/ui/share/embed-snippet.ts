@@ -3,8 +3,8 @@ import type { EmbedView } from '../state/tools.ts';
 /** Returns the URL that embeds one pane of a run. The URL has a version, since other people's pages depend on it. */
 export function embedAddress(link: string, pane: EmbedView): string {
   const [page = '', hash = ''] = link.split('#');
-  const base = page.replace(/\?.*$/, '');
-  return `${base}?embed=v1&view=${pane}#${hash}`;
+  const baseUrl = page.replace(/\?.*$/, '');
+  return `${baseUrl}?embed=v1&view=${pane}#${hash}`;
 }
 
 /**
@@ -12,6 +12,6 @@ export function embedAddress(link: string, pane: EmbedView): string {
  * column.
  */
 export function embedSnippet(link: string, pane: EmbedView, title: string): string {
-  const words = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
-  return `<iframe src="${embedAddress(link, pane).replace(/&/g, '&amp;')}" title="${words}" height="700" loading="lazy" style="width:100%;box-sizing:border-box;border:1px solid #ccc;border-radius:8px"></iframe>`;
+  const escapedTitle = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
+  return `<iframe src="${embedAddress(link, pane).replace(/&/g, '&amp;')}" title="${escapedTitle}" height="700" loading="lazy" style="width:100%;box-sizing:border-box;border:1px solid #ccc;border-radius:8px"></iframe>`;
 }

@@ -26,9 +26,9 @@ export function ImageSection() {
     const link = await page.link();
     const pane = paneElement(name);
     if (pane === null) return;
-    const source = imageAttributionFor(store.getState(), pane, link.ok ? link.value : '');
+    const attribution = imageAttributionFor(store.getState(), pane, link.ok ? link.value : '');
     try {
-      saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, source));
+      saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, attribution));
     } catch (error) {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
     }

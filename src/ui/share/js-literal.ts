@@ -7,14 +7,14 @@ const INDENT = '  ';
 export function jsLiteral(value: Json, indent = ''): string {
   if (typeof value === 'string') return jsString(value);
   if (typeof value !== 'object' || value === null) return String(value);
-  const inner = indent + INDENT;
+  const innerIndent = indent + INDENT;
   if (isList(value))
     return enclosed(
       '[]',
-      value.map((each) => jsLiteral(each, inner)),
+      value.map((each) => jsLiteral(each, innerIndent)),
       indent,
     );
-  return jsObject(jsFields(value, inner), indent);
+  return jsObject(jsFields(value, innerIndent), indent);
 }
 
 /** Writes each field of an object as JavaScript source, such as `seed: 7`. */

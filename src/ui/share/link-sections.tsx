@@ -81,10 +81,10 @@ export function SingleFileSection({ link, name }: { link: SharedLink; name: stri
   const [busy, setBusy] = useState(false);
   const save = async () => {
     setBusy(true);
-    const made = await page.oneFile(link.make());
+    const fileResult = await page.oneFile(link.make());
     setBusy(false);
-    if (made.ok) saveFile(`raftide-${name}.html`, made.value);
-    else page.controller.toast('problem', say.sharing.failed(made.error));
+    if (fileResult.ok) saveFile(`raftide-${name}.html`, fileResult.value);
+    else page.controller.toast('problem', say.sharing.failed(fileResult.error));
   };
   return (
     <ShareSection title={say.sharing.oneFile} words={say.sharing.oneFileWords}>
@@ -95,7 +95,7 @@ export function SingleFileSection({ link, name }: { link: SharedLink; name: stri
   );
 }
 
-const EMBEDDED = [
+const EMBED_VIEWS = [
   'story',
   'map',
   'tide',
@@ -124,9 +124,9 @@ export function EmbedSection({ link, title }: { link: SharedLink; title: string 
         aria-label={say.sharing.embedView}
         hidden={needsStory}
         value={pane}
-        onChange={({ target }) => setPane(EMBEDDED.find((id) => id === target.value) ?? 'story')}
+        onChange={({ target }) => setPane(EMBED_VIEWS.find((id) => id === target.value) ?? 'story')}
       >
-        {EMBEDDED.map((id) => (
+        {EMBED_VIEWS.map((id) => (
           <option key={id} value={id}>
             {isTool(id) ? say.dock.tools[id] : say.sharing.views[id]}
           </option>

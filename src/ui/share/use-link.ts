@@ -18,12 +18,12 @@ export function useLink(isLesson: boolean, shown: Shown | null): SharedLink {
   const page = usePage();
   const [made, setMade] = useState({ isLesson, text: '' });
   useEffect(() => {
-    let open = true;
+    let isEffectActive = true;
     void linkOf(page, isLesson).then((link) => {
-      if (open && link.ok) setMade({ isLesson, text: link.value });
+      if (isEffectActive && link.ok) setMade({ isLesson, text: link.value });
     });
     return () => {
-      open = false;
+      isEffectActive = false;
     };
   }, [page, isLesson, shown]);
   return { text: made.isLesson === isLesson ? made.text : '', isLesson, make: () => linkOf(page, isLesson) };

@@ -25,8 +25,8 @@ export function VideoSection() {
   const [to, setTo] = useState(() => `${(Math.max(2_000_000, state.at) / 1e6).toFixed(1)}s`);
   const [share, setShare] = useState<number | null>(null);
   const [left, setLeft] = useState<number | null>(null);
-  const cancel = useRef<AbortController | null>(null);
-  useEffect(() => () => cancel.current?.abort(), []);
+  const abortRef = useRef<AbortController | null>(null);
+  useEffect(() => () => abortRef.current?.abort(), []);
   const fromUs = parseDuration(from);
   const toUs = parseDuration(to);
   const plan =
@@ -40,14 +40,14 @@ export function VideoSection() {
     const pane = paneElement('story');
     if (plan === null || pane === null) return;
     const abort = new AbortController();
-    cancel.current = abort;
+    abortRef.current = abort;
     const { signal } = controller.run.store;
     signal.addEventListener('abort', () => abort.abort());
-    const before = store.getState().cursor;
+    const previousCursor = store.getState().cursor;
     controller.pause();
     setShare(0);
     try {
-      const film = await renderVideo(
+      const videoBlob = await renderVideo(
         pane,
         plan,
         async (at) => {
@@ -62,24 +62,24 @@ export function VideoSection() {
         },
         abort.signal,
       );
-      if (film !== null) saveFile('raftide-story.webm', film);
+      if (videoBlob !== null) saveFile('raftide-story.webm', videoBlob);
     } catch (error) {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
     }
     setShare(null);
-    if (!signal.aborted) await controller.seek(before);
+    if (!signal.aborted) await controller.seek(previousCursor);
   };
-  const field = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
+  const fieldClass = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
   return (
     <ShareSection title={say.sharing.film} words={say.sharing.filmWords}>
       <div className="flex flex-wrap items-center gap-2 text-xs">
         <label className="flex items-center gap-1">
           {say.sharing.from}
-          <input className={field} value={from} onChange={(event) => setFrom(event.target.value)} />
+          <input className={fieldClass} value={from} onChange={(event) => setFrom(event.target.value)} />
         </label>
         <label className="flex items-center gap-1">
           {say.sharing.to}
-          <input className={field} value={to} onChange={(event) => setTo(event.target.value)} />
+          <input className={fieldClass} value={to} onChange={(event) => setTo(event.target.value)} />
         </label>
         {share === null ? (
           <button type="button" className="btn" disabled={problem !== ''} onClick={() => void record()}>
@@ -89,7 +89,7 @@ export function VideoSection() {
           <>
             <progress value={share} aria-label={say.sharing.film} className="w-[90px]" />
             {left !== null && <span className="num text-2xs text-ink-2">{say.sharing.left(left)}</span>}
-            <button type="button" className="btn" onClick={() => cancel.current?.abort()}>
+            <button type="button" className="btn" onClick={() => abortRef.current?.abort()}>
               {say.sharing.cancel}
             </button>
           </>

@@ -50,7 +50,7 @@ export async function renderVideo(
   output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
   await output.start();
   const frames = videoFrameCount(plan);
-  const began = performance.now();
+  const startedAtMs = performance.now();
   for (let i = 0; i < frames; i++) {
     if (signal.aborted) {
       await output.cancel();
@@ -65,8 +65,8 @@ export async function renderVideo(
     });
     await source.add(sample);
     sample.close();
-    const each = (performance.now() - began) / (i + 1);
-    progress((i + 1) / frames, Math.ceil((each * (frames - i - 1)) / 1_000));
+    const msPerFrame = (performance.now() - startedAtMs) / (i + 1);
+    progress((i + 1) / frames, Math.ceil((msPerFrame * (frames - i - 1)) / 1_000));
   }
   await output.finalize();
   const { buffer } = target;

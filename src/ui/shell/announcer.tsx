@@ -4,7 +4,7 @@ import { joinAnnouncements, announcementsBetween } from '../state/announcements.
 import type { AnnouncerInput, Announcement } from '../state/announcements.ts';
 
 /** The least time between two `aria-live="polite"` announcements, so that a screen reader can finish each. */
-const BREATH_MS = 2_000;
+const ANNOUNCE_INTERVAL_MS = 2_000;
 
 /** Announces elections, leaders, commands, violations and the run's end to screen readers. Renders nothing visible. */
 export function ScreenReaderAnnouncer() {
@@ -12,33 +12,36 @@ export function ScreenReaderAnnouncer() {
   const [polite, setPolite] = useState('');
   const [urgent, setUrgent] = useState('');
   useEffect(() => {
-    let before: AnnouncerInput | null = null;
-    let run = store.getState().scenario;
-    let waiting: Announcement[] = [];
+    let previousInput: AnnouncerInput | null = null;
+    let currentScenario = store.getState().scenario;
+    let announcementQueue: Announcement[] = [];
     let timer: ReturnType<typeof setTimeout> | null = null;
     const speak = () => {
       timer = null;
-      if (waiting.length === 0) return;
-      setPolite(joinAnnouncements(waiting));
-      waiting = [];
-      timer = setTimeout(speak, BREATH_MS);
+      if (announcementQueue.length === 0) return;
+      setPolite(joinAnnouncements(announcementQueue));
+      announcementQueue = [];
+      timer = setTimeout(speak, ANNOUNCE_INTERVAL_MS);
     };
-    const stop = store.subscribe(({ shown, marks, scenario }) => {
-      if (shown === null || shown === before?.frame) return;
-      const after: AnnouncerInput = { frame: shown, marks };
+    const unsubscribe = store.subscribe(({ shown, marks, scenario }) => {
+      if (shown === null || shown === previousInput?.frame) return;
+      const currentInput: AnnouncerInput = { frame: shown, marks };
       // Frames of different runs are not compared.
-      const announcements = before === null || scenario !== run ? [] : announcementsBetween(before, after);
+      const announcements =
+        previousInput === null || scenario !== currentScenario
+          ? []
+          : announcementsBetween(previousInput, currentInput);
       // Drop the queued announcements: they are not true of another run, or of an earlier moment.
-      if (scenario !== run || shown.at < (before?.frame.at ?? 0)) waiting = [];
-      before = after;
-      run = scenario;
+      if (scenario !== currentScenario || shown.at < (previousInput?.frame.at ?? 0)) announcementQueue = [];
+      previousInput = currentInput;
+      currentScenario = scenario;
       const now = announcements.filter(({ weight }) => weight === 'urgent');
       if (now.length > 0) setUrgent(joinAnnouncements(now));
-      waiting.push(...announcements.filter(({ weight }) => weight !== 'urgent'));
+      announcementQueue.push(...announcements.filter(({ weight }) => weight !== 'urgent'));
       if (timer === null) speak();
     });
     return () => {
-      stop();
+      unsubscribe();
       if (timer !== null) clearTimeout(timer);
     };
   }, [store]);

@@ -105,10 +105,10 @@ function CurrentScreen() {
     hasLesson: state.lesson !== null,
     isFramed: lessonIfOpen(state) !== null,
   }));
-  const isDown = useUi((state) => state.crash !== null);
+  const hasCrashed = useUi((state) => state.crash !== null);
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
-  if (isDown && screenHidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
-  const guarded = (content: ReactNode, fallback: ReactNode) => (
+  if (hasCrashed && screenHidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
+  const withErrorBoundary = (content: ReactNode, fallback: ReactNode) => (
     <ErrorBoundary page={page}>
       <Suspense
         fallback={
@@ -123,28 +123,28 @@ function CurrentScreen() {
       </Suspense>
     </ErrorBoundary>
   );
-  if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
+  if (screen.kind === 'hunt') return withErrorBoundary(<HuntScreen request={screen.request} />, null);
   if (screen.kind === 'course') return <CourseScreen />;
   if (screen.kind === 'layouts') {
-    const waiting = <HeaderBar title={say.header.layouts} hasLink={false} />;
+    const loadingHeader = <HeaderBar title={say.header.layouts} hasLink={false} />;
     return screen.request === 'address'
-      ? waiting
-      : guarded(<LayoutsScreen request={screen.request} />, waiting);
+      ? loadingHeader
+      : withErrorBoundary(<LayoutsScreen request={screen.request} />, loadingHeader);
   }
   if (screen.kind === 'builder')
     return screen.from === 'address' || !hasDocument ? (
       <BuilderOutline />
     ) : (
-      guarded(<BuilderScreen from={screen.from} />, <BuilderOutline />)
+      withErrorBoundary(<BuilderScreen from={screen.from} />, <BuilderOutline />)
     );
   const rule = brokenRuleOf(screen);
   if (screen.kind === 'break')
-    return guarded(<BreakScreen key={screen.rule} rule={screen.rule} />, <HeaderBar />);
+    return withErrorBoundary(<BreakScreen key={screen.rule} rule={screen.rule} />, <HeaderBar />);
   return (
     <>
-      {screen.kind === 'path' && guarded(<Path screen={screen} />, <HeaderBar />)}
+      {screen.kind === 'path' && withErrorBoundary(<Path screen={screen} />, <HeaderBar />)}
       {screen.kind === 'run' && <HeaderBar />}
-      {screen.kind === 'run' && guarded(hasLesson ? <LessonView /> : <StoryView />, null)}
+      {screen.kind === 'run' && withErrorBoundary(hasLesson ? <LessonView /> : <StoryView />, null)}
       {rule === null && !isFramed && (
         <ErrorBoundary page={page}>
           <Dock />
@@ -184,19 +184,19 @@ function BuilderOutline() {
 
 function CommandEditor() {
   const isEditing = useUi((state) => state.editing !== null);
-  const asking = useUi((state) => state.asking);
+  const formRequest = useUi((state) => state.asking);
   return (
     <Suspense fallback={null}>
       {isEditing && <EditCommand />}
-      {asking !== null && <NewAction key={JSON.stringify(asking)} question={asking} />}
+      {formRequest !== null && <NewAction key={JSON.stringify(formRequest)} question={formRequest} />}
     </Suspense>
   );
 }
 
 /** The overlay that shows, while a file is dragged over the page, that it can be dropped. */
 function DropHint() {
-  const dropping = useUi((state) => state.dropping);
-  if (!dropping) return null;
+  const isDroppingFile = useUi((state) => state.dropping);
+  if (!isDroppingFile) return null;
   return (
     <div className="pointer-events-none fixed inset-3 z-50 flex items-center justify-center rounded-2xl border-2 border-dashed border-accent bg-panel/85">
       <p className="chart-voice text-[22px]">{say.share.dropHere}</p>
@@ -206,10 +206,10 @@ function DropHint() {
 
 function Dialogs() {
   // Prefetching must not compete with the download of the engine, or with a long seek.
-  const busy = useUi(
+  const isBusy = useUi(
     (state) => state.phase === 'loading' || state.opening !== null || state.pendingSeek !== null,
   );
-  useEffect(() => (busy ? undefined : prefetchWhenIdle()), [busy]);
+  useEffect(() => (isBusy ? undefined : prefetchWhenIdle()), [isBusy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,

@@ -33,19 +33,19 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
   const screen = useUi((state) => state.screen);
   const rule = view === 'story' ? brokenRuleOf(screen) : null;
   const hasLesson = useUi(({ lesson }) => lesson !== null);
-  const isFramed = useUi((state) => lessonIfOpen(state) !== null) || rule !== null;
-  const alone =
+  const isLessonOrRuleView = useUi((state) => lessonIfOpen(state) !== null) || rule !== null;
+  const standaloneView =
     rule === null ? <LessonView /> : <BreakScreen key={rule} rule={rule} header={false} onward={false} />;
-  const own = screen.kind === 'path' ? <Path screen={screen} /> : alone;
+  const framedView = screen.kind === 'path' ? <Path screen={screen} /> : standaloneView;
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
       <div className="embedded flex h-full min-h-0 flex-col">
-        <EmbedHeader isFramed={isFramed} />
+        <EmbedHeader isFramed={isLessonOrRuleView} />
         <HeaderNotes hasRun />
         <ErrorBoundary page={page}>
           {hasLesson || rule !== null ? (
-            own
+            framedView
           ) : (
             <StoryView>
               {tool !== null && (
@@ -58,7 +58,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
           {isDocked && rule === null ? (
             <Dock />
           ) : (
-            <div className="embedded-strip" hidden={isFramed}>
+            <div className="embedded-strip" hidden={isLessonOrRuleView}>
               <RunTimelineStrip />
             </div>
           )}

@@ -19,69 +19,72 @@ import { stripEndTimeOf } from '../transport/layout-strip.ts';
  */
 export function installKeyboardShortcuts(page: Page): () => void {
   const { store, controller } = page;
-  const share = (part: number) => controller.seekBy(stripEndTimeOf(store.getState()) * part);
+  const seekByFraction = (part: number) => controller.seekBy(stripEndTimeOf(store.getState()) * part);
   const tool = (id: ToolId) => showTool(controller, id);
-  const always = (action: () => void) => (event: KeyboardEvent) => {
+  const globalShortcut = (action: () => void) => (event: KeyboardEvent) => {
     const { screen, hasLetterKeys } = store.getState();
     if (busy(event) || screenHidesRun(screen) || (!hasLetterKeys && isLetter(event))) return;
     event.preventDefault();
     action();
   };
-  // Shortcuts wrapped in `free` are off while a lesson is shown, where a stray key must not open the full interface.
-  const free = (action: () => void) => (event: KeyboardEvent) => {
-    if (lessonIfOpen(store.getState()) === null) always(action)(event);
+  // Shortcuts wrapped in `nonLessonShortcut` are off while a lesson is shown, where a stray key must not open the full interface.
+  const nonLessonShortcut = (action: () => void) => (event: KeyboardEvent) => {
+    if (lessonIfOpen(store.getState()) === null) globalShortcut(action)(event);
   };
   // Undo and Redo also work in the scenario builder, where the focus often rests on a list that has just made an edit.
   const inHistory = (step: 'undo' | 'redo') => (event: KeyboardEvent) => {
-    const isList = event.target instanceof Element && event.target.matches('select:not([role=dialog] *)');
-    if ((busy(event) && !isList) || !isDocumentShown(store.getState())) return;
+    const isSelectElement =
+      event.target instanceof Element && event.target.matches('select:not([role=dialog] *)');
+    if ((busy(event) && !isSelectElement) || !isDocumentShown(store.getState())) return;
     event.preventDefault();
     void controller[step]();
   };
   const stopTypeAhead = keepKeysForPalette(store);
   const stopShortcuts = tinykeys(window, {
-    Space: free(() => controller.toggle()),
-    Period: free(() => void controller.step('event')),
-    KeyM: free(() => void controller.step('message')),
-    KeyT: free(() => void controller.step('tick')),
-    BracketRight: free(() => void selectMessage(controller, 1)),
-    BracketLeft: free(() => void selectMessage(controller, -1)),
-    KeyO: free(() => void controller.step('selection')),
-    KeyU: free(() => store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool }))),
+    Space: nonLessonShortcut(() => controller.toggle()),
+    Period: nonLessonShortcut(() => void controller.step('event')),
+    KeyM: nonLessonShortcut(() => void controller.step('message')),
+    KeyT: nonLessonShortcut(() => void controller.step('tick')),
+    BracketRight: nonLessonShortcut(() => void selectMessage(controller, 1)),
+    BracketLeft: nonLessonShortcut(() => void selectMessage(controller, -1)),
+    KeyO: nonLessonShortcut(() => void controller.step('selection')),
+    KeyU: nonLessonShortcut(() =>
+      store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool })),
+    ),
     '$mod+KeyZ': inHistory('undo'),
     '$mod+Shift+KeyZ': inHistory('redo'),
-    Comma: free(() => void controller.stepBack()),
-    KeyA: free(() => void share(-0.01)),
-    KeyD: free(() => void share(0.01)),
-    'Shift+KeyA': free(() => void share(-0.1)),
-    'Shift+KeyD': free(() => void share(0.1)),
-    'Shift+ArrowLeft': free(() => void share(-0.1)),
-    'Shift+ArrowRight': free(() => void share(0.1)),
-    KeyW: free(() => controller.faster()),
-    KeyS: free(() => controller.slower()),
-    Home: free(() => void controller.seek(0)),
-    End: free(() => void controller.seek(store.getState().newest)),
-    Digit1: free(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
-    Digit2: free(() => {
+    Comma: nonLessonShortcut(() => void controller.stepBack()),
+    KeyA: nonLessonShortcut(() => void seekByFraction(-0.01)),
+    KeyD: nonLessonShortcut(() => void seekByFraction(0.01)),
+    'Shift+KeyA': nonLessonShortcut(() => void seekByFraction(-0.1)),
+    'Shift+KeyD': nonLessonShortcut(() => void seekByFraction(0.1)),
+    'Shift+ArrowLeft': nonLessonShortcut(() => void seekByFraction(-0.1)),
+    'Shift+ArrowRight': nonLessonShortcut(() => void seekByFraction(0.1)),
+    KeyW: nonLessonShortcut(() => controller.faster()),
+    KeyS: nonLessonShortcut(() => controller.slower()),
+    Home: nonLessonShortcut(() => void controller.seek(0)),
+    End: nonLessonShortcut(() => void controller.seek(store.getState().newest)),
+    Digit1: nonLessonShortcut(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
+    Digit2: nonLessonShortcut(() => {
       showView(controller, 'tide');
       focus('.stage-target');
     }),
-    Digit3: free(() => focus('.story [data-seeker] input')),
-    Digit4: free(() => focus('.dock [role=tab][tabindex="0"]')),
-    KeyI: free(() => tool('inspector')),
-    KeyL: free(() => tool('log')),
-    KeyC: free(() => tool('checks')),
-    KeyP: free(() => toggleDock(controller)),
-    KeyB: free(() => void breakIt(page)),
-    KeyF: always(() => void toggleFullScreen()),
-    KeyG: always(() => store.setState({ dialog: 'stories' })),
-    KeyE: free(() => tool('script')),
-    KeyH: always(() => store.setState({ dialog: 'glossary' })),
-    KeyV: free(() => tool('variant')),
-    KeyN: always(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
-    KeyY: always(() => void page.copyLink()),
-    'Shift+?': always(() => store.setState({ dialog: 'help' })),
-    '?': always(() => store.setState({ dialog: 'help' })),
+    Digit3: nonLessonShortcut(() => focus('.story [data-seeker] input')),
+    Digit4: nonLessonShortcut(() => focus('.dock [role=tab][tabindex="0"]')),
+    KeyI: nonLessonShortcut(() => tool('inspector')),
+    KeyL: nonLessonShortcut(() => tool('log')),
+    KeyC: nonLessonShortcut(() => tool('checks')),
+    KeyP: nonLessonShortcut(() => toggleDock(controller)),
+    KeyB: nonLessonShortcut(() => void breakIt(page)),
+    KeyF: globalShortcut(() => void toggleFullScreen()),
+    KeyG: globalShortcut(() => store.setState({ dialog: 'stories' })),
+    KeyE: nonLessonShortcut(() => tool('script')),
+    KeyH: globalShortcut(() => store.setState({ dialog: 'glossary' })),
+    KeyV: nonLessonShortcut(() => tool('variant')),
+    KeyN: globalShortcut(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
+    KeyY: globalShortcut(() => void page.copyLink()),
+    'Shift+?': globalShortcut(() => store.setState({ dialog: 'help' })),
+    '?': globalShortcut(() => store.setState({ dialog: 'help' })),
     '$mod+KeyK': (event) => {
       event.preventDefault();
       store.setState((state) => ({ paletteOpen: !state.paletteOpen, typedAhead: '' }));
@@ -106,7 +109,7 @@ export function installKeyboardShortcuts(page: Page): () => void {
  * a space would press the focused button. Returns a function that stops it.
  */
 function keepKeysForPalette(store: UiStore): () => void {
-  const keep = (event: KeyboardEvent) => {
+  const bufferTypeAhead = (event: KeyboardEvent) => {
     const { paletteOpen, typedAhead } = store.getState();
     const hasArrived = event.target instanceof Element && event.target.closest('[cmdk-dialog]') !== null;
     if (!paletteOpen || hasArrived || event.ctrlKey || event.metaKey) return;
@@ -115,8 +118,8 @@ function keepKeysForPalette(store: UiStore): () => void {
     if (event.key === 'Escape') store.setState({ paletteOpen: false, typedAhead: '' });
     else if (event.key.length === 1) store.setState({ typedAhead: typedAhead + event.key });
   };
-  window.addEventListener('keydown', keep, { capture: true });
-  return () => window.removeEventListener('keydown', keep, { capture: true });
+  window.addEventListener('keydown', bufferTypeAhead, { capture: true });
+  return () => window.removeEventListener('keydown', bufferTypeAhead, { capture: true });
 }
 
 /** Toggles between the current story and the same story with the safety rule that it demonstrates switched off. */

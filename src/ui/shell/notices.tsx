@@ -52,7 +52,7 @@ export function CrashAlert() {
   const crash = useUi((state) => state.crash);
   if (crash === null) return null;
   const { title, text } = say.errors.troubles[crash.kind];
-  const restart =
+  const restartLabel =
     crash.keyframeAt > 0
       ? say.errors.crashRestartAt(formatTimeToMs(crash.keyframeAt))
       : say.errors.crashRestart;
@@ -76,7 +76,7 @@ export function CrashAlert() {
       )}
       <div className="mt-4 flex gap-2">
         <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
-          {crash.kind === 'unfetched' ? say.errors.crashReload : restart}
+          {crash.kind === 'unfetched' ? say.errors.crashReload : restartLabel}
         </button>
         {crash.kind === 'bug' && (
           <button type="button" className="btn" onClick={() => void copy()}>

@@ -13,47 +13,48 @@ const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), text
  * are captured before any control gets them, since the speaker cannot move the focus. Returns a function that removes the listeners.
  */
 export function installPresenterKeys({ store, controller }: Page): () => void {
-  const blank = document.createElement('div');
-  blank.dataset['blank'] = '';
-  blank.style.cssText = 'position:fixed;inset:0;z-index:1000;background:#000;cursor:none;pointer-events:auto';
-  const unblank = () => blank.remove();
-  blank.addEventListener('click', unblank);
+  const blankOverlay = document.createElement('div');
+  blankOverlay.dataset['blank'] = '';
+  blankOverlay.style.cssText =
+    'position:fixed;inset:0;z-index:1000;background:#000;cursor:none;pointer-events:auto';
+  const unblank = () => blankOverlay.remove();
+  blankOverlay.addEventListener('click', unblank);
 
   // Finding the next caption takes several seeks, so key presses are queued on this promise.
-  let going = Promise.resolve();
+  let navigationQueue = Promise.resolve();
   let isPlayingOn = false;
-  const turn = (by: 1 | -1) => {
+  const turnPage = (by: 1 | -1) => {
     // If the key is pressed during playback, jump to the next caption at once, as a slide show would.
     const plays = by === 1 && !isPlayingOn;
     if (isPlayingOn) controller.pause();
     isPlayingOn = plays;
-    going = going.then(async () => {
+    navigationQueue = navigationQueue.then(async () => {
       await (plays ? playToCaption(controller, () => isPlayingOn) : goToCaption(controller, by));
       if (plays) isPlayingOn = false;
     });
   };
 
-  const press = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     const { key, target } = event;
-    const by = key === 'PageDown' ? 1 : -1;
+    const direction = key === 'PageDown' ? 1 : -1;
     const isPeriod = key === '.' && !(target instanceof Element && target.matches(TAKES_TEXT));
     const { screen, tradeOff } = store.getState();
-    const turns = key.startsWith('Page') && (blank.isConnected || !hasOwnKeys(store.getState()));
-    if (!isFullScreen() || !(isPeriod || turns)) return;
+    const isPageTurn = key.startsWith('Page') && (blankOverlay.isConnected || !hasOwnKeys(store.getState()));
+    if (!isFullScreen() || !(isPeriod || isPageTurn)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (blank.isConnected) unblank();
+    if (blankOverlay.isConnected) unblank();
     else if (isPeriod) {
       controller.pause();
-      document.body.append(blank);
+      document.body.append(blankOverlay);
     } else if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
-    else if (tradeOff !== null) turnCurve(tradeOff, by);
-    else turn(by);
+    else if (tradeOff !== null) turnCurve(tradeOff, direction);
+    else turnPage(direction);
   };
-  window.addEventListener('keydown', press, { capture: true });
+  window.addEventListener('keydown', handleKeyDown, { capture: true });
   document.addEventListener('fullscreenchange', unblank);
   return () => {
-    window.removeEventListener('keydown', press, { capture: true });
+    window.removeEventListener('keydown', handleKeyDown, { capture: true });
     document.removeEventListener('fullscreenchange', unblank);
     unblank();
   };

@@ -35,7 +35,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
           ...oneClickActionsOfKind(frame, ref, 'dropMessage'),
           ...oneClickActionsOfKind(frame, ref, 'delayMessage'),
         ];
-  const asking =
+  const formAction =
     frame && offeredActionsFor(frame, ref).find(({ asks, impossible }) => asks !== null && impossible === '');
   const close = () => store.getState().openArrow === key && store.setState({ openArrow: null });
   const words = say.arrow;
@@ -72,12 +72,12 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
                   : words.drop}
               </button>
             ))}
-          {asking && (
+          {formAction && (
             <button
               type="button"
               onClick={() => {
                 close();
-                runActionOrOpenForm(page, asking);
+                runActionOrOpenForm(page, formAction);
               }}
             >
               {words.delay('…')}

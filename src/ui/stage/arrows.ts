@@ -25,25 +25,27 @@ export class MessageArrowAnimator {
     rate,
   }: Pick<PaintContext, 'state' | 'frame' | 'now' | 'rate'>): readonly MessageArrow[] {
     const { delivered, reducedMotion } = state;
-    const lifeUs = arrowDurationUs(rate, reducedMotion);
+    const arrowLifetimeUs = arrowDurationUs(rate, reducedMotion);
     if (now < this.votesSeenUntil) [this.hasFlown, this.votesSeenUntil] = [false, -1];
     if (rate < SLOW_MOTION_RATE) {
-      const flying = this.flights.update(frame.flights, delivered, now, 3 * lifeUs, 0);
-      if (flying.length > 0) [this.hasFlown, this.votesSeenUntil] = [true, now];
+      const inFlightArrows = this.flights.update(frame.flights, delivered, now, 3 * arrowLifetimeUs, 0);
+      if (inFlightArrows.length > 0) [this.hasFlown, this.votesSeenUntil] = [true, now];
       // When slow motion begins, keep the arrows that were drawn slower than their messages. They stand still like everything else, until a
       // message drawn at its true position replaces them.
       const isFrozen = !this.hasFlown && state.rate >= SLOW_MOTION_RATE;
       return isFrozen
         ? this.exchanges.update(delivered, now, arrowDurationUs(state.rate, reducedMotion))
-        : flying;
+        : inFlightArrows;
     }
     this.hasFlown = false;
-    const unseen = delivered.filter(
+    const unseenMessages = delivered.filter(
       ({ label, sentAt }) => sentAt > this.votesSeenUntil || messageKindOf(label) !== 'vote',
     );
     return [
-      ...this.exchanges.update(unseen, now, lifeUs).filter((arrow) => !isDecided(arrow, frame)),
-      ...this.flights.update(frame.flights, delivered, now, lifeUs / 2, lifeUs),
+      ...this.exchanges
+        .update(unseenMessages, now, arrowLifetimeUs)
+        .filter((arrow) => !isDecided(arrow, frame)),
+      ...this.flights.update(frame.flights, delivered, now, arrowLifetimeUs / 2, arrowLifetimeUs),
     ];
   }
 }
@@ -78,11 +80,11 @@ class TrueFlights {
     // Messages still in flight are read from the frame again: the user may have dropped or delayed them.
     for (const [key, row] of this.seen)
       if (row.dueAt > now || now - row.dueAt >= fadeUs) this.seen.delete(key);
-    const flying = flights.flatMap((row) =>
+    const inFlightMessages = flights.flatMap((row) =>
       row.family === 'raft' && row.region > 0 ? [{ ...row, seq: Math.floor(row.id) }] : [],
     );
-    const landed = delivered.filter(({ dueAt }) => dueAt <= now && now - dueAt < fadeUs);
-    for (const row of [...landed, ...flying])
+    const justDelivered = delivered.filter(({ dueAt }) => dueAt <= now && now - dueAt < fadeUs);
+    for (const row of [...justDelivered, ...inFlightMessages])
       if (row.dueAt - row.sentAt >= shortestUs) this.seen.set(`${row.seq} ${row.region}`, row);
     return [...this.seen.values()].map((row) => ({
       ...row,

@@ -39,8 +39,8 @@ export function CaptureRows(props: StageRowProps) {
 /** Returns a capture's label: its zone and its owner role. If both do not fit, only the role is kept. */
 function zoneAndOffice(zone: string, office: string, room: number, unit: number): string {
   if (office === '') return zone;
-  const both = `${zone} · ${office}`;
-  return textWidth(both, labelFont(13.5, unit)) <= room ? both : office;
+  const zoneAndRole = `${zone} · ${office}`;
+  return textWidth(zoneAndRole, labelFont(13.5, unit)) <= room ? zoneAndRole : office;
 }
 
 function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture: CaptureRow }) {
@@ -58,9 +58,9 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const zone = zoneInSentence(frame, capture.az);
   const isCutOff = zoneCutFault(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
-  const remedy = health === 'down' ? 'restart' : 'resume';
-  const office = owner ? words.owner : '';
-  const role = health === 'up' ? office : words.health[health];
+  const repairAction = health === 'down' ? 'restart' : 'resume';
+  const ownerLabel = owner ? words.owner : '';
+  const role = health === 'up' ? ownerLabel : words.health[health];
   return (
     <>
       <div className="stage-lane" style={rectStyle(lane)} />
@@ -90,7 +90,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
           style={rectStyle({ ...lane, x: tag.x, w: lane.x - tag.x })}
         >
           <span className="truncate">
-            {isCutOff ? words.cutOff : zoneAndOffice(zone, office, lane.x - tag.x, layout.unit)}
+            {isCutOff ? words.cutOff : zoneAndOffice(zone, ownerLabel, lane.x - tag.x, layout.unit)}
           </span>
         </small>
       )}
@@ -99,11 +99,11 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
         const [from, to] = spanExtentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
-        const choices = [
+        const labelChoices = [
           owner && layout.isCompact && how === 'copies' && i === 0 ? words.owner : words.span[how](range),
           range,
         ];
-        const text = choices.find(
+        const text = labelChoices.find(
           (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
         );
         const box = rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad);
@@ -131,9 +131,9 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       {canMend && lane.h >= 16 && (
         <InlineRepairButton
           frame={frame}
-          words={words[remedy]}
-          name={say.story.mend(words[remedy], say.story.process(process))}
-          action={{ do: remedy, process }}
+          words={words[repairAction]}
+          name={say.story.mend(words[repairAction], say.story.process(process))}
+          action={{ do: repairAction, process }}
           box={layout.isCompact ? { ...tag, x: lane.x } : tag}
         />
       )}
@@ -176,8 +176,8 @@ export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
   const lost = (isMarked ? (narrative.highlights.lostSpans ?? []) : []).filter(
     (span) => span.changefeed === changefeed,
   );
-  const own = health === 'down' ? [] : capture.spans.filter((span) => span.changefeed === changefeed);
-  const isTaken = ({ span }: CaptureSpanRow) =>
+  const ownSpans = health === 'down' ? [] : capture.spans.filter((span) => span.changefeed === changefeed);
+  const isHeldElsewhere = ({ span }: CaptureSpanRow) =>
     frame.captures.some(
       (other) =>
         other.health !== 'down' &&
@@ -186,12 +186,13 @@ export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
         ),
     );
   // Until its lease runs out, the owner believes that a dead capture has its spans.
-  const orphans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
+  const orphanSpans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
     ({ primary }) => health === 'down' && primary?.startsWith(`${process}#`),
   );
   // A drained capture shows a note instead of its former spans.
-  const former = (capture.drained ? [] : lost).filter(
-    (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
+  const formerSpans = (capture.drained ? [] : lost).filter(
+    (span) =>
+      span.process === process && ![...ownSpans, ...orphanSpans].some((each) => each.span === span.span),
   );
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
@@ -202,13 +203,17 @@ export function drawnSpansOfCapture(props: StageRowProps, capture: CaptureRow) {
     return span.isLate === true ? 'waits' : 'copies';
   };
   return [
-    ...own.map((span) =>
+    ...ownSpans.map((span) =>
       health === 'paused'
         ? { span, how: 'down' as const, gaps: [] }
         : { span, how: stateOf(span), gaps: span.gaps ?? [] },
     ),
-    ...orphans.map((span) => ({ span, how: 'down' as const, gaps: [] })),
-    ...former.map((span) => ({ span, how: isTaken(span) ? ('had' as const) : ('down' as const), gaps: [] })),
+    ...orphanSpans.map((span) => ({ span, how: 'down' as const, gaps: [] })),
+    ...formerSpans.map((span) => ({
+      span,
+      how: isHeldElsewhere(span) ? ('had' as const) : ('down' as const),
+      gaps: [],
+    })),
   ];
 }
 
@@ -228,9 +233,10 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const showFeed = useShowFeed(layout);
   const { store } = usePage();
   const words = say.story.stage;
-  const found = frame.changefeeds.find(({ id }) => id === changefeed);
+  const changefeedRow = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
-  const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
+  const name =
+    server?.process ?? (changefeedRow?.copiesBack === true ? words.firstCluster : words.secondCluster);
   const texts = targetBarWords(props, props.txns);
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
@@ -299,22 +305,23 @@ function TargetText({
   frame,
   changefeed,
 }: StageRowProps & { name: string; texts: ReturnType<typeof targetBarWords>; room: number }) {
-  const fits = (text: string) => textWidth(figure + text, labelFont(14.5, layout.unit, 600, 12)) + 30 < room;
+  const fitsInBar = (text: string) =>
+    textWidth(figure + text, labelFont(14.5, layout.unit, 600, 12)) + 30 < room;
   const backlog = lateBacklogOf(frame, changefeed);
   const brief = backlog === undefined ? '' : say.backlog.brief(backlog.changes, backlog.trend);
   if (layout.isCompact)
     return (
       <>
-        {brief !== '' && fits(` ${brief}`) ? <span>{brief}</span> : <b className="truncate">{name}</b>}{' '}
+        {brief !== '' && fitsInBar(` ${brief}`) ? <span>{brief}</span> : <b className="truncate">{name}</b>}{' '}
         <b>{figure}</b>
       </>
     );
   const hasCause = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
-  const choices = [meaning + more, ...(more === '' ? [] : [meaning + say.story.stage.waitsFor(brief)])];
+  const labelChoices = [meaning + more, ...(more === '' ? [] : [meaning + say.story.stage.waitsFor(brief)])];
   return (
     <span className="truncate" title={`${figure}${meaning}${more}`}>
       <b>{figure}</b>
-      {choices.find(fits) ?? (hasCause && meaning)}
+      {labelChoices.find(fitsInBar) ?? (hasCause && meaning)}
     </span>
   );
 }

@@ -18,7 +18,7 @@ import type { Rect } from '../base/geometry.ts';
 export const regionRequestRate = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
 /** A cell narrower than this does not show its term, commit index and election timer. */
-const DETAIL_PX = 106;
+const DETAIL_MIN_WIDTH_PX = 106;
 
 interface CellProps extends StageRowProps {
   readonly line: StoreRowLayout;
@@ -41,33 +41,37 @@ export function ReplicaCell(props: CellProps) {
   const gutter = columnGapFor(w);
   const box = rect(x + gutter / 2, line.cellY, w - gutter, line.cellH);
   const ref = refTo.peer(peer.region, peer.store);
-  const taken = props.txns?.taken.get(ref);
+  const occupiedRanges = props.txns?.taken.get(ref);
   const mark =
     state === 'down'
       ? null
       : markForReplicaCell(
-          taken === undefined ? frame : withoutLiveLocks(frame, region),
+          occupiedRanges === undefined ? frame : withoutLiveLocks(frame, region),
           peer,
           words,
-          taken === undefined ? locks : [],
+          occupiedRanges === undefined ? locks : [],
         );
-  const previews =
+  const isPreviewTarget =
     previewed?.about.some((about) => about === ref || about === refTo.region(region.id)) === true;
   const hasHeat = hottest > 0 && state === 'leads';
-  const hasCut = previews && previewed.id === 'split';
-  const free = taken === undefined ? box : widestGap(box, taken);
-  const plain =
+  const hasCut = isPreviewTarget && previewed.id === 'split';
+  const freeExtent = occupiedRanges === undefined ? box : widestGap(box, occupiedRanges);
+  const plainContent =
     state !== 'down' &&
     box.h >= 15 &&
-    wordsOf(props, hasHeat ? withRole(props, words, free.w) : words, free.w);
-  const inner =
-    mark === null ? plain : <ReplicaCellMarkView mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
-  const content =
-    taken === undefined ? (
-      inner
+    wordsOf(props, hasHeat ? withRole(props, words, freeExtent.w) : words, freeExtent.w);
+  const innerContent =
+    mark === null ? (
+      plainContent
     ) : (
-      <div className="stage-beside" style={{ left: free.x - box.x, width: free.w }}>
-        {inner}
+      <ReplicaCellMarkView mark={mark} w={freeExtent.w} h={box.h} unit={layout.unit} />
+    );
+  const content =
+    occupiedRanges === undefined ? (
+      innerContent
+    ) : (
+      <div className="stage-beside" style={{ left: freeExtent.x - box.x, width: freeExtent.w }}>
+        {innerContent}
       </div>
     );
   return (
@@ -78,7 +82,7 @@ export function ReplicaCell(props: CellProps) {
       className="stage-cell"
       state={state}
       isLit={isLit || peer.own !== undefined}
-      isPreviewed={previews}
+      isPreviewed={isPreviewTarget}
       box={box}
     >
       {hasHeat || hasCut ? (
@@ -102,11 +106,11 @@ export function ReplicaCell(props: CellProps) {
  */
 function withoutLiveLocks(frame: Frame, { id }: RegionRow): Frame {
   const { open = [], locks = [] } = frame.transactions ?? {};
-  const isLive = locks.some(
+  const hasNamedTxnLock = locks.some(
     (lock) =>
       lock.region === id && open.some(({ name, startTs }) => name !== null && startTs === lock.startTs),
   );
-  return isLive ? { ...frame, timers: frame.timers.filter(({ what }) => what !== 'lock') } : frame;
+  return hasNamedTxnLock ? { ...frame, timers: frame.timers.filter(({ what }) => what !== 'lock') } : frame;
 }
 
 /** The widest part of a cell that no lock covers. */
@@ -129,22 +133,26 @@ function widthOf(words: string, unit: number): number {
 /** Puts "leader" before a leader's request rate, if the cell has room for both. */
 function withRole({ layout, hasDetail }: CellProps, words: string, w: number): string {
   const { leader, newLeader } = say.story.stage;
-  const both = `${leader} · ${words}`;
-  return words !== newLeader && !hasDetail && w > widthOf(both, layout.unit) + 24 ? both : words;
+  const combinedLabel = `${leader} · ${words}`;
+  return words !== newLeader && !hasDetail && w > widthOf(combinedLabel, layout.unit) + 24
+    ? combinedLabel
+    : words;
 }
 
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const { peer, column, layout } = props;
   const threadX = column.cellW === undefined ? lineThrough(props) : null;
-  const room = threadX === null ? w : Math.max(threadX, column.w - threadX) - 10;
-  const isPlain = words === say.story.stage.follower;
-  if (props.hasDetail && threadX === null && w >= DETAIL_PX)
-    return <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />;
-  const fits = room > widthOf(words, layout.unit) + 4;
-  const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
+  const textRoomPx = threadX === null ? w : Math.max(threadX, column.w - threadX) - 10;
+  const isPlainFollower = words === say.story.stage.follower;
+  if (props.hasDetail && threadX === null && w >= DETAIL_MIN_WIDTH_PX)
+    return <Detail peer={peer} words={isPlainFollower ? '' : words} room={textRoomPx} unit={layout.unit} />;
+  const isLabelFitting = textRoomPx > widthOf(words, layout.unit) + 4;
+  const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - textRoomPx - 4)) / 2;
   // Omit the label "follower" while a Raft log is shown: the columns are then narrow, and arrows or lines would cross the word.
   const namesFollower = props.isFirst && props.state.openLog === null;
-  return fits && (!isPlain || namesFollower) && <span style={{ left: shift }}>{words}</span>;
+  return (
+    isLabelFitting && (!isPlainFollower || namesFollower) && <span style={{ left: shift }}>{words}</span>
+  );
 }
 
 /**
@@ -158,10 +166,10 @@ function spokenRole(state: string, words: string): string {
 
 /** A replica's election timer, its role, and its term and commit index. Where they do not all fit, the role stays. */
 function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; room: number; unit: number }) {
-  const figures = say.story.stage.detail(peer.term, peer.commit);
+  const termCommitText = say.story.stage.detail(peer.term, peer.commit);
   const hasTimer = peer.role !== 'leader' && peer.note !== 'hibernated' && !peer.learner;
-  const figuresW = textWidth(figures, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
-  const needed = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
+  const figuresW = textWidth(termCommitText, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
+  const neededWidth = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
   return (
     <span className="stage-detail">
       {hasTimer && (
@@ -177,7 +185,7 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
         </svg>
       )}
       {words}
-      {needed <= room && <small className="num">{figures}</small>}
+      {neededWidth <= room && <small className="num">{termCommitText}</small>}
     </span>
   );
 }
@@ -196,8 +204,10 @@ function lineThrough({
   if (followed?.region === region.id) return xOfWrite(followed.write, axis) - column.x;
   const keys =
     isMarked && highlights.seam !== undefined ? [highlights.seam.startKey, highlights.seam.endKey] : [];
-  const seam = keys.find((key) => key > region.startKey && (region.endKey === '' || key < region.endKey));
-  return seam === undefined ? null : axis.xOf(seam) - column.x;
+  const keyInRegion = keys.find(
+    (key) => key > region.startKey && (region.endKey === '' || key < region.endKey),
+  );
+  return keyInRegion === undefined ? null : axis.xOf(keyInRegion) - column.x;
 }
 
 interface Role {
@@ -217,8 +227,8 @@ function roleOf({ line, region, peer, narrative, isMarked, hottest }: CellProps)
   if (region.leader !== peer.store || region.id !== peer.region)
     return otherRoleOf(region, peer, movedFrom === peer.store);
   if (movedFrom !== null) return role('leads', words.newLeader, true);
-  const doing = hottest > 0 ? say.story.rate(Math.round(regionRequestRate(region))) : noteOf(peer);
-  return role('leads', doing ?? words.leader, cut?.region === region.id);
+  const activityLabel = hottest > 0 ? say.story.rate(Math.round(regionRequestRate(region))) : noteOf(peer);
+  return role('leads', activityLabel ?? words.leader, cut?.region === region.id);
 }
 
 /** The role of a replica that does not lead its Region. */
@@ -234,8 +244,8 @@ function otherRoleOf(region: RegionRow, peer: PeerRow, hasJustLed: boolean): Rol
     return role('follows', say.roles[peer.member], true);
   if (peer.own !== undefined && peer.note === '') {
     // A follower may apply a split or merge before its leader does.
-    const isAhead = peer.own.version > region.version;
-    return role('follows', (isAhead ? say.causes.ahead : say.causes.asBefore)(peer.region));
+    const hasNewerVersion = peer.own.version > region.version;
+    return role('follows', (hasNewerVersion ? say.causes.ahead : say.causes.asBefore)(peer.region));
   }
   const note = noteOf(peer);
   if (note !== null) return role('follows', note, peer.note !== 'hibernated');

@@ -41,11 +41,11 @@ export function layoutChart(
       { ...present, rows: { ...present.rows, tide: null } },
       { ...content, chart: 'latency' },
     );
-  const charted: StageContentOptions =
+  const chartContent: StageContentOptions =
     present.rows.tide === null ? content : { ...content, chart: 'latency' };
   return room.isStacked || content.only !== null
-    ? chartBelow(room, charted)
-    : chartBeside(room, present, charted);
+    ? chartBelow(room, chartContent)
+    : chartBeside(room, present, chartContent);
 }
 
 export function hasResolvedTsView({ hasChangefeed, showsReads = false }: StageContentOptions): boolean {
@@ -102,11 +102,11 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, content: StageCo
     tide === null || content.hidesCluster === true
       ? [null, px(28, 22), ownTableH]
       : [present.zonesH, present.gap, present.footH];
-  const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
+  const boxAbove = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
     ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, content, latencyH),
-    aboveChart: above,
+    aboveChart: boxAbove,
     belowChart: tableH >= TABLE_LEAST_PX ? table : null,
   };
 }

@@ -10,11 +10,11 @@ import { regionsById } from '../base/lookup.ts';
  */
 export function columnResolvedTs(frame: Frame, ids: readonly RegionId[]): Ts {
   const regions = regionsById(frame.regions);
-  let lowest = TS_MAX;
+  let lowestTs = TS_MAX;
   for (const id of ids) {
     const region = regions.get(id);
     const ts = region?.publishedTs ?? region?.resolvedTs ?? TS_ZERO;
-    if (ts !== TS_ZERO) lowest = minTs(lowest, ts);
+    if (ts !== TS_ZERO) lowestTs = minTs(lowestTs, ts);
   }
-  return lowest === TS_MAX ? TS_ZERO : lowest;
+  return lowestTs === TS_MAX ? TS_ZERO : lowestTs;
 }

@@ -25,10 +25,10 @@ const ICONS = {
   timer: Hourglass,
   leaves: LogOut,
 };
-const KEY_PX = 270;
+const LEGEND_WIDTH_PX = 270;
 const KEY_WITH_STRIPES_PX = 330;
 /** The size kept free for the button that reconnects a zone. */
-const RECONNECT_PX = { w: 160, h: 22 };
+const RECONNECT_BUTTON_PX = { w: 160, h: 22 };
 
 /** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
 export function FaultAndTimerOverlays(props: StageRowProps) {
@@ -36,20 +36,24 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
   const withIds = useRealIds();
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
-  const isOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
-  const spare = freeStripBelowZones(layout);
+  const isLogOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
+  const freeStrip = freeStripBelowZones(layout);
   const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
-  const backlogs = isOpen ? applyBacklogLabels(late, column, layout) : [];
-  const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : KEY_PX;
+  const backlogs = isLogOpen ? applyBacklogLabels(late, column, layout) : [];
+  const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : LEGEND_WIDTH_PX;
   const key =
-    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: keyW }] : [];
+    isLogOpen && freeStrip.h >= 14 && freeStrip.w > 2 * LEGEND_WIDTH_PX
+      ? [{ ...freeStrip, x: layout.header.x + 2, w: keyW }]
+      : [];
   const nameOf = (end: ProcessId) => withIds(endpointName(end, frame));
   const buttons = layout.bands.flatMap(({ zone, box }) =>
     zoneCutFault(frame.faults, zone.id) === undefined
       ? []
-      : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
+      : { x: layout.header.x, y: box.y - 2, ...RECONNECT_BUTTON_PX },
   );
-  const tags = layout.bands.flatMap((band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? []);
+  const tagBoxes = layout.bands.flatMap(
+    (band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? [],
+  );
   // Read clients and the labels of their reads fill the strip below their zone's stores.
   const readers = layout.bands.flatMap(({ zone, box, lines }) => {
     const line = lines.at(-1);
@@ -57,18 +61,18 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
     const y = line.cellY + line.cellH;
     return { ...layout.header, y, h: box.y + box.h - y };
   });
-  const taken = [...key, ...buttons, ...tags, ...readers, ...backlogs.map(({ box }) => box)];
-  const placed = layoutStatusNotes(
+  const occupiedBoxes = [...key, ...buttons, ...tagBoxes, ...readers, ...backlogs.map(({ box }) => box)];
+  const placedNotes = layoutStatusNotes(
     statusNotesInFrame(frame),
     layout,
     axis,
     nameOf,
-    taken,
+    occupiedBoxes,
     captureRowsForStatusNotes(props),
   );
   return (
     <>
-      {isOpen && <RegionRaftLog {...props} openLog={openLog} column={column} />}
+      {isLogOpen && <RegionRaftLog {...props} openLog={openLog} column={column} />}
       {key.map((box) => (
         <div key="key" className="flex" style={rectStyle(box)}>
           <LogLegend hasUnapplied={late.length > 0} />
@@ -79,7 +83,7 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
           {words}
         </small>
       ))}
-      {placed.map((each) => (
+      {placedNotes.map((each) => (
         <Fragment key={`${each.note.id}/${each.words === ''}`}>
           {each.link !== null && <LinkLine {...each.link} />}
           <Pill {...each} sentence={withIds(each.note.sentence)} />

@@ -11,11 +11,12 @@ export interface RegionHeaderLabel {
 
 /** How far each label moves sideways so that none overlap; null for one that is left out. Earlier labels have priority. */
 export function shiftsToAvoidLabelOverlap(labels: readonly RegionHeaderLabel[]): (number | null)[] {
-  const placed: { x: number; w: number }[] = [];
+  const placedLabels: { x: number; w: number }[] = [];
   return labels.map(({ x, w, isNamed }) => {
-    const isFree = (by: number) => placed.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);
+    const isFree = (by: number) =>
+      placedLabels.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);
     const shift = (isNamed ? [0, w / 4, -w / 4, w / 2, -w / 2] : [0]).find(isFree) ?? null;
-    if (shift !== null) placed.push({ x: x + shift, w });
+    if (shift !== null) placedLabels.push({ x: x + shift, w });
     return shift;
   });
 }

@@ -44,27 +44,27 @@ function AboveZones(props: StageRowProps) {
   const { client, isCompact, unit } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
-  const where = zone && words.inZone(say.story.inSentence(zoneName(zone)));
+  const zoneText = zone && words.inZone(say.story.inSentence(zoneName(zone)));
   // A lesson shows only what it teaches, so it has the load's control only once the load has changed.
   const hasControl = lessonIfOpen(props.state) === null || frame.load.times !== 1;
   const w = hasControl ? loadControlBox(layout, frame.load).x : client.x - 4;
   const neededW =
     18 * unit +
     textWidth(words.client, labelFont(15, unit, 600, 12)) +
-    textWidth(where ?? '', labelFont(13.5, unit));
+    textWidth(zoneText ?? '', labelFont(13.5, unit));
 
   return (
     <>
       <StageButton
         target={CLIENT_REF}
         name={words.client}
-        description={where}
+        description={zoneText}
         className="stage-label stage-client"
         hasActions
         box={{ ...client, x: 0, w }}
       >
         <b>{words.client}</b>
-        {!isCompact && neededW <= w && <small>{where}</small>}
+        {!isCompact && neededW <= w && <small>{zoneText}</small>}
       </StageButton>
       {hasControl && <LoadControl layout={layout} load={frame.load} />}
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
@@ -96,30 +96,43 @@ function AxisName({ layout, frame, axis, state }: StageRowProps) {
 
 /** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
 function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: StageRowProps) {
-  const typed = state.commands.flatMap((command) =>
+  const typedSplitKeys = state.commands.flatMap((command) =>
     command.do === 'splitRegion' ? (command.key ?? []) : [],
   );
   const typedKeyOf = (column: KeyAxisColumn | undefined) =>
-    typed.find((key) => encodeRawKey(key) === column?.startKey);
-  const heads = axis.columns.flatMap((column, index) => {
+    typedSplitKeys.find((key) => encodeRawKey(key) === column?.startKey);
+  const columnHeaders = axis.columns.flatMap((column, index) => {
     const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
     if (column.isBin || region === undefined) return [];
     const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
     const isNew = isMarked && narrative.highlights.cut?.region === region.id;
-    const isNamed = lit.has(refTo.region(region.id)) || isNew;
+    const isHighlighted = lit.has(refTo.region(region.id)) || isNew;
     const isChosen = region.id === chosen?.id;
     const w = textWidth(String(id), labelFont(15, layout.unit, 600, 12)) + 3;
     const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
-    const rank = [isNamed, isChosen, isRegular].indexOf(true);
+    const rank = [isHighlighted, isChosen, isRegular].indexOf(true);
     const [typedKey, nextKey] = [column, axis.columns[index + 1]].map(typedKeyOf);
     // The Region's number is centred between its two boundary keys, so reserve the width of the longer key on both sides.
     const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
     const x = column.x + column.w / 2;
-    return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
+    return {
+      column,
+      index,
+      region,
+      id,
+      isNew,
+      isNamed: isHighlighted,
+      isChosen,
+      rank,
+      x,
+      w,
+      typedKey,
+      keysW,
+    };
   });
-  const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
-  const shifts = shiftsToAvoidLabelOverlap(wanted);
-  return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
+  const rankedHeaders = columnHeaders.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
+  const shifts = shiftsToAvoidLabelOverlap(rankedHeaders);
+  return columnHeaders.map((head) => ({ ...head, shift: shifts[rankedHeaders.indexOf(head)] ?? null }));
 }
 
 type RegionHead = ReturnType<typeof headsOf>[number];
@@ -219,8 +232,8 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
   const waitingW = widthOf(waitWords(10));
   const groups: { x: number; count: number }[] = [];
-  const waiting = waitingWritesIn(journal);
-  const middles = waiting.map((write) => {
+  const waitingWrites = waitingWritesIn(journal);
+  const centreXs = waitingWrites.map((write) => {
     const x = xOfWrite(write, axis);
     const column = axis.columns.findLast((each) => each.x <= x);
     return clamp(
@@ -229,31 +242,31 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
       client.x + client.w - waitingW / 2,
     );
   });
-  for (const x of middles.sort((a, b) => a - b)) {
+  for (const x of centreXs.sort((a, b) => a - b)) {
     const last = groups.at(-1);
     if (last !== undefined && x - last.x < waitingW) last.count++;
     else groups.push({ x, count: 1 });
   }
   const { followed } = narrative;
-  const named =
+  const labelledWrite =
     followed !== null && followed.write.at <= cursor
       ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
       : undefined;
   const text =
-    named === undefined
+    labelledWrite === undefined
       ? ''
       : words.write(
-          named.op,
-          isCompact ? '' : shortKey(named.key),
-          named.ts === TS_ZERO ? '' : shortTs(named.ts),
+          labelledWrite.op,
+          isCompact ? '' : shortKey(labelledWrite.key),
+          labelledWrite.ts === TS_ZERO ? '' : shortTs(labelledWrite.ts),
         );
-  const box = named === undefined ? null : boxAt(xOfWrite(named, axis), widthOf(text));
-  const closed = regionsFrozenByMerge(frame)
+  const box = labelledWrite === undefined ? null : boxAt(xOfWrite(labelledWrite, axis), widthOf(text));
+  const frozenColumns = regionsFrozenByMerge(frame)
     .flatMap((region) => axis.columnOf(region) ?? [])
     .filter(({ w }) => groups.length === 0 && box === null && w >= widthOf(words.takesNoWrites));
   return (
     <>
-      {closed.map(({ x, w }) => (
+      {frozenColumns.map(({ x, w }) => (
         <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x + w / 2, w - 6))}>
           {words.takesNoWrites}
         </span>
@@ -285,8 +298,8 @@ function PdRow({ layout, frame, lit }: StageRowProps) {
       </div>
       {pdMemberBoxes(layout, frame).map(({ id, health, box }) => {
         const leads = frame.pd.some(({ process, leader }) => process === id && leader);
-        const working = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
-        const { state, role } = health === 'up' ? working : { state: 'down', role: words.health[health] };
+        const statusIfUp = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
+        const { state, role } = health === 'up' ? statusIfUp : { state: 'down', role: words.health[health] };
         return (
           <StageButton
             key={id}

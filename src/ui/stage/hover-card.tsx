@@ -9,7 +9,7 @@ import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
 import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** The pointer must rest this long before the hover card appears. */
-const RESTS_MS = 350;
+const HOVER_DELAY_MS = 350;
 const CARD_W = 268;
 
 /** A card that describes the element under the mouse. The card is placed below the element, and never covers it. */
@@ -17,25 +17,25 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
   const [hovered, setHovered] = useState<{ readonly ref: EntityRef; readonly box: DOMRect } | null>(null);
   const withIds = useRealIds();
   const timer = useRef(0);
-  const forget = () => {
+  const clearHover = () => {
     clearTimeout(timer.current);
     setHovered(null);
   };
   useEffect(() => () => clearTimeout(timer.current), []);
   useListeners(scene, {
     pointerover: (event) => {
-      forget();
+      clearHover();
       const { target, pointerType, buttons } = event;
       const ref = entityRefOfEvent(event);
       if (ref === null || pointerType !== 'mouse' || buttons !== 0 || !(target instanceof Element)) return;
       const box = (target.closest('[data-ref]') ?? target).getBoundingClientRect();
-      timer.current = window.setTimeout(() => setHovered({ ref, box }), RESTS_MS);
+      timer.current = window.setTimeout(() => setHovered({ ref, box }), HOVER_DELAY_MS);
     },
-    pointerleave: forget,
-    pointerdown: forget,
+    pointerleave: clearHover,
+    pointerdown: clearHover,
   });
-  const words = hovered === null ? null : describeEntity(frame, hovered.ref);
-  if (hovered === null || words === null || words.lines.length === 0) return null;
+  const description = hovered === null ? null : describeEntity(frame, hovered.ref);
+  if (hovered === null || description === null || description.lines.length === 0) return null;
   const { left, bottom } = hovered.box;
   return (
     <aside
@@ -44,8 +44,8 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
       className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
     >
-      <div className="text-xs font-semibold">{capitaliseWithServerNames(withIds(words.name))}</div>
-      {words.lines.map((line) => (
+      <div className="text-xs font-semibold">{capitaliseWithServerNames(withIds(description.name))}</div>
+      {description.lines.map((line) => (
         <div key={line} className="num text-2xs text-ink-2">
           {line}
         </div>

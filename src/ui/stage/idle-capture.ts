@@ -19,12 +19,14 @@ export function idleCaptureLabels(frame: Frame, capture: CaptureRow, changefeed:
     return isRunning || frame.outcome.delivery.length === 0 ? [] : [words.noSpans];
   }
   const { spans } = row;
-  const working = frame.captures.filter(isWorking);
-  const share = Math.ceil(spans.length / working.length);
-  const counts = working.map((each) => spans.filter(({ primary }) => primary === each.capture).length);
+  const workingCaptures = frame.captures.filter(isWorking);
+  const spansPerCapture = Math.ceil(spans.length / workingCaptures.length);
+  const counts = workingCaptures.map(
+    (each) => spans.filter(({ primary }) => primary === each.capture).length,
+  );
   const isBalanced =
     counts.reduce((sum, count) => sum + count) === spans.length &&
-    counts.every((count) => count <= share) &&
+    counts.every((count) => count <= spansPerCapture) &&
     spans.every(({ state }) => state === 'Replicating');
-  return isBalanced ? [words.balanced(spans.length, share), words.brief] : [words.due];
+  return isBalanced ? [words.balanced(spans.length, spansPerCapture), words.brief] : [words.due];
 }

@@ -11,13 +11,13 @@ import { lastIndexWhere } from '../../base/bisect.ts';
  * bins.
  */
 const COLUMN_MIN = 9;
-const BIN = 4;
+const BIN_MIN_WIDTH_PX = 4;
 /** A row is drawn at least this many pixels from its Region's boundaries. */
 const ROW_INSET = 8;
 /** A split leaves no column narrower than this many pixels, as long as there is room. */
 const CUT_MIN = 22;
 /** When Regions are grouped into bins, the chosen Region and its two neighbours get columns up to this many pixels wide. */
-const LENS = 44;
+const FOCUS_COLUMN_MAX_PX = 44;
 
 /**
  * The fraction of the key axis to which a Region's column is widened while its Raft log is shown, provided that the other columns stay
@@ -78,7 +78,7 @@ export function keyAxisOf(
     if (anchors[i]?.key === key) continue;
     anchors.splice(i + 1, 0, { key, share: ((anchors[i]?.share ?? 0) + (anchors[i + 1]?.share ?? 1)) / 2 });
   }
-  const shareOf = (key: string): number => {
+  const axisFractionOf = (key: string): number => {
     const i = lastIndexWhere(anchors, (anchor) => anchor.key <= key);
     const [low, high] = [anchors[i], anchors[i + 1]];
     const from = low?.share ?? 0;
@@ -86,18 +86,18 @@ export function keyAxisOf(
       from + ((high?.share ?? 1) - from) * between(key, low?.key ?? '', high?.key ?? '', accountsEnd, tables)
     );
   };
-  const shares = regions.map(({ startKey }) => shareOf(startKey));
+  const shares = regions.map(({ startKey }) => axisFractionOf(startKey));
   const isBinned = w / regions.length < COLUMN_MIN;
-  const closed = isBinned ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
+  const unexpandedColumns = isBinned ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
   const columns =
-    (opened === null || isBinned ? null : withOpened(closed, opened.region, x, w)) ??
+    (opened === null || isBinned ? null : withOpened(unexpandedColumns, opened.region, x, w)) ??
     // Only a Raft log that the user opened may force the other Regions to share columns.
     (opened?.isPinned === true
       ? withOpened(binsOf(regions, x, w, opened.region), opened.region, x, w)
       : null) ??
-    closed;
+    unexpandedColumns;
   const byRegion = new Map(columns.flatMap((column) => column.regions.map((id) => [id, column] as const)));
-  const edges = [...columns.map(({ startKey }) => shareOf(startKey)), 1];
+  const edges = [...columns.map(({ startKey }) => axisFractionOf(startKey)), 1];
   const xOf = (key: string): number => {
     const i = Math.max(
       0,
@@ -106,7 +106,7 @@ export function keyAxisOf(
     const [column, from = 0, to = 1] = [columns[i], edges[i], edges[i + 1]];
     return column === undefined
       ? x
-      : column.x + column.w * clamp((shareOf(key) - from) / (to - from || 1), 0, 1);
+      : column.x + column.w * clamp((axisFractionOf(key) - from) / (to - from || 1), 0, 1);
   };
   return {
     columns,
@@ -134,17 +134,18 @@ function columnsOf(
   x: number,
   w: number,
 ): KeyAxisColumn[] {
-  const equal = 1 / regions.length;
-  const narrowest = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
-  const minShare = Math.min(CUT_MIN / w, equal * 0.75);
-  const evenness = narrowest >= minShare ? 0 : (minShare - narrowest) / (equal - narrowest);
-  const edge = (i: number) => x + w * ((shares[i] ?? 1) * (1 - evenness) + i * equal * evenness);
+  const equalShare = 1 / regions.length;
+  const narrowestShare = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
+  const minShare = Math.min(CUT_MIN / w, equalShare * 0.75);
+  const evenness =
+    narrowestShare >= minShare ? 0 : (minShare - narrowestShare) / (equalShare - narrowestShare);
+  const edgeX = (i: number) => x + w * ((shares[i] ?? 1) * (1 - evenness) + i * equalShare * evenness);
   return regions.map(({ id, startKey }, i) => ({
     regions: [id],
     isBin: false,
     startKey,
-    x: edge(i),
-    w: edge(i + 1) - edge(i),
+    x: edgeX(i),
+    w: edgeX(i + 1) - edgeX(i),
   }));
 }
 
@@ -157,12 +158,12 @@ function withOpened(
 ): KeyAxisColumn[] | null {
   const openColumn = columns.find(({ regions }) => regions[0] === opened);
   if (openColumn === undefined) return null;
-  const narrowest = Math.min(
+  const narrowestWidth = Math.min(
     ...columns.flatMap((column) => (column === openColumn || column.isBin ? [] : [column.w])),
   );
   const scale = clamp(
     (w * (1 - OPEN_SHARE)) / (w - openColumn.w || 1),
-    Math.min(1, COLUMN_MIN / narrowest),
+    Math.min(1, COLUMN_MIN / narrowestWidth),
     1,
   );
   const openW = w - (w - openColumn.w) * scale;
@@ -187,15 +188,15 @@ export function cellExtentOf({ x, w, cellW = w }: KeyAxisColumn): { readonly x: 
 function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): KeyAxisColumn[] {
   const index = regions.findIndex(({ id }) => id === chosen);
   const [from, to] = index < 0 ? [0, 0] : [Math.max(0, index - 1), Math.min(regions.length, index + 2)];
-  const lens = Math.min(LENS, w / 9);
-  const each = (w - (to - from) * lens) / (regions.length - (to - from));
-  const perBin = Math.ceil(BIN / each);
+  const focusColumnW = Math.min(FOCUS_COLUMN_MAX_PX, w / 9);
+  const widthPerRegion = (w - (to - from) * focusColumnW) / (regions.length - (to - from));
+  const perBin = Math.ceil(BIN_MIN_WIDTH_PX / widthPerRegion);
   const columns: KeyAxisColumn[] = [];
   let left = x;
   for (let i = 0; i < regions.length;) {
     const isBin = i < from || i >= to;
     const group = regions.slice(i, isBin ? Math.min(i + perBin, i < from ? from : regions.length) : i + 1);
-    const width = isBin ? group.length * each : lens;
+    const width = isBin ? group.length * widthPerRegion : focusColumnW;
     columns.push({
       regions: group.map(({ id }) => id),
       isBin,
@@ -230,17 +231,18 @@ function between(
   const tablesEnd = last === null ? Infinity : last.table + Math.sign(last.handle);
   const tablesInRange = tables.filter((id) => id >= (first?.table ?? 0) && id < tablesEnd);
   if (tablesInRange.length === 0) return inTable;
-  const before = tablesInRange.filter((id) => id < record.table).length;
-  return (before + (tablesInRange.includes(record.table) ? inTable : 0)) / tablesInRange.length;
+  const earlierTableCount = tablesInRange.filter((id) => id < record.table).length;
+  return (earlierTableCount + (tablesInRange.includes(record.table) ? inTable : 0)) / tablesInRange.length;
 }
 
 function betweenWords(k: string, a: string, b: string): number {
   // If the key range is unbounded at one end, assume that keys there share the other bound's prefix, such as `user` for `user3`.
   const [first, second] = a === '' || b === '' ? [/^\D*(?=\d)/.exec(a + b)?.[0] ?? '', k] : [a, b];
-  let shared = 0;
-  while (shared < first.length && first[shared] === second[shared]) shared++;
-  const alphabet = /\d/.test(k.charAt(shared)) ? DIGITS : LETTERS;
-  const value = (text: string) => valueOf(text, shared, alphabet);
+  let commonPrefixLength = 0;
+  while (commonPrefixLength < first.length && first[commonPrefixLength] === second[commonPrefixLength])
+    commonPrefixLength++;
+  const alphabet = /\d/.test(k.charAt(commonPrefixLength)) ? DIGITS : LETTERS;
+  const value = (text: string) => valueOf(text, commonPrefixLength, alphabet);
   const [from, to] = [a === '' ? 0 : value(a), b === '' ? 1 : value(b)];
   return to > from ? clamp((value(k) - from) / (to - from), 0, 1) : 0.5;
 }

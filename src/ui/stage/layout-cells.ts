@@ -6,7 +6,7 @@ import type { KeyAxisColumn, KeyAxis } from './key-axis.ts';
 import type { StoreRowLayout } from './layout.ts';
 
 /** The least width of a cell in pixels, so that a range of a few keys is still visible. */
-const LEAST_PX = 6;
+const CELL_MIN_WIDTH_PX = 6;
 
 export interface PlacedCell {
   readonly peer: PeerRow;
@@ -47,13 +47,17 @@ function extentOf(own: PeerRow['own'], column: KeyAxisColumn, axis: KeyAxis): Pl
   const last = axis.columns.at(-1) ?? column;
   const x = axis.xOf(own.startKey);
   const right = own.endKey === '' ? last.x + last.w : axis.xOf(own.endKey);
-  const open = axis.columns.find(
+  const expandedColumn = axis.columns.find(
     (each) => each.cellW !== undefined && x < each.x + each.w - 1 && right > each.x + 1,
   );
-  if (open === undefined) return { x, w: Math.max(LEAST_PX, right - x) };
+  if (expandedColumn === undefined) return { x, w: Math.max(CELL_MIN_WIDTH_PX, right - x) };
   // A Raft log that is shown fills the rest of its Region's column, and no cell may reach across it.
-  if (column.x > open.x) return cellExtentOf(column);
-  const squeezed = (index: number) =>
-    Math.min(index, open.x + cellExtentOf(open).w * Math.min(1, (index - open.x) / open.w));
-  return { x: squeezed(x), w: Math.max(LEAST_PX, squeezed(right) - squeezed(x)) };
+  if (column.x > expandedColumn.x) return cellExtentOf(column);
+  const squeezeX = (index: number) =>
+    Math.min(
+      index,
+      expandedColumn.x +
+        cellExtentOf(expandedColumn).w * Math.min(1, (index - expandedColumn.x) / expandedColumn.w),
+    );
+  return { x: squeezeX(x), w: Math.max(CELL_MIN_WIDTH_PX, squeezeX(right) - squeezeX(x)) };
 }

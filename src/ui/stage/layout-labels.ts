@@ -28,14 +28,16 @@ export function layoutLabels(
   const left = isCompact ? 4 : 12 * unit;
   const lineH = Math.max(14, 20 * unit);
   const font = labelFont(15, unit, 600, 12);
-  const longest = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
+  const maxNameWidth = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
   // On a phone a store's label is only its number, which leaves more room for the zone's name.
   const [onPhone, otherwise] = isCrowded ? [0.6, 0.36] : [0.75, 0.6];
   const share = isCompact ? onPhone : otherwise;
-  const zoneW = Math.min((header.x - left) * share, longest + 8);
+  const zoneW = Math.min((header.x - left) * share, maxNameWidth + 8);
   const box = { ...band.box, h: band.box.h - band.readersH };
-  const centred = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
-  return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst, wantsClock);
+  const centredBox = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
+  return isCrowded
+    ? listed(layout, centredBox)
+    : single(layout, { ...band, box }, centredBox, isFirst, wantsClock);
 }
 
 /** Lays out the labels when zones have several stores: the stores are listed beside the zone's name, each with its clock. */

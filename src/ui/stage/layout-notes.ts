@@ -9,7 +9,7 @@ import type { StoreRowLayout, StageLayout } from './layout.ts';
 /** The least height of the pill that shows a note about a fault or timer. With less room only the note's icon is shown. */
 const PILL_LEAST_PX = 14;
 const ICON_PX = 13;
-const STEP_PX = 12;
+const SEARCH_STEP_PX = 12;
 
 export interface PlacedStatusNote {
   readonly note: StatusNote;
@@ -60,15 +60,15 @@ export function layoutStatusNotes(
   return notes
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
-      const named = noteTextWithLocation(note, nameOf);
+      const textWithLocation = noteTextWithLocation(note, nameOf);
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
       );
-      const here = inPlace(room, note, named) ?? inLane(room, note, named, lane);
-      if (here !== null && here.words !== '') return [here];
-      const aside = put(room, note, named, freeStripBelowZones(layout), 0);
-      const icon = here ?? (aside === null ? iconOf(room, note, lane) : null);
-      return [icon, aside].filter((each) => each !== null);
+      const noteInPlace = inPlace(room, note, textWithLocation) ?? inLane(room, note, textWithLocation, lane);
+      if (noteInPlace !== null && noteInPlace.words !== '') return [noteInPlace];
+      const noteInStrip = put(room, note, textWithLocation, freeStripBelowZones(layout), 0);
+      const icon = noteInPlace ?? (noteInStrip === null ? iconOf(room, note, lane) : null);
+      return [icon, noteInStrip].filter((each) => each !== null);
     });
 }
 
@@ -89,22 +89,23 @@ function inPlace(room: Room, note: StatusNote, named: string): PlacedStatusNote 
   const [from, to = from] = rows.filter((row) => row !== undefined);
   if (from === undefined || to === undefined) return null;
   const isLink = from !== to;
-  const upper = to.y < from.y ? to : from;
+  const upperRow = to.y < from.y ? to : from;
   const strip = stripBelow(
     layout,
-    upper,
-    lines[lines.indexOf(upper) + 1],
+    upperRow,
+    lines[lines.indexOf(upperRow) + 1],
     isLink ? Infinity : pillHeight(layout) + 4,
   );
   const column = axis.columnOf(note.region) ?? { x: header.x, w: 0 };
   const x = isLink ? header.x + header.w : column.x + column.w / 2;
   // A status note's position normally shows which processes it is about. Add their names only if one of them has no row, or shares a row.
-  const isPlain = rows.every((row) => row?.stores.length === 1) && (isLink || rows.length === 1);
-  const placed = put(room, note, isPlain ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
-  if (placed === null || !isLink) return placed;
-  const link = linkOf(lines, from, to, placed.box.x + placed.box.w / 2, note.isOneWay);
+  const isLocationClear = rows.every((row) => row?.stores.length === 1) && (isLink || rows.length === 1);
+  const placedNote =
+    put(room, note, isLocationClear ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
+  if (placedNote === null || !isLink) return placedNote;
+  const link = linkOf(lines, from, to, placedNote.box.x + placedNote.box.w / 2, note.isOneWay);
   room.taken.push(...link.pieces);
-  return { ...placed, link };
+  return { ...placedNote, link };
 }
 
 function inLane(
@@ -114,8 +115,8 @@ function inLane(
   lane: ProcessNoteRow | undefined,
 ): PlacedStatusNote | null {
   if (lane === undefined) return null;
-  const isOwn = note.ends.every((end) => end === lane.process);
-  return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
+  const isAboutThisLane = note.ends.every((end) => end === lane.process);
+  return put(room, note, isAboutThisLane ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
 }
 
 /**
@@ -125,12 +126,12 @@ function inLane(
 function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedStatusNote | null {
   if (lane === undefined) return put(room, note, '', freeStripBelowZones(room.layout), 0);
   const { strip } = lane;
-  const free = put(room, note, '', strip, strip.x);
-  if (free !== null) return free;
-  const taken = room.taken.filter((box) => !lane.taken.includes(box));
-  const icon = put({ ...room, taken }, note, '', strip, strip.x + strip.w);
-  if (icon !== null) room.taken.push(icon.box);
-  return icon;
+  const noteInFreeSpace = put(room, note, '', strip, strip.x);
+  if (noteInFreeSpace !== null) return noteInFreeSpace;
+  const occupiedBoxes = room.taken.filter((box) => !lane.taken.includes(box));
+  const iconOnlyNote = put({ ...room, taken: occupiedBoxes }, note, '', strip, strip.x + strip.w);
+  if (iconOnlyNote !== null) room.taken.push(iconOnlyNote.box);
+  return iconOnlyNote;
 }
 
 /** Places a note at the free position in a strip that is nearest to `x`, and reserves that space; null if there is no room. */
@@ -145,10 +146,13 @@ function put(
   const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
   if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || (layout.bands.length === 0 && strip.h < h))
     return null;
-  const wished = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
-  const box = Array.from({ length: Math.floor((strip.w - w) / STEP_PX) + 1 }, (_, i) => strip.x + i * STEP_PX)
-    .concat(wished)
-    .sort((a, b) => Math.abs(a - wished) - Math.abs(b - wished))
+  const preferredX = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
+  const box = Array.from(
+    { length: Math.floor((strip.w - w) / SEARCH_STEP_PX) + 1 },
+    (_, i) => strip.x + i * SEARCH_STEP_PX,
+  )
+    .concat(preferredX)
+    .sort((a, b) => Math.abs(a - preferredX) - Math.abs(b - preferredX))
     .map((left) => rect(left, strip.y + (strip.h - h) / 2, w, h))
     .find((free) => taken.every((other) => !overlaps({ ...free, x: free.x - 3, w: free.w + 6 }, other)));
   if (box === undefined) return null;
@@ -171,13 +175,13 @@ function linkOf(
   isOneWay: boolean,
 ): NetworkLinkLine {
   const [a, b] = [lines.indexOf(from), lines.indexOf(to)];
-  const passed = lines.slice(Math.min(a, b), Math.max(a, b) + 1);
-  const pieces = passed.slice(1).map(({ cellY }, i) => {
-    const top = (passed[i]?.cellY ?? 0) + (passed[i]?.cellH ?? 0);
+  const crossedRows = lines.slice(Math.min(a, b), Math.max(a, b) + 1);
+  const pieces = crossedRows.slice(1).map(({ cellY }, i) => {
+    const top = (crossedRows[i]?.cellY ?? 0) + (crossedRows[i]?.cellH ?? 0);
     return rect(x - 1, top, 2, cellY - top);
   });
-  const way = a < b ? 'down' : 'up';
-  return { pieces, way: isOneWay ? way : 'both' };
+  const direction = a < b ? 'down' : 'up';
+  return { pieces, way: isOneWay ? direction : 'both' };
 }
 
 function stripBelow(
@@ -191,7 +195,7 @@ function stripBelow(
 }
 
 /** The width kept free for the switch between the picture and the resolved-ts view (tide), at the right end of the strip below the zones. */
-const SWITCH_PX = 150;
+const VIEW_SWITCH_WIDTH_PX = 150;
 
 /** Returns the free strip below the zones or, if there is none, the bottom edge of the last zone. */
 export function freeStripBelowZones({
@@ -205,11 +209,11 @@ export function freeStripBelowZones({
   choice,
 }: StageLayout): Rect {
   const [band, line] = [bands.at(-1)?.box, bands.at(-1)?.lines.at(-1)];
-  const above = txnStrip ?? ledger ?? readCosts ?? band ?? header;
-  const bottom = above.y + above.h;
-  const below = tide ?? subject;
-  const right = header.x + header.w - (choice === null ? 0 : SWITCH_PX);
-  if (below !== null) return rect(4, bottom + 1, right - 4, below.y - bottom - 2);
+  const boxAbove = txnStrip ?? ledger ?? readCosts ?? band ?? header;
+  const bottom = boxAbove.y + boxAbove.h;
+  const boxBelow = tide ?? subject;
+  const right = header.x + header.w - (choice === null ? 0 : VIEW_SWITCH_WIDTH_PX);
+  if (boxBelow !== null) return rect(4, bottom + 1, right - 4, boxBelow.y - bottom - 2);
   const h = Math.min(26, bottom - (line === undefined ? bottom : line.cellY + line.cellH));
   return rect(header.x + 2, bottom - h, header.w - 4, h);
 }

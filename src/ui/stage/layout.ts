@@ -190,12 +190,13 @@ function fitStage<S extends Placed>(
   // Shrink the layout to fit, except on a phone: scrolling is easy there, and PD's row must stay reachable.
   if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
     const hasPd = content.hasPd && content.isPdOptional !== true;
-    const smaller = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
+    const smallerLayouts = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
       layoutParts(cluster, size, isPhone, unit, { ...content, ...less }),
     );
-    const fitting =
-      smaller.find(({ height }) => height <= size.h) ?? (layout.txnStrip === null ? undefined : smaller[0]);
-    if (fitting !== undefined) return fitting;
+    const fittingLayout =
+      smallerLayouts.find(({ height }) => height <= size.h) ??
+      (layout.txnStrip === null ? undefined : smallerLayouts[0]);
+    if (fittingLayout !== undefined) return fittingLayout;
   }
   // On a phone, what a disaster would lose matters more than the rows of the captures.
   if (isPhone && content.chart === 'rpo' && content.hidesSink !== true && layout.height > size.h)
@@ -231,24 +232,24 @@ function layoutBoard<S extends Placed>(
 ): StageLayout<S> {
   const leastH =
     content.shrinks === true && content.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
-  const isLow = isPhone && size.h < leastH;
-  const bare = {
+  const isShortPhone = isPhone && size.h < leastH;
+  const minimalContent = {
     hasChangefeed: false,
     hasPd: false,
     hasSubject: false,
     hasSwitch: false,
     hasLedger: false,
     txnStripH: 0,
-    only: isLow ? 'present' : content.only,
+    only: isShortPhone ? 'present' : content.only,
   } as const;
   // On a phone, let the chart scroll out of sight rather than shrink the panel of views until that panel scrolls.
   const h =
-    isPhone && !isLow && content.only === null && content.shrinks !== true
+    isPhone && !isShortPhone && content.only === null && content.shrinks !== true
       ? Math.max(size.h, PHONE_BOARD_PX)
       : size.h;
   const layout = layoutParts<S>({ zones: [], stores: [] }, { ...size, h }, isPhone, unit, {
     ...content,
-    ...bare,
+    ...minimalContent,
   });
   const chartY = layout.hasChart ? (layout.panels[0]?.y ?? 0) - 8 : size.h;
   const board = isPhone ? rect(0, 0, size.w, chartY) : rect(0, 0, widthBesideChart(size.w), layout.height);
@@ -289,22 +290,22 @@ function layoutParts<S extends Placed>(
     isCompact: stageW < 640,
     isCrowded: groups.some(({ lines }) => lines.length > 1),
   };
-  const px = (length: number, minPx: number) => Math.round(Math.max(minPx, length * unit));
+  const scaledPx = (length: number, minPx: number) => Math.round(Math.max(minPx, length * unit));
   const leastChartH = isStacked && only === null ? CHART_LEAST_PX : 0;
-  const unsized = { ...traits, w, stageW, px };
+  const roomWithoutHeight = { ...traits, w, stageW, px: scaledPx };
   const h =
     only === 'latency'
       ? Math.max(size.h, 200)
-      : Math.max(size.h, leastHeight(unsized, groups, content) + leastChartH);
+      : Math.max(size.h, leastHeight(roomWithoutHeight, groups, content) + leastChartH);
   const chartH =
     leastChartH === 0
       ? 0
       : clamp(
           Math.round(h * stackedChartHeightShare(content)),
           leastChartH - 10,
-          h - leastHeight(unsized, groups, content) - 10,
+          h - leastHeight(roomWithoutHeight, groups, content) - 10,
         );
-  const space: LayoutSpace = { ...unsized, h, chartH };
+  const space: LayoutSpace = { ...roomWithoutHeight, h, chartH };
   const present = layoutPresent(space, groups, content);
   const shownParts = {
     hasPresent: only !== 'latency' && content.isLost !== true,
@@ -341,23 +342,23 @@ function fixedHeights(
     content.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share the remaining height with the resolved-ts view or the story's own picture, if there is one.
-  const isShared = only !== 'map' && (hasResolvedTsView(content) || hasSubject);
+  const sharesHeight = only !== 'map' && (hasResolvedTsView(content) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = content;
   const sinkH = hasSink(content) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
   // If the chart is beside the resolved-ts view, its table of metrics is only as tall as the rows below that view. So make those rows tall
   // enough for the table.
-  const tableH = isShared && !hasSubject && !isStacked ? minTableHeight(content) : 0;
+  const tableH = sharesHeight && !hasSubject && !isStacked ? minTableHeight(content) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
     ...topHeights(px, content),
     laneH,
     targetH,
-    isShared,
+    isShared: sharesHeight,
     footH: Math.max(sinkH, tableH),
     spareH: Math.max(0, tableH - sinkH),
-    gap: hasSwitch ? gaps.switched : Number(isShared && content.hidesCluster !== true) * gaps.plain,
+    gap: hasSwitch ? gaps.switched : Number(sharesHeight && content.hidesCluster !== true) * gaps.plain,
   };
 }
 
@@ -417,13 +418,13 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], conten
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
 
   const client = row(content.hasPd ? clientH : 0, clientH);
-  const pd = content.hasPd ? row(0, clientH) : null;
+  const pdBox = content.hasPd ? row(0, clientH) : null;
   const header = row(top - headerH, headerH);
-  const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap - ledgerH - stripH;
+  const freeHeight = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap - ledgerH - stripH;
   const leastH = leastZonesHeight(room, groups, content);
   const costsH =
-    showsReads && !isCompact && content.only === null && free - leastH > px(260, 220) ? px(76, 62) : 0;
-  const zonesH = Math.max(leastH, zonesHeight(room, groups, content, free - costsH));
+    showsReads && !isCompact && content.only === null && freeHeight - leastH > px(260, 220) ? px(76, 62) : 0;
+  const zonesH = Math.max(leastH, zonesHeight(room, groups, content, freeHeight - costsH));
   const bands = bandsOf(
     room,
     groups,
@@ -432,15 +433,15 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], conten
     content.hasLocks === true ? px(27, 22) : 18,
   );
   const ledgerY = top + zonesH + costsH;
-  const below = row(ledgerY + ledgerH + stripH + gap, free - zonesH - costsH);
+  const boxBelowZones = row(ledgerY + ledgerH + stripH + gap, freeHeight - zonesH - costsH);
 
-  const lanesY = below.y + below.h + px(10, 4) + spareH / 2;
+  const lanesY = boxBelowZones.y + boxBelowZones.h + px(10, 4) + spareH / 2;
   const lanes = Array.from({ length: hasSink(content) ? content.captures : 0 }, (_, i) =>
     row(lanesY + i * laneH, laneH),
   );
   const rows = {
     client,
-    pd,
+    pd: pdBox,
     header,
     bands,
     showsReads,
@@ -448,10 +449,10 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], conten
     hasLocks: content.hasLocks === true,
     ledger: ledgerH === 0 ? null : rect(0, ledgerY + 4, stageW, ledgerH - 4),
     txnStrip: stripH === 0 ? null : rect(0, ledgerY + ledgerH + 8, stageW, stripH - 8),
-    tide: isShared && !hasSubject ? below : null,
-    subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
+    tide: isShared && !hasSubject ? boxBelowZones : null,
+    subject: hasSubject ? rect(0, boxBelowZones.y, stageW, boxBelowZones.h) : null,
 
-    choice: content.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
+    choice: content.hasSwitch ? rect(0, boxBelowZones.y - gap, stageW, gap) : null,
     lanes,
     target: hasSink(content) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
   };
@@ -521,14 +522,14 @@ function bandsOf<S>(
   cellLeast: number,
 ): ZoneBand<S>[] {
   const gap = room.px(4, 3);
-  const lanes = groups.map((group) => readersHeight(room, group));
+  const readerLaneHeights = groups.map((group) => readersHeight(room, group));
   // A zone of one row gets a little more than a row's share, for its name.
   const weights = groups.map(({ lines }) => Math.max(1.4, lines.length));
   const total = (all: readonly number[]) => all.reduce((sum, each) => sum + each, 0);
-  const each = (area.h - gap * (groups.length - 1) - total(lanes)) / total(weights);
+  const heightPerWeight = (area.h - gap * (groups.length - 1) - total(readerLaneHeights)) / total(weights);
   let y = area.y;
   return groups.map(({ zone, lines, isFolded }, i) => {
-    const [storesH, readersH] = [each * (weights[i] ?? 1), lanes[i] ?? 0];
+    const [storesH, readersH] = [heightPerWeight * (weights[i] ?? 1), readerLaneHeights[i] ?? 0];
     const box = rect(area.x, y, area.w, storesH + readersH);
     const pad = lines.length > 1 ? Math.min(4, storesH / 20) : 0;
     const h = (storesH - 2 * pad) / lines.length;

@@ -14,12 +14,12 @@ export function LoadCard(place: PopoverAnchorProps) {
   const { controller } = usePage();
   const frame = useUi(({ shown }) => shown);
   const [offers] = useState(() => (frame === null ? [] : offeredLoadFactors(frame)));
-  const judged = useCheckedOfferedActions(offers) ?? offers;
+  const checkedOffers = useCheckedOfferedActions(offers) ?? offers;
   if (frame === null) return null;
   const words = say.load;
-  const possible = judged.filter(({ impossible }) => impossible === '');
-  const missing = groups(
-    judged.filter((offer) => !possible.includes(offer)),
+  const possible = checkedOffers.filter(({ impossible }) => impossible === '');
+  const refusedByReason = groups(
+    checkedOffers.filter((offer) => !possible.includes(offer)),
     ({ impossible }) => impossible,
   );
   return (
@@ -38,7 +38,7 @@ export function LoadCard(place: PopoverAnchorProps) {
           }}
         />
       )}
-      {missing.map(([why, own]) => (
+      {refusedByReason.map(([why, own]) => (
         <small key={why}>
           {possible.length === 0
             ? say.story.verbs.cannot(words.title, why)

@@ -22,15 +22,15 @@ export function paintRegionBins(context: PaintContext): void {
   // The number of rows sets the shading: a row of stores that leads its even share of a bin's Regions is painted at two thirds of full
   // darkness.
   const rows = layout.bands.reduce((sum, { lines }) => sum + lines.length, 0);
-  const asleep = hibernatingRegions(frame.peers);
+  const hibernatingIds = hibernatingRegions(frame.peers);
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {
-    const own = new Set(stores.flatMap(({ id, health }) => (health === 'down' ? [] : [id])));
-    if (own.size === 0) {
+    const liveStoreIds = new Set(stores.flatMap(({ id, health }) => (health === 'down' ? [] : [id])));
+    if (liveStoreIds.size === 0) {
       drawHatching(ctx, rect(layout.header.x, cellY, layout.header.w, cellH), 0, colours.hatch);
       continue;
     }
     for (const { regions: ids, x, w } of bins) {
-      const { held, led, lost, sleeping } = tally(ids, regions, own, asleep);
+      const { held, led, lost, sleeping } = tally(ids, regions, liveStoreIds, hibernatingIds);
       if (held === 0) continue;
       if (lost > 0) {
         ctx.fillStyle = colours.accent;
@@ -70,15 +70,16 @@ export function paintHighlights(context: PaintContext): void {
   if (!isMarked) return;
   const { cut, seam, transfer } = narrative.highlights;
   const lines = layout.bands.flatMap((band) => band.lines);
-  const isInside = (key: string) => key !== '' && axis.columns.every(({ startKey }) => startKey !== key);
-  if (cut !== undefined && !isInside(cut.key)) {
+  const isInsideColumn = (key: string) =>
+    key !== '' && axis.columns.every(({ startKey }) => startKey !== key);
+  if (cut !== undefined && !isInsideColumn(cut.key)) {
     const last = layout.tide ?? layout.bands.at(-1)?.box ?? layout.header;
     verticalLine(context, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
       colour: colours.accent,
       width: 2,
     });
   }
-  for (const key of [seam?.startKey ?? '', seam?.endKey ?? ''].filter(isInside))
+  for (const key of [seam?.startKey ?? '', seam?.endKey ?? ''].filter(isInsideColumn))
     for (const { cellY, cellH } of lines)
       verticalLine(context, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
         colour: colours.ink3,

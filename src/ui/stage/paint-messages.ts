@@ -29,36 +29,39 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
   const lines = new Map<ProcessId, StoreRowLayout>();
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
-  const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
+  const downProcesses = new Set(
+    frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])),
+  );
   const labelledKeys = new Set<string | number>();
   // Marks for timers, quorum rounds and faults take precedence over the heartbeat arrows and message names that would cross them.
-  const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
-  const hasMarks = frame.faults.length + marked.size > 0;
-  const painted: PaintedArrow[] = [];
-  const placed = arrows.flatMap((arrow) => {
+  const markedRegions = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
+  const hasMarks = frame.faults.length + markedRegions.size > 0;
+  const paintedArrows: PaintedArrow[] = [];
+  const placedArrows = arrows.flatMap((arrow) => {
     const [column, from, to] = [axis.columnOf(arrow.region), lines.get(arrow.from), lines.get(arrow.to)];
     if (column === undefined || from === undefined || to === undefined) return [];
     const isChosen = arrow.region === chosen?.id;
-    const isQuiet = marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE);
-    if (from === to || dead.has(arrow.from) || (isQuiet && isRoutine(arrow))) return [];
+    const hidesRoutineArrows =
+      markedRegions.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE);
+    if (from === to || downProcesses.has(arrow.from) || (hidesRoutineArrows && isRoutine(arrow))) return [];
     return { arrow, column, from, to, isChosen };
   });
-  const shown = thinArrows(placed, axis.columns, arrowDurationUs(context.state.rate, false));
+  const shownArrows = thinArrows(placedArrows, axis.columns, arrowDurationUs(context.state.rate, false));
   // Paint the arrows from left to right, so that a message's label stays in one column while the message is in flight.
-  for (const { arrow, column, from, to } of shown.toSorted((a, b) => a.column.x - b.column.x)) {
+  for (const { arrow, column, from, to } of shownArrows.toSorted((a, b) => a.column.x - b.column.x)) {
     const route = routeOf(context, cellExtentOf(column), from, to, isReplyLabel(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
     // Label at most one arrow of each kind of message, and at most one arrow in each Region.
-    const isFree = !labelledKeys.has(name) && !labelledKeys.has(arrow.region) && arrow.progress <= 1;
-    const isNamed = isFree && route.hasRoomForName && !hasMarks;
-    if (isNamed) labelledKeys.add(name).add(arrow.region);
+    const canTakeLabel = !labelledKeys.has(name) && !labelledKeys.has(arrow.region) && arrow.progress <= 1;
+    const hasLabel = canTakeLabel && route.hasRoomForName && !hasMarks;
+    if (hasLabel) labelledKeys.add(name).add(arrow.region);
     withOpacity(context, Math.min(1, 2 - arrow.progress), () =>
-      paintArrow(context, arrow, route.at, progress, isNamed ? name : ''),
+      paintArrow(context, arrow, route.at, progress, hasLabel ? name : ''),
     );
-    painted.push({ arrow, pointAt: route.at, progress, columnW: column.w, isNamed });
+    paintedArrows.push({ arrow, pointAt: route.at, progress, columnW: column.w, isNamed: hasLabel });
   }
-  return painted;
+  return paintedArrows;
 }
 
 function isRoutine({ label, refused }: MessageArrow): boolean {
@@ -84,21 +87,26 @@ function routeOf(
   to: StoreRowLayout,
   reply: boolean,
 ) {
-  const isDown = to.y > from.y;
-  const [y0, y1] = isDown ? [from.cellY + from.cellH, to.cellY - 2] : [from.cellY, to.cellY + to.cellH + 2];
+  const pointsDown = to.y > from.y;
+  const [y0, y1] = pointsDown
+    ? [from.cellY + from.cellH, to.cellY - 2]
+    : [from.cellY, to.cellY + to.cellH + 2];
   const isShort = Math.abs(to.y - from.y) < 1.5 * Math.max(from.h, to.h);
   const side = reply ? 1 : -1;
   // With many rows, arrows do not curve; the longer a route is, the further from the column's middle it runs.
   const sideShare = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (1.2 * layout.height)) : 0.2;
   const x0 = x + w / 2 + (isShort ? 0 : side * w * sideShare);
-  const bow = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
+  const curveOffsetPx = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
   // An arrow begins with its head clear of the sender's cell.
   const minShare = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
     // A message's label is drawn between two replica cells, and must not cover their text.
     hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
     least: minShare,
-    at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
+    at: (share: number): Point => ({
+      x: x0 + curveOffsetPx * 4 * share * (1 - share),
+      y: y0 + (y1 - y0) * share,
+    }),
   };
 }
 
@@ -120,16 +128,16 @@ function paintArrow(
   // Between close rows, an arrowhead must not reach into a cell's text.
   const size = clamp(Math.abs(pointAt(1).y - pointAt(0).y) / 2, 2.6, defaultSize);
   const [start, head] = [pointAt(0), pointAt(progress)];
-  const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
-  fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
-  fade.addColorStop(1, colour);
+  const fadeGradient = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
+  fadeGradient.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
+  fadeGradient.addColorStop(1, colour);
   tracePath(
     context,
     Array.from({ length: TAIL_POINTS + 1 }, (_, i) => pointAt((progress * i) / TAIL_POINTS)),
   );
   const width = layout.isCrowded ? 1.4 : 2;
   ctx.lineWidth = kind === 'heartbeat' ? 1.1 : width;
-  ctx.strokeStyle = fade;
+  ctx.strokeStyle = fadeGradient;
   ctx.stroke();
   const trailingPoint = pointAt(progress - 0.02);
   ctx.save();
@@ -171,16 +179,24 @@ function paintStop(context: PaintContext, { x, y }: Point, radius: number, isLos
 function paintHead(context: PaintContext, { label }: MessageArrow, size: number, colour: string): void {
   const { ctx, colours } = context;
   const kind = messageKindOf(label);
-  const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
+  const arrowheadPoint = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
   if (kind === 'heartbeat') {
-    stroke(context, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], { colour, width: 1.3 });
+    stroke(context, [arrowheadPoint(-0.9, -1.2), arrowheadPoint(0, 0), arrowheadPoint(0.9, -1.2)], {
+      colour,
+      width: 1.3,
+    });
     return;
   }
   tracePath(
     context,
     kind === 'vote'
-      ? [wing(0, 0), wing(-0.85, -1.1), wing(0, -2.2), wing(0.85, -1.1)]
-      : [wing(0, 0), wing(-0.85), wing(0.85)],
+      ? [
+          arrowheadPoint(0, 0),
+          arrowheadPoint(-0.85, -1.1),
+          arrowheadPoint(0, -2.2),
+          arrowheadPoint(0.85, -1.1),
+        ]
+      : [arrowheadPoint(0, 0), arrowheadPoint(-0.85), arrowheadPoint(0.85)],
   );
   ctx.closePath();
   ctx.fillStyle = isReplyLabel(label) ? colours.panel : colour;

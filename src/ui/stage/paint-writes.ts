@@ -14,31 +14,31 @@ const FALLING_MAX = 14;
 export function paintWriteTraffic(context: PaintContext): void {
   const { state, layout, axis, colours, frame, now, rate } = context;
   if (state.journal === null) return;
-  const lifeUs = arrowDurationUs(Math.max(rate, 0.05), state.reducedMotion);
-  const progressOf = (at: number) => (state.reducedMotion ? 0.9 : (now - at) / lifeUs);
-  const isFalling = ({ at, key }: { at: number; key: string }) =>
-    key !== '' && at <= now && now - at < lifeUs;
+  const arrowLifetimeUs = arrowDurationUs(Math.max(rate, 0.05), state.reducedMotion);
+  const progressOf = (at: number) => (state.reducedMotion ? 0.9 : (now - at) / arrowLifetimeUs);
+  const isAnimating = ({ at, key }: { at: number; key: string }) =>
+    key !== '' && at <= now && now - at < arrowLifetimeUs;
   const { client, lanes, target } = layout;
-  const thread = { colour: colours.water, width: 1.2 };
-  const frozen = regionsFrozenByMerge(frame).flatMap((region) => axis.columnOf(region) ?? []);
-  for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
-    const x = xOfWrite(each, axis);
+  const threadLineStyle = { colour: colours.water, width: 1.2 };
+  const frozenColumns = regionsFrozenByMerge(frame).flatMap((region) => axis.columnOf(region) ?? []);
+  for (const write of state.journal.writes.slice(-FALLING_MAX).filter(isAnimating)) {
+    const x = xOfWrite(write, axis);
     // Skip an acknowledged write to a Region that is now frozen for a merge. Its dot is animated for longer than the write took, and would
     // seem to enter the frozen Region.
-    if (each.outcome === 'acked' && frozen.some((column) => x >= column.x && x < column.x + column.w))
+    if (write.outcome === 'acked' && frozenColumns.some((column) => x >= column.x && x < column.x + column.w))
       continue;
-    const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
-    withOpacity(context, 0.4, () => verticalLine(context, x, client.y + 2, y, thread));
+    const y = client.y + client.h * (0.25 + 0.75 * progressOf(write.at));
+    withOpacity(context, 0.4, () => verticalLine(context, x, client.y + 2, y, threadLineStyle));
     drawDot(context, { x, y }, 2.8, colours.deep);
   }
   if (target === null) return;
-  for (const copy of state.journal.copies.filter(isFalling)) {
+  for (const copy of state.journal.copies.filter(isAnimating)) {
     const lane = lanes[frame.captures.findIndex(({ process }) => process === copy.process)];
     if (lane === undefined) continue;
     const x = clamp(xOfWrite(copy, axis), target.x + 6, target.x + target.w - 6);
     const from = lane.y + lane.h - 3;
     const y = from + (target.y - from) * (0.4 + 0.6 * progressOf(copy.at));
-    withOpacity(context, 0.5, () => verticalLine(context, x, from, y - 4, thread));
+    withOpacity(context, 0.5, () => verticalLine(context, x, from, y - 4, threadLineStyle));
     paintArrowhead(context, x, y, 3.5, colours.water);
   }
 }
@@ -53,35 +53,35 @@ export function paintFollowedWrite(context: PaintContext, tideY: number | null):
   if (followed === null || now < followed.write.at) return;
   const hasHappened = (at: number | null) => at !== null && at <= now;
   const x = xOfWrite(followed.write, axis);
-  const holders = regionsById(frame.regions).get(followed.region)?.stores ?? [];
+  const replicaStores = regionsById(frame.regions).get(followed.region)?.stores ?? [];
   const lines = layout.bands
     .flatMap((band) => band.lines)
-    .filter(({ stores }) => stores.some(({ id }) => holders.includes(id)));
+    .filter(({ stores }) => stores.some(({ id }) => replicaStores.includes(id)));
   const leader = lines.find(({ stores }) => stores.some(({ id }) => id === followed.store));
-  const middle = (line: (typeof lines)[number] | undefined) =>
+  const rowCentreY = (line: (typeof lines)[number] | undefined) =>
     line === undefined ? 0 : line.cellY + line.cellH / 2;
   const top = layout.client.y + layout.client.h - 2;
-  const bottom = layout.target?.y ?? middle(lines.at(-1));
-  const share = clamp((now - followed.write.at) / (followed.stampedAt - followed.write.at), 0, 1);
-  let reach = top + (middle(leader) - top) * share;
-  if (hasHappened(followed.committedAt)) reach = middle(lines.at(-1));
-  if (hasHappened(followed.answeredAt)) reach = tideY ?? reach;
-  const solid = { colour: colours.accent, width: 2 };
+  const bottom = layout.target?.y ?? rowCentreY(lines.at(-1));
+  const progress = clamp((now - followed.write.at) / (followed.stampedAt - followed.write.at), 0, 1);
+  let lineEndY = top + (rowCentreY(leader) - top) * progress;
+  if (hasHappened(followed.committedAt)) lineEndY = rowCentreY(lines.at(-1));
+  if (hasHappened(followed.answeredAt)) lineEndY = tideY ?? lineEndY;
+  const solidLineStyle = { colour: colours.accent, width: 2 };
   // Interrupt the write's line at the header, so that the Region's name stays readable.
-  verticalLine(context, x, top, Math.min(reach, layout.header.y + 4), solid);
-  const below = layout.header.y + layout.header.h - 4;
-  if (reach > below) verticalLine(context, x, below, reach, solid);
-  const remainderY = Math.max(reach, below);
+  verticalLine(context, x, top, Math.min(lineEndY, layout.header.y + 4), solidLineStyle);
+  const headerBottomY = layout.header.y + layout.header.h - 4;
+  if (lineEndY > headerBottomY) verticalLine(context, x, headerBottomY, lineEndY, solidLineStyle);
+  const remainderY = Math.max(lineEndY, headerBottomY);
   if (hasHappened(followed.copiedAt)) {
-    verticalLine(context, x, remainderY, bottom, solid);
+    verticalLine(context, x, remainderY, bottom, solidLineStyle);
     paintArrowhead(context, x, bottom, 5.5, colours.accent);
   } else
     withOpacity(context, 0.55, () =>
-      verticalLine(context, x, remainderY, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }),
+      verticalLine(context, x, remainderY, bottom, { ...solidLineStyle, width: 1.5, dashes: [1.5, 4] }),
     );
   for (const line of lines)
     if (hasHappened(line === leader ? followed.stampedAt : followed.committedAt))
-      drawDot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
+      drawDot(context, { x, y: rowCentreY(line) }, 4.5, colours.accent, colours.panel);
   if (tideY !== null && hasHappened(followed.answeredAt))
     paintFollowedWriteDot(context, { x, y: tideY }, hasHappened(followed.resolvedAt));
 }

@@ -39,21 +39,21 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
   const page = usePage();
   const { controller, store } = page;
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
-  const judged = useCheckedOfferedActions(
+  const checkedOffers = useCheckedOfferedActions(
     useMemo(() => (frame === null ? [] : offeredActionsFor(frame, target)), [frame, target]),
   );
   // The buttons depend on the engine's verdicts on which actions are possible, so render nothing until those arrive.
-  if (frame === null || judged === null) return null;
-  const offers = commonOfferedActions(frame, judged);
+  if (frame === null || checkedOffers === null) return null;
+  const offers = commonOfferedActions(frame, checkedOffers);
   const verbs = verbsAbout(target, store.getState());
   const isTxn = txnOfRef(target) !== null;
-  const form = judged.find(
+  const formOffer = checkedOffers.find(
     (offer) => !isOneClickAction(offer) && offer.action.do === (isTxn ? 'txnUpdate' : 'splitRegion'),
   );
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
-  if (offers.length === 0 && form === undefined && !hasDock) return null;
-  const closing = (act: () => unknown) => () => {
+  if (offers.length === 0 && formOffer === undefined && !hasDock) return null;
+  const withClose = (act: () => unknown) => () => {
     onClose();
     act();
   };
@@ -80,13 +80,13 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
               key={verb.id}
               type="button"
               title={verb.action === null ? undefined : verb.target}
-              onClick={closing(() => runActionButtonVerb(controller, verb.id))}
+              onClick={withClose(() => runActionButtonVerb(controller, verb.id))}
             >
               {actionButtonLabel(verb)}
             </button>
           ))}
-          {form !== undefined && (
-            <button type="button" onClick={closing(() => runActionOrOpenForm(page, form))}>
+          {formOffer !== undefined && (
+            <button type="button" onClick={withClose(() => runActionOrOpenForm(page, formOffer))}>
               {isTxn ? say.txn.labels.lockRow : say.inspector.splitAt}
             </button>
           )}
@@ -95,22 +95,22 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
               key={label}
               type="button"
               title={words}
-              onClick={closing(() => applyClickedAction(controller, action))}
+              onClick={withClose(() => applyClickedAction(controller, action))}
             >
               {isTxn && action.do === 'kill' ? say.txn.labels.killClient : label}
             </button>
           ))}
           {hasSorter(frame, target) && store.getState().stageView !== 'sorter' && (
-            <button type="button" data-quiet="" onClick={closing(() => showView(controller, 'sorter'))}>
+            <button type="button" data-quiet="" onClick={withClose(() => showView(controller, 'sorter'))}>
               {say.sorter.name}
             </button>
           )}
           {hasDock && !isZoneRef(target) && (
-            <button type="button" data-quiet="" onClick={closing(() => showTool(controller, 'inspector'))}>
+            <button type="button" data-quiet="" onClick={withClose(() => showTool(controller, 'inspector'))}>
               {say.menu.inspect}
             </button>
           )}
-          <button type="button" data-quiet="" aria-haspopup="menu" onClick={closing(onMore)}>
+          <button type="button" data-quiet="" aria-haspopup="menu" onClick={withClose(onMore)}>
             {say.menu.more}
           </button>
           <Popover.Arrow width={10} height={5} />

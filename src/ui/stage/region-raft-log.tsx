@@ -41,8 +41,8 @@ export function RegionRaftLog({
   return (
     <>
       {indexes.map((index, i) => {
-        const acked = log.acked.findLast((each) => each.index === index);
-        const title = acked && words.toldAt(formatWrite(acked), formatTimeToMs(acked.at));
+        const ackedWrite = log.acked.findLast((each) => each.index === index);
+        const title = ackedWrite && words.toldAt(formatWrite(ackedWrite), formatTimeToMs(ackedWrite.at));
         return (
           <span
             key={index}
@@ -55,7 +55,7 @@ export function RegionRaftLog({
             })}
           >
             <span className="num">{index}</span>
-            {acked !== undefined && (
+            {ackedWrite !== undefined && (
               <b data-mark="told">
                 <CircleCheck size={13} strokeWidth={2.6} />
                 {slotW >= 100 && <span aria-hidden="true">{words.told}</span>}
@@ -105,10 +105,10 @@ export function applyBacklogLabels(
   return late.flatMap(({ store, commit, applied }) => {
     const line = lines.find(({ stores }) => stores.length === 1 && stores[0]?.id === store);
     if (line === undefined) return [];
-    const words = say.causes.log.backlog(commit - applied);
-    const w = textWidth(words, { px: 11, weight: 600 }) + 4;
+    const backlogLabel = say.causes.log.backlog(commit - applied);
+    const w = textWidth(backlogLabel, { px: 11, weight: 600 }) + 4;
     const box = rect(column.x + column.w - w - 8, line.cellY + line.cellH + 2, w, BACKLOG_PX);
-    return box.y + box.h <= line.y + line.h && 3 * w < column.w ? { store, words, box } : [];
+    return box.y + box.h <= line.y + line.h && 3 * w < column.w ? { store, words: backlogLabel, box } : [];
   });
 }
 

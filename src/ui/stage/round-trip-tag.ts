@@ -10,7 +10,7 @@ export function zoneRoundTripTagOf(
   { zone, box }: StageLayout['bands'][number],
 ): { us: number; box: Rect } | null {
   const { distances, clientAz } = scenario.cluster;
-  const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
+  const rttUs = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
   // The zones' names fill their column, so the tag is placed between the rows of cells.
-  return us < CROSS_CITY_MIN_US ? null : { us, box: rect(header.x - 4, box.y - 7, 112, 14) };
+  return rttUs < CROSS_CITY_MIN_US ? null : { us: rttUs, box: rect(header.x - 4, box.y - 7, 112, 14) };
 }

@@ -162,9 +162,9 @@ export function moveFocus(event: KeyboardEvent): void {
   const from = centre(boxOf(target));
   const candidates = [...currentTarget.querySelectorAll<HTMLElement>('[data-spot]')].flatMap((spot) => {
     const { x, y } = centre(boxOf(spot));
-    const ahead = (x - from.x) * dx + (y - from.y) * dy;
-    const aside = Math.abs((x - from.x) * dy + (y - from.y) * dx);
-    return ahead > 2 ? [{ spot, distance: ahead + 4 * aside }] : [];
+    const forwardDistance = (x - from.x) * dx + (y - from.y) * dy;
+    const sidewaysDistance = Math.abs((x - from.x) * dy + (y - from.y) * dx);
+    return forwardDistance > 2 ? [{ spot, distance: forwardDistance + 4 * sidewaysDistance }] : [];
   });
   candidates.sort((a, b) => a.distance - b.distance)[0]?.spot.focus();
 }

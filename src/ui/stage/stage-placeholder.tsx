@@ -30,7 +30,7 @@ export function StagePlaceholder({
     x: header.x + (i * header.w) / count,
     w: header.w / count,
   }));
-  const across = (y: number, h: number, className: string) =>
+  const placeholderRow = (y: number, h: number, className: string) =>
     columns.map(({ id, x, w }) => (
       <div key={id} className={className} style={rectStyle(rect(x + 2, y, w - 4, h))} />
     ));
@@ -73,7 +73,7 @@ export function StagePlaceholder({
                           {name.w > 40 ? say.map.storeName(id) : id}
                         </span>
                       )}
-                      {across(line.cellY, line.cellH, 'outline-shape')}
+                      {placeholderRow(line.cellY, line.cellH, 'outline-shape')}
                     </Fragment>
                   );
                 })}
@@ -83,7 +83,7 @@ export function StagePlaceholder({
           {tide !== null && (
             <>
               {label(tide, words.resolvedTs)}
-              {across(tide.y, tide.h, 'outline-water')}
+              {placeholderRow(tide.y, tide.h, 'outline-water')}
             </>
           )}
           {subject !== null && <div className="outline-shape" style={rectStyle(subject)} />}

@@ -9,10 +9,10 @@ import type { StageRowProps } from './stage-button.tsx';
 import { spansPictureAt } from '../subjects/spans.ts';
 
 /** The greatest width of a span's label, which is centred in the span. */
-const WORDS_PX = 170;
+const SPAN_LABEL_MAX_PX = 170;
 const GAP_WORDS_PX = 240;
 /** The width of the button that restarts a capture. */
-const MEND_PX = 90;
+const RESTART_BUTTON_PX = 90;
 
 /**
  * Returns the captures' rows in which notes about faults and timers may be placed: those below the resolved-ts view, or those of the
@@ -27,11 +27,13 @@ export function captureRowsForStatusNotes(props: StageRowProps): ProcessNoteRow[
   return frame.captures.map((capture, row) => {
     const { process } = capture;
     const { x, y, w, h } = lane(row);
-    const whole = rect(subject.x + x + MEND_PX, subject.y + y, w - MEND_PX - 8, h);
-    const taken = columns.flatMap(({ holdings }, column) =>
-      holdings[row] === null ? [] : { ...whole, x: subject.x + cell(row, column).x, w: cell(row, column).w },
+    const laneBox = rect(subject.x + x + RESTART_BUTTON_PX, subject.y + y, w - RESTART_BUTTON_PX - 8, h);
+    const occupiedBoxes = columns.flatMap(({ holdings }, column) =>
+      holdings[row] === null
+        ? []
+        : { ...laneBox, x: subject.x + cell(row, column).x, w: cell(row, column).w },
     );
-    return { process, strip: whole, taken };
+    return { process, strip: laneBox, taken: occupiedBoxes };
   });
 }
 
@@ -43,11 +45,14 @@ function belowTide(props: StageRowProps): ProcessNoteRow[] {
     const pieces = drawnSpansOfCapture(props, capture).flatMap(({ span, gaps }) =>
       spanSegmentsOf(gaps, spanExtentOf(span, props), props.axis),
     );
-    const taken = pieces.map(({ from, to, gap }) => {
-      const w = Math.min(to - from, (gap === null ? WORDS_PX : GAP_WORDS_PX) * Math.max(1, layout.unit));
+    const occupiedBoxes = pieces.map(({ from, to, gap }) => {
+      const w = Math.min(
+        to - from,
+        (gap === null ? SPAN_LABEL_MAX_PX : GAP_WORDS_PX) * Math.max(1, layout.unit),
+      );
       return rect((from + to - w) / 2, strip.y, w, strip.h);
     });
-    if (layout.isCompact && capture.health !== 'up') taken.push({ ...strip, w: MEND_PX });
-    return { process: capture.process, strip, taken };
+    if (layout.isCompact && capture.health !== 'up') occupiedBoxes.push({ ...strip, w: RESTART_BUTTON_PX });
+    return { process: capture.process, strip, taken: occupiedBoxes };
   });
 }

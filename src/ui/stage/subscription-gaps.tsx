@@ -9,7 +9,7 @@ import { rectStyle } from './stage-button.tsx';
  * The least width of a segment of a span's bar, in pixels. When many Regions share a column, a gap in the subscription thus also covers its
  * neighbours, as one stuck Region does in the resolved-ts view.
  */
-const LEAST_PX = 5;
+const GAP_MIN_WIDTH_PX = 5;
 
 /** A horizontal segment of a span's bar. If `gap` is null, the segment's keys are subscribed. */
 interface Piece {
@@ -27,16 +27,20 @@ export function spanSegmentsOf(
   const pieces: Piece[] = [];
   for (const gap of gaps) {
     const last = pieces.at(-1);
-    const reached = last?.to ?? left;
-    const from = Math.max(reached, Math.min(axis.xOf(gap.startKey), right - LEAST_PX));
+    const previousEndX = last?.to ?? left;
+    const from = Math.max(previousEndX, Math.min(axis.xOf(gap.startKey), right - GAP_MIN_WIDTH_PX));
     const end = gap.endKey === '' ? right : Math.min(right, axis.xOf(gap.endKey));
-    const isApart = from - reached >= LEAST_PX;
-    if (last !== undefined && !isApart && (isAlike(gap, last.gap) || end - reached < LEAST_PX)) {
-      last.to = Math.max(reached, end);
+    const isSeparateGap = from - previousEndX >= GAP_MIN_WIDTH_PX;
+    if (
+      last !== undefined &&
+      !isSeparateGap &&
+      (isAlike(gap, last.gap) || end - previousEndX < GAP_MIN_WIDTH_PX)
+    ) {
+      last.to = Math.max(previousEndX, end);
       continue;
     }
-    if (isApart) pieces.push({ from: reached, to: from, gap: null });
-    pieces.push({ from, to: Math.max(end, from + LEAST_PX), gap });
+    if (isSeparateGap) pieces.push({ from: previousEndX, to: from, gap: null });
+    pieces.push({ from, to: Math.max(end, from + GAP_MIN_WIDTH_PX), gap });
   }
   const from = pieces.at(-1)?.to ?? left;
   return from < right ? [...pieces, { from, to: right, gap: null }] : pieces;
@@ -51,8 +55,8 @@ export function subscriptionGapLabels(gap: SubscriptionGap | null): readonly str
   const words = say.causes.subscription;
   if (gap === null) return [words.live];
   if (gap.state === 'scanning') return words.scanning;
-  const why = gap.error ?? words.disconnected;
-  return [`✕ ${why} · ${words.again}`, `✕ ${why}`, why, `✕ ${words.ended}`, '✕'];
+  const reasonText = gap.error ?? words.disconnected;
+  return [`✕ ${reasonText} · ${words.again}`, `✕ ${reasonText}`, reasonText, `✕ ${words.ended}`, '✕'];
 }
 
 interface GapsProps extends Pick<StageRenderState, 'axis' | 'layout'> {

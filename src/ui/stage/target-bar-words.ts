@@ -33,23 +33,23 @@ export function targetBarWords(
     if (delivery !== undefined)
       return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
     // At the very start of a run, the scenario's changefeeds have not been created yet.
-    const isDue = scenario.cluster.changefeeds.some(({ id }) => id === changefeed);
-    return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
+    const isConfigured = scenario.cluster.changefeeds.some(({ id }) => id === changefeed);
+    return isConfigured ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
-  const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
+  const overtakenText = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
   if (delivery.cause !== null) {
     const backlog = lateBacklogOf(frame, changefeed);
     const waits = backlog === undefined ? '' : say.backlog.waits(backlog.changes, backlog.trend);
     const cause = words.waitsFor(causeWords(delivery.cause, frame));
     if (waits !== '' && waitsForTargetFault(frame, changefeed))
-      return [words.behind(lagUs), overtaken + waits];
-    return [words.behind(lagUs), overtaken + cause, waits];
+      return [words.behind(lagUs), overtakenText + waits];
+    return [words.behind(lagUs), overtakenText + cause, waits];
   }
   if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   if (isCheckpointProvenWrong(frame.outcome, delivery))
-    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];
-  if (overtaken !== '') return [words.behind(lagUs), overtaken];
+    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtakenText];
+  if (overtakenText !== '') return [words.behind(lagUs), overtakenText];
   const { cachedUs, safeIntervalUs } = rawKvExtraLagUs(scenario);
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
@@ -58,8 +58,8 @@ export function targetBarWords(
 
 /** A cause names the one Region that holds the checkpoint back most, but the changefeed waits for every Region without a leader. */
 function causeWords({ says }: Cause, frame: Frame): string {
-  const leaderless = frame.regions.filter(({ leader }) => leader === 0).length;
-  return says[0] === 'cause.no-leader' && leaderless > 1
-    ? say.story.stage.noLeaders(leaderless)
+  const leaderlessCount = frame.regions.filter(({ leader }) => leader === 0).length;
+  return says[0] === 'cause.no-leader' && leaderlessCount > 1
+    ? say.story.stage.noLeaders(leaderlessCount)
     : describeCause(says, frame);
 }

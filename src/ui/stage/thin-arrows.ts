@@ -3,7 +3,7 @@ import type { MessageArrow } from '../state/exchanges.ts';
 /** More arrows than this would be noise. The chosen Region's are drawn in any case. */
 export const ARROWS_MAX = 60;
 /** Multiples of this fraction spread evenly over 0 to 1, however many are taken. */
-const GOLDEN = 0.618_033_988_7;
+const GOLDEN_RATIO_FRACTION = 0.618_033_988_7;
 /** Within this many lifetimes of an arrow, every column has its turn. */
 const TURN_LIVES = 40;
 
@@ -25,7 +25,9 @@ export function thinArrows<Column, T extends Placed<Column>>(
   if (arrows.length <= ARROWS_MAX) return arrows;
   const indexes = new Map(columns.map((column, i) => [column, i]));
   const rankOf = ({ arrow, column, isChosen }: T) =>
-    isChosen ? -1 : ((indexes.get(column) ?? 0) * GOLDEN + arrow.sentAt / (TURN_LIVES * lifeUs)) % 1;
+    isChosen
+      ? -1
+      : ((indexes.get(column) ?? 0) * GOLDEN_RATIO_FRACTION + arrow.sentAt / (TURN_LIVES * lifeUs)) % 1;
   return arrows
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .filter(({ isChosen }, i) => isChosen || i < ARROWS_MAX);

@@ -36,10 +36,10 @@ export function announcementsBetween(before: AnnouncerInput, after: AnnouncerInp
 /** Joins the queued announcements in order. If there are too many, the newest and most important are kept, and the rest are counted. */
 export function joinAnnouncements(waiting: readonly Announcement[]): string {
   const isMinor = ({ weight }: Announcement) => weight === 'minor';
-  const ranked = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
-  const omitted = ranked.length > TOLD_MAX + 1 ? ranked.slice(0, -TOLD_MAX) : [];
-  const sentences = waiting.filter((one) => !omitted.includes(one)).map(({ words }) => words);
-  return [...sentences, ...(omitted.length === 0 ? [] : [say.live.more(omitted.length)])].join(' ');
+  const byImportance = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
+  const omittedItems = byImportance.length > TOLD_MAX + 1 ? byImportance.slice(0, -TOLD_MAX) : [];
+  const sentences = waiting.filter((one) => !omittedItems.includes(one)).map(({ words }) => words);
+  return [...sentences, ...(omittedItems.length === 0 ? [] : [say.live.more(omittedItems.length)])].join(' ');
 }
 
 function violations(before: Frame, after: Frame): Announcement[] {
@@ -51,9 +51,9 @@ function violations(before: Frame, after: Frame): Announcement[] {
 
 function leaders(before: Frame, after: Frame): Announcement[] {
   const upstream = ({ cluster }: RegionRow) => cluster === 'upstream';
-  const was = new Map(before.regions.filter(upstream).map((row) => [row.id, row.leader]));
+  const previousLeaders = new Map(before.regions.filter(upstream).map((row) => [row.id, row.leader]));
   return after.regions
-    .filter((row) => upstream(row) && row.leader !== (was.get(row.id) ?? 0))
+    .filter((row) => upstream(row) && row.leader !== (previousLeaders.get(row.id) ?? 0))
     .map(({ id, leader }) => ({
       weight: 'minor',
       words: leader === 0 ? say.live.noLeader(id) : say.live.leads(leader, id),

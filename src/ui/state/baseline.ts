@@ -26,8 +26,8 @@ const IN_STEP_US = 1_000_000;
 
 /** Returns the comparison of the run with its baseline; null while the baseline is catching up. */
 export function currentBaselineComparison({ comparison, shown, rate }: UiState): DesignComparison | null {
-  const behindUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
-  return behindUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
+  const comparisonLagUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
+  return comparisonLagUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
 }
 
 /** The inputs of a comparison with the baseline, which is made again when any of them changes. */
@@ -107,13 +107,14 @@ export class BaselineTracker {
   private async catchUp(): Promise<void> {
     const { store } = this.page;
     while (this.isDue(store.getState())) {
-      const wanted = wantedBy(store.getState());
-      if (wanted === null) this.closeSpare();
+      const wantedComparison = wantedBy(store.getState());
+      if (wantedComparison === null) this.closeSpare();
       // If the baseline's worker crashes, the page's own run goes on without a baseline.
-      const comparison = wanted && (await this.compare(wanted).catch(() => this.closeSpare()));
+      const comparison =
+        wantedComparison && (await this.compare(wantedComparison).catch(() => this.closeSpare()));
       if (comparison === 'behind') continue;
-      this.done = wanted;
-      if (wanted?.headsFor === null) store.setState({ comparison });
+      this.done = wantedComparison;
+      if (wantedComparison?.headsFor === null) store.setState({ comparison });
     }
   }
 
@@ -122,19 +123,24 @@ export class BaselineTracker {
     const at = headsFor ?? frame?.at;
     if (at === undefined) return null;
     const scenario = { ...wanted.scenario, commands };
-    const other = baselineScenarioOf(design, scenario);
-    const engine = other && (await this.engineWith(other, commands, at));
-    const there = engine && (await engine.seek(at, BUDGET_MS)).frame;
-    if (there !== null && there.at < at && there.run === 'running') return 'behind';
+    const baselineScenario = baselineScenarioOf(design, scenario);
+    const engine = baselineScenario && (await this.engineWith(baselineScenario, commands, at));
+    const baselineFrame = engine && (await engine.seek(at, BUDGET_MS)).frame;
+    if (baselineFrame !== null && baselineFrame.at < at && baselineFrame.run === 'running') return 'behind';
     if (frame === null || headsFor !== null) return null;
-    const own = { scenario, frame, summary: await this.page.engine.summary(from, frame.at) };
-    if (other === null || engine === null || there === null) return { design, own, baseline: null };
+    const ownRun = { scenario, frame, summary: await this.page.engine.summary(from, frame.at) };
+    if (baselineScenario === null || engine === null || baselineFrame === null)
+      return { design, own: ownRun, baseline: null };
     const window = seriesWindowOf(this.page.store.getState());
     const [summary, series] = await Promise.all([
       engine.summary(from, frame.at),
       engine.series(window.from, window.to, window.points),
     ]);
-    return { design, own, baseline: { scenario: other, frame: there, summary, series } };
+    return {
+      design,
+      own: ownRun,
+      baseline: { scenario: baselineScenario, frame: baselineFrame, summary, series },
+    };
   }
 
   /**
@@ -148,11 +154,11 @@ export class BaselineTracker {
   ): Promise<SpareEngine | null> {
     this.spare ??= this.page.startSpareEngine(this.page.store.signal);
     const { spare: engine, loadedFor } = this;
-    const isKept =
+    const isRunReused =
       loadedFor === commands || (loadedFor !== null && (await engine.rewrite(baseline.commands)).ok);
-    const isThere = isKept || (await engine.load(baseline, null, [], at)).ok;
-    this.loadedFor = isThere ? commands : null;
-    return isThere ? engine : null;
+    const isLoaded = isRunReused || (await engine.load(baseline, null, [], at)).ok;
+    this.loadedFor = isLoaded ? commands : null;
+    return isLoaded ? engine : null;
   }
 
   private closeSpare(): null {

@@ -8,14 +8,14 @@ import type { UiState } from './store.ts';
  * The chart's default window covers this much real time of playback at the story's own speed, within the limits that `defaultWindowUs`
  * sets.
  */
-const VIEWER_US = 12 * US_PER_S;
+const WINDOW_VIEWING_US = 12 * US_PER_S;
 /**
  * The least simulated time that the chart of a design's metric must span to show a pattern, since such metrics move with barriers,
  * syncpoints and leases.
  */
-const DESIGN_US = 12 * US_PER_S;
+const DESIGN_WINDOW_MIN_US = 12 * US_PER_S;
 /** The least simulated time that fetched series cover, unless the run is shorter or the chart shows the whole run. */
-const SERIES_US = 60 * US_PER_S;
+const SERIES_SPAN_MIN_US = 60 * US_PER_S;
 /** The playhead's position, as a fraction of the chart's width. The current values are printed to its right. */
 export const PLAYHEAD_X_FRACTION = 0.74;
 
@@ -30,14 +30,16 @@ type Known = Pick<
 >;
 
 export function defaultWindowUs({ scenario }: Known): number {
-  const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
+  const usualWindowUs = clamp(WINDOW_VIEWING_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
   const design = publishedDesignOf(scenario);
-  return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
+  return design === null || design === 'rawkv-cdc'
+    ? usualWindowUs
+    : Math.max(usualWindowUs, Math.min(4 * usualWindowUs, DESIGN_WINDOW_MIN_US));
 }
 
 /** True if the chart shows the whole run: on request, or once a story has played to its end, unless the run has gone on long after that. */
 function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): boolean {
-  return showsWholeRun || (hasStoryEnded && (frame?.run !== 'running' || now <= SERIES_US));
+  return showsWholeRun || (hasStoryEnded && (frame?.run !== 'running' || now <= SERIES_SPAN_MIN_US));
 }
 
 /**
@@ -51,11 +53,11 @@ export function effectsHighlightedUntil(known: Known): SimTime {
 /** Returns how much past time the chart shows. The window grows to keep the latest commands in sight, and shrinks back afterwards. */
 export function visiblePastDurationUs(known: Known, now: SimTime): number {
   if (known.zoom !== null) return known.zoom.to - known.zoom.from;
-  const usual = defaultWindowUs(known);
-  if (isWhole(known, now)) return Math.max(usual, now);
-  if (known.episode === null) return usual;
+  const usualWindowUs = defaultWindowUs(known);
+  if (isWhole(known, now)) return Math.max(usualWindowUs, now);
+  if (known.episode === null) return usualWindowUs;
   const end = Math.min(now, effectsHighlightedUntil(known));
-  return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);
+  return clamp(end - known.episode.from + usualWindowUs / 4 - (now - end), usualWindowUs, 6 * usualWindowUs);
 }
 
 /** Returns the start of the chart's window, which may be before time 0. A zoomed chart does not scroll while the playhead is in its range. */
@@ -85,7 +87,7 @@ export function seriesWindowOf(state: UiState): TimeWindow & { readonly points: 
   const { cursor, newest, scenario } = state;
   const spanUs = isWhole(state, cursor)
     ? newest
-    : Math.max(SERIES_US, 2 * visiblePastDurationUs(state, cursor));
+    : Math.max(SERIES_SPAN_MIN_US, 2 * visiblePastDurationUs(state, cursor));
   const from = Math.max(0, Math.min(cursor - spanUs / 2, newest - spanUs));
   const to = Math.max(from + 1, Math.min(newest, from + spanUs));
   return { from, to, points: publishedDesignOf(scenario) === null ? 200 : 601 };

@@ -39,8 +39,8 @@ export function moveCommand(
   at: SimTime,
 ): Promise<Result<true, RefusalReason>> {
   const { untilUs } = controller.store.getState();
-  const moment = Math.round(Math.min(Math.max(0, at), untilUs));
-  return replaceCommand(controller, index, (command) => [{ ...command, at: moment }]);
+  const clampedAt = Math.round(Math.min(Math.max(0, at), untilUs));
+  return replaceCommand(controller, index, (command) => [{ ...command, at: clampedAt }]);
 }
 
 /** Replaces a command by the action in `text`, such as `splitRegion region=3`, at time `at`. */
@@ -66,23 +66,28 @@ async function replaceCommand(
   index: number,
   replace: (command: ScenarioCommand) => Commands,
 ): Promise<Result<true, RefusalReason>> {
-  const shown = controller.store.getState().commands;
-  const command = shown[index];
+  const shownCommands = controller.store.getState().commands;
+  const command = shownCommands[index];
   if (command === undefined) return fail(say.timeline.noCommand);
   return controller.edit(({ document, original }, { untilUs }) => {
     const { commands } = document;
-    const place = commands === shown ? index : commands.findIndex((each) => sameCommand(each, command));
-    if (place < 0) return fail(say.timeline.noCommand);
-    const replaced = replace(command);
+    const commandIndex =
+      commands === shownCommands ? index : commands.findIndex((each) => sameCommand(each, command));
+    if (commandIndex < 0) return fail(say.timeline.noCommand);
+    const replacements = replace(command);
     const write = testWriteOf(command, commands);
-    const edited = commands.toSpliced(place, 1, ...replaced).filter((each) => each !== write);
+    const editedCommands = commands
+      .toSpliced(commandIndex, 1, ...replacements)
+      .filter((each) => each !== write);
     // A test write moves with its command, and is removed if the command is gone or names another Region.
-    const moved = replaced
+    const movedTestWrites = replacements
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
-      .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));
-    const all = sortCommands([...edited, ...moved]);
-    const next = userAddedPredicate(original)(command) ? continuedBy(replaced[0], all) : all;
-    return ok({ document: { ...document, commands: next }, names: [`commands.${place}`] });
+      .filter((each) => each.at <= untilUs && isTestWrite(each, replacements));
+    const sortedCommands = sortCommands([...editedCommands, ...movedTestWrites]);
+    const next = userAddedPredicate(original)(command)
+      ? continuedBy(replacements[0], sortedCommands)
+      : sortedCommands;
+    return ok({ document: { ...document, commands: next }, names: [`commands.${commandIndex}`] });
   });
 }
 

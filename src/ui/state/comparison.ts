@@ -27,17 +27,20 @@ export interface RunComparison {
 
 /** The worker's time budget per call: short enough that the progress bar moves and a cancellation is noticed. */
 const BUDGET_MS = 150;
-const POINTS = 240;
+const CHART_POINT_COUNT = 240;
 
 /** A run that has hardly begun says little. */
-const LEAST_US = 10_000_000;
+const RUN_LENGTH_MIN_US = 10_000_000;
 
 /**
  * Returns how far two runs are compared unless the user says otherwise: as far as the open run has been computed, and far enough for a
  * failure to be over, unless the scenario ends earlier.
  */
 export function defaultComparisonEnd(scenario: ScenarioDoc, newest: SimTime): SimTime {
-  return Math.min(interactiveEndTime(scenario), Math.max(newest, LEAST_US, settleTimeUs(scenario.config)));
+  return Math.min(
+    interactiveEndTime(scenario),
+    Math.max(newest, RUN_LENGTH_MIN_US, settleTimeUs(scenario.config)),
+  );
 }
 
 /**
@@ -52,26 +55,26 @@ export async function compareRuns(
   progress: (done: number) => void,
 ): Promise<Result<RunComparison>> {
   const engines = [startEngine(), startEngine()] as const;
-  const done = [0, 0];
-  const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<ComparedRunResult>> => {
+  const progressBySide = [0, 0];
+  const runSide = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<ComparedRunResult>> => {
     const engine = engines[which];
     // A run that stopped at its first violation could not be compared with one that goes on.
     const scenario = { ...given, stopOnViolation: false };
-    const loaded = await engine.load(scenario);
-    if (!loaded.ok) return loaded;
+    const loadResult = await engine.load(scenario);
+    if (!loadResult.ok) return loadResult;
     for (;;) {
       const { frame } = await engine.advance(to, BUDGET_MS);
-      done[which] = frame.run === 'running' ? Math.min(1, frame.at / Math.max(1, to)) : 1;
-      progress(((done[0] ?? 0) + (done[1] ?? 0)) / 2);
+      progressBySide[which] = frame.run === 'running' ? Math.min(1, frame.at / Math.max(1, to)) : 1;
+      progress(((progressBySide[0] ?? 0) + (progressBySide[1] ?? 0)) / 2);
       if (frame.at >= to || frame.run !== 'running') break;
     }
     // Fetch the report first: once the report is ready, the chart's series are ready too.
     const report = await engine.report();
-    const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
+    const series = must(await engine.series(0, to, CHART_POINT_COUNT), 'series of a run that has ended');
     return ok({ scenario, series, report, measureRange: engine.measureRange });
   };
   const compare = async (): Promise<Result<RunComparison>> => {
-    const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
+    const [a, b] = await Promise.all([runSide(0, scenarios.a), runSide(1, scenarios.b)]);
     if (!a.ok) return a;
     if (!b.ok) return b;
     const effects = must(

@@ -86,7 +86,7 @@ export class Controller {
     origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
   ): Promise<Result<LoadReply>> {
     this.stop();
-    const loaded = this.replace(async (request) => {
+    const loadPromise = this.replace(async (request) => {
       const isContinued = history !== undefined && isDeepEqual(history.present.document, scenario);
       const runHistory = isContinued
         ? history
@@ -100,15 +100,16 @@ export class Controller {
       });
     });
     this.recorded = this.turns.settled();
-    return play === true ? this.playAfter(loaded) : loaded;
+    return play === true ? this.playAfter(loadPromise) : loadPromise;
   }
 
   /** Queues a request that ends at a moment of its own, and so interrupts the seek before it. If it fails, that seek is finished instead. */
   private async replace<T, E>(request: (queued: QueuedRequest) => Promise<Result<T, E>>) {
     const orFinishSeek = async (queued: QueuedRequest) => {
-      const done = await request(queued);
-      if (!done.ok && this.store.getState().phase === 'ready') await this.run.travel(queued, this.run.moment);
-      return done;
+      const result = await request(queued);
+      if (!result.ok && this.store.getState().phase === 'ready')
+        await this.run.travel(queued, this.run.moment);
+      return result;
     };
     return orStopped(await this.turns.take(orFinishSeek, { overtakes: true }));
   }
@@ -117,24 +118,24 @@ export class Controller {
     const { scenario, at, origin = UNKNOWN_LINK_ORIGIN } = opening;
     const to = Math.min(at ?? 0, interactiveEndTime(scenario));
     this.store.setState({ opening: { scenario, to } });
-    const loaded = await this.engine.load(
+    const loadResult = await this.engine.load(
       scenario,
       origin.linkFingerprint,
       traceKindsToKeep(scenario),
       at ?? 0,
     );
-    if (!loaded.ok) {
+    if (!loadResult.ok) {
       this.store.setState({ opening: null });
-      return loaded;
+      return loadResult;
     }
     // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
     if (request.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     this.run.close();
-    this.store.setState((state) => stateWithOpenedRun(state, opening, loaded.value));
+    this.store.setState((state) => stateWithOpenedRun(state, opening, loadResult.value));
     this.run = new Run(this.services, this.turns, this.run.nextSpare);
     this.run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
     await this.run.travel(request, to);
-    return loaded;
+    return loadResult;
   }
 
   /* ---- playing ---------------------------------------------------------------------------------------- */
@@ -167,18 +168,18 @@ export class Controller {
   }
 
   playFrom(at: SimTime): Promise<void> {
-    const sought = this.seek(at);
+    const seekPromise = this.seek(at);
     this.play();
-    return sought;
+    return seekPromise;
   }
 
   /** Plays once a queued request is carried out. If the request is refused and no other follows, a paused run stays paused. */
   async playAfter<R extends { readonly ok: boolean }>(request: Promise<R>): Promise<R> {
     const { playing } = this.store.getState();
     this.play();
-    const done = await request;
-    if (!done.ok && !playing && this.turns.length === 0) this.pause();
-    return done;
+    const result = await request;
+    if (!result.ok && !playing && this.turns.length === 0) this.pause();
+    return result;
   }
 
   atEnd(): boolean {
@@ -247,10 +248,10 @@ export class Controller {
   /** Seeks back to the last trace record before the playhead. */
   async stepBack(): Promise<void> {
     await this.seekFound(async (engine) => {
-      const before = (this.store.getState().frame?.at ?? 0) - 1;
-      return before < 0
+      const justBeforeNow = (this.store.getState().frame?.at ?? 0) - 1;
+      return justBeforeNow < 0
         ? null
-        : ((await engine.trace({ ...BASE_TRACE_FILTER, before })).records.at(-1)?.at ?? 0);
+        : ((await engine.trace({ ...BASE_TRACE_FILTER, before: justBeforeNow })).records.at(-1)?.at ?? 0);
     });
   }
 
@@ -273,11 +274,11 @@ export class Controller {
       this.store.setState({ waiting: condition });
       try {
         do {
-          const moved = await this.engine.runUntil(condition, BUDGET_SEEK_CHUNK_MS);
-          this.run.pass(moved);
-          if (moved.met !== null) return ok(moved.met);
+          const runReply = await this.engine.runUntil(condition, BUDGET_SEEK_CHUNK_MS);
+          this.run.pass(runReply);
+          if (runReply.met !== null) return ok(runReply.met);
           // Ask the engine whether the run is over: even at its last moment, events may still be due.
-          if (moved.frame.run !== 'running') return fail(say.until.never);
+          if (runReply.frame.run !== 'running') return fail(say.until.never);
         } while (!request.isStopped && this.turns.length === 1 && !this.store.getState().playing);
         return fail(say.until.stopped);
       } finally {
@@ -312,22 +313,22 @@ export class Controller {
     click?: UserActionOptions,
     gesture?: object,
   ): Promise<Result<true, RefusalReason>> {
-    const acted = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
+    const actionPromise = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
       const { history, newest, lesson } = this.store.getState();
       if (history === null) return fail(say.errors.notReady);
       const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : undefined;
-      const done = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
-      if (!done.ok) return this.refuse(done.error);
+      const actionResult = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
+      if (!actionResult.ok) return this.refuse(actionResult.error);
       // A script's action and a lesson's switch are meant to replace the later commands.
-      const isMeant = click === undefined || (gesture !== undefined && gesture === lesson?.press);
-      const document = { ...history.present.document, commands: done.value.commands };
-      const edit = { document, names: isMeant ? ['commands'] : [], gesture };
+      const isRewriteIntended = click === undefined || (gesture !== undefined && gesture === lesson?.press);
+      const document = { ...history.present.document, commands: actionResult.value.commands };
+      const edit = { document, names: isRewriteIntended ? ['commands'] : [], gesture };
       this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment, newest) });
-      this.showCommands(done.value);
+      this.showCommands(actionResult.value);
       return ok(true);
     });
     this.recorded = this.turns.settled();
-    return orStopped(await acted);
+    return orStopped(await actionPromise);
   }
 
   /** Changes the document as `plan` says, which is called once all earlier changes are recorded. If the edit is refused, nothing changes. */
@@ -363,17 +364,17 @@ export class Controller {
 
   /** Records a change without waiting for the engine, so that controls and the address answer at once. The engine follows in its turn. */
   private change(plan: (history: History) => Planned<Change>): Promise<Result<true, RefusalReason>> {
-    const recorded = this.recorded.then(async () => {
-      const before = this.store.getState().history;
-      if (before === null) return fail(say.errors.notReady);
-      const planned = await plan(before);
-      if (planned.ok) this.record(before, planned.value);
-      return planned.ok ? ok({ ...planned.value, before }) : planned;
+    const recordPromise = this.recorded.then(async () => {
+      const previousHistory = this.store.getState().history;
+      if (previousHistory === null) return fail(say.errors.notReady);
+      const plannedChange = await plan(previousHistory);
+      if (plannedChange.ok) this.record(previousHistory, plannedChange.value);
+      return plannedChange.ok ? ok({ ...plannedChange.value, before: previousHistory }) : plannedChange;
     });
     // The request below reports a crash of the plan.
-    this.recorded = recorded.catch(() => undefined);
+    this.recorded = recordPromise.catch(() => undefined);
     return this.replace(async (request): Promise<Result<true, RefusalReason>> => {
-      const change = await recorded;
+      const change = await recordPromise;
       if (!change.ok) return change;
       const { history, before, moment } = change.value;
       const showResult = await this.show(
@@ -394,8 +395,8 @@ export class Controller {
     // Dismiss the toasts that the change may have made false: an earlier refusal, and the offer to undo the change before.
     const toasts = this.store.getState().toasts.filter(({ tone }) => tone === 'info');
     this.store.setState({ history, toasts });
-    const others = documentDifferences(before.present.document, history.present.document, names);
-    if (others.length > 0) this.toast('side-effect', describeSideEffects(others, before.present));
+    const sideEffects = documentDifferences(before.present.document, history.present.document, names);
+    if (sideEffects.length > 0) this.toast('side-effect', describeSideEffects(sideEffects, before.present));
   }
 
   /** Brings the engine to a version at the time `at`. Other commands or captions keep what was computed before them; anything else needs a new run. */
@@ -410,9 +411,9 @@ export class Controller {
     if (!isDeepEqual({ ...state.scenario, title, shows, beats, commands }, document))
       return this.open(request, requestToRebuild(state, version, at));
     if (!isDeepEqual(commands, state.commands)) {
-      const rewritten = await this.engine.rewrite(commands);
-      if (!rewritten.ok) return rewritten;
-      this.showCommands(rewritten.value);
+      const rewriteResult = await this.engine.rewrite(commands);
+      if (!rewriteResult.ok) return rewriteResult;
+      this.showCommands(rewriteResult.value);
     }
     if (!isDeepEqual({ ...state.scenario, commands }, document)) {
       await this.engine.retell(document, traceKindsToKeep(document));
@@ -466,11 +467,11 @@ export class Controller {
 
   /** Selects the transaction behind a write of the journal: its last attempt, if there were several. */
   async selectTxnOf({ request, until }: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
-    const before = until ?? Math.floor(this.store.getState().cursor);
+    const cutoffAt = until ?? Math.floor(this.store.getState().cursor);
     const { records } = await this.engine.trace({
       ...TXN_TIMELINE_FILTER,
       kinds: ['txn.begun'],
-      before,
+      before: cutoffAt,
       limit: 1_000,
     });
     const beginEvent = records.findLast(

@@ -37,8 +37,8 @@ export function peerRole(peer: PeerRow): string {
 export function peerName(frame: Frame, peer: PeerRow): string {
   const health = storesById(frame.stores).get(peer.store)?.health ?? 'up';
   const note = peer.note === '' ? '' : `, ${say.notes[peer.note]}`;
-  const ill = health === 'up' ? '' : `, ${say.health[health]}`;
-  return say.aria.peer(peer.region, peerRole(peer), peer.store, `${note}${ill}`);
+  const healthSuffix = health === 'up' ? '' : `, ${say.health[health]}`;
+  return say.aria.peer(peer.region, peerRole(peer), peer.store, `${note}${healthSuffix}`);
 }
 
 function describePeer(frame: Frame, peer: PeerRow): EntityDescription {
@@ -63,9 +63,9 @@ function describePeer(frame: Frame, peer: PeerRow): EntityDescription {
  * or view that the frame no longer has.
  */
 export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription | null {
-  const colon = ref.indexOf(':');
-  const kind = ref.slice(0, colon);
-  const id = ref.slice(colon + 1);
+  const colonIndex = ref.indexOf(':');
+  const kind = ref.slice(0, colonIndex);
+  const id = ref.slice(colonIndex + 1);
   switch (kind) {
     case 'peer': {
       const [region, store] = id.split('@').map(Number);
@@ -128,9 +128,9 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
       return viewMatch && { name: say.streams.view(viewMatch.view.name), lines: [viewMatch.view.sql] };
     }
     case 'txn': {
-      const open = frame.transactions?.open.find((txn) => txnHasId(txn, id));
-      const name = open?.name ?? (/^\d+$/.test(id) ? shortTs(Number(id) as Ts) : id);
-      return { name: say.txn.spoken(name), lines: open === undefined ? [] : [tell(open.says)] };
+      const openTxn = frame.transactions?.open.find((txn) => txnHasId(txn, id));
+      const name = openTxn?.name ?? (/^\d+$/.test(id) ? shortTs(Number(id) as Ts) : id);
+      return { name: say.txn.spoken(name), lines: openTxn === undefined ? [] : [tell(openTxn.says)] };
     }
     case 'table':
       return { name: id, lines: [] };

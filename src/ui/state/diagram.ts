@@ -12,9 +12,9 @@ export const DIAGRAM_TIME_SPANS_US: readonly SimTime[] = [
   2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
 ];
 /** The diagram's least time span, when paused and when playing, unless the user chooses a span. */
-const LEAST_US = { paused: 10_000, playing: 60_000 };
+const SPAN_MIN_US = { paused: 10_000, playing: 60_000 };
 /** The fraction of the diagram's time range that lies after the playhead. */
-const AHEAD = 0.1;
+const LOOKAHEAD_FRACTION = 0.1;
 const INJECTS = /^stream\.inject(-barrier)?$/;
 const COLLECTS = /^stream\.(collected|barrier-complete-response)$/;
 
@@ -30,16 +30,16 @@ export async function fetchSpaceTimeDiagram(
   const region = regionOfRef(activeFilterRef(state)) ?? 0;
   if (range !== null) return engine.spaceTime(range.from, range.to, region);
   const diagramAround = (spanUs: SimTime) => {
-    const from = Math.max(0, Math.floor(cursor - spanUs * (1 - AHEAD)));
+    const from = Math.max(0, Math.floor(cursor - spanUs * (1 - LOOKAHEAD_FRACTION)));
     return engine.spaceTime(from, from + spanUs, region);
   };
-  if (diagram.spanUs !== null || playing) return diagramAround(diagram.spanUs ?? LEAST_US.playing);
+  if (diagram.spanUs !== null || playing) return diagramAround(diagram.spanUs ?? SPAN_MIN_US.playing);
   const isAboutBarriers = (state.frame?.streams.length ?? 0) > 0 && activeFilterRef(state) === null;
   // If no time span has a whole Raft exchange, use the shortest span that has any message. A cluster of one store has no Raft messages, and
   // the longest span would leave no room for labels.
   let firstWithAny: SpaceTimeDiagramData | null = null;
   let withinOneNode: TimeRange | null = null;
-  for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
+  for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= SPAN_MIN_US.paused)) {
     const data = await diagramAround(spanUs);
     if (data.cut || hasPointedMessage(data, state)) return data;
     if (isAboutBarriers) {
@@ -50,7 +50,7 @@ export async function fetchSpaceTimeDiagram(
     if (messagesOf(data).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= data;
   }
   if (withinOneNode !== null) return engine.spaceTime(withinOneNode.from, withinOneNode.to, region);
-  return firstWithAny ?? diagramAround(LEAST_US.paused);
+  return firstWithAny ?? diagramAround(SPAN_MIN_US.paused);
 }
 
 function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[] {
@@ -62,18 +62,18 @@ function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[
  * node; null if there is no such barrier.
  */
 function lastBarrierIn(diagram: SpaceTimeDiagramData, cursor: SimTime, hop: RegExp): TimeRange | null {
-  const arrived = messagesOf(diagram).filter(
+  const arrivedMessages = messagesOf(diagram).filter(
     ({ sentAt, dueAt }) => diagram.from <= sentAt && dueAt <= cursor,
   );
-  const labelled = (pattern: RegExp) => arrived.filter(({ label }) => pattern.test(label));
-  const [injects, collects] = [labelled(INJECTS), labelled(COLLECTS)];
-  for (const message of labelled(hop).toReversed()) {
+  const messagesMatching = (pattern: RegExp) => arrivedMessages.filter(({ label }) => pattern.test(label));
+  const [injects, collects] = [messagesMatching(INJECTS), messagesMatching(COLLECTS)];
+  for (const message of messagesMatching(hop).toReversed()) {
     const first = injects.findLast(
       (each) => each === message || (each.to === message.from && each.dueAt <= message.sentAt),
     );
     const last = collects.find(({ from, sentAt }) => from === message.to && sentAt >= message.dueAt);
     if (first === undefined || last === undefined) continue;
-    const margin = Math.round(AHEAD * (last.dueAt - first.sentAt));
+    const margin = Math.round(LOOKAHEAD_FRACTION * (last.dueAt - first.sentAt));
     return { from: Math.max(0, first.sentAt - margin), to: last.dueAt + margin };
   }
   return null;

@@ -5,14 +5,14 @@ import type { UiStore } from './store.ts';
 
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
-const USUAL_PX = 268;
-const LEAST_PX = 170;
+const DEFAULT_HEIGHT_PX = 268;
+const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
  * a phone, also the zones.
  */
-const KEPT_PX = { wide: 216, phone: 400 };
-const KEY = 'raftide.dock';
+const RESERVED_HEIGHT_PX = { wide: 216, phone: 400 };
+const STORAGE_KEY = 'raftide.dock';
 
 /**
  * Returns the height of the open tool panel (dock) in a window, and the limits for dragging it. `wished` is null until the user has dragged
@@ -20,18 +20,18 @@ const KEY = 'raftide.dock';
  */
 export function dockHeights(wished: number | null, { w, h }: Size) {
   const isPhone = w <= PHONE_BREAKPOINT_PX;
-  const max = Math.max(LEAST_PX, h - (isPhone ? KEPT_PX.phone : KEPT_PX.wide));
-  const usual = isPhone ? 0.36 * h : Math.min(Math.max(USUAL_PX, 0.26 * h), 0.3 * h);
-  return { px: Math.round(clamp(wished ?? usual, LEAST_PX, max)), min: LEAST_PX, max };
+  const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
+  const usual = isPhone ? 0.36 * h : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
+  return { px: Math.round(clamp(wished ?? usual, MIN_HEIGHT_PX, max)), min: MIN_HEIGHT_PX, max };
 }
 
 export function storedDockHeight(): number | null {
-  const px = Number(browserStorage.get(KEY));
-  return px > 0 ? px : null;
+  const storedHeightPx = Number(browserStorage.get(STORAGE_KEY));
+  return storedHeightPx > 0 ? storedHeightPx : null;
 }
 
 /** Sets and saves the height of the tool panel (dock). Null restores the default. */
 export function resizeDock(store: UiStore, px: number | null): void {
   store.setState({ dockPx: px });
-  browserStorage.set(KEY, String(px ?? ''));
+  browserStorage.set(STORAGE_KEY, String(px ?? ''));
 }

@@ -3,13 +3,13 @@ import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** How long a message arrow must fly for the eye to follow it, in real milliseconds. */
-const VISIBLE_MS = 460;
+const ARROW_FLIGHT_MS = 460;
 /** With reduced motion, a message arrow stands still for this many real milliseconds, so that it can be read. */
-const STANDING_MS = 1_100;
+const STILL_ARROW_MS = 1_100;
 /** How far back delivered messages are fetched to draw the arrows, in multiples of an arrow's display time. */
 export const ARROW_LOOKBACK_FACTOR = 5;
 /** Requests sent within this time count as one broadcast: a leader sends to all its followers in one iteration of its loop. */
-const TOGETHER_US = 300;
+const BROADCAST_WINDOW_US = 300;
 
 export type MessageKind = 'vote' | 'append' | 'heartbeat';
 
@@ -21,7 +21,7 @@ export interface MessageArrow extends RaftMessageRow {
 
 /** Returns the simulated time for which a message is drawn, so that the eye can follow it at this playback speed. */
 export function arrowDurationUs(rate: number, reducedMotion: boolean): number {
-  return (reducedMotion ? STANDING_MS : VISIBLE_MS) * 1_000 * rate;
+  return (reducedMotion ? STILL_ARROW_MS : ARROW_FLIGHT_MS) * 1_000 * rate;
 }
 
 export function messageKindOf(label: string): MessageKind {
@@ -79,28 +79,39 @@ function nextExchange(
   lifeUs: number,
 ): Exchange | undefined {
   const requests = rows.filter(({ label }) => !isReplyLabel(label));
-  let current = known;
+  let currentExchange = known;
   for (;;) {
-    const freeAt = current === undefined ? -Infinity : current.from + 2 * current.lifeUs;
-    const after = (current?.requests[0]?.sentAt ?? -Infinity) + TOGETHER_US;
-    const later = requests.filter(({ sentAt }) => sentAt > after);
-    const vote = current?.rank === RANKS.vote ? undefined : later.find((row) => rankOf(row) === RANKS.vote);
-    if (freeAt > now && vote === undefined) return current;
-    const waiting = later.filter(({ sentAt }) => sentAt <= freeAt && sentAt > freeAt - 2 * lifeUs);
-    const best = waiting.reduce<RaftMessageRow | undefined>(
+    const freeAt =
+      currentExchange === undefined ? -Infinity : currentExchange.from + 2 * currentExchange.lifeUs;
+    const broadcastEndAt = (currentExchange?.requests[0]?.sentAt ?? -Infinity) + BROADCAST_WINDOW_US;
+    const laterRequests = requests.filter(({ sentAt }) => sentAt > broadcastEndAt);
+    const vote =
+      currentExchange?.rank === RANKS.vote
+        ? undefined
+        : laterRequests.find((row) => rankOf(row) === RANKS.vote);
+    if (freeAt > now && vote === undefined) return currentExchange;
+    const waitingRequests = laterRequests.filter(
+      ({ sentAt }) => sentAt <= freeAt && sentAt > freeAt - 2 * lifeUs,
+    );
+    const topRankedRequest = waitingRequests.reduce<RaftMessageRow | undefined>(
       (found, row) => (found === undefined || rankOf(row) >= rankOf(found) ? row : found),
       undefined,
     );
-    const chosen = freeAt > now ? vote : (best ?? later.find(({ sentAt }) => sentAt > freeAt));
-    if (chosen === undefined) return current;
-    const together = later.filter(
+    const chosenRequest =
+      freeAt > now ? vote : (topRankedRequest ?? laterRequests.find(({ sentAt }) => sentAt > freeAt));
+    if (chosenRequest === undefined) return currentExchange;
+    const broadcastRequests = laterRequests.filter(
       ({ from, label, sentAt }) =>
-        from === chosen.from && label === chosen.label && Math.abs(sentAt - chosen.sentAt) <= TOGETHER_US,
+        from === chosenRequest.from &&
+        label === chosenRequest.label &&
+        Math.abs(sentAt - chosenRequest.sentAt) <= BROADCAST_WINDOW_US,
     );
-    current = {
-      requests: together.filter(({ to }, i) => together.findIndex((row) => row.to === to) === i),
-      rank: rankOf(chosen),
-      from: freeAt > now ? chosen.sentAt : Math.max(freeAt, chosen.sentAt),
+    currentExchange = {
+      requests: broadcastRequests.filter(
+        ({ to }, i) => broadcastRequests.findIndex((row) => row.to === to) === i,
+      ),
+      rank: rankOf(chosenRequest),
+      from: freeAt > now ? chosenRequest.sentAt : Math.max(freeAt, chosenRequest.sentAt),
       lifeUs,
     };
   }

@@ -53,9 +53,9 @@ export class FramePublisher {
 
   /** Publishes the canvases' current frame to React. Throttled, unless `now` is true. */
   show(now: boolean): void {
-    const wall = this.host.now();
-    if (!now && wall - this.lastShown < gapMsOf(this.store.getState())) return;
-    this.lastShown = wall;
+    const wallClockMs = this.host.now();
+    if (!now && wallClockMs - this.lastShown < gapMsOf(this.store.getState())) return;
+    this.lastShown = wallClockMs;
     this.store.setState(({ frame, cursor, newest }) => ({
       shown: frame,
       shownAt: cursor,
@@ -66,12 +66,12 @@ export class FramePublisher {
   /** Measures how fast simulated time really advances, and publishes that once a second. */
   measureRate(): void {
     const { cursor } = this.store.getState();
-    const wall = this.host.now();
-    this.rateSince ??= { wall, at: cursor };
-    const elapsed = wall - this.rateSince.wall;
-    if (elapsed < RATE_OVER_MS) return;
-    this.store.setState({ achievedRate: (cursor - this.rateSince.at) / (elapsed * 1_000) });
-    this.rateSince = { wall, at: cursor };
+    const wallClockMs = this.host.now();
+    this.rateSince ??= { wall: wallClockMs, at: cursor };
+    const elapsedMs = wallClockMs - this.rateSince.wall;
+    if (elapsedMs < RATE_OVER_MS) return;
+    this.store.setState({ achievedRate: (cursor - this.rateSince.at) / (elapsedMs * 1_000) });
+    this.rateSince = { wall: wallClockMs, at: cursor };
   }
 
   /** Restarts the measurement of the playback speed. Call this when the playhead has jumped or the speed has changed. */
@@ -85,8 +85,9 @@ export class FramePublisher {
  * user waits for each event.
  */
 function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
-  const isAwaited = frame !== shown && playbackRateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
-  return isAwaited || lessonIfOpen({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
+  const isSlowMotionFrame =
+    frame !== shown && playbackRateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
+  return isSlowMotionFrame || lessonIfOpen({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
 }
 
 /**

@@ -57,17 +57,21 @@ export interface Edit {
 /** Returns the history of a document that has just been opened. Each of the user's clicks in it is a step that can be undone. */
 export function historyOf(document: ScenarioDoc, original: OriginalScenario): History {
   const { commands } = document;
-  const own = commands.filter(userAddedPredicate(original));
+  const userCommands = commands.filter(userAddedPredicate(original));
   const causeOf = (command: ScenarioCommand) => operationOfTestWrite(command, commands) ?? command;
-  const clicked = own.filter((command) => !isContinueRunCommand(command) && causeOf(command) === command);
-  const clicks = groupCommandsByUserClick(clicked, (command) => command).slice(-UNDO_MAX);
-  const past = clicks.map((_, index) => {
-    const later = clicks.slice(index).flat();
-    const gone = new Set(later.length === clicked.length ? own : later);
-    const kept = commands.filter((command) => !gone.has(causeOf(command)));
-    return { document: { ...document, commands: kept }, original, branches: [] };
+  const clickCommands = userCommands.filter(
+    (command) => !isContinueRunCommand(command) && causeOf(command) === command,
+  );
+  const clicks = groupCommandsByUserClick(clickCommands, (command) => command).slice(-UNDO_MAX);
+  const pastVersions = clicks.map((_, index) => {
+    const laterCommands = clicks.slice(index).flat();
+    const removedCommands = new Set(
+      laterCommands.length === clickCommands.length ? userCommands : laterCommands,
+    );
+    const keptCommands = commands.filter((command) => !removedCommands.has(causeOf(command)));
+    return { document: { ...document, commands: keptCommands }, original, branches: [] };
   });
-  return { past, present: { document, original, branches: [] }, future: [] };
+  return { past: pastVersions, present: { document, original, branches: [] }, future: [] };
 }
 
 /** Returns the history after an edit that was made with the playhead at `now`, in a run that was computed up to `newest`. */
@@ -85,9 +89,13 @@ export function withEdit(history: History, edit: Edit, now: SimTime, newest: Sim
 
 /** Returns the history one change earlier; null if there is none. */
 export function undone({ past, present, future }: History, now: SimTime): History | null {
-  const earlier = past.at(-1);
-  if (earlier === undefined) return null;
-  return { past: past.slice(0, -1), present: earlier, future: [{ ...present, leftAt: now }, ...future] };
+  const previousVersion = past.at(-1);
+  if (previousVersion === undefined) return null;
+  return {
+    past: past.slice(0, -1),
+    present: previousVersion,
+    future: [{ ...present, leftAt: now }, ...future],
+  };
 }
 
 /** Returns the history one change later; null if there is none. */
@@ -106,8 +114,9 @@ export function sharesTimeline(a: ScenarioDoc, b: ScenarioDoc): boolean {
 function branchesAfter({ document, branches }: Version, next: ScenarioDoc, newest: SimTime) {
   if (!sharesTimeline(document, next)) return [];
   const { commands } = document;
-  const abandoned = firstDifferingTime(commands, next.commands) < newest ? [{ commands, newest }] : [];
-  return [...branches, ...abandoned]
+  const abandonedBranches =
+    firstDifferingTime(commands, next.commands) < newest ? [{ commands, newest }] : [];
+  return [...branches, ...abandonedBranches]
     .filter((branch) => firstDifferingTime(branch.commands, next.commands) < Infinity)
     .slice(-BRANCHES_MAX);
 }

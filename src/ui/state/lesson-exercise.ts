@@ -22,7 +22,7 @@ import type { UiState } from './store.ts';
  * A lesson's interactive part ("Your turn") pauses this much simulated time after the last press of a switch, so that a forgotten tab does
  * not compute for an hour.
  */
-const PLAYS_US = 20 * US_PER_S;
+const PLAYBACK_LIMIT_US = 20 * US_PER_S;
 
 /**
  * Returns the lesson's explanation of what the user's "Your turn" switches have caused in the frame shown; null before the first press of a
@@ -55,38 +55,38 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
   const lesson = lessonIfOpen(store.getState());
   const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
   if (lesson === null || frame === null || stop?.switches?.includes(pressed) !== true) return;
-  const press = {};
-  const isWanted = () => lessonIfOpen(store.getState())?.press === press;
-  updateLessonState(store, { press });
+  const pressToken = {};
+  const isCurrentPress = () => lessonIfOpen(store.getState())?.press === pressToken;
+  updateLessonState(store, { press: pressToken });
   // Queue all requests at once, so that they take effect at the same moment.
-  const given = Promise.all(
+  const queuedRequests = Promise.all(
     'replays' in pressed
       ? [
           controller.seek(stop.at),
           setCommands(controller, replayedCommands(pressed, lesson.run.commands, stop.at)),
         ]
       : actionsOfButtonPress(pressed, frame, commands).map((action) =>
-          controller.act(action, { keeps: 'nothing', continues: 'always' }, press),
+          controller.act(action, { keeps: 'nothing', continues: 'always' }, pressToken),
         ),
   );
   controller.play();
-  await given;
-  if (!isWanted()) return;
+  await queuedRequests;
+  if (!isCurrentPress()) return;
   // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
-  if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isWanted);
+  if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isCurrentPress);
   controller.pause();
   updateLessonState(store, { press: null });
 }
 
 /**
  * Keeps playback at the speed that the current feedback of a lesson's "Your turn" exercise asks for, until a switch is pressed again.
- * Playback pauses after `PLAYS_US`, unless something else, such as a demo script, has paused it before.
+ * Playback pauses after `PLAYBACK_LIMIT_US`, unless something else, such as a demo script, has paused it before.
  */
 function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const { store } = controller;
-  let pausesAt = store.getState().cursor + PLAYS_US;
-  const pace = () => {
-    if (!isWanted()) return stop();
+  let pausesAt = store.getState().cursor + PLAYBACK_LIMIT_US;
+  const updatePlayback = () => {
+    if (!isWanted()) return unsubscribe();
     const state = store.getState();
     const rate = currentExerciseFeedback(state)?.rate ?? 1;
     if (!state.playing) pausesAt = Infinity;
@@ -94,6 +94,6 @@ function paceTurn(controller: Controller, isWanted: () => boolean): void {
     else if (rate !== state.lesson?.pace[0]?.rate)
       updateLessonState(store, { pace: [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate }] });
   };
-  const stop: () => void = store.subscribe(pace);
-  pace();
+  const unsubscribe: () => void = store.subscribe(updatePlayback);
+  updatePlayback();
 }

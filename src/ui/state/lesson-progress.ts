@@ -9,24 +9,24 @@ import {
 import { browserStorage } from '../storage/storage.ts';
 import type { UiState } from './store.ts';
 
-const KEY = 'raftide.course';
+const STORAGE_KEY = 'raftide.course';
 
 /** A lesson of the course, or the lesson "Explain this screen". It counts as finished once the user has reached its end in this browser. */
 type Part = PathStepRef | 'explain';
 
 const nameOf = (part: Part) => (part === 'explain' ? part : `${part.design}/${part.step}`);
-const stored = () => browserStorage.get(KEY)?.split(' ') ?? [];
+const readStoredNames = () => browserStorage.get(STORAGE_KEY)?.split(' ') ?? [];
 
 export function markLessonFinished(part: Part): void {
-  browserStorage.set(KEY, [...new Set([...stored(), nameOf(part)])].join(' '));
+  browserStorage.set(STORAGE_KEY, [...new Set([...readStoredNames(), nameOf(part)])].join(' '));
 }
 
 export function isLessonFinished(part: Part): boolean {
-  const names = stored();
-  const covered = LEGACY_TUTORIAL_CHAPTERS.filter(({ id }) => names.includes(id)).flatMap(
+  const names = readStoredNames();
+  const legacyDoneNames = LEGACY_TUTORIAL_CHAPTERS.filter(({ id }) => names.includes(id)).flatMap(
     ({ design, covers }) => covers.map((step) => nameOf({ design, step })),
   );
-  return [...names, ...covered].includes(nameOf(part));
+  return [...names, ...legacyDoneNames].includes(nameOf(part));
 }
 
 /** Returns the first lesson that the user has not finished in these series of lessons (paths). */
@@ -41,8 +41,10 @@ export function firstUnfinishedLesson(
  * lesson of the others.
  */
 export function lessonAfterPath(path: LearningPathId): PathStepRef | undefined {
-  const design = LEARNING_PATH_IDS[LEARNING_PATH_IDS.indexOf(path) + 1];
-  return design === undefined ? firstUnfinishedLesson(LEARNING_PATH_IDS.slice(0, -1)) : { design, step: 1 };
+  const nextPathId = LEARNING_PATH_IDS[LEARNING_PATH_IDS.indexOf(path) + 1];
+  return nextPathId === undefined
+    ? firstUnfinishedLesson(LEARNING_PATH_IDS.slice(0, -1))
+    : { design: nextPathId, step: 1 };
 }
 
 /** Returns the series of lessons (path) to suggest below a design's trade-off plot, if the user has finished that design's last lesson. */

@@ -103,22 +103,22 @@ export function lessonMovingToStop(lesson: Lesson, stop: number): Lesson {
 
 /** Returns the points at which a lesson pauses (stops), in time order. A stop whose event never happens is left out, once that is known. */
 export function timedLessonStopsOf({ run, stops, times }: Lesson): TimedLessonStop[] {
-  let before = 0;
+  let previousStopAt = 0;
   return stops
     .flatMap((stop) => {
-      const known =
+      const knownAt =
         'at' in stop.on ? stop.on.at : (times.at[run.beats.findIndex(({ id }) => id === stop.id)] ?? null);
-      if (known === null && times.reached === Infinity) return [];
-      before = known ?? Math.max(before, times.reached + 1);
-      return { ...stop, at: before, isKnown: known !== null };
+      if (knownAt === null && times.reached === Infinity) return [];
+      previousStopAt = knownAt ?? Math.max(previousStopAt, times.reached + 1);
+      return { ...stop, at: previousStopAt, isKnown: knownAt !== null };
     })
     .sort((a, b) => a.at - b.at);
 }
 
 /** Returns the lesson's pause points (stops) that are known to be left out, because their events never happen. */
 export function unreachedLessonStops(lesson: Lesson): LessonStop[] {
-  const found = new Set(timedLessonStopsOf(lesson).map(({ id }) => id));
-  return lesson.stops.filter(({ id }) => !found.has(id));
+  const timedStopIds = new Set(timedLessonStopsOf(lesson).map(({ id }) => id));
+  return lesson.stops.filter(({ id }) => !timedStopIds.has(id));
 }
 
 /** Returns the lesson's pause point (stop) whose sentence is shown; undefined while it is still unknown which stop a link refers to. */

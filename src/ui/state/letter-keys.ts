@@ -1,13 +1,13 @@
 import { browserStorage } from '../storage/storage.ts';
 import type { UiStore } from './store.ts';
 
-const KEY = 'raftide.letter-keys';
+const STORAGE_KEY = 'raftide.letter-keys';
 
 export function storedLetterShortcutsOn(): boolean {
-  return browserStorage.get(KEY) !== 'off';
+  return browserStorage.get(STORAGE_KEY) !== 'off';
 }
 
 export function setLetterShortcuts(store: UiStore, hasLetterKeys: boolean): void {
   store.setState({ hasLetterKeys });
-  browserStorage.set(KEY, hasLetterKeys ? 'on' : 'off');
+  browserStorage.set(STORAGE_KEY, hasLetterKeys ? 'on' : 'off');
 }

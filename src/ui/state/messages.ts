@@ -18,13 +18,13 @@ export interface ArrowHitArea {
 
 /** Returns the frame as if the message `ref` were still in flight, since the cluster diagram draws a message for longer than it flies. */
 export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Frame | null {
-  const drawn = arrows.find(({ message }) => message.seq === messageOfRef(ref))?.message;
-  if (frame === null || drawn === undefined || inFlightMessageOfRef(ref, frame) !== null) return frame;
+  const drawnMessage = arrows.find(({ message }) => message.seq === messageOfRef(ref))?.message;
+  if (frame === null || drawnMessage === undefined || inFlightMessageOfRef(ref, frame) !== null) return frame;
   return {
     ...frame,
     flights: [
       ...frame.flights,
-      { ...drawn, id: drawn.seq, family: 'raft', shape: 'request', count: 1, bytes: 0 },
+      { ...drawnMessage, id: drawnMessage.seq, family: 'raft', shape: 'request', count: 1, bytes: 0 },
     ],
   };
 }
@@ -35,9 +35,11 @@ export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Fr
  */
 export function seekToMessageFlight(controller: Controller, seq: number | null): void {
   const { arrows, cursor, commands } = controller.store.getState();
-  const drawn = arrows.find(({ message }) => message.seq === seq)?.message;
-  if (drawn !== undefined && drawn.dueAt <= cursor)
-    void controller.seek(Math.max(drawn.sentAt, commands.findLast(({ at }) => at < drawn.dueAt)?.at ?? 0));
+  const drawnMessage = arrows.find(({ message }) => message.seq === seq)?.message;
+  if (drawnMessage !== undefined && drawnMessage.dueAt <= cursor)
+    void controller.seek(
+      Math.max(drawnMessage.sentAt, commands.findLast(({ at }) => at < drawnMessage.dueAt)?.at ?? 0),
+    );
 }
 
 export function openMessageArrowPopover(controller: Controller, { key, message }: ArrowHitArea): void {

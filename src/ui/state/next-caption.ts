@@ -3,8 +3,8 @@ import type { Controller } from './controller.ts';
 import { narrate } from '../narration/narrate.ts';
 
 /** The step of the search for the next narrated sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
-const STRIDE_US = 1_700_000;
-/** The search for the next narration sentence gives up after this many steps of `STRIDE_US`: a little over two minutes of normal playback. */
+const SEARCH_STEP_US = 1_700_000;
+/** The search for the next narration sentence gives up after this many steps of `SEARCH_STEP_US`: a little over two minutes of normal playback. */
 const STRIDES_MAX = 80;
 
 /** Returns the time at which the sentence at the playhead began. */
@@ -18,9 +18,13 @@ export async function playToCaption(controller: Controller, isWanted: () => bool
   const { signal } = controller.run.store;
   await controller.idle();
   if (signal.aborted || !isWanted()) return;
-  const known = sentenceSince(controller);
+  const sentenceStartAt = sentenceSince(controller);
   controller.play();
-  while (!signal.aborted && controller.store.getState().playing && sentenceSince(controller) <= known)
+  while (
+    !signal.aborted &&
+    controller.store.getState().playing &&
+    sentenceSince(controller) <= sentenceStartAt
+  )
     await new Promise(requestAnimationFrame);
   if (!signal.aborted) controller.pause();
 }
@@ -42,29 +46,30 @@ export async function jumpToCaption(controller: Controller, by: 1 | -1): Promise
 async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> {
   const { store } = controller.run;
   const since = () => sentenceSince(controller);
-  const go = async (at: SimTime): Promise<void> => {
+  const seekTo = async (at: SimTime): Promise<void> => {
     if (store.signal.aborted) return;
     await controller.seek(at);
     await controller.idle();
   };
   await controller.idle();
-  const known = since();
+  const sentenceStartAt = since();
   if (by < 0) {
-    await go(known - 1);
-    await go(since());
+    await seekTo(sentenceStartAt - 1);
+    await seekTo(since());
     return;
   }
-  const stride = STRIDE_US * (store.getState().scenario?.rate ?? 1);
+  const stride = SEARCH_STEP_US * (store.getState().scenario?.rate ?? 1);
   for (let i = 0; i < STRIDES_MAX && !controller.atEnd(); i++) {
     const at = store.getState().cursor + stride;
-    await go(at);
+    await seekTo(at);
     // Give up if the user has moved the playhead meanwhile.
     if (Math.abs(store.getState().cursor - at) > stride && !controller.atEnd()) return;
-    if (since() <= known) continue;
+    if (since() <= sentenceStartAt) continue;
     // One search step may have skipped over several sentences of the narration, so search back for the first of them.
     let next = since();
-    for (await go(next - 1); since() > known && since() < next; await go(next - 1)) next = since();
-    await go(next);
+    for (await seekTo(next - 1); since() > sentenceStartAt && since() < next; await seekTo(next - 1))
+      next = since();
+    await seekTo(next);
     return;
   }
 }

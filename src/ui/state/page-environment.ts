@@ -9,20 +9,20 @@ export interface PageEnvironment {
 }
 
 /** The page clock's frozen time while a video is recorded; else null. Afterwards the clock runs on from this time. */
-let heldMs: number | null = null;
-let offsetMs = 0;
+let frozenClockMs: number | null = null;
+let clockOffsetMs = 0;
 
 /** Stops the page's clock and moves it on by `ms`; null lets it run again. */
 export function stepPageClock(ms: number | null): void {
   const now = BROWSER_PAGE_ENVIRONMENT.now();
-  heldMs = ms === null ? null : now + ms;
-  offsetMs = now - performance.now();
+  frozenClockMs = ms === null ? null : now + ms;
+  clockOffsetMs = now - performance.now();
 }
 
 export const BROWSER_PAGE_ENVIRONMENT: PageEnvironment = {
   cores: () => navigator.hardwareConcurrency,
-  now: () => heldMs ?? performance.now() + offsetMs,
-  isHeld: () => heldMs !== null,
+  now: () => frozenClockMs ?? performance.now() + clockOffsetMs,
+  isHeld: () => frozenClockMs !== null,
   requestFrame: (callback) => requestAnimationFrame(callback),
   cancelFrame: (id) => cancelAnimationFrame(id),
 };

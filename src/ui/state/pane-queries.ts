@@ -72,10 +72,10 @@ export class PaneQueries {
   }
 
   refreshSometimes(): void {
-    const wall = this.now();
-    const gapMs = lessonIfOpen(this.store.getState()) === null ? QUERIES_EVERY_MS : FAST_UPDATE_MS;
-    if (wall - this.lastMs < gapMs) return;
-    this.lastMs = wall;
+    const wallClockMs = this.now();
+    const queryIntervalMs = lessonIfOpen(this.store.getState()) === null ? QUERIES_EVERY_MS : FAST_UPDATE_MS;
+    if (wallClockMs - this.lastMs < queryIntervalMs) return;
+    this.lastMs = wallClockMs;
     this.refresh();
   }
 
@@ -117,8 +117,8 @@ export class PaneQueries {
     await this.queryDiagram();
     await this.queryHeat();
     if (this.isOpen('console')) {
-      const before = this.store.getState().frame?.at ?? 0;
-      const query = { ...BASE_TRACE_FILTER, before, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
+      const frameAt = this.store.getState().frame?.at ?? 0;
+      const query = { ...BASE_TRACE_FILTER, before: frameAt, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
       const answers = await this.engine.trace(query);
       this.store.setState({ console: answers });
     }
@@ -138,30 +138,30 @@ export class PaneQueries {
     if (!this.isOpen('log')) return;
     const filter = await this.logQuery();
     const { commands, frame, logFilter } = this.store.getState();
-    const asked = [filter, logFilter.showsAll, commands];
+    const queryKey = [filter, logFilter.showsAll, commands];
     // Do not fetch the log lines of a past time range again: they cannot change, and finding them may take a replay.
-    if (filter.before < (frame?.at ?? 0) && isDeepEqual(asked, this.logAsked)) return;
-    this.logAsked = filter.before < (frame?.at ?? 0) ? asked : null;
+    if (filter.before < (frame?.at ?? 0) && isDeepEqual(queryKey, this.logAsked)) return;
+    this.logAsked = filter.before < (frame?.at ?? 0) ? queryKey : null;
     this.store.setState({ log: await this.engine.log(filter, !logFilter.showsAll) });
   }
 
   private async querySelection(selection: EntityRef): Promise<void> {
-    const isWanted = () => !this.store.signal.aborted && this.store.getState().selection === selection;
+    const isStillSelected = () => !this.store.signal.aborted && this.store.getState().selection === selection;
     const [write, lag] = [writeOfRef(selection), lagSampleOfRef(selection)];
     if (lag !== null) {
       const waterfall = (await this.engine.lagWaterfall(lag)) ?? 'missing';
-      if (isWanted()) this.store.setState({ waterfall });
+      if (isStillSelected()) this.store.setState({ waterfall });
       return;
     }
     if (write === null) {
       const inspection = (await this.engine.inspect(selection)) ?? this.inspectHere(selection);
-      if (isWanted()) this.store.setState({ inspection });
+      if (isStillSelected()) this.store.setState({ inspection });
       return;
     }
-    while (isWanted()) {
+    while (isStillSelected()) {
       const waterfall = await this.engine.waterfall(write, REPLAY_BUDGET_MS);
       if (waterfall === 'pending') continue;
-      if (isWanted()) this.store.setState({ waterfall: waterfall ?? 'missing' });
+      if (isStillSelected()) this.store.setState({ waterfall: waterfall ?? 'missing' });
       return;
     }
   }
@@ -184,9 +184,9 @@ export class PaneQueries {
   private async querySorter(): Promise<void> {
     const state = this.store.getState();
     const { scenario, frame, selection, sorter: known } = state;
-    const composed = scenario && chooseStoryViewContents(scenario, frame, state);
-    if (composed?.shown !== 'sorter' || frame === null) return;
-    const changefeed = composed.changefeed ?? '';
+    const viewContents = scenario && chooseStoryViewContents(scenario, frame, state);
+    if (viewContents?.shown !== 'sorter' || frame === null) return;
+    const changefeed = viewContents.changefeed ?? '';
     this.store.setState({
       sorter: await this.engine.sorter(
         changefeed,
@@ -197,20 +197,22 @@ export class PaneQueries {
 
   private async queryOpenLog(): Promise<void> {
     const state = this.store.getState();
-    const wanted = logToOpen(state);
-    if (wanted === null) {
+    const wantedLog = logToOpen(state);
+    if (wantedLog === null) {
       if (state.openLog !== null) this.store.setState({ openLog: null });
       return;
     }
     const { fetchRecordsForDiagram } = await import('../subjects/subject.ts');
-    const isLate = state.frame?.peers.some((peer) => peer.region === wanted.region && peer.isApplyLate);
+    const isApplyLate = state.frame?.peers.some(
+      (peer) => peer.region === wantedLog.region && peer.isApplyLate,
+    );
     const records = await fetchRecordsForDiagram(
-      { is: 'log', region: wanted.region, line: null },
+      { is: 'log', region: wantedLog.region, line: null },
       Math.ceil(state.cursor),
       (filter) =>
-        this.engine.trace({ ...filter, limit: isLate === true ? LATE_LOG_RECORDS : OPEN_LOG_RECORDS }),
+        this.engine.trace({ ...filter, limit: isApplyLate === true ? LATE_LOG_RECORDS : OPEN_LOG_RECORDS }),
     );
-    this.store.setState({ openLog: { ...wanted, records } });
+    this.store.setState({ openLog: { ...wantedLog, records } });
   }
 
   private async queryDiagram(): Promise<void> {
@@ -219,10 +221,10 @@ export class PaneQueries {
     const state = this.store.getState();
     const { range, newest, commands, spaceTime } = state;
     // Do not fetch a finished range again: it cannot change, and drawing it takes a replay.
-    const asked =
+    const queryKey =
       range !== null && range.to <= newest ? [range, regionOfRef(activeFilterRef(state)), commands] : null;
-    if (asked !== null && spaceTime !== null && isDeepEqual(asked, this.diagramAsked)) return;
-    this.diagramAsked = asked;
+    if (queryKey !== null && spaceTime !== null && isDeepEqual(queryKey, this.diagramAsked)) return;
+    this.diagramAsked = queryKey;
     this.store.setState({ spaceTime: await fetchSpaceTimeDiagram(this.engine, state) });
   }
 
@@ -236,23 +238,23 @@ export class PaneQueries {
   /** Builds an inspection from the page's own state, for an entity that the engine cannot describe, or that is gone. */
   private inspectHere(ref: EntityRef): Inspection {
     const { frame, inspection } = this.store.getState();
-    const words = frame === null ? null : describeEntity(frame, ref);
-    const title = words?.name ?? (inspection?.ref === ref ? inspection.title : ref);
-    const subtitle = words === null ? say.map.gone : words.lines.join(' · ');
-    const facts = words === null && inspection?.ref === ref ? inspection.facts : [];
+    const description = frame === null ? null : describeEntity(frame, ref);
+    const title = description?.name ?? (inspection?.ref === ref ? inspection.title : ref);
+    const subtitle = description === null ? say.map.gone : description.lines.join(' · ');
+    const facts = description === null && inspection?.ref === ref ? inspection.facts : [];
     return { ref, title, subtitle, facts, log: null, actions: [] };
   }
 
   private async logQuery(): Promise<TraceFilter> {
     const { frame, logFilter, playing, range } = this.store.getState();
-    const narrow = activeFilterRef(this.store.getState());
+    const filterRef = activeFilterRef(this.store.getState());
     return {
       ...(range !== null && { since: range.from }),
       before: Math.min(frame?.at ?? 0, range?.to ?? Infinity),
       limit: playing ? LOG_LINES.playing : LOG_LINES.paused,
       kinds: await kindsOf(logFilter.family),
-      region: narrow === null ? null : regionOfRef(narrow),
-      process: narrow === null ? null : processOfRef(narrow, frame),
+      region: filterRef === null ? null : regionOfRef(filterRef),
+      process: filterRef === null ? null : processOfRef(filterRef, frame),
       text: logFilter.text,
     };
   }
@@ -269,17 +271,17 @@ function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
   const subject = diagramSubjectFor(scenario);
   const { shown, hasLocks } = chooseStoryViewContents(scenario, frame, state);
   const hasRoom = ['plain', 'reads'].includes(shown) && !hasLocks;
-  const explaining = [...regionsWaitingOnLog(frame), ...(hasRoom ? regionsApplyingLate(frame) : [])];
+  const stalledRegions = [...regionsWaitingOnLog(frame), ...(hasRoom ? regionsApplyingLate(frame) : [])];
   const region = [
     pinnedLog,
     subject.is === 'log' ? subject.region : null,
     lessonIfOpen(state)?.panes.showsWrites ? 1 : null,
-    explaining.find((id) => id === openLog?.region),
-    ...explaining,
+    stalledRegions.find((id) => id === openLog?.region),
+    ...stalledRegions,
   ].find((id) => regionsById(frame.regions).has(id ?? 0));
   if (typeof region === 'number') return { region, wantedAt: cursor };
-  const sinceUs = cursor - (openLog?.wantedAt ?? -Infinity);
-  return playing && sinceUs >= 0 && sinceUs < OPEN_LOG_STAYS_US * rate ? openLog : null;
+  const sinceWantedUs = cursor - (openLog?.wantedAt ?? -Infinity);
+  return playing && sinceWantedUs >= 0 && sinceWantedUs < OPEN_LOG_STAYS_US * rate ? openLog : null;
 }
 
 /** Returns the trace kinds of a family; null, meaning all kinds, if `family` is ''. */

@@ -38,10 +38,10 @@ export function addExampleClusterDump(name: string): void {
 /** Reads the files and adds them in one update, so that the facts of a large cluster are computed once. */
 export async function addClusterDumpFiles(files: readonly File[]): Promise<void> {
   pastedClusterStore.setState(({ waiting }) => ({ waiting: waiting + files.length }));
-  const added: ParsedText[] = [];
-  for (const file of files) added.push(await readingOf(file));
+  const addedTexts: ParsedText[] = [];
+  for (const file of files) addedTexts.push(await readingOf(file));
   pastedClusterStore.setState(({ readings, waiting }) => ({
-    readings: [...readings.filter((each) => each !== example), ...added],
+    readings: [...readings.filter((each) => each !== example), ...addedTexts],
     waiting: waiting - files.length,
   }));
 }
@@ -60,8 +60,8 @@ export async function openDroppedFiles(files: readonly File[], page: Page): Prom
   const [only] = files;
   if (only === undefined) return;
   if (files.length === 1 && (await isScenario(only))) {
-    const opened = await page.openFile(only);
-    if (!opened.ok) page.controller.toast('problem', opened.error);
+    const openResult = await page.openFile(only);
+    if (!openResult.ok) page.controller.toast('problem', openResult.error);
   } else if (page.store.getState().embed === null) {
     page.store.setState({ dialog: 'inspect' });
     await addClusterDumpFiles(files);
@@ -70,9 +70,9 @@ export async function openDroppedFiles(files: readonly File[], page: Page): Prom
 
 /** True if the file has a version field. Nothing else is checked, so that an invalid scenario still gets a scenario's error message. */
 async function isScenario(file: File): Promise<boolean> {
-  const head = await file
+  const firstBytes = await file
     .slice(0, LIMITS.fileBytes)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
-  return /"v"\s*:/.test(decodeText(new Uint8Array(head)));
+  return /"v"\s*:/.test(decodeText(new Uint8Array(firstBytes)));
 }

@@ -87,17 +87,17 @@ export class Playback {
     const now = host.now();
     const isRecording = host.isHeld?.() === true;
     if (isRecording && now === this.lastTick) return;
-    const elapsed = Math.min(isRecording ? Infinity : LONGEST_FRAME_MS, now - this.lastTick);
+    const elapsedMs = Math.min(isRecording ? Infinity : LONGEST_FRAME_MS, now - this.lastTick);
     this.lastTick = now;
-    const target = Math.min(untilUs, advancePlayhead(pace, cursor, elapsed * 1_000, rate));
-    if (target < frame.validUntil && target < untilUs) {
+    const targetAt = Math.min(untilUs, advancePlayhead(pace, cursor, elapsedMs * 1_000, rate));
+    if (targetAt < frame.validUntil && targetAt < untilUs) {
       // Paint the playhead's previous position first. Otherwise two moves would share one paint, and the next animation frame would have
       // none.
       flushPaints();
-      store.setState({ cursor: target });
+      store.setState({ cursor: targetAt });
       this.follow();
     } else {
-      void this.advanceTo(target, isRecording);
+      void this.advanceTo(targetAt, isRecording);
     }
   };
 
@@ -114,17 +114,17 @@ export class Playback {
     this.isAdvancing = true;
     try {
       const { watch } = this;
-      const usualMs = this.isBehind ? BUDGET_BEHIND_MS : BUDGET_MS;
-      const budgetMs = isRecording ? BUDGET_RECORDING_MS : usualMs;
-      const moved: AdvanceReply & { readonly met?: string | null } = await (watch === null
+      const usualBudgetMs = this.isBehind ? BUDGET_BEHIND_MS : BUDGET_MS;
+      const budgetMs = isRecording ? BUDGET_RECORDING_MS : usualBudgetMs;
+      const advanceReply: AdvanceReply & { readonly met?: string | null } = await (watch === null
         ? engine.advance(Math.floor(target), budgetMs)
         : engine.runUntil(watch.condition, budgetMs, Math.floor(target)));
-      this.isBehind = moved.frame.at < Math.floor(target);
+      this.isBehind = advanceReply.frame.at < Math.floor(target);
       // Drop the answer if a pause or another request came meanwhile.
       if (this.frameRequest === null || turns.length > 0) return;
-      const metCondition = moved.met ?? null;
+      const metCondition = advanceReply.met ?? null;
       if (watch !== null) watch.met = metCondition;
-      publisher.take(moved, metCondition === null ? target : null);
+      publisher.take(advanceReply, metCondition === null ? target : null);
       publisher.measureRate();
       this.follow();
       if (metCondition !== null || isPlayheadAtEnd(store.getState())) store.setState(PAUSED);

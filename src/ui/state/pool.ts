@@ -29,18 +29,18 @@ export class WorkerPool<Job, Answer> {
   ): Promise<void> =>
     new Promise((resolve, reject) => {
       let next = 0;
-      let isWanted = true;
-      const lane = async () => {
-        for (let job = jobs[next]; job !== undefined && isWanted; job = jobs[next]) {
+      let isActive = true;
+      const runWorkerLoop = async () => {
+        for (let job = jobs[next]; job !== undefined && isActive; job = jobs[next]) {
           const index = next++;
-          const answer = await this.run(job, () => isWanted);
-          if (answer !== null && isWanted && onAnswer(answer, index)) continue;
+          const answer = await this.run(job, () => isActive);
+          if (answer !== null && isActive && onAnswer(answer, index)) continue;
           // Resolve at once, so that the caller's next jobs need not wait for jobs still running on other workers.
-          isWanted = false;
+          isActive = false;
           resolve();
         }
       };
-      Promise.all(Array.from({ length: this.size }, lane)).then(() => resolve(), reject);
+      Promise.all(Array.from({ length: this.size }, runWorkerLoop)).then(() => resolve(), reject);
     });
 
   pause(): void {

@@ -22,7 +22,7 @@ export async function fetchRangeTable(
   engine: Pick<EngineCalls, 'measureRange'>,
   range: TimeRange,
 ): Promise<RangeTable> {
-  const selected = await engine.measureRange(range);
-  const before = precedingTimeRange(selected);
-  return { selected, before: before && (await engine.measureRange(before)) };
+  const selectedFigures = await engine.measureRange(range);
+  const precedingRange = precedingTimeRange(selectedFigures);
+  return { selected: selectedFigures, before: precedingRange && (await engine.measureRange(precedingRange)) };
 }

@@ -8,16 +8,16 @@ export const PLAYBACK_RATE_MAX = 100;
 
 /** Index of the listed speed nearest to `rate` on a logarithmic scale. */
 export function nearestRateIndex(rate: number): number {
-  let best = 0;
+  let nearestIndex = 0;
   let bestDistance = Infinity;
   PLAYBACK_RATES.forEach((candidate, index) => {
     const distance = candidate > rate ? candidate / rate : rate / candidate;
     if (distance < bestDistance) {
-      best = index;
+      nearestIndex = index;
       bestDistance = distance;
     }
   });
-  return best;
+  return nearestIndex;
 }
 
 export function stepPlaybackRate(rate: number, by: number): number {

@@ -1,5 +1,5 @@
 /** After this long, the page says that the engine is at work. */
-const LONG_MS = 400;
+const BUSY_NOTICE_DELAY_MS = 400;
 
 /** One request's entry in the queue. A long request checks it between chunks of work, to learn whether to go on. */
 export interface QueuedRequest {
@@ -36,17 +36,17 @@ export class RequestQueue {
     request: (queued: QueuedRequest) => Promise<T>,
     { overtakes = false, isTravelling = false } = {},
   ): Promise<T | null> {
-    const queued: QueuedRequest = { isTravelling, isStopped: false, overtakenBy: null };
-    const before = this.queue.at(-1);
-    this.queue.push(queued);
-    if (before === undefined) this.timer = setTimeout(() => this.working(true), LONG_MS);
-    const done = this.last.then(() => this.carryOut(request, queued));
-    this.last = done;
+    const queueEntry: QueuedRequest = { isTravelling, isStopped: false, overtakenBy: null };
+    const previousEntry = this.queue.at(-1);
+    this.queue.push(queueEntry);
+    if (previousEntry === undefined) this.timer = setTimeout(() => this.working(true), BUSY_NOTICE_DELAY_MS);
+    const resultPromise = this.last.then(() => this.carryOut(request, queueEntry));
+    this.last = resultPromise;
     // The caller of an interrupted request also waits for the request that interrupted it, so that the page has arrived somewhere.
-    const whenShown = done.then(() => queued.overtakenBy);
-    if (overtakes && before !== undefined) before.overtakenBy = whenShown;
+    const whenShown = resultPromise.then(() => queueEntry.overtakenBy);
+    if (overtakes && previousEntry !== undefined) previousEntry.overtakenBy = whenShown;
     await whenShown;
-    return done;
+    return resultPromise;
   }
 
   stopLastTravel(): void {

@@ -26,12 +26,14 @@ export function ruleToExplain({
 }: Pick<UiState, 'scenario' | 'openedFromRule' | 'commands' | 'marks' | 'shown'>): string | null {
   if (scenario === null) return null;
   const story = libraryDoc(scenario.id);
-  const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
-  const ownRule = switched.length === 0 ? safetyRuleOfStory(scenario.id) : ruleById(switched.join());
-  const isStory = isDeepEqual({ ...scenario, commands, rules: story?.rules }, story);
-  const isKnown = ownRule !== null && isShownBy(ownRule, scenario.id) && (isStory || !runHasFindings(run));
-  const fallback = runHasFindings(run) || switched.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
-  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isKnown ? ownRule.id : fallback);
+  const userDisabledRules = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
+  const ownRule =
+    userDisabledRules.length === 0 ? safetyRuleOfStory(scenario.id) : ruleById(userDisabledRules.join());
+  const isUnchangedStory = isDeepEqual({ ...scenario, commands, rules: story?.rules }, story);
+  const isStoryRuleCause =
+    ownRule !== null && isShownBy(ownRule, scenario.id) && (isUnchangedStory || !runHasFindings(run));
+  const fallback = runHasFindings(run) || userDisabledRules.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
+  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isStoryRuleCause ? ownRule.id : fallback);
 }
 
 /** True if the run has a violation or another finding, as far as it has been computed. */
@@ -59,6 +61,8 @@ export function ruleById(id: string): RuleSpec | null {
 /** Returns the next safety rule to break: the next one of the same story, else the first one of the next story, wrapping around at the end. */
 export function nextBreakableRule(rule: RuleSpec): RuleSpec {
   const stories = [...new Set(RULES_WITH_FAILING_STORY.map(({ story }) => story))];
-  const order = stories.flatMap((story) => RULES_WITH_FAILING_STORY.filter((each) => each.story === story));
-  return order[order.findIndex(({ id }) => id === rule.id) + 1] ?? order[0] ?? rule;
+  const orderedRules = stories.flatMap((story) =>
+    RULES_WITH_FAILING_STORY.filter((each) => each.story === story),
+  );
+  return orderedRules[orderedRules.findIndex(({ id }) => id === rule.id) + 1] ?? orderedRules[0] ?? rule;
 }

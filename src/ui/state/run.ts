@@ -62,14 +62,14 @@ export class Run {
     const { engine, host, crashed } = services;
     const store = storeScopedToSignal(this.lifetime.signal, services.store);
     const publisher = new FramePublisher(store, host);
-    const questions = new PaneQueries(engine, store, () => host.now(), crashed);
+    const paneQueries = new PaneQueries(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);
     const baseline = new BaselineTracker({ ...services, store }, spare);
     this.store = store;
     this.publisher = publisher;
-    this.questions = questions;
+    this.questions = paneQueries;
     this.story = story;
-    this.playback = new Playback({ ...services, store, turns, publisher, questions, story });
+    this.playback = new Playback({ ...services, store, turns, publisher, questions: paneQueries, story });
     store.subscribe((state, before) => {
       const hasPaused = before.playing && !state.playing;
       if (hasPaused) publisher.show(true);
@@ -89,30 +89,30 @@ export class Run {
   }
 
   get isBusy(): boolean {
-    const isAsking = this.questions.open || this.story.open;
-    return isAsking || this.playback.isAdvancing || this.store.getState().isComparing;
+    const hasPendingQueries = this.questions.open || this.story.open;
+    return hasPendingQueries || this.playback.isAdvancing || this.store.getState().isComparing;
   }
 
   /** Seeks to `at`. Time that is not computed yet is computed in chunks, so that the page shows progress and the seek can be interrupted. */
   async travel(request: QueuedRequest, at: SimTime): Promise<void> {
     const { engine } = this.services;
     const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
-    const isThere = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
+    const hasReachedTarget = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
     const isOvertaken = () => request.overtakenBy !== null;
     this.destination = to;
     if (isOvertaken()) return;
     request.isTravelling = true;
-    let moved = await engine.seek(to, BUDGET_SEEK_MS);
-    const from = moved.frame.at;
-    while (!isThere(moved)) {
+    let seekReply = await engine.seek(to, BUDGET_SEEK_MS);
+    const from = seekReply.frame.at;
+    while (!hasReachedTarget(seekReply)) {
       if (isOvertaken()) return;
       if (request.isStopped) break;
       // Request the next chunk first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_SEEK_CHUNK_MS);
-      this.store.setState({ pendingSeek: { from, to, at: moved.frame.at } });
-      moved = await next;
+      this.store.setState({ pendingSeek: { from, to, at: seekReply.frame.at } });
+      seekReply = await next;
     }
-    this.publisher.take(moved, null);
+    this.publisher.take(seekReply, null);
     this.arrive();
   }
 
@@ -134,17 +134,19 @@ export class Run {
     const { engine, crashed } = this.services;
     const preparationId = ++this.preparations;
     const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
-    const work = async (portion: () => Promise<boolean>) => {
+    const runInChunks = async (portion: () => Promise<boolean>) => {
       while (preparationId === this.preparations && isOpen() && isWanted()) if (await portion()) return;
     };
     if (baseline !== null && isOpen())
       this.nextSpare ??= this.services.startSpareEngine(new AbortController().signal);
     const spare = this.nextSpare;
     await Promise.all([
-      work(() => engine.prepare(scenario, traceKindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),
+      runInChunks(() => engine.prepare(scenario, traceKindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(
+        crashed,
+      ),
       baseline &&
         spare &&
-        work(() => spare.prepare(baseline, [], at, BUDGET_SEEK_CHUNK_MS)).catch(() => null),
+        runInChunks(() => spare.prepare(baseline, [], at, BUDGET_SEEK_CHUNK_MS)).catch(() => null),
     ]);
   }
 

@@ -27,8 +27,8 @@ export async function seekToEffectOfCommand(controller: Controller, place: numbe
     await controller.seek(commands[place]?.at ?? state.cursor);
     return;
   }
-  const nth = group.spec.commands.indexOf(place);
-  const episode = sliceCommandEpisode(group, nth, nth + 1);
+  const indexInEpisode = group.spec.commands.indexOf(place);
+  const episode = sliceCommandEpisode(group, indexInEpisode, indexInEpisode + 1);
   const { run } = controller;
   if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
   run.store.setState({ heldEpisode: episode, experiment: null });

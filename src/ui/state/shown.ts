@@ -72,10 +72,10 @@ export async function linkToShown(
 ): Promise<Result<string>> {
   const { address, run } = shownOf(state) ?? {};
   if (address === undefined || state.history === null) return fail(say.errors.notReady);
-  const isOwn = address.kind === 'run' && address.scenario === state.history.present.document;
+  const isOpenDocument = address.kind === 'run' && address.scenario === state.history.present.document;
   // A crashed engine gives no fingerprint, but the link must still be made.
-  const printing =
-    isOwn &&
+  const fingerprintPromise =
+    isOpenDocument &&
     run?.isInEngine === true &&
     engine.linkFingerprint(address.viewpoint.at ?? state.newest).catch(() => null);
   const { writeAddress } = await import('../../scenario/link/address.ts');
@@ -84,9 +84,13 @@ export async function linkToShown(
       address.request ?? (await import('../../scenario/layouts/presets.ts')).DEFAULT_LAYOUTS_REQUEST;
     return writeAddress({ ...address, request });
   }
-  if (!isOwn) return writeAddress(address);
+  if (!isOpenDocument) return writeAddress(address);
   const viewpoint = { clicks: clicksOf(state.history.present), ...address.viewpoint };
-  return writeAddress({ ...address, viewpoint, linkFingerprint: printing === false ? null : await printing });
+  return writeAddress({
+    ...address,
+    viewpoint,
+    linkFingerprint: fingerprintPromise === false ? null : await fingerprintPromise,
+  });
 }
 
 /** Returns the address of a search for failures; null if it searches the open run. */

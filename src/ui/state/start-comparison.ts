@@ -22,41 +22,41 @@ export function startComparison(
 ): void {
   const { store } = page.controller.run;
   store.getState().variant?.stop();
-  const work = new AbortController();
+  const abortController = new AbortController();
   const stop = () => {
-    if (work.signal.aborted) return;
-    work.abort();
+    if (abortController.signal.aborted) return;
+    abortController.abort();
     store.setState({ variant: null });
   };
-  const show = (progress: VariantProgress) => {
-    if (!work.signal.aborted) store.setState({ variant: { ...progress, stop } });
+  const showProgress = (progress: VariantProgress) => {
+    if (!abortController.signal.aborted) store.setState({ variant: { ...progress, stop } });
   };
   store.signal.addEventListener('abort', stop);
   store.subscribe(({ history, commands }, before) => {
     if (commands === before.commands || isDeepEqual(history?.present.document.commands, scenario.commands))
       return;
     // The comparison was made for other commands, whose effects may have needed less time.
-    if (!work.signal.aborted) store.setState({ comparedUntil: null });
+    if (!abortController.signal.aborted) store.setState({ comparedUntil: null });
     stop();
   });
 
   const to = parseDuration(until);
   const variant = applyVariantChanges(scenario, changes);
-  if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
-  if (to === null || to < 1) return show({ stage: 'failed', error: say.errors.unknownTime(until) });
+  if (!variant.ok) return showProgress({ stage: 'failed', error: tell(variant.error) });
+  if (to === null || to < 1) return showProgress({ stage: 'failed', error: say.errors.unknownTime(until) });
   const end = interactiveEndTime(scenario);
-  if (to > end) return show({ stage: 'failed', error: say.compare.afterEnd(until, seconds(end)) });
-  const fitting = withRoomForCommands(scenario, variant.value, to);
-  if (!fitting.ok) return show({ stage: 'failed', error: tell(fitting.error) });
+  if (to > end) return showProgress({ stage: 'failed', error: say.compare.afterEnd(until, seconds(end)) });
+  const fittedScenario = withRoomForCommands(scenario, variant.value, to);
+  if (!fittedScenario.ok) return showProgress({ stage: 'failed', error: tell(fittedScenario.error) });
   store.setState({ comparedUntil: to });
-  show({ stage: 'running', done: 0 });
+  showProgress({ stage: 'running', done: 0 });
   void compareRuns(
-    () => page.startSpareEngine(work.signal),
+    () => page.startSpareEngine(abortController.signal),
     { a: scenario, b: variant.value },
     to,
-    (done) => show({ stage: 'running', done }),
+    (done) => showProgress({ stage: 'running', done }),
   ).then((sides) =>
-    show(
+    showProgress(
       sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
     ),
   );

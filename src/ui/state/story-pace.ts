@@ -31,15 +31,15 @@ function stepPace(state: UiState, episodes: readonly CommandEpisode[]): readonly
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
   // Stop the playhead at the next group of commands for one animation frame, so that it does not run past their first protocol steps.
   const next = episodes.find(({ from }) => from > cursor)?.from;
-  const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
-  if (skipped) return stop;
+  const stopRanges = next === undefined ? [] : [{ from: next, to: next, rate }];
+  if (skipped) return stopRanges;
   const undo = undoSlowMotion(frame?.undo);
   const description = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(description)) return [...stop, ...undo];
+  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(description)) return [...stopRanges, ...undo];
   const slow = [...slowMotionForSteps(description.stepsFrom, description.steps, rate), ...undo];
-  if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
+  if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stopRanges, ...slow];
   const knownUntil = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
-  return [...stop, ...slow, { from: knownUntil, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  return [...stopRanges, ...slow, { from: knownUntil, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
 }
 
 function hasStepsOfWrite({ followed }: Narrative): boolean {
@@ -87,8 +87,11 @@ function captionPace(state: UiState): readonly SpeedRange[] {
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly SpeedRange[] {
   const { skipped, marks, cursor } = state;
   if (skipped) return [];
-  const quiet = fastForwardRanges(scenario, storyProgressAt(scenario, marks, cursor, captionsFrom(state)));
-  return [...quiet, ...undoSlowMotion(state.frame?.undo)];
+  const idleRanges = fastForwardRanges(
+    scenario,
+    storyProgressAt(scenario, marks, cursor, captionsFrom(state)),
+  );
+  return [...idleRanges, ...undoSlowMotion(state.frame?.undo)];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {

@@ -73,38 +73,39 @@ export function chooseStoryViewContents(
   state: UiState,
   isPhone = false,
 ): StoryViewContents {
-  const staging = effectiveDisplayOptions(state, scenario);
-  const subject = diagramSubjectFor(scenario, staging);
+  const displayOptions = effectiveDisplayOptions(state, scenario);
+  const subject = diagramSubjectFor(scenario, displayOptions);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
     (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
-  const isSorter = state.stageView === 'sorter' && hasChangefeed;
-  const isWhole = stagePartOfEmbed(state.embed) === null;
-  const txns = txnsOf(scenario, staging, state, isWhole && !isSorter);
-  const own = isWhole
+  const showsSorter = state.stageView === 'sorter' && hasChangefeed;
+  const showsWholeStage = stagePartOfEmbed(state.embed) === null;
+  const txns = txnsOf(scenario, displayOptions, state, showsWholeStage && !showsSorter);
+  const storyOwnView = showsWholeStage
     ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
     : null;
-  const usual =
-    (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? own : null) ?? 'plain';
-  const shown = isSorter ? 'sorter' : usual;
-  const hidden = new Set([
-    ...hiddenByStaging(staging, state, shown),
-    ...hiddenByEmbed(state, shown, subject),
+  const defaultView =
+    (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? storyOwnView : null) ?? 'plain';
+  const shownView = showsSorter ? 'sorter' : defaultView;
+  const hiddenPanes = new Set([
+    ...hiddenByStaging(displayOptions, state, shownView),
+    ...hiddenByEmbed(state, shownView, subject),
     ...(isPhone ? hiddenOnPhone(state) : []),
   ]);
-  const knowsSorter = isWhole && hasChangefeed && !txns.hasLedger && hasSeenSorter(staging, state);
+  const knowsSorter =
+    showsWholeStage && hasChangefeed && !txns.hasLedger && hasSeenSorter(displayOptions, state);
   return {
-    staging,
+    staging: displayOptions,
     subject,
     changefeed: frame && shownChangefeedId(frame, scenario, state.changefeed),
     hasChangefeed,
-    own,
-    shown,
-    hasSwitch: !hidden.has('switch') && [own !== null, isSorter, knowsSorter].includes(true),
-    hidden,
+    own: storyOwnView,
+    shown: shownView,
+    hasSwitch: !hiddenPanes.has('switch') && [storyOwnView !== null, showsSorter, knowsSorter].includes(true),
+    hidden: hiddenPanes,
     design: chartedDesign(state, frame),
     ...txns,
-    foldsUpstream: shown === 'picture' && showsDisaster(subject, frame),
+    foldsUpstream: shownView === 'picture' && showsDisaster(subject, frame),
   };
 }
 
@@ -159,8 +160,10 @@ function hiddenByStaging(
   state: UiState,
   shown: StoryViewContents['shown'],
 ): readonly StoryPaneId[] {
-  const pointed = paneHighlightedByLesson(state);
-  return pointed === 'chart' || shown === 'plain' ? hides.filter((pane) => pane !== pointed) : hides;
+  const highlightedPane = paneHighlightedByLesson(state);
+  return highlightedPane === 'chart' || shown === 'plain'
+    ? hides.filter((pane) => pane !== highlightedPane)
+    : hides;
 }
 
 function hiddenByEmbed(
@@ -170,10 +173,12 @@ function hiddenByEmbed(
 ): readonly StoryPaneId[] {
   if (embed === null || embed === 'story') return [];
   if (embed !== 'picture') return ['verbs'];
-  const around: StoryPaneId[] = ['verbs', 'chart', 'switch'];
-  if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
+  const surroundingPanes: StoryPaneId[] = ['verbs', 'chart', 'switch'];
+  if (shown === 'picture') return [...surroundingPanes, 'cluster', 'sink', 'regions'];
   // If the story has no picture of its own, its topic is drawn in the cluster diagram's rows, so those rows stay visible.
-  return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
+  return shown === 'sorter' || (shown === 'plain' && is === 'tide')
+    ? [...surroundingPanes, 'cluster', 'sink']
+    : surroundingPanes;
 }
 
 /**

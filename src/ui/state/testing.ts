@@ -16,27 +16,27 @@ import type { PageEnvironment } from './page-environment.ts';
 import { createUiStore } from './store.ts';
 import type { Commands } from './history.ts';
 
-const EVENT_US = 1_000;
+const EVENT_INTERVAL_US = 1_000;
 export const TEST_RUN_END_US = 120_000_000;
 
-const none = new Float64Array();
+const emptyColumn = new Float64Array();
 /** The chart series of a run in which nothing was measured. */
 export const NO_SERIES: SeriesWindow = {
   bucketUs: 1,
-  t: none,
+  t: emptyColumn,
   values: {
-    'write-p50': none,
-    'write-p99': none,
-    'pre-propose-p99': none,
-    'oldest-waiting': none,
-    'cdc-p50': none,
-    'cdc-p99': none,
-    'resolved-ts-lag': none,
-    'checkpoint-lag': none,
-    'data-at-risk': none,
-    'cross-zone-bytes': none,
-    'write-qps': none,
-    'read-qps': none,
+    'write-p50': emptyColumn,
+    'write-p99': emptyColumn,
+    'pre-propose-p99': emptyColumn,
+    'oldest-waiting': emptyColumn,
+    'cdc-p50': emptyColumn,
+    'cdc-p99': emptyColumn,
+    'resolved-ts-lag': emptyColumn,
+    'checkpoint-lag': emptyColumn,
+    'data-at-risk': emptyColumn,
+    'cross-zone-bytes': emptyColumn,
+    'write-qps': emptyColumn,
+    'read-qps': emptyColumn,
   },
   marks: [],
 };
@@ -67,7 +67,7 @@ class FakeEngine implements EngineCalls {
     return {
       ...testFrame(),
       at: this.at,
-      validUntil: this.at + EVENT_US,
+      validUntil: this.at + EVENT_INTERVAL_US,
       run: this.at >= this.end ? 'ended' : 'running',
     };
   }
@@ -126,13 +126,13 @@ class FakeEngine implements EngineCalls {
     this.at = Math.min(
       this.end,
       this.at + this.portion,
-      Math.max(this.at, Math.floor(until / EVENT_US) * EVENT_US),
+      Math.max(this.at, Math.floor(until / EVENT_INTERVAL_US) * EVENT_INTERVAL_US),
     );
     // A worker carries calls out in the order in which they were made, and answers later.
-    const moved = this.moved();
+    const advanceReply = this.moved();
     await Promise.resolve();
     this.advancing--;
-    return moved;
+    return advanceReply;
   }
 
   seek(at: number) {
@@ -143,7 +143,7 @@ class FakeEngine implements EngineCalls {
 
   step(what: string) {
     this.calls.push(`step ${what}`);
-    this.at += EVENT_US;
+    this.at += EVENT_INTERVAL_US;
     return Promise.resolve(this.moved());
   }
 
@@ -168,7 +168,7 @@ class FakeEngine implements EngineCalls {
   async runUntil(condition: RunCondition) {
     this.calls.push(`until ${condition.on}`);
     await Promise.resolve();
-    this.at = Math.min(this.end, this.at + 5 * EVENT_US);
+    this.at = Math.min(this.end, this.at + 5 * EVENT_INTERVAL_US);
     return { ...this.moved(), met: this.at >= this.metAt ? 'it happened' : null };
   }
 
@@ -380,10 +380,10 @@ export async function loadedTestPage() {
   const host = new FakeHost();
   const store = createUiStore();
   const crashes: unknown[] = [];
-  const spares: FakeEngine[] = [];
+  const spareEngines: FakeEngine[] = [];
   const startSpareEngine = (owner: AbortSignal) => {
     const spare = new FakeEngine();
-    spares.push(spare);
+    spareEngines.push(spare);
     owner.addEventListener('abort', () => spare.close());
     return spare;
   };
@@ -397,5 +397,5 @@ export async function loadedTestPage() {
   const scenario: ScenarioDoc = { ...must(libraryDoc('first-light'), 'the default story'), commands: [] };
   await controller.load(scenario, { at: null, selection: null });
   await flushPromises();
-  return { engine, host, store, controller, crashes, scenario, spares };
+  return { engine, host, store, controller, crashes, scenario, spares: spareEngines };
 }

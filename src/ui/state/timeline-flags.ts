@@ -43,17 +43,17 @@ export function timelineFlagsOf({
   wordsOf,
   refusedWords,
 }: TimelineFlagsInput): readonly TimelineFlag[] {
-  const done = new Map<number, TimeAxisMark>();
+  const markByCommand = new Map<number, TimeAxisMark>();
   for (const mark of marks)
-    if (mark.command !== null && !done.has(mark.command)) done.set(mark.command, mark);
+    if (mark.command !== null && !markByCommand.has(mark.command)) markByCommand.set(mark.command, mark);
   const flags = commands.map((command, index): TimelineFlag => {
-    const mark = done.get(index);
+    const mark = markByCommand.get(index);
     const at = draft?.command === index ? draft.at : command.at;
     if (mark === undefined)
       return { at, kind: 'command', words: wordsOf(command), command: index, pending: true };
     const text = tell(mark.says);
-    const did = hasCustomLabel(command) ? wordsOf(command) : text;
-    const words = mark.kind === 'refused' ? refusedWords(text) : did;
+    const label = hasCustomLabel(command) ? wordsOf(command) : text;
+    const words = mark.kind === 'refused' ? refusedWords(text) : label;
     return { at, kind: mark.kind, words, command: index, pending: false };
   });
   const standaloneMarks = [

@@ -7,8 +7,8 @@ import type { UiState } from './store.ts';
  * design.
  */
 export function pageTitleOf({ screen, scenario, opening }: UiState): string {
-  const run = opening?.scenario ?? scenario;
-  if (screen.kind !== 'path') return translateStory(run?.id, run?.title ?? '');
+  const shownScenario = opening?.scenario ?? scenario;
+  if (screen.kind !== 'path') return translateStory(shownScenario?.id, shownScenario?.title ?? '');
   const { design, step } = screen;
   return `${lessonPathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
 }

@@ -49,12 +49,12 @@ export class TradeOffRunner {
     private readonly services: TradeOffServices,
     present: Version,
   ) {
-    const open = present.document;
-    const story = libraryDoc(open.id);
+    const openDocument = present.document;
+    const story = libraryDoc(openDocument.id);
     const plan = story && planVary(story, [], { over: [] });
     this.recorded = plan?.ok === true ? plan.value : null;
-    this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, open));
-    this.scenario = (this.resumed && story) ?? open;
+    this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, openDocument));
+    this.scenario = (this.resumed && story) ?? openDocument;
     this.clicks = this.resumed === undefined ? clicksOf(present) : [];
   }
 
@@ -64,9 +64,9 @@ export class TradeOffRunner {
     store.setState({
       tradeOff: { runner: this, plan: null, answers: [], chosen: null, sentence: say.tradeOff.choose },
     });
-    const stop = store.subscribe((state, before) => {
+    const unsubscribe = store.subscribe((state, before) => {
       if (this.state === null) {
-        stop();
+        unsubscribe();
         this.pool?.close();
       } else if (this.isLeft(state, before)) leaveTradeOff(store);
       else if (state.language !== before.language) this.update({});
@@ -77,9 +77,10 @@ export class TradeOffRunner {
     const request = parseVary(flags);
     const plan = request.ok ? this.plan(request.value) : request;
     if (!plan.ok) return store.setState({ tradeOff: null, banner: say.tradeOff.badLink(plan.error) });
-    const named = plan.value.points.find((each) => linkNameOfChartPoint(each) === point);
-    if (point !== undefined && named === undefined) store.setState({ banner: say.errors.ignored('point') });
-    await this.run(plan.value, named, at);
+    const linkedPoint = plan.value.points.find((each) => linkNameOfChartPoint(each) === point);
+    if (point !== undefined && linkedPoint === undefined)
+      store.setState({ banner: say.errors.ignored('point') });
+    await this.run(plan.value, linkedPoint, at);
   }
 
   /**
@@ -145,14 +146,14 @@ export class TradeOffRunner {
     const dial = this.state?.plan?.dial;
     const usualAt = dial ? TRADE_OFF_DIALS[dial].showsAt : Math.floor(document.untilUs / 2);
     this.choose(point);
-    const moment = (playhead: SimTime) => {
+    const openingTime = (playhead: SimTime) => {
       const now = linkedAt ?? playhead;
       // At the very start or end of a run there is nothing to see, so open it at a default time instead.
       return now > 0 && now < document.untilUs ? now : usualAt;
     };
     await controller.edit(async () => {
       const original = await fetchOriginalScenario(document, clicks);
-      return ok({ document, original, moment, names: [WHOLE_DOCUMENT], gesture: this.gesture });
+      return ok({ document, original, moment: openingTime, names: [WHOLE_DOCUMENT], gesture: this.gesture });
     });
   }
 
@@ -184,18 +185,20 @@ export class TradeOffRunner {
    * the point with the run's own setting; else the first.
    */
   private firstPointOf({ points, dial, over }: VaryPlan): PlannedChartPoint {
-    const before = this.state?.chosen ?? this.resumed;
+    const previousPoint = this.state?.chosen ?? this.resumed;
     const isSameSetting = isDeepEqual(over, (this.state?.plan ?? this.recorded)?.over);
-    const same = points.find(
+    const samePoint = points.find(
       (each) =>
-        isSameSetting && before !== undefined && linkNameOfChartPoint(each) === linkNameOfChartPoint(before),
+        isSameSetting &&
+        previousPoint !== undefined &&
+        linkNameOfChartPoint(each) === linkNameOfChartPoint(previousPoint),
     );
     const defaultPoint = points.find(({ run, value }) =>
       dial
         ? value === TRADE_OFF_DIALS[dial].opensOn
         : isSameRun(run, { ...this.scenario, untilUs: run.untilUs }),
     );
-    return must(same ?? defaultPoint ?? points[0], 'a point');
+    return must(samePoint ?? defaultPoint ?? points[0], 'a point');
   }
 
   private answerTo(run: ScenarioDoc): PointResults | null {

@@ -22,15 +22,15 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
   const { cursor, opening, pendingSeek, selection, tool, variantFlags, comparedUntil, crash, screen } = state;
   const at = Math.round(opening?.to ?? pendingSeek?.to ?? cursor);
   const brokenRule = brokenRuleOf(screen);
-  const isCompared = tool === 'variant' && variantFlags !== '';
+  const isComparing = tool === 'variant' && variantFlags !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
     at: at === 0 ? null : at,
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(isCompared && { versus: variantFlags }),
-    ...(isCompared && comparedUntil !== null && { comparedUntil }),
+    ...(isComparing && { versus: variantFlags }),
+    ...(isComparing && comparedUntil !== null && { comparedUntil }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
@@ -50,8 +50,9 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
  */
 function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   const { lesson } = state;
-  const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isRunUnchanged(lesson.run, state);
-  return isLeft ? { stop: lesson.index + 1 } : {};
+  const hasLeftLesson =
+    lesson?.isFromCaptions === true && !lesson.isOpen && isRunUnchanged(lesson.run, state);
+  return hasLeftLesson ? { stop: lesson.index + 1 } : {};
 }
 
 /**

@@ -53,12 +53,12 @@ const KEY_STEP_US = 400_000;
  * The most that an unfinished comparison of two runs may trail the playhead, as it does after a seek. Older numbers would contradict the
  * chart, and are hidden.
  */
-const STALE_US = 250_000;
+const STALE_AFTER_US = 250_000;
 /**
  * If a finished comparison of the runs with and without an action is this far behind the playhead, its heading names the time range that it
  * covers.
  */
-const OUTDATED_US = 1_000_000;
+const OUTDATED_AFTER_US = 1_000_000;
 
 /** The DOM parts of the painted chart: the timeline slider, the tooltip, the title, and a table or legend below. */
 export function ChartControls({
@@ -71,13 +71,14 @@ export function ChartControls({
   const { latency, lag, panels, timeline, belowChart } = layout;
   const [isChoosing, setChoosing] = useState(false);
   const [pointer, setPointer] = useState<Point | null>(null);
-  const top = panels[0] ?? latency;
+  const topPanel = panels[0] ?? latency;
   const { words: title, ...titlePlace } = chartTitleLayout(layout);
   const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
-  const box = { ...top, h: bottom - top.y };
+  const box = { ...topPanel, h: bottom - topPanel.y };
   const { experiment, cursor } = state;
-  const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
-  const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
+  const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_AFTER_US;
+  const shownExperiment =
+    narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
   const { medianUs, slowestUs } = medianAndSlowestLatency(state.journal, painter.window.from, state.cursor);
   const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
   const questions = questionsOf(controller, state, painter.window.from, slowestUs > 0);
@@ -127,7 +128,7 @@ export function ChartControls({
         box={box}
         otherwise={tip}
       />
-      <RangeControls {...props} top={top} />
+      <RangeControls {...props} top={topPanel} />
       {!layout.showsReads && (
         <PopoverButton
           open={isChoosing}
@@ -151,7 +152,7 @@ export function ChartControls({
       )}
       {belowChart !== null && state.range === null && (
         <div className="stage-below" style={rectStyle(belowChart)}>
-          <Below experiment={compared} legend={legend} {...props} />
+          <Below experiment={shownExperiment} legend={legend} {...props} />
         </div>
       )}
     </>
@@ -172,13 +173,13 @@ function PointedValue({
 }) {
   const [readout, setReadout] = useState<ChartTooltip | null>(null);
   useLayoutEffect(() => {
-    const look = () => {
+    const updateReadout = () => {
       const next = pointer && painter.readoutAt(pointer);
       setReadout((last) => (isDeepEqual(last, next) ? last : next));
     };
-    look();
-    if (pointer !== null) painter.listeners.add(look);
-    return () => void painter.listeners.delete(look);
+    updateReadout();
+    if (pointer !== null) painter.listeners.add(updateReadout);
+    return () => void painter.listeners.delete(updateReadout);
   }, [painter, pointer]);
   return readout === null ? otherwise : <ChartValueTooltip readout={readout} box={box} />;
 }
@@ -252,15 +253,15 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
   const words = say.story.table;
   const { at, slowestWriteMs } = experiment.latest.with;
   const from = episode?.from ?? 0;
-  const heads =
-    cursor - at > OUTDATED_US
+  const heading =
+    cursor - at > OUTDATED_AFTER_US
       ? words.first(at - from)
       : words.heads(episode?.isMine ?? true, countUserClicksInEpisode(episode));
   return (
     <table className="stage-table">
       <thead>
         <tr>
-          <th scope="col">{heads}</th>
+          <th scope="col">{heading}</th>
           <th scope="col">{words.with}</th>
           <th scope="col">{words.without}</th>
         </tr>
@@ -296,7 +297,7 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
   );
 }
 
-const HEADS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', ReactNode>> = {
+const ARROWHEAD_ICONS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', ReactNode>> = {
   append: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--water)" stroke="var(--water)" />,
   ack: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--panel)" stroke="var(--water)" />,
   vote: <path d="M1 6h14l5.5-4 5.5 4-5.5 4L15 6" fill="var(--accent)" stroke="var(--accent)" />,
@@ -311,7 +312,7 @@ function Legend() {
       {(['append', 'ack', 'vote', 'heartbeat'] as const).map((kind) => (
         <span key={kind}>
           <svg viewBox="0 0 28 12" strokeWidth={1.5} aria-hidden="true">
-            {HEADS[kind]}
+            {ARROWHEAD_ICONS[kind]}
           </svg>
           {words[kind]}
         </span>

@@ -34,15 +34,15 @@ export function chartTitleLayout(layout: StageLayout) {
  */
 export function separateOverlappingNotes(pen: CanvasPen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
-  const place = (note: Shape): Shape => {
+  const placeNote = (note: Shape): Shape => {
     if (note.is !== 'text') return note;
     const box = textBoxOf(pen, note);
-    const covered = note.align === 'right' ? undefined : boxes.find((each) => overlaps(each, box));
-    const shift = covered === undefined ? 0 : covered.x + covered.w + GAP_PX - box.x;
+    const overlappedBox = note.align === 'right' ? undefined : boxes.find((each) => overlaps(each, box));
+    const shift = overlappedBox === undefined ? 0 : overlappedBox.x + overlappedBox.w + GAP_PX - box.x;
     boxes.push({ ...box, x: box.x + shift });
     return { ...note, x: note.x + shift };
   };
-  return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(place) ?? [] })), boxes };
+  return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(placeNote) ?? [] })), boxes };
 }
 
 /**
@@ -52,21 +52,21 @@ export function separateOverlappingNotes(pen: CanvasPen, layout: StageLayout, pl
 export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
   const occupiedBoxes = [...notes];
-  const fit = (layer: PlotLayer): PlotLayer | [] => {
+  const fitLayer = (layer: PlotLayer): PlotLayer | [] => {
     if (layer.is !== 'label') return layer;
     const align = layer.align === 'right' ? 'left' : 'right';
-    const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
-    const fitting = (layer.align === 'center' ? [layer] : [layer, mirrored]).find((label) => {
+    const mirroredLabel: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
+    const fittingLabel = (layer.align === 'center' ? [layer] : [layer, mirroredLabel]).find((label) => {
       const box = labelBox(pen, label, plot, axis);
       return (
         [box.x, box.x + box.w].every(isInside) &&
         !occupiedBoxes.some((note) => overlaps(inflateRect(note, 2), box))
       );
     });
-    if (fitting !== undefined) occupiedBoxes.push(labelBox(pen, fitting, plot, axis));
-    return fitting ?? [];
+    if (fittingLabel !== undefined) occupiedBoxes.push(labelBox(pen, fittingLabel, plot, axis));
+    return fittingLabel ?? [];
   };
-  return { ...plot, layers: plot.layers.flatMap(fit) };
+  return { ...plot, layers: plot.layers.flatMap(fitLayer) };
 }
 
 export function labelBoxes(pen: CanvasPen, plot: Plot, axis: TimeAxis): Rect[] {
@@ -93,6 +93,6 @@ function titleBox(pen: CanvasPen, layout: StageLayout): Rect {
 
 export function textBoxOf(pen: CanvasPen, note: TextShape): Rect {
   const [w, h] = [penTextWidth(pen, note.words, note), penTextHeight(pen, note)];
-  const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
-  return rect(note.x - before, note.y - h / 2, w, h);
+  const alignOffset = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
+  return rect(note.x - alignOffset, note.y - h / 2, w, h);
 }

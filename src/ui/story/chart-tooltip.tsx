@@ -9,18 +9,18 @@ import type { ChartTooltip } from '../chart/tooltip.ts';
 import { say } from '../strings/index.ts';
 
 /** A tooltip is shown below its point unless the chart has fewer than this many pixels there. */
-const TIP_PX = 54;
+const TOOLTIP_HEIGHT_PX = 54;
 
 /** Returns the tooltip text for a write's dot. */
 export function writeTooltipText(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
-  const took = [
+  const durationParts = [
     formatDuration(latencySampleOfWrite(write, now).value),
     words[outcomeOf(write, now)],
     write.attempts === undefined ? '' : words.attempts(write.attempts),
     `${write.op} ${keyInSentence(write.key)}`,
   ];
-  return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatTimeToMs(write.at), write.retries)}`;
+  return `${durationParts.filter((part) => part !== '').join(' · ')}\n${words.sent(formatTimeToMs(write.at), write.retries)}`;
 }
 
 function outcomeOf(write: WriteRow, now: SimTime) {
@@ -32,7 +32,7 @@ function outcomeOf(write: WriteRow, now: SimTime) {
 
 /** A ring around the value under the pointer, and its tooltip, which stays inside `box`. */
 export function ChartValueTooltip({ readout: { x, y, words }, box }: { readout: ChartTooltip; box: Rect }) {
-  const isBelow = y + TIP_PX < box.y + box.h;
+  const isBelow = y + TOOLTIP_HEIGHT_PX < box.y + box.h;
   const translate = `${(-100 * (x - box.x)) / box.w}% ${isBelow ? '12px' : 'calc(-100% - 12px)'}`;
   return (
     <>

@@ -20,7 +20,7 @@ import { highestValueOf } from './optional-curves.ts';
 /** Helpers shared by the plots of all designs: a curve for each compared run, with its current value beside the playhead. */
 
 /** The width reserved for the chart's title, in pixels. */
-const TITLE_PX = 150;
+const TITLE_WIDTH_PX = 150;
 
 export interface DesignMetricCurve {
   readonly samples: readonly Sample[];
@@ -61,15 +61,18 @@ export function valueAxisFor(
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
   ease: EaseTowardsTarget,
 ): ValueAxis {
-  const goal = roundUpToNiceNumber(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
-  const top = ease('design', goal);
+  const targetAxisTop = roundUpToNiceNumber(
+    Math.max(least, highestValueOf(curves)) * 1.15,
+    [1, 1.5, 2, 3, 4, 6, 8],
+  );
+  const axisTop = ease('design', targetAxisTop);
   const ticks = (count: number) => {
-    const round = linearTicks(goal, count).filter((value) => value > 0 && value < top);
-    return round.length > 0 ? round : [goal / 2];
+    const tickValues = linearTicks(targetAxisTop, count).filter((value) => value > 0 && value < axisTop);
+    return tickValues.length > 0 ? tickValues : [targetAxisTop / 2];
   };
   return {
     box,
-    scale: { ...linearScale(top), ticks },
+    scale: { ...linearScale(axisTop), ticks },
     grid: { tickPx: layout.isCompact ? 22 : 38, label, halo: colours.paper },
   };
 }
@@ -88,8 +91,8 @@ export function curveLayers(curves: readonly DesignMetricCurve[]): PlotLayer[] {
 
 function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
   const startIndexes = samples.flatMap(({ at }, i) => {
-    const before = samples[i - 1];
-    return before === undefined || at - before.at > gapUs ? i : [];
+    const previousSample = samples[i - 1];
+    return previousSample === undefined || at - previousSample.at > gapUs ? i : [];
   });
   return startIndexes.map((start, i) => samples.slice(start, startIndexes[i + 1]));
 }
@@ -112,12 +115,12 @@ export function curveEndLabels(
     })
     .sort((a, b) => a.y - b.y)
     .slice(0, Math.max(1, Math.floor(box.h / rowH)));
-  const highest = box.y + (values.padding?.top ?? 0) + rowH / 3;
-  let above = -Infinity;
+  const minLabelY = box.y + (values.padding?.top ?? 0) + rowH / 3;
+  let previousLabelY = -Infinity;
   return placedFigures.flatMap(({ words, meaning, colour, y }, i) => {
-    const lowest = box.y + box.h - rowH * (placedFigures.length - i - 0.3);
-    above = clamp(Math.max(y, above + rowH), highest, Math.max(highest, lowest));
-    return playheadValueShapes(context, axis, above, words, meaning, colour);
+    const maxLabelY = box.y + box.h - rowH * (placedFigures.length - i - 0.3);
+    previousLabelY = clamp(Math.max(y, previousLabelY + rowH), minLabelY, Math.max(minLabelY, maxLabelY));
+    return playheadValueShapes(context, axis, previousLabelY, words, meaning, colour);
   });
 }
 
@@ -125,7 +128,7 @@ export function curveEndLabels(
 export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const textStyle = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  const fitsInWidth = penTextWidth(context, words, textStyle) <= box.w - TITLE_PX * Math.max(0.9, unit);
+  const fitsInWidth = penTextWidth(context, words, textStyle) <= box.w - TITLE_WIDTH_PX * Math.max(0.9, unit);
   if (layout.isStacked || !fitsInWidth || hasRangeButtonsBesideTitle(context)) return [];
   return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, textStyle)];
 }

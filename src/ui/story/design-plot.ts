@@ -47,9 +47,9 @@ const TITLE_LINE_PX = 19;
  * The curve of bytes per write is drawn across gaps up to this long, or two buckets if that is longer. That metric is measured over a
  * second, and is meaningless once no write was answered for that long.
  */
-const GAP_US = US_PER_S;
+const BRIDGED_GAP_US = US_PER_S;
 
-const AGE = {
+const AGE_QUANTITY = {
   factor: US_PER_MS,
   least: US_PER_S,
   label: seconds,
@@ -57,8 +57,8 @@ const AGE = {
   exact: formatDuration,
 };
 const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
-  lag: { column: 'checkpoint-lag', present: 'lagMs', ...AGE },
-  rpo: { column: 'data-at-risk', present: 'atRiskMs', ...AGE },
+  lag: { column: 'checkpoint-lag', present: 'lagMs', ...AGE_QUANTITY },
+  rpo: { column: 'data-at-risk', present: 'atRiskMs', ...AGE_QUANTITY },
   'cross-zone-traffic': {
     column: 'cross-zone-bytes',
     factor: 1,
@@ -78,27 +78,27 @@ export function designMetricPlot(
 ): Plot {
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
-  const compared = currentBaselineComparison(state);
-  const [ownSide, baseline] = compared === null ? [] : comparisonSidesOf(compared);
+  const comparison = currentBaselineComparison(state);
+  const [ownSide, baseline] = comparison === null ? [] : comparisonSidesOf(comparison);
   const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignMetricCurve => {
-    const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
+    const series = isOwn ? state.series : (comparison?.baseline?.series ?? null);
     const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
-    const meaning = side === undefined || baseline === undefined ? '' : comparisonSideName(side, 'short');
+    const sideName = side === undefined || baseline === undefined ? '' : comparisonSideName(side, 'short');
     return {
       samples,
       gapUs,
       colour: isOwn ? colours.deep : colours.ink3,
-      figure: value === null ? null : { words: quantity.format(value), meaning },
+      figure: value === null ? null : { words: quantity.format(value), meaning: sideName },
       isFilled: isOwn,
-      describe: tooltipFormatter(meaning || say.designs.charts[chart].title, quantity.exact),
+      describe: tooltipFormatter(sideName || say.designs.charts[chart].title, quantity.exact),
     };
   };
   const curves = [curve(ownSide, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
   const box = must(layout.panels[0], 'the panel of a design');
   const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
   const values = { ...valueAxisFor(context, box, curves, quantity, ease), padding };
-  const figures = curveEndLabels(context, axis, values, curves);
-  nameBaseline(context, figures, curves[1]);
+  const endLabels = curveEndLabels(context, axis, values, curves);
+  nameBaseline(context, endLabels, curves[1]);
   return {
     ...values,
     hasPanel: true,
@@ -110,7 +110,7 @@ export function designMetricPlot(
     notes: [
       ...legendNote(context, box, say.designs.charts[chart].key),
       ...(layout.isStacked && baseline !== undefined ? [baselineNote(context, box, baseline)] : []),
-      ...figures,
+      ...endLabels,
     ],
   };
 }
@@ -143,21 +143,21 @@ function lineOf(
   from: SimTime,
   now: SimTime,
 ) {
-  const measured = seriesSamples(series, quantity.column, from, now, quantity.factor);
+  const measuredSamples = seriesSamples(series, quantity.column, from, now, quantity.factor);
   if (quantity.present === undefined || side === undefined) {
-    const gapUs = Math.max(GAP_US, 2 * (series?.bucketUs ?? 0));
+    const gapUs = Math.max(BRIDGED_GAP_US, 2 * (series?.bucketUs ?? 0));
     return {
-      samples: measured,
+      samples: measuredSamples,
       gapUs,
-      value: measured.findLast(({ at }) => now - at <= gapUs)?.value ?? null,
+      value: measuredSamples.findLast(({ at }) => now - at <= gapUs)?.value ?? null,
     };
   }
   const figure = side.figures[quantity.present];
-  if (figure === null) return { samples: measured, gapUs: Infinity, value: null };
+  if (figure === null) return { samples: measuredSamples, gapUs: Infinity, value: null };
   const value = figure * quantity.factor;
   // Keep showing the data that a disaster lost, even after the disaster has scrolled off the chart.
-  const heldSamples = side.frame.recovery === null ? [] : [{ at: measured.at(-1)?.at ?? from, value }];
-  return { samples: [...measured, ...heldSamples, { at: now, value }], gapUs: Infinity, value };
+  const heldSamples = side.frame.recovery === null ? [] : [{ at: measuredSamples.at(-1)?.at ?? from, value }];
+  return { samples: [...measuredSamples, ...heldSamples, { at: now, value }], gapUs: Infinity, value };
 }
 
 /** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */

@@ -17,14 +17,14 @@ import { MetricRowHeader } from './metric-row-header.tsx';
  */
 export function DesignComparisonTable({ state }: { state: UiState }) {
   const { controller } = usePage();
-  const compared = currentBaselineComparison(state);
-  if (compared === null)
+  const comparison = currentBaselineComparison(state);
+  if (comparison === null)
     return <p className="chart-voice h-full content-center text-center">{say.waiting.twin}</p>;
-  const sides = designComparisonColumns(compared);
-  const { summary, frame } = compared.own;
+  const sides = designComparisonColumns(comparison);
+  const { summary, frame } = comparison.own;
   const whole = frame.run === 'running' ? say.designs.soFar : say.designs.wholeRun;
   return (
-    <table className="stage-table" data-design={compared.design}>
+    <table className="stage-table" data-design={comparison.design}>
       <thead>
         <tr>
           <th scope="col">
@@ -38,7 +38,7 @@ export function DesignComparisonTable({ state }: { state: UiState }) {
         </tr>
       </thead>
       <tbody>
-        {designComparisonRows(compared.design, sides).map(({ id, name, cells }) => (
+        {designComparisonRows(comparison.design, sides).map(({ id, name, cells }) => (
           <tr key={name}>
             <MetricRowHeader
               name={name}

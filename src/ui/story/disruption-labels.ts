@@ -34,7 +34,7 @@ interface Known {
 }
 
 /** The tolerance for normal variation between the sawtooth peaks of the data at risk. */
-const TEETH_US = 500_000;
+const SAWTOOTH_TOLERANCE_US = 500_000;
 
 /**
  * Returns the outages and spikes that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming cluster
@@ -47,22 +47,24 @@ export function disruptionsOnPlot(
   frame: Frame,
   now: SimTime,
 ): Disruption[] {
-  const of = (kind: Disruption['of']) =>
+  const disruptionsOfKind = (kind: Disruption['of']) =>
     worstDisruptionsFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
   const { streams, outcome } = frame;
   switch (quantity) {
     case 'reads':
-      return of('reader');
+      return disruptionsOfKind('reader');
     case 'view-age':
-      return of('view').filter(({ id }) =>
+      return disruptionsOfKind('view').filter(({ id }) =>
         streams.length === 1 ? place === 0 : id.startsWith(`${streams[place]?.id}/`),
       );
     case 'latency':
-      return mergeGaps(outcome.service.gaps, now).flatMap((silence) => outagesIn(silence, of('writes')));
+      return mergeGaps(outcome.service.gaps, now).flatMap((silence) =>
+        outagesIn(silence, disruptionsOfKind('writes')),
+      );
     case 'lag':
-      return of('changefeed');
+      return disruptionsOfKind('changefeed');
     case 'rpo':
-      return of('changefeed').filter((cost) => raisesRisk(cost, known));
+      return disruptionsOfKind('changefeed').filter((cost) => raisesRisk(cost, known));
     default:
       return [];
   }
@@ -76,7 +78,7 @@ export function disruptionCauseLabels(
   costs: readonly Disruption[],
   names: Pick<Frame, 'azs' | 'tables'>,
 ): DisruptionCauseLabel[] {
-  const all = costs.flatMap((cost) =>
+  const costCausePairs = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
       rootCausesOf(cause).map((says) => ({
         cost,
@@ -86,8 +88,9 @@ export function disruptionCauseLabels(
       })),
     ),
   );
-  return all.filter(
-    (label) => all.find(({ words, cost }) => words === label.words && isDuring(cost, label.cost)) === label,
+  return costCausePairs.filter(
+    (label) =>
+      costCausePairs.find(({ words, cost }) => words === label.words && isDuring(cost, label.cost)) === label,
   );
 }
 
@@ -97,11 +100,11 @@ export function disruptionCauseLabels(
  */
 function outagesIn(silence: TimeInterval, outages: readonly Disruption[]): Disruption[] {
   // Skip waits whose main cause is a client's retry, which is a normal part of finishing a request.
-  const own = outages.filter(
+  const ownOutages = outages.filter(
     (cost) => isDuring(silence, cost) && cost.causes[0]?.says[0] !== 'cause.retrying',
   );
-  const failures = own.filter(({ causes }) => causes[0]?.isFailure === true);
-  return (failures.length > 0 ? failures : own).map((cost) => ({
+  const failures = ownOutages.filter(({ causes }) => causes[0]?.isFailure === true);
+  return (failures.length > 0 ? failures : ownOutages).map((cost) => ({
     ...cost,
     from: Math.max(cost.from, silence.from),
   }));
@@ -119,7 +122,7 @@ function raisesRisk(
   const spec = scenario?.cluster.changefeeds.find((each) => each.id === id);
   const intervalUs = spec?.redo === undefined ? (spec?.syncpointIntervalUs ?? 0) : 0;
   return seriesSamples(series, 'data-at-risk', from, to, US_PER_MS).some(
-    ({ value }) => value > intervalUs + peak.usualUs + TEETH_US,
+    ({ value }) => value > intervalUs + peak.usualUs + SAWTOOTH_TOLERANCE_US,
   );
 }
 

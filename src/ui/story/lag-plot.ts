@@ -35,8 +35,8 @@ export function changefeedLagCurves({ state }: PaintContext): readonly LagCurve[
 }
 
 export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimTime): number {
-  const present = curve === undefined || curve.checkpoint === null ? 0 : lagAt(curve.checkpoint, now);
-  return Math.max(present, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
+  const currentLagUs = curve === undefined || curve.checkpoint === null ? 0 : lagAt(curve.checkpoint, now);
+  return Math.max(currentLagUs, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
 }
 
 /** Plots the changefeed's lag, increasing downwards as in the resolved-ts view (tide). */
@@ -44,15 +44,15 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
   const { colours, changefeed, layout, unit } = context;
   const words = say.story.chart;
   // On a phone, omit the "now" label at the plot's top edge, which would be too close to the time axis.
-  const top = layout.isStacked ? '' : words.now;
-  const label = (us: number) => (us === 0 ? top : seconds(us));
+  const nowLabel = layout.isStacked ? '' : words.now;
+  const label = (us: number) => (us === 0 ? nowLabel : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const curve = lagCurveOf(changefeedLagCurves(context), changefeed);
   // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
-  const drawn = curve === undefined ? [] : lagSamplesUntil(curve, context.now);
-  const nearUs = samplesFromTime(titleAt, drawn)[0]?.value ?? 0;
-  const isAtTop = layout.isStacked && yOfValue(values, nearUs) > box.y + box.h / 2;
+  const drawnSamples = curve === undefined ? [] : lagSamplesUntil(curve, context.now);
+  const lagNearTitleUs = samplesFromTime(titleAt, drawnSamples)[0]?.value ?? 0;
+  const isAtTop = layout.isStacked && yOfValue(values, lagNearTitleUs) > box.y + box.h / 2;
   const titleY = isAtTop ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
   const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
     colour: colours.deep,
@@ -109,25 +109,25 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   const curve = lagCurveOf(without.lags, changefeed);
   if (curve === undefined) return [];
   const samples = samplesFromTime(episode.from, lagSamplesUntil(curve, without.to));
-  const dashed: PlotLayer = {
+  const dashedLine: PlotLayer = {
     is: 'curve',
     samples,
     ...comparisonLineStyle(colours),
     opacity: 0.55,
     describe: tooltipFormatter(say.range.otherRun(say.story.chart.lag)),
   };
-  if (!isEffectForTheWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashed];
+  if (!isEffectForTheWorse(effectOnMetric(experiment, 'lag', changefeed))) return [dashedLine];
   // Allow one pixel of slack: the run without the action may end slightly before the playhead.
   const right = xOfTime(axis, without.to) + 1;
-  const base = samplesFromTime(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
-  return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
+  const baseSamples = samplesFromTime(episode.from, own).filter(({ at }) => xOfTime(axis, at) <= right);
+  return [{ is: 'area', samples, base: baseSamples, colour: colours.accent, opacity: 0.16 }, dashedLine];
 }
 
 /** Marks the worst lag since the user's action, once the curve has recovered from it. */
 function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
   const { colours, state } = context;
-  const worstUs = highlightedWorstLagUs(context);
-  if (worstUs === null) return [];
+  const worstLagUs = highlightedWorstLagUs(context);
+  if (worstLagUs === null) return [];
   const { box } = values;
   const from = state.episode?.from ?? 0;
   const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
@@ -137,7 +137,7 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const textStyle = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
     { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },
-    { is: 'label', sample, offset, words: secondsWithTenths(worstUs), ...textStyle },
+    { is: 'label', sample, offset, words: secondsWithTenths(worstLagUs), ...textStyle },
   ];
 }
 
@@ -152,14 +152,14 @@ function lagLabel(
   const { box } = values;
   const words = say.story.chart;
   const clampY = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  const us = context.lagUs ?? changefeedLagUs(frame, changefeed);
-  if (us !== null && curve !== undefined && curve.checkpoint !== null) {
+  const currentLagUs = context.lagUs ?? changefeedLagUs(frame, changefeed);
+  if (currentLagUs !== null && curve !== undefined && curve.checkpoint !== null) {
     const ageUs = lagAt(curve.checkpoint, now);
     const end = { x: xOfTime(axis, now), y: yOfValue(values, ageUs) };
     const peakUs = curve.points.at(-1)?.us ?? 0;
     const isSteady = state.playing && curve.checkpoint.ageUs > (1 - SMALL_TEETH) * peakUs;
-    const figureUs = isSteady ? Math.max(ageUs, peakUs) : ageUs;
-    const meaning = awaitsFirstCheckpoint(changefeedDeliveryOf(frame, changefeed))
+    const shownLagUs = isSteady ? Math.max(ageUs, peakUs) : ageUs;
+    const captionText = awaitsFirstCheckpoint(changefeedDeliveryOf(frame, changefeed))
       ? say.story.stage.starting
       : words.behind;
     return [
@@ -167,9 +167,9 @@ function lagLabel(
       ...playheadValueShapes(
         context,
         axis,
-        clampY(yOfValue(values, figureUs)),
-        secondsWithTenths(us),
-        meaning,
+        clampY(yOfValue(values, shownLagUs)),
+        secondsWithTenths(currentLagUs),
+        captionText,
         colours.deep,
       ),
     ];

@@ -6,7 +6,7 @@ import { secondsWithTenths } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
 
 /** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
-const NOTICED_MS = 300;
+const MESSAGE_DELAY_MS = 300;
 
 /** A loading message that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
 export interface LoadingState {
@@ -24,7 +24,7 @@ export function useLoadingState(): LoadingState | null {
     // Show no busy indicator during "Run until", which displays its own progress.
     working: state.working && state.waiting === null,
   }));
-  const isLong = useLasting(seekTo !== null);
+  const isSlowSeek = useLasting(seekTo !== null);
   if (opening !== null) {
     const { scenario, to } = opening;
     // A title is user text, so its `]` must not close the markup that the title is put into.
@@ -34,7 +34,7 @@ export function useLoadingState(): LoadingState | null {
       : { kind: 'opening', words: say.waiting.opening(title, secondsWithTenths(to)), to };
   }
   if (isStarting) return { kind: 'opening', words: say.app.loading, to: null };
-  if (isLong && seekTo !== null)
+  if (isSlowSeek && seekTo !== null)
     return { kind: 'seeking', words: say.waiting.seeking(secondsWithTenths(seekTo)), to: seekTo };
   return working ? { kind: 'seeking', words: say.app.working, to: null } : null;
 }
@@ -43,7 +43,7 @@ function useLasting(holds: boolean): boolean {
   const [hasLasted, setLasted] = useState(false);
   useEffect(() => {
     if (!holds) return undefined;
-    const timer = setTimeout(() => setLasted(true), NOTICED_MS);
+    const timer = setTimeout(() => setLasted(true), MESSAGE_DELAY_MS);
     return () => {
       clearTimeout(timer);
       setLasted(false);

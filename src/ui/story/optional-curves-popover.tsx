@@ -23,7 +23,7 @@ interface Question {
 }
 
 /** The gap beside the card, in pixels, that keeps the labels of the chart's axis visible. */
-const AXIS_PX = 56;
+const AXIS_CLEARANCE_PX = 56;
 
 interface Props extends PopoverAnchorProps {
   readonly design: PublishedDesignId | null;
@@ -40,7 +40,7 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
     showsWholeRun: state.showsWholeRun,
   }));
   const hasTradeOff = useUi((state) => isTradeOffPlotAvailable(state) && !showsTradeOffSwitch(state, true));
-  const toggle = (id: ChartLineId) =>
+  const toggleCurve = (id: ChartLineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
     });
@@ -49,7 +49,9 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
     <FloatingCard
       {...place}
       label={say.latency.choose}
-      {...(window.innerWidth > PHONE_BREAKPOINT_PX ? { side: 'left', gapPx: AXIS_PX } : { side: 'top' })}
+      {...(window.innerWidth > PHONE_BREAKPOINT_PX
+        ? { side: 'left', gapPx: AXIS_CLEARANCE_PX }
+        : { side: 'top' })}
       align="start"
       className="max-h-(--radix-popover-content-available-height) w-[270px] overflow-y-auto px-3 py-2 text-xs"
     >
@@ -65,7 +67,7 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
           className={row}
           title={isViewAgeSeries(id) ? say.streams.age(name) : say.seriesLong[id]}
         >
-          <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggle(id)} />
+          <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggleCurve(id)} />
           <LegendLine stroke={stroke} length={18} />
           <span className="flex-1">{name}</span>
         </label>
@@ -99,15 +101,15 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
 function ShownFigures({ design, onSelect }: { design: PublishedDesignId | null; onSelect: () => void }) {
   const { controller, crashed } = usePage();
   const { from, to } = useUi((state) => {
-    const inMs = (at: number) => Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;
-    return { from: inMs(chartWindowAt(state, state.shownAt).from), to: inMs(state.shownAt) };
+    const floorToMs = (at: number) => Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;
+    return { from: floorToMs(chartWindowAt(state, state.shownAt).from), to: floorToMs(state.shownAt) };
   });
   const [figures, setFigures] = useState<RangeFigures | null>(null);
   useEffect(() => {
     controller.ask((engine) => engine.measureRange({ from, to })).then(setFigures, crashed);
   }, [controller, crashed, from, to]);
   if (figures === null || figures.to - figures.from < RANGE_MIN_US) return null;
-  const select = () => {
+  const applyRange = () => {
     onSelect();
     controller.pause();
     selectRange(controller, { from: figures.from, to: figures.to });
@@ -121,7 +123,7 @@ function ShownFigures({ design, onSelect }: { design: PublishedDesignId | null; 
         hasReads
       />
       <p className="mt-1.5 flex items-center gap-2 text-2xs">
-        <button type="button" className="btn" onClick={select}>
+        <button type="button" className="btn" onClick={applyRange}>
           {say.range.select}
         </button>
         {say.range.hint}

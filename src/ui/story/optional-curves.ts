@@ -55,8 +55,8 @@ export function optionalCurveLayers(
     ),
   });
   const curves = enabledOptionalCurves(context, plot);
-  const own = series === null ? [] : curves.map((curve) => lineOf(series, curve));
-  if (variant === null) return own;
+  const ownRunLines = series === null ? [] : curves.map((curve) => lineOf(series, curve));
+  if (variant === null) return ownRunLines;
   const lag =
     plot === 'lag'
       ? [
@@ -68,7 +68,7 @@ export function optionalCurveLayers(
         ]
       : [];
   return [
-    ...own,
+    ...ownRunLines,
     ...[...curves, ...lag].map(({ id, name, stroke }) =>
       lineOf(variant, {
         id,

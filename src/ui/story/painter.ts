@@ -117,8 +117,8 @@ export class StagePainter {
     this.window = window;
     const { layout } = scene;
     const readsModule = layout.showsReads ? reads : null;
-    const goalUs = (readsModule?.readAgeAxisDepth ?? depthOfLag)(context, window);
-    const depthUs = ease('depth', goalUs);
+    const targetDepthUs = (readsModule?.readAgeAxisDepth ?? depthOfLag)(context, window);
+    const depthUs = ease('depth', targetDepthUs);
 
     this.messages = [];
     if (layout.hasPresent) {
@@ -140,13 +140,15 @@ export class StagePainter {
         const plots = (readsModule?.readLatencyAndAgePlots ?? writePlots)(
           context,
           axis,
-          downwardLagScale(depthUs, goalUs),
+          downwardLagScale(depthUs, targetDepthUs),
           ease,
         );
         const plot = readsModule === null ? plots.find(({ box }) => box === layout.latency) : undefined;
-        const reachPx = chartHitRadiusPx(layout);
+        const hitRadiusPx = chartHitRadiusPx(layout);
         this.dots =
-          plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
+          plot === undefined
+            ? null
+            : { writes: state.journal?.writes ?? [], now, reachPx: hitRadiusPx, plot, axis };
         this.chart = { plots, axis };
         return txns === null || readsModule !== null ? plots : txns.withTxnLayers(context, axis, plots);
       });
@@ -230,13 +232,13 @@ function partsOf({
 /** Returns the range of the lag axis that fits the worst visible lag. */
 function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
   const curve = lagCurveOf(changefeedLagCurves(context), context.changefeed);
-  const worstUs = Math.max(
+  const worstLagUs = Math.max(
     worstLagIn(curve, from, context.now),
     highestValueOf(optionalCurveLayers(context, 'lag', from)),
   );
   // Until the first checkpoint, the lag axis has at least its default range.
-  const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
-  return lagAxisMaxFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
+  const hasCheckpoint = worstLagUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
+  return lagAxisMaxFor(hasCheckpoint ? worstLagUs : Math.max(worstLagUs, USUAL_LAG_US));
 }
 
 function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: EaseTowardsTarget): Plot[] {
@@ -263,17 +265,17 @@ function paintChart(
   };
   const { plots, boxes } = separateOverlappingNotes(context, layout, plotsOn(axis));
   const fittedPlots = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const costs = placeDisruptionLabels(context, axis, fittedPlots, [
+  const disruptionLabels = placeDisruptionLabels(context, axis, fittedPlots, [
     ...boxes,
     ...fittedPlots.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
-  const avoids = [...boxes, ...costs.boxes];
-  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
-  const shaded = fittedPlots.map((plot) => ({
+  const boxesToAvoid = [...boxes, ...disruptionLabels.boxes];
+  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxesToAvoid };
+  const shadedPlots = fittedPlots.map((plot) => ({
     ...plot,
     layers: [...selectedRangeLayers(context), ...plot.layers],
   }));
-  paintShapes(context, layOutChart({ plots: shaded, axis, cursor }, colours));
-  paintShapes(context, costs.shapes);
-  return costs.spots;
+  paintShapes(context, layOutChart({ plots: shadedPlots, axis, cursor }, colours));
+  paintShapes(context, disruptionLabels.shapes);
+  return disruptionLabels.spots;
 }

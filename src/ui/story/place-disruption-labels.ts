@@ -42,26 +42,26 @@ export function placeDisruptionLabels(
   const [placedLabels, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
   for (const [place, plot] of plots.entries()) {
     const quantity = quantityOf(context, plot);
-    const costs = (quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)).filter(
-      ({ from, to }) => to > axis.window.from && from < axis.window.to,
-    );
-    const labels = disruptionCauseLabels(costs, frame);
-    const data =
+    const disruptions = (
+      quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)
+    ).filter(({ from, to }) => to > axis.window.from && from < axis.window.to);
+    const labels = disruptionCauseLabels(disruptions, frame);
+    const curvePoints =
       labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
         ? requestPointsOf(plot, axis)
         : [];
-    const fit = (label: DisruptionCauseLabel, siblingLabels: readonly Placed[]): Placed[] => {
+    const placeLabel = (label: DisruptionCauseLabel, siblingLabels: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
       const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, textStyle);
       const w = penTextWidth(context, words, textStyle) + 2 * PADDING_PX;
       const texts = [...taken, ...[...placedLabels, ...siblingLabels].map((each) => each.box)];
-      const freeArea = roomOf(cost, costs, plot.box, axis);
+      const freeArea = roomOf(cost, disruptions, plot.box, axis);
       const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
-      const placeAt = (xs: readonly number[]) => placeOf(freeArea, w, xs, texts, data);
+      const placeAt = (xs: readonly number[]) => placeOf(freeArea, w, xs, texts, curvePoints);
       // A label starts where its cause starts, or ends where its outage or spike ends. Among requests it may have to stand next to them.
       const box =
         placeAt([start, Math.min(start, end - w)]) ??
-        (data.length === 0
+        (curvePoints.length === 0
           ? undefined
           : placeAt([
               ...texts.map(({ x, w: width }) => x + width + 2).filter((x) => start - w <= x && x <= end),
@@ -71,13 +71,13 @@ export function placeDisruptionLabels(
       return box === undefined ? [] : [{ cost, words, box }];
     };
     for (const cause of new Set(labels.map((label) => label.cause))) {
-      const roots = labels.filter((label) => label.cause === cause);
-      const fitting = roots.reduce<Placed[]>(
-        (labelsSoFar, label) => [...labelsSoFar, ...fit(label, labelsSoFar)],
+      const causeLabels = labels.filter((label) => label.cause === cause);
+      const fittedLabels = causeLabels.reduce<Placed[]>(
+        (labelsSoFar, label) => [...labelsSoFar, ...placeLabel(label, labelsSoFar)],
         [],
       );
       // Show all labels of one cause or none. If several failures together cost a majority, no single one may be blamed alone.
-      if (fitting.length === roots.length) placedLabels.push(...fitting);
+      if (fittedLabels.length === causeLabels.length) placedLabels.push(...fittedLabels);
     }
     // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.
     if (quantity === 'rpo') continue;
@@ -119,8 +119,8 @@ function wordsOf(
   { cost: { of, id }, words }: DisruptionCauseLabel,
   { layout, changefeed }: PaintContext,
 ): string {
-  const isOther = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
-  return isOther && !words.startsWith(id) ? say.story.chart.of(id, words) : words;
+  const isOtherChangefeed = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
+  return isOtherChangefeed && !words.startsWith(id) ? say.story.chart.of(id, words) : words;
 }
 
 /**
@@ -130,11 +130,11 @@ function wordsOf(
 function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
   const peaksOf = (disruptions: readonly Disruption[]) =>
     disruptions.map(({ peak, to }) => xOfTime(axis, peak?.at ?? to));
-  const others = all.filter(
+  const otherDisruptions = all.filter(
     (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
   );
-  const left = Math.max(plot.x, ...peaksOf(others.filter(({ to }) => to < cost.from)));
-  const right = Math.min(plot.x + plot.w, ...peaksOf(others.filter(({ from }) => from > cost.to)));
+  const left = Math.max(plot.x, ...peaksOf(otherDisruptions.filter(({ to }) => to < cost.from)));
+  const right = Math.min(plot.x + plot.w, ...peaksOf(otherDisruptions.filter(({ from }) => from > cost.to)));
   return { ...plot, x: left, w: right - left };
 }
 

@@ -19,7 +19,7 @@ export function RangeButtons({ box }: { box: Rect }) {
   const { controller } = usePage();
   const { range, zoom } = useUi((state) => ({ range: state.range, zoom: state.zoom }));
   const words = say.range;
-  const zoomed = range === null || isDeepEqual(range, zoom) ? null : range;
+  const rangeToZoom = range === null || isDeepEqual(range, zoom) ? null : range;
   const zoomButton = (to: TimeRange | null) => {
     const [name, Icon] = to === null ? [words.zoomOut, ZoomOut] : [words.zoomIn, ZoomIn];
     return (
@@ -36,9 +36,9 @@ export function RangeButtons({ box }: { box: Rect }) {
   };
   return (
     <div className="range-buttons" style={rectStyle(box)}>
-      {zoom !== null && zoomed !== null && zoomButton(null)}
+      {zoom !== null && rangeToZoom !== null && zoomButton(null)}
       {/* One button zooms in and then out, so that it keeps the focus. */}
-      {zoomButton(zoomed)}
+      {zoomButton(rangeToZoom)}
       {range !== null && (
         <button
           type="button"

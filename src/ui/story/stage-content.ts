@@ -29,11 +29,11 @@ export function stageContentOptionsOf(
   composed: StoryViewContents,
 ): StageContentOptions {
   const { shown, hidden, design, txnStrip } = composed;
-  const only = stagePartOfEmbed(state.embed) ?? (hidden.has('chart') ? 'present' : null);
+  const onlyPart = stagePartOfEmbed(state.embed) ?? (hidden.has('chart') ? 'present' : null);
   const isCramped = state.embed !== null || lessonIfOpen(state) !== null;
   const needsPd = composed.staging.showsPd === true || (frame !== null && isPdTroubled(frame));
   return {
-    hasChangefeed: composed.hasChangefeed || only === 'tide',
+    hasChangefeed: composed.hasChangefeed || onlyPart === 'tide',
     hasPd: !hidden.has('cluster') && (!isCramped || needsPd),
     isPdOptional: !needsPd,
     hasLocks: composed.hasLocks,
@@ -46,8 +46,8 @@ export function stageContentOptionsOf(
     hasSubject: shown === 'picture' || shown === 'sorter',
     captures: laneCountOf(composed, (frame ?? scenario.cluster).captures.length),
     chart: design === null ? 'latency' : CHART_METRIC_BY_DESIGN[design],
-    hasTable: design !== null && only === null,
-    ...rangesShown(state, only),
+    hasTable: design !== null && onlyPart === null,
+    ...rangesShown(state, onlyPart),
     hasBoard: shown === 'board',
     hasTallBoard: frame !== null && frame.streams.length > 1,
     readerZones: readWorkloadsOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
@@ -56,7 +56,7 @@ export function stageContentOptionsOf(
     hidesRegions: hidden.has('regions'),
     hidesSink: hidden.has('sink'),
     openZone: state.openZone,
-    only,
+    only: onlyPart,
     // If the cluster diagram lacks height, it drops the captures and their target first. If the lesson points at those, the diagram scrolls
     // instead.
     shrinks:
@@ -85,12 +85,12 @@ function laneCountOf({ shown, subject, foldsUpstream }: StoryViewContents, captu
  * switchover.
  */
 function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
-  const named = currentWaitsOf(outcome).flatMap(({ cause }) => cause.who);
+  const blamedProcesses = currentWaitsOf(outcome).flatMap(({ cause }) => cause.who);
   return (
     recovery === null &&
     processes.some(
       ({ id, kind, cluster, health }) =>
-        kind === 'pd' && cluster === 'upstream' && (health !== 'up' || named.includes(id)),
+        kind === 'pd' && cluster === 'upstream' && (health !== 'up' || blamedProcesses.includes(id)),
     )
   );
 }

@@ -18,7 +18,7 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
-  const go = (index: number) => {
+  const goToStep = (index: number) => {
     controller.pause();
     void controller.seek(index);
   };
@@ -44,9 +44,9 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
     );
   }
   const isDone = ({ at }: ProtocolStep) => at !== null && at <= cursor;
-  const newest = steps.findLastIndex((step) => isDone(step) || step.isObstacle === true);
-  const isOver = steps.every(isDone) && cursor > (state.experiment?.closedAt ?? Infinity);
-  const current = steps[Math.max(0, newest)];
+  const lastDoneIndex = steps.findLastIndex((step) => isDone(step) || step.isObstacle === true);
+  const isEpisodeOver = steps.every(isDone) && cursor > (state.experiment?.closedAt ?? Infinity);
+  const currentStep = steps[Math.max(0, lastDoneIndex)];
   const labelOf = (step: ProtocolStep) => (
     <span>
       {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
@@ -59,18 +59,21 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
           key={`${index} ${step.words}`}
           type="button"
           data-state={firstTrueKey(
-            { ahead: !isDone(step) && index !== newest, current: index === newest && !isOver },
+            {
+              ahead: !isDone(step) && index !== lastDoneIndex,
+              current: index === lastDoneIndex && !isEpisodeOver,
+            },
             'done',
           )}
-          aria-current={index === newest ? 'step' : undefined}
+          aria-current={index === lastDoneIndex ? 'step' : undefined}
           disabled={step.at === null}
-          onClick={() => go(step.at ?? 0)}
+          onClick={() => goToStep(step.at ?? 0)}
         >
           <i />
           {labelOf(step)}
         </button>
       ))}
-      <p aria-hidden="true">{current !== undefined && labelOf(current)}</p>
+      <p aria-hidden="true">{currentStep !== undefined && labelOf(currentStep)}</p>
     </nav>
   );
 }
@@ -79,9 +82,9 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
 export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
   // Finding the next sentence of the narration takes several seeks, so a second click waits for the first to finish.
-  const going = useRef(Promise.resolve());
-  const go = (direction: 1 | -1) => {
-    going.current = going.current.then(() => jumpToCaption(controller, direction));
+  const navigationQueue = useRef(Promise.resolve());
+  const goToAdjacentStep = (direction: 1 | -1) => {
+    navigationQueue.current = navigationQueue.current.then(() => jumpToCaption(controller, direction));
   };
   return (
     <span className="story-turn">
@@ -89,7 +92,7 @@ export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
         type="button"
         aria-label={say.story.back}
         title={`${say.story.back} (←)`}
-        onClick={() => go(-1)}
+        onClick={() => goToAdjacentStep(-1)}
       >
         <ChevronLeft aria-hidden="true" />
       </button>
@@ -97,7 +100,7 @@ export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
         type="button"
         aria-label={say.story.forward}
         title={`${say.story.forward} (→)`}
-        onClick={() => go(1)}
+        onClick={() => goToAdjacentStep(1)}
       >
         <ChevronRight aria-hidden="true" />
       </button>

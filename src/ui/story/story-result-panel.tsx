@@ -24,17 +24,17 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
   const isReady = useUi((state) => {
     const { comparison, shown } = state;
     if (designOfShownScenario(state) === null) return true;
-    const isThere = hasEnded
+    const isComparisonReady = hasEnded
       ? comparison?.own.frame.at === shown?.at
       : currentBaselineComparison(state) !== null;
-    return isThere || !state.isComparing;
+    return isComparisonReady || !state.isComparing;
   });
   const [announced, setAnnounced] = useState({ words: '', hasEnded: false });
   const isReported = announced.words !== '' && announced.hasEnded === hasEnded;
   useEffect(() => {
     const state = page.store.getState();
     const { frame } = state;
-    let isWanted = true;
+    let isEffectActive = true;
     if (frame !== null && isReady && !isReported)
       void page.engine
         .summary(0, frame.at)
@@ -43,21 +43,21 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
             page.engine.trace(filter),
           ),
         )
-        .then((words) => isWanted && setAnnounced({ words, hasEnded }), page.crashed);
+        .then((words) => isEffectActive && setAnnounced({ words, hasEnded }), page.crashed);
     return () => {
-      isWanted = false;
+      isEffectActive = false;
     };
   }, [page, scenario, hasEnded, isReady, isReported]);
-  const isStep = useUi(({ screen }) => screen.kind === 'path');
-  const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
+  const isCourseStep = useUi(({ screen }) => screen.kind === 'path');
+  const next = isCourseStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
   const nextLabel = next === null ? '' : say.result.next(translateStory(next.id, next.title));
   const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
-  const lead = firstSentence(announced.words);
+  const headline = firstSentence(announced.words);
   return (
     <aside className="story-ending" aria-label={say.result.title}>
       <p aria-live="polite">
-        <strong>{lead}</strong>
-        {announced.words.slice(lead.length)}
+        <strong>{headline}</strong>
+        {announced.words.slice(headline.length)}
       </p>
       {lesson ? (
         <LessonPathLink design={lesson.design} className="btn btn-ink">

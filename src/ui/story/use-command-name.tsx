@@ -12,25 +12,26 @@ import { useTimelineFlags } from '../transport/use-flags.ts';
  */
 export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, window: TimeWindow) {
   const [pointed, point] = useState<SimTime | 'newest' | null>(null);
-  const shown = useTimelineFlags(marks, commands, null).filter(
+  const shownFlags = useTimelineFlags(marks, commands, null).filter(
     ({ at, command }) => command !== null && window.from <= at && at <= cursor,
   );
-  const at = pointed === 'newest' ? shown.at(-1)?.at : pointed;
-  const words = shown.flatMap((flag) => (flag.at === at ? flag.words : [])).join('\n');
-  const share = fractionOfWindow(window, at ?? 0);
+  const at = pointed === 'newest' ? shownFlags.at(-1)?.at : pointed;
+  const words = shownFlags.flatMap((flag) => (flag.at === at ? flag.words : [])).join('\n');
+  const windowFraction = fractionOfWindow(window, at ?? 0);
   const style = {
-    left: box.x + share * box.w,
+    left: box.x + windowFraction * box.w,
     top: box.y + 2,
     maxWidth: box.w,
-    translate: `${-100 * share}%`,
+    translate: `${-100 * windowFraction}%`,
   };
   return {
     point,
     lineAt(x: number, reachPx: number): SimTime | null {
       const distanceOf = (flag: { at: SimTime }) => Math.abs(xOfTime({ box, window }, flag.at) - x);
       return (
-        shown.filter((flag) => distanceOf(flag) <= reachPx).sort((a, b) => distanceOf(a) - distanceOf(b))[0]
-          ?.at ?? null
+        shownFlags
+          .filter((flag) => distanceOf(flag) <= reachPx)
+          .sort((a, b) => distanceOf(a) - distanceOf(b))[0]?.at ?? null
       );
     },
     tip: (

@@ -15,7 +15,7 @@ import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } 
 import type { DesignMetricCurve } from './design-curves.ts';
 import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
 
-const AGES = { least: 2.5 * US_PER_S, label: seconds };
+const AGE_AXIS = { least: 2.5 * US_PER_S, label: seconds };
 const GAP_PX = 4;
 
 interface Cluster {
@@ -41,7 +41,7 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: EaseTo
   const differInScope = new Set(clusters.map(({ stream }) => stream.params.scope)).size === clusters.length;
   return boxes.map((box, i) => {
     const [cluster, own = []] = [clusters[i], curves[i]];
-    const values = valueAxisFor(context, box, curves.flat(), AGES, (name, goal) =>
+    const values = valueAxisFor(context, box, curves.flat(), AGE_AXIS, (name, goal) =>
       ease(`${name} ${i}`, goal),
     );
     const plot = {
@@ -92,7 +92,7 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
     meaning: string,
     isFilled: boolean,
   ): DesignMetricCurve[] => {
-    const oldest = new Map<number, number>();
+    const maxAgeByTime = new Map<number, number>();
     for (const { name } of views)
       for (const { at, value } of seriesSamples(
         series,
@@ -101,14 +101,14 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
         now,
         US_PER_MS,
       ))
-        oldest.set(at, Math.max(value, oldest.get(at) ?? 0));
+        maxAgeByTime.set(at, Math.max(value, maxAgeByTime.get(at) ?? 0));
     const ages = views.flatMap(({ ageUs }) => ageUs ?? []);
     if (ages.length === 0) return [];
-    const past = [...oldest].map(([at, value]) => ({ at, value })).sort((a, b) => a.at - b.at);
+    const pastSamples = [...maxAgeByTime].map(([at, value]) => ({ at, value })).sort((a, b) => a.at - b.at);
     const value = Math.max(...ages);
     return [
       {
-        samples: [...past, { at: now, value }],
+        samples: [...pastSamples, { at: now, value }],
         colour,
         figure: { words: secondsWithTenths(value), meaning },
         isFilled,
@@ -116,14 +116,16 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
       },
     ];
   };
-  const troubled =
+  const troubledViews =
     stream.params.scope === 'global' ? [] : viewsAffectedByFaults(stream.views, state.commands, now);
-  const others = stream.views.filter((view) => !troubled.includes(view));
-  const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
-  const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
+  const otherViews = stream.views.filter((view) => !troubledViews.includes(view));
+  const formatGroupLabel =
+    stream.params.scope === 'global' || otherViews.length === 1 ? words.all : words.oldest;
+  const curveLabel =
+    troubledViews.length === 0 ? formatGroupLabel(otherViews.length) : words.others(otherViews.length);
   return [
-    ...curve(others, colourOf(context, cluster), meaning, true),
-    ...curve(troubled, isBaseline ? colours.ink3 : colours.accent, labelOfOldest(troubled), false),
+    ...curve(otherViews, colourOf(context, cluster), curveLabel, true),
+    ...curve(troubledViews, isBaseline ? colours.ink3 : colours.accent, labelOfOldest(troubledViews), false),
   ];
 }
 

@@ -12,12 +12,12 @@ import {
 } from '../causes/evidence-query.ts';
 import { usePage, useUi } from '../state/context.ts';
 
-const RECORDS = 8_000;
+const RECORD_LIMIT = 8_000;
 /**
  * The kinds of wrong answer that are shown under the story's sentence. A wrong sum is shown above the accounts instead, and wrong rows need
  * the records of a whole run, which only the "Now break it" screen keeps.
  */
-const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
+const EVIDENCE_TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
 
 /**
  * Shows a wrong answer that a client got in the open run, beside what is really there. It is looked up again when the run changes, or
@@ -30,11 +30,14 @@ export function ViolationEvidence({ failed }: { failed: string }) {
   const [receipt, setReceipt] = useState<ExpectedVersusFound | null>(null);
   useEffect(() => {
     const { frame } = page.store.getState();
-    let isWanted = true;
+    let isEffectActive = true;
     if (frame !== null)
-      void newestReceipt(page.engine, frame).then((found) => isWanted && setReceipt(found), page.crashed);
+      void newestReceipt(page.engine, frame).then(
+        (found) => isEffectActive && setReceipt(found),
+        page.crashed,
+      );
     return () => {
-      isWanted = false;
+      isEffectActive = false;
     };
   }, [page, scenario, commands, failed]);
   return (
@@ -51,14 +54,20 @@ async function newestReceipt(
   frame: Frame,
 ): Promise<ExpectedVersusFound | null> {
   const recordsOf = async (before: number, kinds: readonly TraceKind[]) =>
-    (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' })).records;
+    (await engine.trace({ before, limit: RECORD_LIMIT, kinds, region: null, process: null, text: '' }))
+      .records;
   for (const { at, event } of (await recordsOf(frame.at, ['check.violated'])).toReversed()) {
-    if (event.kind !== 'check.violated' || !TOPICS.has(evidenceKindForViolation(event.says))) continue;
+    if (event.kind !== 'check.violated' || !EVIDENCE_TOPICS.has(evidenceKindForViolation(event.says)))
+      continue;
     const records = await recordsOf(at, evidenceTraceKindsFor(event.says));
-    const receipt = evaluateEvidenceQuery(evidenceQueryForViolation(event.says, at, records), frame, records);
+    const evidence = evaluateEvidenceQuery(
+      evidenceQueryForViolation(event.says, at, records),
+      frame,
+      records,
+    );
     // The trace may no longer contain the expected write. Show nothing in that case.
-    return receipt?.form === 'value' && receipt.holds === false && receipt.promised.value !== null
-      ? receipt
+    return evidence?.form === 'value' && evidence.holds === false && evidence.promised.value !== null
+      ? evidence
       : null;
   }
   return null;

@@ -1,7 +1,7 @@
 import type { BalanceAlongPipeline } from '../../model/streaming/rows.ts';
 import { say } from '../strings/index.ts';
 
-const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
+const PIPELINE_STAGES = ['tikv', 'topic', 'actor', 'published'] as const;
 
 /**
  * Shows one account's balance at each stage from the client's commit to a query's answer. A changed balance flashes, so that it is easy to
@@ -13,7 +13,7 @@ export function BalanceByStageStrip({ way }: { way: BalanceAlongPipeline }) {
     <section className="streams-way" aria-label={words.title(way.account)}>
       <h2>{words.title(way.account)}</h2>
       <ol>
-        {STOPS.map((stop) => (
+        {PIPELINE_STAGES.map((stop) => (
           <li key={stop}>
             <b key={way[stop]} className="num">
               {way[stop] ?? '—'}

@@ -16,7 +16,7 @@ export function StreamClusterHeader({
 }: {
   stream: StreamRow;
 }) {
-  const act = usePerformAction();
+  const performAction = usePerformAction();
   const choice = <T extends string | number>(
     label: string,
     value: T,
@@ -28,7 +28,7 @@ export function StreamClusterHeader({
       {label}{' '}
       <select
         value={value}
-        onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
+        onChange={(event) => performAction({ do: 'sql', text: statement(event.target.value), stream: id })}
       >
         {[...new Set([...all, value])].map((each) => (
           <option key={each} value={each}>
@@ -78,20 +78,20 @@ export function StreamClusterHeader({
       </span>
       {processes.map(({ id: process, health }) => {
         const action = { do: ACTION_FOR_HEALTH[health], process };
-        const words = tell(actionStatement(action));
+        const actionLabel = tell(actionStatement(action));
         return (
           <button
             key={process}
             type="button"
             className="streams-process num"
             data-health={health}
-            title={words}
+            title={actionLabel}
 
-            onClick={() => act(action)}
+            onClick={() => performAction(action)}
           >
             {health === 'up'
               ? tell(actionStatement({ ...action, process: process.slice(id.length + 1) }))
-              : words}
+              : actionLabel}
           </button>
         );
       })}

@@ -38,31 +38,31 @@ export function ClusterPicture({
   const area = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(area);
   const ruler = useRef<HTMLDivElement>(null);
-  const em = useSize(ruler);
+  const emSize = useSize(ruler);
   const boxes = layoutStreams(stream.views);
   const places = boxes.flatMap((box) => box.places);
   const columns = Math.max(2, ...places.map(({ column }) => column + 1));
   const rows = Math.max(1, ...places.map(({ row }) => row + 1));
-  const step = { x: w / columns, y: (h + GAP_Y) / rows };
-  const gap = step.x >= CARD_MIN + GAP_X || columns < 3 ? GAP_X : SHORT_GAP_X;
-  const wide = step.x >= CARD_MIN + gap;
-  const isTall = wide && step.y - GAP_Y >= TALL_EM * em.h;
+  const cellPitch = { x: w / columns, y: (h + GAP_Y) / rows };
+  const gap = cellPitch.x >= CARD_MIN + GAP_X || columns < 3 ? GAP_X : SHORT_GAP_X;
+  const isWide = cellPitch.x >= CARD_MIN + gap;
+  const isTall = isWide && cellPitch.y - GAP_Y >= TALL_EM * emSize.h;
   const grid = {
     gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
     gap: `${GAP_Y}px ${gap}px`,
     paddingLeft: gap,
   };
   return (
-    <div ref={area} className="streams-picture" data-wide={wide || undefined}>
+    <div ref={area} className="streams-picture" data-wide={isWide || undefined}>
       <div ref={ruler} className="absolute size-[1em]" />
-      <div className="streams-grid" style={wide ? grid : undefined}>
+      <div className="streams-grid" style={isWide ? grid : undefined}>
         {boxes.map((box) => (
           <div
             key={box.id}
             className="streams-graph"
             data-many={box.places.length > 1 || undefined}
             style={
-              wide
+              isWide
                 ? { gridArea: `${box.row + 1} / ${box.column + 1} / span ${box.rows} / span ${box.columns}` }
                 : undefined
             }
@@ -75,7 +75,7 @@ export function ClusterPicture({
                 key={view.name}
                 stream={stream}
                 view={view}
-                area={wide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
+                area={isWide ? `${row - box.row + 1} / ${column - box.column + 1}` : undefined}
                 selected={view === selected}
                 isTall={isTall}
                 isLit={lit.includes(refTo.view(stream.id, view.name))}
@@ -84,7 +84,7 @@ export function ClusterPicture({
           </div>
         ))}
       </div>
-      {wide && (
+      {isWide && (
         <svg aria-hidden="true" className="streams-pipes">
           {places.flatMap((to) =>
             to.view.inputs
@@ -97,14 +97,14 @@ export function ClusterPicture({
                   from={from}
                   to={to}
                   share={(i + 0.5) / to.view.inputs.length}
-                  step={step}
+                  step={cellPitch}
                   gap={gap}
                 />
               )),
           )}
           {isTall && (stream.answer?.read?.length ?? 0) > 1 && (
             <QueriedEpochsLine
-              key={JSON.stringify([step, stream.answer?.read, stream.views.map(({ epochs }) => epochs)])}
+              key={JSON.stringify([cellPitch, stream.answer?.read, stream.views.map(({ epochs }) => epochs)])}
               area={area}
             />
           )}
@@ -138,25 +138,25 @@ function Pipe({
   step: { x: number; y: number };
   gap: number;
 }) {
-  const isLong = gap === GAP_X;
+  const hasFullGap = gap === GAP_X;
   const height = step.y - GAP_Y;
   const x = to.column * step.x + gap;
   const y = to.row * step.y + height * share;
   // If a join view's card is short, its upper input pipe gets no label, since the barrier flags on the lower pipe would cover it.
-  const hasLabel = isLong && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
-  let way = `M${x - gap} ${y}`;
+  const hasLabel = hasFullGap && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
+  let pathStart = `M${x - gap} ${y}`;
   if (from !== undefined) {
-    const bend = 15 + (from.row % 2) * 4;
-    const gutter = Math.max(1, to.row) * step.y - GAP_Y / 2;
-    const around = to.column > from.column + 1 ? `V${gutter}H${x - gap + 9}` : '';
-    way = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bend}${around}V${y}`;
+    const bendOffset = 15 + (from.row % 2) * 4;
+    const gutterY = Math.max(1, to.row) * step.y - GAP_Y / 2;
+    const detourPath = to.column > from.column + 1 ? `V${gutterY}H${x - gap + 9}` : '';
+    pathStart = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bendOffset}${detourPath}V${y}`;
   }
   return (
     <g data-kind={pipe.kind}>
-      <path className="streams-pipe" d={`${way}H${x}`} />
+      <path className="streams-pipe" d={`${pathStart}H${x}`} />
       <path d={`M${x} ${y}l-7 -4v8z`} />
       <g data-parts={`waits:${to.view.name}`}>
-        {Array.from({ length: Math.min(FLAGS_MAX[isLong ? 'long' : 'short'], pipe.barriers) }, (_, i) => (
+        {Array.from({ length: Math.min(FLAGS_MAX[hasFullGap ? 'long' : 'short'], pipe.barriers) }, (_, i) => (
           <path key={i} className="streams-flag" d={`M${x - 18 - i * 9} ${y}v-14l6 3.5l-6 3.5`} />
         ))}
       </g>

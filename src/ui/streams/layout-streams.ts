@@ -24,24 +24,26 @@ export function layoutStreams(views: readonly ViewRow[]): readonly GraphBox[] {
     depths.set(name, 1 + Math.max(...inputs.map(({ from }) => depthOf(from))));
   const boxes: GraphBox[] = [];
   for (const id of new Set(views.map(({ graph }) => graph))) {
-    const own = views.filter(({ graph }) => graph === id);
-    const all = own.map(({ name }) => depthOf(name));
-    const column = Math.min(...all);
-    const columns = Math.max(...all) - column + 1;
-    const above = boxes.filter((box) => box.column < column + columns && column < box.column + box.columns);
-    const row = Math.max(0, ...above.map((box) => box.row + box.rows));
-    const places = own.map((view, i) => ({
+    const graphViews = views.filter(({ graph }) => graph === id);
+    const viewDepths = graphViews.map(({ name }) => depthOf(name));
+    const column = Math.min(...viewDepths);
+    const columns = Math.max(...viewDepths) - column + 1;
+    const boxesAbove = boxes.filter(
+      (box) => box.column < column + columns && column < box.column + box.columns,
+    );
+    const row = Math.max(0, ...boxesAbove.map((box) => box.row + box.rows));
+    const viewPositions = graphViews.map((view, i) => ({
       view,
       column: depthOf(view.name),
-      row: row + all.slice(0, i).filter((depth) => depth === all[i]).length,
+      row: row + viewDepths.slice(0, i).filter((depth) => depth === viewDepths[i]).length,
     }));
     boxes.push({
       id,
-      places,
+      places: viewPositions,
       column,
       row,
       columns,
-      rows: Math.max(...places.map((place) => place.row)) - row + 1,
+      rows: Math.max(...viewPositions.map((place) => place.row)) - row + 1,
     });
   }
   return boxes;

@@ -10,7 +10,7 @@ import { usePerformAction } from './use-perform-action.ts';
 
 /** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
 export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
-  const act = usePerformAction();
+  const performAction = usePerformAction();
   const [line, setLine] = useState('');
   const [error, setError] = useState<SqlError | null>(null);
   const example = `SELECT * FROM ${streams[0]?.views.at(-1)?.name ?? 'accounts'}`;
@@ -33,7 +33,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
           const text = line.trim() || example;
           const parsed = parseSql(text);
           setError(parsed.ok ? null : parsed.error);
-          if (parsed.ok) act({ do: 'sql', text });
+          if (parsed.ok) performAction({ do: 'sql', text });
         }}
       >
         <input

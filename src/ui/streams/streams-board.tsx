@@ -22,7 +22,7 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
   }));
   if (streams === undefined) return null;
   if (streams.length === 0) return <p className="m-auto text-ink-2">{say.streams.none}</p>;
-  const chosen = materializedViewOfRef(selection, { streams });
+  const selectedView = materializedViewOfRef(selection, { streams });
   const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div
@@ -37,13 +37,13 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
             <StreamClusterHeader stream={row} />
             <ClusterPicture
               stream={row}
-              selected={row === chosen?.stream ? chosen.view : undefined}
+              selected={row === selectedView?.stream ? selectedView.view : undefined}
               lit={lit}
             />
           </section>
         ))}
       </div>
-      {chosen !== null && <ViewDetails streams={streams} {...chosen} hasVerbs={hasVerbs} />}
+      {selectedView !== null && <ViewDetails streams={streams} {...selectedView} hasVerbs={hasVerbs} />}
       {(wasAsked || !hasVerbs) && <SqlBox streams={streams} />}
     </div>
   );

@@ -22,18 +22,18 @@ export function ViewDetails({
   /** True if the four main action buttons are shown. They already offer the most common actions, so those are left out here. */
   hasVerbs: boolean;
 }) {
-  const act = usePerformAction();
+  const performAction = usePerformAction();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
   // Several clusters are shown in order to be compared, so an action on a view applies to all of them if all have this view and it is not
   // restarting.
-  const everywhere = streams.every(({ views }) =>
+  const isInEveryStream = streams.every(({ views }) =>
     views.some((other) => other.name === name && other.state !== 'restarting'),
   );
-  const where = everywhere ? {} : { stream: stream.id };
-  const signal = { do: ACTION_FOR_HEALTH[health], process };
-  const offer = (words: string, action: Action, possible = health === 'up') => (
-    <button type="button" className="btn" disabled={!possible} onClick={() => act(action)}>
+  const where = isInEveryStream ? {} : { stream: stream.id };
+  const processAction = { do: ACTION_FOR_HEALTH[health], process };
+  const actionButton = (words: string, action: Action, possible = health === 'up') => (
+    <button type="button" className="btn" disabled={!possible} onClick={() => performAction(action)}>
       {words}
     </button>
   );
@@ -54,22 +54,22 @@ export function ViewDetails({
       <div>
         {!hasVerbs && (
           <>
-            {offer(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
-            {offer(isSlowView(view) ? say.streams.quick : say.streams.slow, {
+            {actionButton(say.streams.query, { do: 'sql', text: `SELECT * FROM ${name}`, ...where }, true)}
+            {actionButton(isSlowView(view) ? say.streams.quick : say.streams.slow, {
               do: 'slowView',
               view: name,
               rowUs: isSlowView(view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US,
               ...where,
             })}
-            {offer(
+            {actionButton(
               say.streams.failActor,
               { do: 'failActor', view: name, ...where },
               health === 'up' && view.state !== 'restarting',
             )}
           </>
         )}
-        {offer(say.streams.failUpload, { do: 'failUpload', process })}
-        {offer(tell(actionStatement(signal)), signal, true)}
+        {actionButton(say.streams.failUpload, { do: 'failUpload', process })}
+        {actionButton(tell(actionStatement(processAction)), processAction, true)}
       </div>
     </section>
   );

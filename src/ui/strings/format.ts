@@ -11,8 +11,8 @@ export function formatCount(value: number): string {
 /** Formats a number with thousands separators and fixed decimals: `48,212.5`. */
 export function formatDecimal(value: number, decimals: number): string {
   const [whole = '', rest] = value.toFixed(decimals).split('.');
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',');
-  return rest === undefined ? grouped : `${grouped}.${rest}`;
+  const groupedDigits = whole.replace(/\B(?=(\d{3})+$)/g, ',');
+  return rest === undefined ? groupedDigits : `${groupedDigits}.${rest}`;
 }
 
 /** Formats milliseconds in the most readable unit: `850 µs`, `12.3 ms`, `2.41 s`. */
@@ -39,15 +39,16 @@ const UNIT_PAIRS = [
   // The last half minute of a day rounds up to 24 h.
   { belowS: 86_370, large: 'h', small: 'min', smallS: 60, per: 60 },
 ];
-const DAYS = { large: 'd', small: 'h', smallS: 3_600, per: 24 };
+const DAY_HOUR_UNITS = { large: 'd', small: 'h', smallS: 3_600, per: 24 };
 
 /** Formats a duration of up to days, in at most two units: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
 export function formatLongDuration(us: number): string {
-  const whole = Math.round(us / US_PER_S);
-  if (whole < 60) return whole < 10 ? seconds(us) : `${whole} s`;
-  const { large, small, smallS, per } = UNIT_PAIRS.find(({ belowS }) => whole < belowS) ?? DAYS;
-  const all = Math.round(whole / smallS);
-  return `${Math.floor(all / per)} ${large}${all % per === 0 ? '' : ` ${all % per} ${small}`}`;
+  const wholeSeconds = Math.round(us / US_PER_S);
+  if (wholeSeconds < 60) return wholeSeconds < 10 ? seconds(us) : `${wholeSeconds} s`;
+  const { large, small, smallS, per } =
+    UNIT_PAIRS.find(({ belowS }) => wholeSeconds < belowS) ?? DAY_HOUR_UNITS;
+  const smallUnitCount = Math.round(wholeSeconds / smallS);
+  return `${Math.floor(smallUnitCount / per)} ${large}${smallUnitCount % per === 0 ? '' : ` ${smallUnitCount % per} ${small}`}`;
 }
 
 /**
@@ -142,9 +143,9 @@ export function formatRoundTrip(us: number): string {
 export function valueWithoutPadding(value: string, others: readonly (string | null)[] = []): string {
   const number = /^[^=]*t\d{3,}k\d{4,}=(\d+)(?:\.|…?$)/.exec(value)?.[1];
   if (number !== undefined) return `#${number}`;
-  const bare = (text: string) => text.replace(/\.{4,}…?$/, '');
+  const stripPadding = (text: string) => text.replace(/\.{4,}…?$/, '');
   const hasTwin = others.some(
-    (other) => other !== null && textsDiffer(other, value) && bare(other) === bare(value),
+    (other) => other !== null && textsDiffer(other, value) && stripPadding(other) === stripPadding(value),
   );
-  return hasTwin ? value : bare(value);
+  return hasTwin ? value : stripPadding(value);
 }

@@ -77,12 +77,12 @@ export function eventLogText(event: TraceEvent): string {
 
 /** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not rewrite it as a display name. */
 function withTypedQuoted(event: TraceEvent): TraceEvent {
-  const quoted = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
+  const quotedFields = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
     const text: unknown = Reflect.get(event, field);
     const isTyped = 'key' in event && typeof text === 'string';
     return isTyped && withDisplayNames(text) !== text ? [[field, `“${text}”`]] : [];
   });
-  return quoted.length === 0 ? event : { ...event, ...Object.fromEntries(quoted) };
+  return quotedFields.length === 0 ? event : { ...event, ...Object.fromEntries(quotedFields) };
 }
 
 /** Returns the formatters for the engine's messages in the page's language. */
@@ -148,15 +148,15 @@ export async function loadLanguage(language: Language): Promise<void> {
   if (typeof document !== 'undefined') document.documentElement.lang = language === 'zh' ? 'zh-Hans' : 'en';
 }
 
-const KEY = 'raftide.language';
+const STORAGE_KEY = 'raftide.language';
 
 /** Returns the language that the user chose earlier; else Chinese if the browser prefers it, else English. */
 export function storedLanguage(): Language {
-  const value = browserStorage.get(KEY);
+  const value = browserStorage.get(STORAGE_KEY);
   if (value === 'en' || value === 'zh') return value;
   return navigator.language.toLowerCase().startsWith('zh') ? 'zh' : 'en';
 }
 
 export function storeLanguage(language: Language): void {
-  browserStorage.set(KEY, language);
+  browserStorage.set(STORAGE_KEY, language);
 }

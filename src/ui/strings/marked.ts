@@ -11,8 +11,8 @@ export const MARKUP_BOUNDARY = String.fromCharCode(
  * markup: an interpolated value stays plain text, except for marks that this tag made. `narration/markup.ts` parses the result.
  */
 export function marked(template: TemplateStringsArray, ...filled: readonly (string | number)[]): string {
-  const raw = template.map((text) =>
+  const markedParts = template.map((text) =>
     text.replaceAll(/\[\[|\||\]\]/g, (sign) => MARKUP_BOUNDARY + sign.charAt(0)),
   );
-  return String.raw({ raw }, ...filled);
+  return String.raw({ raw: markedParts }, ...filled);
 }

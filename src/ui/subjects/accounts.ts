@@ -53,9 +53,12 @@ function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
     if (event.op !== 'lock' && parseAccountBalance(event.value) !== null) locks.set(event.key, event);
   } else if (event.kind === 'txn.commit-proposed') {
     committed.set(event.startTs, [...(committed.get(event.startTs) ?? []), event.key]);
-    const before = held.get(event.key);
+    const previousVersion = held.get(event.key);
     const value = event.value ?? locks.get(event.key)?.value ?? null;
-    if (parseAccountBalance(value) !== null && (before === undefined || before.ts <= event.ts))
+    if (
+      parseAccountBalance(value) !== null &&
+      (previousVersion === undefined || previousVersion.ts <= event.ts)
+    )
       held.set(event.key, { ts: event.ts, value });
     if (locks.get(event.key)?.startTs === event.startTs) locks.delete(event.key);
   } else if (event.kind === 'txn.rollback-proposed' && locks.get(event.key)?.startTs === event.startTs) {
@@ -101,35 +104,48 @@ export function accountsPictureAt(
   }
   const accounts = [...new Set([...held.keys(), ...locks.keys()])].sort().flatMap((key): AccountRow[] => {
     const lock = locks.get(key);
-    const before = parseAccountBalance(held.get(key)?.value ?? null);
-    const after = parseAccountBalance(lock?.value ?? null);
-    if (lock !== undefined && after !== null && isCommitted(lock, ledger))
-      return [{ key, balance: after, pending: null }];
-    if (before === null) return [];
-    const row = { key, balance: before, pending: after === null ? null : after - before };
+    const balanceBefore = parseAccountBalance(held.get(key)?.value ?? null);
+    const balanceAfter = parseAccountBalance(lock?.value ?? null);
+    if (lock !== undefined && balanceAfter !== null && isCommitted(lock, ledger))
+      return [{ key, balance: balanceAfter, pending: null }];
+    if (balanceBefore === null) return [];
+    const row = {
+      key,
+      balance: balanceBefore,
+      pending: balanceAfter === null ? null : balanceAfter - balanceBefore,
+    };
     return [lock?.primary === key ? { ...row, isPrimary: true } : row];
   });
   // A transfer reads only two accounts; only a read of all accounts gives the sum.
-  const sums = reads.filter(({ balances }) => balances.size >= accounts.length);
-  const last = sums.at(-1);
+  const completeSumReads = reads.filter(({ balances }) => balances.size >= accounts.length);
+  const last = completeSumReads.at(-1);
   // At the moment of a reader's answer, show the balances that the reader got, although writes may have changed them since.
-  const shown =
+  const shownAccounts =
     last?.at === at
       ? accounts.map((row) => ({ ...row, balance: last.balances.get(row.key) ?? row.balance }))
       : accounts;
-  return { accounts: shown, sum: sumOf(shown.map(({ balance }) => balance)), reads: sums, cluster };
+  return {
+    accounts: shownAccounts,
+    sum: sumOf(shownAccounts.map(({ balance }) => balance)),
+    reads: completeSumReads,
+    cluster,
+  };
 }
 
 /** Where downstream's accounts come from: for each span its capture, the index of its first account, and how many it has. */
 export function accountSpansByCapture(frame: Frame, accounts: readonly AccountRow[]) {
-  const before = (boundary: string) =>
+  const countAccountsBefore = (boundary: string) =>
     accounts.filter(({ key }) => encodeRawKey(key) < encodeRawKey(boundary)).length;
   const spans = frame.captures
     .filter(({ health }) => health !== 'down')
     .flatMap(({ process, spans: own }) =>
       own.map(({ startWords, endWords }) => {
-        const first = startWords === '−∞' ? 0 : before(startWords);
-        return { process, first, count: (endWords === '+∞' ? accounts.length : before(endWords)) - first };
+        const first = startWords === '−∞' ? 0 : countAccountsBefore(startWords);
+        return {
+          process,
+          first,
+          count: (endWords === '+∞' ? accounts.length : countAccountsBefore(endWords)) - first,
+        };
       }),
     );
   const cutOff = frame.faults.flatMap(({ says }) => (says[0] === 'fault.link-cut' ? [says[1], says[2]] : []));
@@ -138,15 +154,15 @@ export function accountSpansByCapture(frame: Frame, accounts: readonly AccountRo
 
 /** The upstream keys that have a rollback record, until they are written again. */
 export function rollbackRecordsAt(records: readonly TraceRecord[], now: SimTime): string[] {
-  const marked = new Set<string>();
+  const markedKeys = new Set<string>();
   for (const { at, event } of records) {
     if (at > now) break;
     if (!('cluster' in event) || event.cluster !== 'upstream') continue;
-    if (event.kind === 'txn.rollback-record-proposed') marked.add(event.key);
+    if (event.kind === 'txn.rollback-record-proposed') markedKeys.add(event.key);
     if (event.kind === 'txn.prewrite-proposed' || event.kind === 'txn.commit-proposed')
-      marked.delete(event.key);
+      markedKeys.delete(event.key);
   }
-  return [...marked];
+  return [...markedKeys];
 }
 
 /** Returns the record as a `BalanceSumRead` if it is a read of several accounts and nothing else; otherwise an empty array. */

@@ -61,11 +61,11 @@ export function clocksPictureAt(
   key: string | null,
 ): ClocksPicture {
   const story = key === null ? null : keyHistoryAt(records, key, frame.at);
-  const written = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
+  const ackedVersions = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
   const { granted, jumps } = grantsIn(records, frame);
-  const pastTs = key === null ? granted : written.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);
-  const encoded = encodeRawKey(key ?? '');
-  const region = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encoded);
+  const pastTs = key === null ? granted : ackedVersions.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);
+  const encodedKey = encodeRawKey(key ?? '');
+  const region = upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encodedKey);
   const leader = region?.leader;
   const members = frame.pd.filter(({ cluster }) => cluster === 'upstream');
   const pd = members
@@ -104,10 +104,10 @@ export function clocksPictureAt(
     clocks: [...pd, ...stores],
     key,
     pastTs,
-    versions: written
-      .filter(({ ts }, index) => ts === pastTs || index >= written.length - VERSIONS_MAX)
+    versions: ackedVersions
+      .filter(({ ts }, index) => ts === pastTs || index >= ackedVersions.length - VERSIONS_MAX)
       .map(({ value, ts }) => ({ value, ts })),
-    read: read === undefined || read.since < (written.at(-1)?.at ?? 0) ? null : { value: read.value },
+    read: read === undefined || read.since < (ackedVersions.at(-1)?.at ?? 0) ? null : { value: read.value },
   };
 }
 
@@ -122,25 +122,25 @@ function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts;
   // the cache.
   const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
   const jumps = new Map<StoreId, Ts>();
-  let granted = TS_ZERO;
+  let lastGrantedTs = TS_ZERO;
   for (const { at, event } of records) {
     if (at > frame.at) break;
     if (event.kind === 'tso.granted' && event.cluster === 'upstream') {
       const { last } = event;
-      const known = grants.get(event.to) ?? { newest: last, oldest: last, gapEnd: last };
-      granted = maxTs(granted, last);
-      if (last - known.newest > JUMP_MIN)
-        grants.set(event.to, { newest: last, oldest: known.newest, gapEnd: last });
+      const knownGrant = grants.get(event.to) ?? { newest: last, oldest: last, gapEnd: last };
+      lastGrantedTs = maxTs(lastGrantedTs, last);
+      if (last - knownGrant.newest > JUMP_MIN)
+        grants.set(event.to, { newest: last, oldest: knownGrant.newest, gapEnd: last });
       else
         grants.set(event.to, {
-          ...known,
+          ...knownGrant,
           newest: last,
-          oldest: last - known.gapEnd > JUMP_MIN ? last : known.oldest,
+          oldest: last - knownGrant.gapEnd > JUMP_MIN ? last : knownGrant.oldest,
         });
     }
     if (event.kind !== 'ts.flushed') continue;
     const known = grants.get(frame.stores.find(({ id }) => id === event.store)?.process ?? '');
     if (known !== undefined && event.ts - known.oldest > JUMP_MIN) jumps.set(event.store, known.oldest);
   }
-  return { granted, jumps };
+  return { granted: lastGrantedTs, jumps };
 }

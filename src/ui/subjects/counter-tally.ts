@@ -14,6 +14,8 @@ export function counterWorkloadTallyAt(
       puts.set(event.key, [...(puts.get(event.key) ?? []), event.value]);
     if (event.kind === 'client.acked' && event.op === 'get') reads.set(event.key, event.value);
   }
-  const holding = [...puts].filter(([key, values]) => values.length > 1 && reads.get(key) === values.at(-1));
-  return { holding: holding.length, keys: puts.size };
+  const counterEntries = [...puts].filter(
+    ([key, values]) => values.length > 1 && reads.get(key) === values.at(-1),
+  );
+  return { holding: counterEntries.length, keys: puts.size };
 }

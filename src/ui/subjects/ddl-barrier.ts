@@ -28,9 +28,9 @@ const LANES_MAX = 4;
 const DOTS_MAX = 80;
 const GATES_MAX = 6;
 /** A completed schema change stays in the picture for this long after the checkpoint has passed it. */
-const OPEN_MS = 4_000;
+const DONE_DDL_SHOWN_MS = 4_000;
 /** A DDL job's lock older than this is shown as stuck. A job normally holds its lock for a few milliseconds. */
-const LOCK_US = 300_000;
+const STUCK_LOCK_AGE_US = 300_000;
 
 /**
  * A schema change, drawn as a gate at its commit ts. `closed`: the checkpoint has yet to reach the change. `running`: it was sent to the
@@ -127,23 +127,23 @@ export function ddlBarrierPictureAt(
   )?.rules;
   const gateContext = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableHistory) => jobs.at(-1)?.ts ?? 0;
-  const present = tableHistories(catalogue).filter(
+  const presentTables = tableHistories(catalogue).filter(
     (line) => !isTableDropped(line) || lastChange(line) >= checkpoint,
   );
-  const lastChanged = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
-  const lines = present.filter((line) => lastChanged.includes(line));
-  const gates = lines.flatMap(({ jobs }, lane) =>
+  const lastChanged = presentTables.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
+  const lines = presentTables.filter((line) => lastChanged.includes(line));
+  const barriers = lines.flatMap(({ jobs }, lane) =>
     jobs.flatMap((job) => gateOf(job, lane, gateContext) ?? []),
   );
   const locks = frame.regions.flatMap(({ cluster, inFlight }) => (cluster === 'upstream' ? inFlight : []));
   const defaultTable = lines.find(({ table }) => table.id !== ACCOUNTS_TABLE.id)?.table ?? ACCOUNTS_TABLE;
   return {
     lanes: lines.map((line) => laneOf(line, gateContext)),
-    gates: gates.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
+    gates: barriers.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
     checkpointMs: checkpoint === TS_ZERO ? null : ageOf(checkpoint),
     jobs: {
       resolvedMs: changefeed?.ddl === undefined ? null : ageOf(changefeed.ddl.resolvedTs),
-      isLocked: locks.some(({ key, sinceUs }) => isDdlJobKey(key) && sinceUs > LOCK_US),
+      isLocked: locks.some(({ key, sinceUs }) => isDdlJobKey(key) && sinceUs > STUCK_LOCK_AGE_US),
     },
     target: target === undefined ? null : { process: target.process, kind: target.kind },
     partitions:
@@ -174,16 +174,16 @@ function gateOf(
 ): DdlBarrier | null {
   if (![job.before, job.after].some((table) => table !== null && filterAccepts(filter, table.name)))
     return null;
-  const arrivals = events.flatMap((event) =>
+  const appliedCount = events.flatMap((event) =>
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
   const runningUs = changefeed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
   let status: DdlBarrier['is'] = runningUs === null ? 'closed' : 'running';
-  if (arrivals > 1 && isViolated(events, 'ddl-once')) status = 'twice';
-  else if (arrivals > 0) status = 'open';
+  if (appliedCount > 1 && isViolated(events, 'ddl-once')) status = 'twice';
+  else if (appliedCount > 0) status = 'open';
   else if (checkpoint > job.ts) status = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
   status = inRecovery(job, events) ?? status;
-  if (status === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
+  if (status === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > DONE_DDL_SHOWN_MS) return null;
   return {
     ...{ verb: ddlVerbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is: status, lane },
     runningUs: status === 'running' ? runningUs : null,
@@ -194,10 +194,10 @@ function gateOf(
 /** Returns whether the newest recovery was refused because of this DDL job, or replayed it; null if neither. */
 function inRecovery(job: CommittedDdlJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
   const index = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
-  const newest = events[index];
-  if (newest === undefined) return null;
-  if (newest.kind === 'recovery.refused') {
-    const [, verb, table] = newest.reason;
+  const newestEvent = events[index];
+  if (newestEvent === undefined) return null;
+  if (newestEvent.kind === 'recovery.refused') {
+    const [, verb, table] = newestEvent.reason;
     return [verb, table].join() === ddlVerbAndTable(job).join() ? 'refused' : null;
   }
   return events.slice(index).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
@@ -208,17 +208,17 @@ function inRecovery(job: CommittedDdlJob, events: readonly TraceEvent[]): 'refus
 function laneOf(line: TableHistory, known: Known): TableLane {
   const { frame, changefeed, target, ageOf } = known;
   const { id, name, columns, indexes = [] } = line.table;
-  const pulled = frame.captures
+  const spanResolvedAgesMs = frame.captures
     .flatMap(({ health, spans }) => (health === 'down' ? [] : spans))
     .filter((row) => row.changefeed === changefeed?.id && tableEverHadId(line, tableOfKey(row.startWords)))
     .flatMap(({ resolvedTs, tableState }) => (tableState === 'Replicating' ? [ageOf(resolvedTs)] : []));
-  const resolvedMs = pulled.length === 0 ? null : Math.max(...pulled);
+  const resolvedMs = spanResolvedAgesMs.length === 0 ? null : Math.max(...spanResolvedAgesMs);
   const { pending, early, lost } = changesOf(line, known);
   const dots = [pending, [...early, ...lost]].flatMap((changes, i) => {
-    const step = Math.ceil(changes.length / DOTS_MAX);
+    const sampleStride = Math.ceil(changes.length / DOTS_MAX);
     // Sample the changes by a hash of their timestamps, so that the same dots stay from frame to frame.
     return changes
-      .filter(({ ts }) => hash32(String(ts)) % step === 0)
+      .filter(({ ts }) => hash32(String(ts)) % sampleStride === 0)
       .map(({ ts, key }): RowChangeDot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
   });
   // Until a RENAME arrives, the target has the table under a former name.
@@ -249,37 +249,37 @@ function deliveredBy(event: TraceEvent): readonly Change[] {
 }
 
 function changesOf(line: TableHistory, { frame, catalogue, filter, events, checkpoint }: Known) {
-  const pending = new Map<string, Change>();
-  const arrived = new Set<string>();
-  const early: Change[] = [];
+  const pendingChanges = new Map<string, Change>();
+  const arrivedIds = new Set<string>();
+  const earlyChanges: Change[] = [];
   const isOutOfOrder = isViolated(events, 'ddl-order');
   const isChosen = (id: number, ts: Ts) =>
     filter === undefined || filterAccepts(filter, tableAt(catalogue, id, ts - 1)?.name ?? '');
-  let ahead = line.jobs;
+  let upcomingJobs = line.jobs;
   for (const event of events) {
-    if (event.kind === 'ddl.applied') ahead = ahead.filter(({ ts }) => ts > event.ts);
+    if (event.kind === 'ddl.applied') upcomingJobs = upcomingJobs.filter(({ ts }) => ts > event.ts);
     else if (event.kind === 'txn.commit-proposed') {
       const { key, ts, cluster, sourceTs } = event;
       const id = tableOfKey(key);
       if (!tableEverHadId(line, id)) continue;
-      if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
+      if (cluster !== 'upstream') arrivedIds.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
       else if (ts <= (jobThatEndedTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
-        pending.set(`${key} ${ts}`, { key, ts });
+        pendingChanges.set(`${key} ${ts}`, { key, ts });
     }
     for (const { key, ts } of deliveredBy(event)) {
-      arrived.add(`${key} ${ts}`);
-      if (isOutOfOrder && ts > (ahead[0]?.ts ?? Infinity) && tableEverHadId(line, tableOfKey(key)))
-        early.push({ key, ts });
+      arrivedIds.add(`${key} ${ts}`);
+      if (isOutOfOrder && ts > (upcomingJobs[0]?.ts ?? Infinity) && tableEverHadId(line, tableOfKey(key)))
+        earlyChanges.push({ key, ts });
     }
   }
-  const missing = [...pending].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
+  const missingChanges = [...pendingChanges].flatMap(([id, change]) => (arrivedIds.has(id) ? [] : [change]));
   // After a disaster no change is in flight any more, so every missing change is lost.
-  if (frame.recovery !== null) return { pending: [], early, lost: missing };
-  const isLosing = isViolated(events, 'tables-covered', 'target-completeness');
+  if (frame.recovery !== null) return { pending: [], early: earlyChanges, lost: missingChanges };
+  const isLosingRows = isViolated(events, 'tables-covered', 'target-completeness');
   return {
-    pending: missing.filter(({ ts }) => ts > checkpoint),
-    early,
-    lost: isLosing ? missing.filter(({ ts }) => ts <= checkpoint) : [],
+    pending: missingChanges.filter(({ ts }) => ts > checkpoint),
+    early: earlyChanges,
+    lost: isLosingRows ? missingChanges.filter(({ ts }) => ts <= checkpoint) : [],
   };
 }

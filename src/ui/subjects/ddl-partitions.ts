@@ -34,13 +34,13 @@ export function partitionsAroundAddColumn(
   usual: { readonly id: number; readonly name: string },
   events: readonly TraceEvent[],
 ): PartitionsAroundDdl {
-  const added = jobs.filter(({ op }) => op === 'addColumn');
-  const all = added.map((job) => around(job, job.after ?? usual, count, events));
-  const wrong = all.find(({ tapes }) =>
+  const addColumnJobs = jobs.filter(({ op }) => op === 'addColumn');
+  const partitionsPerJob = addColumnJobs.map((job) => around(job, job.after ?? usual, count, events));
+  const wrongPartitions = partitionsPerJob.find(({ tapes }) =>
     tapes.some(({ before, after }) => [...before, ...after].some(hasWrongColumnState)),
   );
-  const arrived = all.findLast(({ tapes }) => tapes.some(({ after }) => after.length > 0));
-  return wrong ?? arrived ?? all.at(-1) ?? around(null, usual, count, events);
+  const latestArrival = partitionsPerJob.findLast(({ tapes }) => tapes.some(({ after }) => after.length > 0));
+  return wrongPartitions ?? latestArrival ?? partitionsPerJob.at(-1) ?? around(null, usual, count, events);
 }
 
 export function hasWrongColumnState(message: MessageColumnState): boolean {

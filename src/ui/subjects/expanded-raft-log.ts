@@ -29,11 +29,11 @@ export function regionsWaitingOnLog({ rounds }: Frame): RegionId[] {
 
 /** The Regions in which a running store applies late, leaders first. A Region that was merged away counts as the one that has its keys. */
 export function regionsApplyingLate({ peers, stores, regions }: Frame): RegionId[] {
-  const running = new Set(
+  const runningStores = new Set(
     stores.flatMap(({ id, cluster, health }) => (cluster === 'upstream' && health === 'up' ? id : [])),
   );
   return peers
-    .filter(({ isApplyLate, store }) => isApplyLate && running.has(store))
+    .filter(({ isApplyLate, store }) => isApplyLate && runningStores.has(store))
     .sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
     .flatMap(({ region, own }) =>
       own === undefined || regionsById(regions).has(region)

@@ -73,44 +73,47 @@ export function commitHistoriesPictureAt(
 ): CommitHistoriesPicture {
   const events = records.flatMap(({ at, event }) => (at <= frame.at ? event : []));
   const { undo, recovery } = frame;
-  const isLost = recovery !== null && recovery.way !== 'switchover';
+  const isUpstreamLost = recovery !== null && recovery.way !== 'switchover';
   const tool = toolOf(events, undo);
   const pairs = pairsOf(events, tool.backTo);
   const pair = pairs.at(-1) ?? NO_PAIR;
   const rows = events
     .filter((event) => event.kind === 'txn.commit-proposed')
     .filter(({ key }) => !isSyncpointKey(key));
-  const downstream = rows.filter(({ cluster }) => cluster === 'recovery');
+  const downstreamRows = rows.filter(({ cluster }) => cluster === 'recovery');
   const txns = txnsOf(
     rows,
-    downstream.filter(({ sourceTs }) => sourceTs !== TS_ZERO),
+    downstreamRows.filter(({ sourceTs }) => sourceTs !== TS_ZERO),
   );
   const undoneFrom = tool.isBack ? pair.secondaryTs + 1 : undoneFromIn(undo);
-  const commits = commitsOf(downstream, bank?.accounts).map((commit) => ({
+  const commits = commitsOf(downstreamRows, bank?.accounts).map((commit) => ({
     ...commit,
     isUndone: commit.ts >= undoneFrom,
   }));
 
-  const later = txns
+  const laterTxns = txns
     .filter(({ ts }) => ts > pair.primaryTs)
     .map((txn): UpstreamTxn => (tool.isBack ? { ...txn, state: 'missing' } : txn));
   const dueTs = composeTs(physicalMs(pair.primaryTs) + Math.floor(intervalUs / US_PER_MS), 0);
-  const shown = foldCommits(commits, pair, undo);
+  const shownCommits = foldCommits(commits, pair, undo);
   return {
     pairs: pairs.slice(-2),
-    dueTs: !isLost && later.some(({ ts }) => ts > dueTs) ? dueTs : null,
+    dueTs: !isUpstreamLost && laterTxns.some(({ ts }) => ts > dueTs) ? dueTs : null,
     txns: foldTxns(
       txns.filter(({ ts }) => ts <= pair.primaryTs),
-      later,
-      shown,
+      laterTxns,
+      shownCommits,
     ),
-    commits: shown,
-    counts: countsOf(later, isLost && (tool.way === null || recovery.equal !== null) ? recovery : null),
+    commits: shownCommits,
+    counts: countsOf(
+      laterTxns,
+      isUpstreamLost && (tool.way === null || recovery.equal !== null) ? recovery : null,
+    ),
     crossing: txns.flatMap(({ ts, arrivals }) => arrivals.filter((at) => crossesSyncpoint(ts, at, pair)))
       .length,
     sum: commits.findLast(({ isUndone }) => !isUndone)?.sum ?? null,
     rightSum: bank?.sum ?? null,
-    isLost,
+    isLost: isUpstreamLost,
     way: tool.way,
     undo,
     refusal: tool.refusal,
@@ -128,16 +131,17 @@ export function crossesSyncpoint(
 function toolOf(events: readonly TraceEvent[], undo: UndoRecoveryRow | null) {
   const last = events.findLast(({ kind }) => kind.startsWith('recovery.'));
   const began = events.findLast((event) => event.kind === 'recovery.began');
-  const ways = {
+  const modeByMethod = {
     undo: undo?.mode ?? 'collapse',
     flashback: 'flashback',
     redo: 'redo',
     switchover: null,
   } as const;
-  const way = began === undefined ? null : ways[began.way];
-  const backTo = began === undefined || way === null || way === 'redo' ? TS_MAX : began.claimedTs;
+  const recoveryMode = began === undefined ? null : modeByMethod[began.way];
+  const backTo =
+    began === undefined || recoveryMode === null || recoveryMode === 'redo' ? TS_MAX : began.claimedTs;
   return {
-    way,
+    way: recoveryMode,
     backTo,
     isBack:
       backTo !== TS_MAX && events.findLast(({ kind }) => /began|ended/.test(kind))?.kind === 'recovery.ended',
@@ -147,11 +151,13 @@ function toolOf(events: readonly TraceEvent[], undo: UndoRecoveryRow | null) {
 
 /** Returns the syncpoints' timestamp pairs up to `upTo`. A pair that is written again replaces the first. */
 function pairsOf(events: readonly TraceEvent[], upTo: Ts): Pair[] {
-  const written = events
+  const syncpointEvents = events
     .filter((event) => event.kind === 'syncpoint.written')
     .filter(({ primaryTs }) => primaryTs <= upTo);
   return [
-    ...new Map(written.map(({ primaryTs, secondaryTs }) => [primaryTs, { primaryTs, secondaryTs }])).values(),
+    ...new Map(
+      syncpointEvents.map(({ primaryTs, secondaryTs }) => [primaryTs, { primaryTs, secondaryTs }]),
+    ).values(),
   ];
 }
 
@@ -235,14 +241,16 @@ function foldCommits(
   { secondaryTs }: Pair,
   undo: UndoRecoveryRow | null,
 ): ItemsAroundSyncpoint<DownstreamCommit> {
-  const later = commits.filter(({ ts }) => ts > secondaryTs);
-  const inverted =
-    undo?.mode === 'reverse' ? later.filter(({ ts }) => undo.inverses.some((each) => each.ts === ts)) : [];
-  const after = (inverted.length > 0 ? inverted : later).slice(-COMMITS_MAX);
+  const laterCommits = commits.filter(({ ts }) => ts > secondaryTs);
+  const undoneCommits =
+    undo?.mode === 'reverse'
+      ? laterCommits.filter(({ ts }) => undo.inverses.some((each) => each.ts === ts))
+      : [];
+  const commitsAfter = (undoneCommits.length > 0 ? undoneCommits : laterCommits).slice(-COMMITS_MAX);
   return {
     before: commits.filter(({ ts }) => ts <= secondaryTs).slice(-COMMITS_MAX),
-    after,
-    hidden: later.length - after.length,
+    after: commitsAfter,
+    hidden: laterCommits.length - commitsAfter.length,
   };
 }
 
@@ -252,16 +260,18 @@ function foldTxns(
   later: readonly UpstreamTxn[],
   commits: ItemsAroundSyncpoint<DownstreamCommit>,
 ): ItemsAroundSyncpoint<UpstreamTxn> {
-  const drawn = new Set<Ts | null>([...commits.before, ...commits.after].map(({ ts }) => ts));
+  const drawnTss = new Set<Ts | null>([...commits.before, ...commits.after].map(({ ts }) => ts));
   const rankOf = ({ state, arrivals }: UpstreamTxn) =>
-    2 * Number(state === 'torn') + Number(arrivals.some((at) => drawn.has(at)));
-  const newest = later.filter(({ state }) => state === 'missing').slice(-TXNS_MAX / 2);
-  const others = later.filter((txn) => !newest.includes(txn)).toSorted((a, b) => rankOf(a) - rankOf(b));
-  const kept = [...others, ...newest].slice(-TXNS_MAX);
+    2 * Number(state === 'torn') + Number(arrivals.some((at) => drawnTss.has(at)));
+  const newestMissingTxns = later.filter(({ state }) => state === 'missing').slice(-TXNS_MAX / 2);
+  const otherTxns = later
+    .filter((txn) => !newestMissingTxns.includes(txn))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  const keptTxns = [...otherTxns, ...newestMissingTxns].slice(-TXNS_MAX);
   return {
     before: earlier.slice(-COMMITS_MAX - 1).map(withTwoRows),
-    after: kept.sort((a, b) => a.ts - b.ts).map(withTwoRows),
-    hidden: later.length - kept.length,
+    after: keptTxns.sort((a, b) => a.ts - b.ts).map(withTwoRows),
+    hidden: later.length - keptTxns.length,
   };
 }
 

@@ -26,23 +26,23 @@ export interface KeyHistory {
 }
 
 export function keyHistoryAt(records: readonly TraceRecord[], key: string, at: SimTime): KeyHistory {
-  const asked = new Map<number, { readonly at: SimTime; readonly value: string | null }>();
+  const requestsById = new Map<number, { readonly at: SimTime; readonly value: string | null }>();
   const versions: AckedKeyVersion[] = [];
   const reads: ReadResult[] = [];
   for (const record of records) {
     const { event } = record;
     if (record.at > at) break;
     if (event.kind === 'client.invoked' && event.key === key)
-      asked.set(event.request, { at: record.at, value: event.value });
+      requestsById.set(event.request, { at: record.at, value: event.value });
     if (event.kind !== 'client.acked' || event.key !== key) continue;
-    const question = asked.get(event.request);
-    const since = question?.at ?? record.at - event.latencyUs;
+    const question = requestsById.get(event.request);
+    const requestedAt = question?.at ?? record.at - event.latencyUs;
     const { request } = event;
-    if (event.op === 'get') reads.push({ request, at: record.at, since, value: event.value });
+    if (event.op === 'get') reads.push({ request, at: record.at, since: requestedAt, value: event.value });
     // A compare-and-swap that found another value has written nothing, and counts as a read.
     else if (event.op !== 'cas' || event.ts !== 0)
       versions.push({ request, at: record.at, ts: event.ts, value: question?.value ?? null });
-    else reads.push({ request, at: record.at, since, value: event.value });
+    else reads.push({ request, at: record.at, since: requestedAt, value: event.value });
   }
   return { key, versions: versions.sort((a, b) => a.ts - b.ts), reads };
 }

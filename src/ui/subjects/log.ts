@@ -48,14 +48,16 @@ export function raftLogPictureAt(
   peers: readonly PeerRow[] = [],
 ): LogPicture {
   const { replicas, acked } = replicaLogsAt(records, region, at);
-  const all = [...replicas.values()];
-  const knownIndexes = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
+  const replicaLogs = [...replicas.values()];
+  const knownIndexes = replicaLogs.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
   const [oldest, newest] = [Math.min(...knownIndexes), Math.max(0, ...knownIndexes)];
   const lateAppliers = peers.filter((peer) => peer.region === region && peer.isApplyLate);
-  const lateness = new Map(lateAppliers.map(({ store, applied }) => [store, { appliedTo: applied }]));
+  const lateApplyByStore = new Map(lateAppliers.map(({ store, applied }) => [store, { appliedTo: applied }]));
   const agents = peers.filter((peer) => peer.region === region && peer.note === 'relaying');
   const wantedIndexes =
-    line === null ? withChanges(indexesWorthShowing(all, oldest, newest), all, lateAppliers) : around(line);
+    line === null
+      ? withChanges(indexesWorthShowing(replicaLogs, oldest, newest), replicaLogs, lateAppliers)
+      : around(line);
   const indexes = [...new Set(wantedIndexes)]
     .filter((index) => index >= oldest && (line !== null || index <= newest))
     .slice(0, INDEXES_MAX);
@@ -66,7 +68,7 @@ export function raftLogPictureAt(
       role,
       last,
       commit,
-      ...lateness.get(store),
+      ...lateApplyByStore.get(store),
       ...(agents.some((peer) => peer.store === store) && { isAgent: true as const }),
       slots: indexes.map((index) => ({
         index,
@@ -90,15 +92,20 @@ function withChanges(
   replicas: readonly ReplicaLog[],
   late: readonly PeerRow[],
 ): number[] {
-  const changes = replicas
+  const regionChangeIndexes = replicas
     .flatMap(({ entries }) =>
       [...entries.values()].flatMap((entry) => (regionChangeOf(entry) ? entry.index : [])),
     )
     .sort((a, b) => a - b);
-  const defaultIndexes = indexes.toSpliced(2, 0, ...changes.slice(-1));
+  const defaultIndexes = indexes.toSpliced(2, 0, ...regionChangeIndexes.slice(-1));
   if (late.length === 0) return defaultIndexes;
-  const applied = Math.min(...late.map((peer) => peer.applied));
-  return [changes.find((index) => index > applied) ?? applied + 1, applied, applied + 1, ...defaultIndexes];
+  const minAppliedIndex = Math.min(...late.map((peer) => peer.applied));
+  return [
+    regionChangeIndexes.find((index) => index > minAppliedIndex) ?? minAppliedIndex + 1,
+    minAppliedIndex,
+    minAppliedIndex + 1,
+    ...defaultIndexes,
+  ];
 }
 
 /** Returns the log indexes worth showing: the first at which the stores differ, with its neighbours, and then the newest ones. */
@@ -122,10 +129,10 @@ function differs(replicas: readonly ReplicaLog[], index: number): boolean {
 /** A write that was acknowledged although no majority of the logs has it. */
 export function ackedWithoutMajority({ acked, rows }: LogPicture): AckedWrite | undefined {
   return acked.find(({ index, term }) => {
-    const holders = rows.filter(({ slots }) =>
+    const holdingRows = rows.filter(({ slots }) =>
       slots.some(({ entry }) => entry?.index === index && entry.term === term),
     );
-    return 2 * holders.length <= rows.length;
+    return 2 * holdingRows.length <= rows.length;
   });
 }
 

@@ -44,14 +44,14 @@ type Proposal = EventOf<'raw.proposed' | 'txn.prewrite-proposed' | 'txn.commit-p
 
 /** Replays a Region's trace records up to `at`, and returns each store's log and the acknowledged writes. */
 export function replicaLogsAt(records: readonly TraceRecord[], region: RegionId, at: SimTime) {
-  const past = records.filter((record) => record.at <= at);
-  const proposals = past.flatMap(({ event }) =>
+  const pastRecords = records.filter((record) => record.at <= at);
+  const proposals = pastRecords.flatMap(({ event }) =>
     isProposal(event) && event.region === region ? [event] : [],
   );
   // Reverse the proposals, so that the first write of a batch represents its log entry.
   const writes = new Map(proposals.toReversed().map((each) => [`${each.index}/${each.term}`, each]));
   const replicas = new Map<StoreId, ReplicaLog>();
-  for (const record of past) {
+  for (const record of pastRecords) {
     const { event } = record;
     if (event.kind === 'process.crashed' || event.kind === 'process.started') {
       const replica = replicas.get(storeIdOf(event.process));
@@ -68,7 +68,7 @@ export function replicaLogsAt(records: readonly TraceRecord[], region: RegionId,
       else note(replica, record);
     }
   }
-  return { replicas, acked: ackedWritesIn(past, proposals) };
+  return { replicas, acked: ackedWritesIn(pastRecords, proposals) };
 }
 
 /** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */
@@ -91,8 +91,8 @@ function emptyReplica(): ReplicaLog {
 /** Applies a crash or a restart to a replica. A crash loses the entries that were only in memory. */
 function notePower(replica: ReplicaLog, isOn: boolean): void {
   replica.role = isOn ? 'follower' : 'down';
-  const unsaved = [...replica.entries.values()].find(({ onDiskAt }) => onDiskAt === null);
-  if (!isOn && unsaved !== undefined) truncate(replica, unsaved.index);
+  const unsavedEntry = [...replica.entries.values()].find(({ onDiskAt }) => onDiskAt === null);
+  if (!isOn && unsavedEntry !== undefined) truncate(replica, unsavedEntry.index);
 }
 
 function truncate(replica: ReplicaLog, from: number): void {

@@ -26,27 +26,29 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
   const [region] = upstreamRegions(frame.regions);
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const zoneOf = (store: StoreId | undefined) => stores.find(({ id }) => id === store)?.az;
-  const all = frame.replication?.copies ?? [];
-  const most = Math.max(0, ...all.map(({ bytesPerS }) => bytesPerS));
+  const allCopies = frame.replication?.copies ?? [];
+  const maxBytesPerS = Math.max(0, ...allCopies.map(({ bytesPerS }) => bytesPerS));
   const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
-  const isCut = (from: StoreId, to: StoreId) =>
+  const isLinkCut = (from: StoreId, to: StoreId) =>
     frame.links.some((link) => link.cut && link.from === zoneOf(from) && link.to === zoneOf(to));
   // The traffic rates are those of the last second. Drop those that cannot be current: without a leader, or across a network cut, nothing
   // flows.
-  const isLed = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
-  const recent = (isLed ? all : [])
+  const hasLeader = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
+  const recentCopies = (hasLeader ? allCopies : [])
     .filter(
       ({ from, to, bytesPerS }) =>
-        bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to) && !isCut(from, to),
+        bytesPerS >= maxBytesPerS * SHARE_MIN && isUp(from) && isUp(to) && !isLinkCut(from, to),
     )
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
   const leads = (store: StoreId) => store === region?.leader;
   // Drop traffic from a former leader or another Region's leader: it would be counted twice, and drawn as if a follower sent it.
   const isReplaced = (from: StoreId, to: StoreId) =>
-    !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
-  const relays = (id: StoreId) =>
+    !leads(from) && (leads(to) || recentCopies.some((other) => other.to === to && other.from !== from));
+  const isRelay = (id: StoreId) =>
     frame.peers.some((peer) => peer.store === id && peer.region === region?.id && peer.note === 'relaying');
-  const copies = recent.filter(({ from, to, isPaid }) => (!isPaid && relays(from)) || !isReplaced(from, to));
+  const copies = recentCopies.filter(
+    ({ from, to, isPaid }) => (!isPaid && isRelay(from)) || !isReplaced(from, to),
+  );
   const roleOf = (store: StoreId): ReplicationRouteStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
     if (leads(store)) return 'leader';
@@ -54,14 +56,15 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     if (peer.learner) return 'learner';
     // Check for a leader and a target: a peer's `relaying` note lasts a second longer than its leader and its neighbours.
     const hasTarget =
-      recent.some(({ from }) => from === store) ||
+      recentCopies.some(({ from }) => from === store) ||
       stores.some(({ id, az }) => id !== store && az === zoneOf(store) && isUp(id));
-    return peer.note === 'relaying' && isLed && hasTarget ? 'relay' : 'follower';
+    return peer.note === 'relaying' && hasLeader && hasTarget ? 'relay' : 'follower';
   };
   // The leader's zone is drawn first. While there is no leader, use the zone that sends the most, so that the zones keep their places.
-  const home = zoneOf(region?.leader) ?? zoneOf(all.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);
+  const leaderZone =
+    zoneOf(region?.leader) ?? zoneOf(allCopies.toSorted((a, b) => b.bytesPerS - a.bytesPerS)[0]?.from);
   const zones = zonesWithStores(frame)
-    .toSorted((a, b) => Number(b.id === home) - Number(a.id === home))
+    .toSorted((a, b) => Number(b.id === leaderZone) - Number(a.id === leaderZone))
     .map((zone) => ({
       zone,
       stores: stores
@@ -70,7 +73,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     }));
   const voters = (region?.stores.length ?? 0) - (region?.learners ?? 0);
   const votersUp = region?.stores.filter((store) => isUp(store) && roleOf(store) !== 'learner') ?? [];
-  const state = firstTrueKey({ noMajority: 2 * votersUp.length <= voters, noLeader: !isLed }, 'led');
+  const state = firstTrueKey({ noMajority: 2 * votersUp.length <= voters, noLeader: !hasLeader }, 'led');
   return {
     region: region?.id ?? 0,
     zones,

@@ -42,7 +42,7 @@ export interface SimplifiedLockMarker {
 
 export function clusterPictureAt(frame: Frame): ClusterPicture {
   const regions = upstreamRegions(frame.regions).slice(0, REGIONS_MAX);
-  const named = new Set<unknown>(frame.faults.flatMap(({ says }) => says.slice(1, 2)));
+  const faultTargets = new Set<unknown>(frame.faults.flatMap(({ says }) => says.slice(1, 2)));
   return {
     stores: frame.stores
       .filter(({ cluster }) => cluster === 'upstream')
@@ -54,7 +54,7 @@ export function clusterPictureAt(frame: Frame): ClusterPicture {
           id,
           ...(locks.length > 0 && { locks }),
           health,
-          isTroubled: named.has(process) || named.has(zone) || service !== 'Up' || evicted,
+          isTroubled: faultTargets.has(process) || faultTargets.has(zone) || service !== 'Up' || evicted,
           cells: regions.map((region) =>
             cellOf(
               region,
@@ -75,8 +75,8 @@ function locksOn(
   const { open = [], locks = [] } = transactions ?? {};
   return locks.flatMap((lock) => {
     const column = regions.findIndex(({ id }) => id === lock.region);
-    const isNamed = open.some(({ name, startTs }) => name !== null && startTs === lock.startTs);
-    return lock.store === store && column >= 0 && isNamed
+    const isOfNamedTxn = open.some(({ name, startTs }) => name !== null && startTs === lock.startTs);
+    return lock.store === store && column >= 0 && isOfNamedTxn
       ? [{ column, isSolid: lock.kind === 'prewritten', isMany: lock.count > 1 }]
       : [];
   });

@@ -8,7 +8,7 @@ import { accountNumber } from './accounts.ts';
 const SIDE_MAX = 18;
 const TAPES_MAX = 4;
 /** Duplicates that arrive within this time of each other belong to one replay. */
-const REPLAY_US = 1_500_000;
+const REPLAY_WINDOW_US = 1_500_000;
 
 /** One item that arrived at a sink's target: a change in a partition, a data file, a transaction, or a watermark. */
 export interface SinkOutputItem {
@@ -67,14 +67,14 @@ export function sinkPictureAt(
     })),
     targets: frame.targets.slice(end - TAPES_MAX, end).map((target) => {
       const { changefeed, process, kind, health, balances, reader, parts } = target;
-      const own = records.filter(
+      const targetRecords = records.filter(
         ({ at, event }) => at <= frame.at && 'changefeed' in event && event.changefeed === changefeed,
       );
-      const isSplit = kind === 'broker' && frame.targets.length === 1;
-      const partitions = isSplit ? parts.slice(0, TAPES_MAX).map((_, index) => index) : [];
+      const showsPartitions = kind === 'broker' && frame.targets.length === 1;
+      const partitions = showsPartitions ? parts.slice(0, TAPES_MAX).map((_, index) => index) : [];
       return {
         ...{ process, kind, health, balances },
-        tapes: tapesOf(own, partitions.length === 0 ? [null] : partitions),
+        tapes: tapesOf(targetRecords, partitions.length === 0 ? [null] : partitions),
         lagUs: changefeedLagUs(frame, changefeed),
         backwards: reader?.backwards ?? 0,
       };
@@ -104,42 +104,44 @@ function tapesOf(
   records: readonly TraceRecord[],
   partitions: readonly (number | null)[],
 ): SinkOutputSequence[] {
-  const firsts = new Map<string, Placed>();
+  const firstTileByChange = new Map<string, Placed>();
   const tiles: Placed[] = [];
   let replayAt = Infinity;
   let lastRepeatAt = -Infinity;
   for (const { at, event } of records) {
     const partition = 'partition' in event && partitions[0] !== null ? event.partition : null;
-    const blank = { at, partition, key: '', rows: 0, repeated: 0 };
+    const blankTile = { at, partition, key: '', rows: 0, repeated: 0 };
     if (event.kind === 'queue.watermark') {
       // Keep only one of consecutive watermarks: those of an idle topic would push its changes out of view.
       const last = tiles.findLast((tile) => tile.partition === partition);
-      if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blank, is: 'watermark' });
+      if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blankTile, is: 'watermark' });
     }
     for (const changes of groupsOf(event)) {
       // Label a change with its account number, which explains why it is in this partition. A row that shows the whole topic needs no
       // labels.
       const key =
         event.kind === 'queue.appended' && partition !== null ? accountNumber(changes[0]?.[0] ?? '') : '';
-      const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };
-      for (const change of changes) noteChange(firsts, change.join(), tile);
+      const tile: Placed = { ...blankTile, is: 'new', key, rows: changes.length };
+      for (const change of changes) noteChange(firstTileByChange, change.join(), tile);
       tiles.push(tile);
       if (tile.is !== 'repeat') continue;
-      if (at - lastRepeatAt > REPLAY_US) replayAt = at;
+      if (at - lastRepeatAt > REPLAY_WINDOW_US) replayAt = at;
       lastRepeatAt = at;
     }
   }
   return partitions.map((partition) => {
-    const own = tiles.filter((tile) => tile.partition === partition);
-    const shown = (part: readonly Placed[]) =>
+    const partitionTiles = tiles.filter((tile) => tile.partition === partition);
+    const toOutputItems = (part: readonly Placed[]) =>
       part.map(({ is, key, rows, repeated }) => ({ is, key, rows, repeated }));
-    const before = own.filter(({ at }) => at < replayAt);
+    const tilesBeforeReplay = partitionTiles.filter(({ at }) => at < replayAt);
     return {
       partition,
-      before: shown(before.slice(replayAt === Infinity ? -2 * SIDE_MAX : -SIDE_MAX)),
-      after: shown(own.slice(before.length, before.length + SIDE_MAX)),
-      rows: own.reduce((sum, { rows }) => sum + rows, 0),
-      repeated: own.reduce((sum, { repeated }) => sum + repeated, 0),
+      before: toOutputItems(tilesBeforeReplay.slice(replayAt === Infinity ? -2 * SIDE_MAX : -SIDE_MAX)),
+      after: toOutputItems(
+        partitionTiles.slice(tilesBeforeReplay.length, tilesBeforeReplay.length + SIDE_MAX),
+      ),
+      rows: partitionTiles.reduce((sum, { rows }) => sum + rows, 0),
+      repeated: partitionTiles.reduce((sum, { repeated }) => sum + repeated, 0),
     };
   });
 }

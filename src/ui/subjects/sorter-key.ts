@@ -23,17 +23,20 @@ export function keyOfSorterToShow(
     .filter((span) => span.changefeed === changefeed)
     .sort((a, b) => a.resolvedTs - b.resolvedTs);
   const region = regionsById(frame.regions).get(regionOfRef(selection) ?? 0);
-  const chosen = spans.filter((span) =>
+  const chosenSpans = spans.filter((span) =>
     region === undefined
       ? span.process === processOfRef(selection, frame)
       : rangesOverlap(span, rangeOf(region)),
   );
   // Use the TiCDC owner's list of spans, which still includes those of a dead capture.
-  const known = frame.changefeeds.find(({ id }) => id === changefeed)?.spans.map(rangeOf) ?? [];
-  const wanted = chosen.length > 0 ? chosen : known;
-  if (shown !== undefined && (wanted.length === 0 || wanted.some((span) => rangeContains(span, shown))))
+  const changefeedRanges = frame.changefeeds.find(({ id }) => id === changefeed)?.spans.map(rangeOf) ?? [];
+  const wantedRanges = chosenSpans.length > 0 ? chosenSpans : changefeedRanges;
+  if (
+    shown !== undefined &&
+    (wantedRanges.length === 0 || wantedRanges.some((span) => rangeContains(span, shown)))
+  )
     return shown;
-  return (chosen[0] ?? spans[0] ?? known[0])?.startKey ?? '';
+  return (chosenSpans[0] ?? spans[0] ?? changefeedRanges[0])?.startKey ?? '';
 }
 
 export function hasSorter({ captures, changefeeds }: Frame, ref: EntityRef): boolean {

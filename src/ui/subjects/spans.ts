@@ -48,7 +48,7 @@ export interface SpansPicture {
 
 const FENCED_SHOWN_US = 2 * US_PER_S;
 
-const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], SpanAssignmentState>> = {
+const ASSIGNMENT_BY_STATE: Partial<Record<CaptureSpanRow['tableState'], SpanAssignmentState>> = {
   Preparing: 'prepares',
   Prepared: 'prepares',
   Replicating: 'writes',
@@ -66,13 +66,13 @@ export function spansPictureAt(
 ): SpansPicture {
   const row = chosenOrFirstChangefeed(frame, chosen);
   const changefeed = row?.id ?? '';
-  const held = frame.captures.map(({ health, spans }) =>
+  const spansByCapture = frame.captures.map(({ health, spans }) =>
     health === 'down' ? [] : spans.filter((each) => each.changefeed === changefeed),
   );
-  const spans = new Map([...(row?.spans ?? []), ...held.flat()].map((each) => [each.span, each]));
+  const spans = new Map([...(row?.spans ?? []), ...spansByCapture.flat()].map((each) => [each.span, each]));
   const catalogue = frame.tables?.catalogue;
   // While there is no TiCDC owner, nobody lists the tables of a dead capture. They still exist, so take them from the table catalogue.
-  const unheld =
+  const unassignedSpans =
     catalogue === undefined || row === undefined || row.spans.length > 0
       ? []
       : tablesAt(catalogue, row.checkpointTs).flatMap(({ id }) =>
@@ -80,36 +80,36 @@ export function spansPictureAt(
         );
   const nowMs = pdNowMs(frame, frame.at);
   const changefeedWaits = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
-  const refused = fencedAt(records, frame.at).filter((sent) => sent.changefeed === changefeed);
-  const columns = [...spans.values(), ...unheld].map(({ span, startWords, endWords }) => {
-    const known = row?.spans.find((each) => each.span === span);
-    const own = held.map((list) => list.find((each) => each.span === span));
+  const fencedWrites = fencedAt(records, frame.at).filter((sent) => sent.changefeed === changefeed);
+  const columns = [...spans.values(), ...unassignedSpans].map(({ span, startWords, endWords }) => {
+    const changefeedSpan = row?.spans.find((each) => each.span === span);
+    const captureRows = spansByCapture.map((list) => list.find((each) => each.span === span));
     // Without an owner, the capture that writes a span still knows its checkpoint.
-    const writer = own.find((each) => each?.tableState === 'Replicating');
-    const reported = known ?? writer;
+    const writer = captureRows.find((each) => each?.tableState === 'Replicating');
+    const reportedSpan = changefeedSpan ?? writer;
     const checkpointTs =
-      reported === undefined ? TS_ZERO : maxTs(reported.checkpointTs, row?.checkpointTs ?? TS_ZERO);
+      reportedSpan === undefined ? TS_ZERO : maxTs(reportedSpan.checkpointTs, row?.checkpointTs ?? TS_ZERO);
     const holdings = frame.captures.map(({ process, health }, index) =>
-      health === 'down' && known?.primary?.startsWith(`${process}#`) === true
+      health === 'down' && changefeedSpan?.primary?.startsWith(`${process}#`) === true
         ? 'orphan'
-        : (HOLDINGS[own[index]?.tableState ?? 'Absent'] ?? null),
+        : (ASSIGNMENT_BY_STATE[captureRows[index]?.tableState ?? 'Absent'] ?? null),
     );
     const lagUs = checkpointTs === TS_ZERO ? null : Math.round(nowMs - physicalMs(checkpointTs)) * 1_000;
-    const fenced = frame.captures.map(({ process }) =>
-      refused
+    const fencedCounts = frame.captures.map(({ process }) =>
+      fencedWrites
         .filter((sent) => sent.span === span && processOfCapture(sent.capture) === process)
         .reduce((sum, { rows }) => sum + rows, 0),
     );
     const table = nameOfSpan(catalogue, span);
     const isLateWithoutOwner = writer === undefined ? changefeedWaits : writer.isCheckpointLate;
-    const isLate = known === undefined ? isLateWithoutOwner : known.isLate;
+    const isLate = changefeedSpan === undefined ? isLateWithoutOwner : changefeedSpan.isLate;
     return {
       span,
       startWords,
       endWords,
       ...(table === null ? {} : { table }),
       holdings,
-      ...(fenced.some((rows) => rows > 0) && { fenced }),
+      ...(fencedCounts.some((rows) => rows > 0) && { fenced: fencedCounts }),
       lagUs,
       ...(isLate === true && { isLate }),
     };
@@ -139,15 +139,15 @@ export function spansPictureWithoutThroughput(picture: SpansPicture): SpansPictu
 
 /** Returns the write batches that were recently refused because of their fencing token. */
 function fencedAt(records: readonly TraceRecord[], now: SimTime) {
-  const past = records.filter(({ at }) => at <= now);
+  const pastRecords = records.filter(({ at }) => at <= now);
   const requests = new Set(
-    past.flatMap(({ at, event }) =>
+    pastRecords.flatMap(({ at, event }) =>
       event.kind === 'raw.refused' && event.error === 'Fenced' && at > now - FENCED_SHOWN_US
         ? event.request
         : [],
     ),
   );
-  const sent = past.flatMap(({ event }) =>
+  const sent = pastRecords.flatMap(({ event }) =>
     event.kind === 'sink.sent' && requests.has(event.request) ? event : [],
   );
   return [...requests].flatMap((request) => sent.findLast((each) => each.request === request) ?? []);

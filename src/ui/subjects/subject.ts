@@ -22,7 +22,7 @@ export type StoryDiagramSubject =
   | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null; readonly isAlone?: true };
 
 /** The most records per trace query, limited because each query copies its records from the worker. */
-const RECORDS = 8_000;
+const RECORD_LIMIT = 8_000;
 
 export type TraceFetcher = (filter: TraceFilter) => Promise<TraceWindow>;
 
@@ -33,9 +33,9 @@ export function fetchRecordsForDiagram(
 ): Promise<readonly TraceRecord[]> {
   if (subject.is === 'histories') return apart(ask, before, traceKindsFor(subject));
   // The schema change picture needs message contents, to show which messages of a topic have a new column.
-  const asking: TraceFetcher = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
+  const fetchTrace: TraceFetcher = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
   return fetchTraceRecords(
-    asking,
+    fetchTrace,
     before,
     traceKindsFor(subject),
     subject.is === 'log' ? subject.region : null,
@@ -48,14 +48,14 @@ async function apart(
   before: SimTime,
   kinds: readonly TraceKind[],
 ): Promise<readonly TraceRecord[]> {
-  const both = await Promise.all(
+  const recordLists = await Promise.all(
     [kinds.slice(0, 1), kinds.slice(1)].map((some) => fetchTraceRecords(ask, before, some, null)),
   );
-  return both.flat().sort((a, b) => a.n - b.n);
+  return recordLists.flat().sort((a, b) => a.n - b.n);
 }
 
 /**
- * Fetches the newest trace records of these kinds, at most `RECORDS` per query, in order. With a `region`, only that Region's records are
+ * Fetches the newest trace records of these kinds, at most `RECORD_LIMIT` per query, in order. With a `region`, only that Region's records are
  * fetched, plus those of processes and clients.
  */
 export async function fetchTraceRecords(
@@ -64,16 +64,19 @@ export async function fetchTraceRecords(
   kinds: readonly TraceKind[],
   region: RegionId | null,
 ): Promise<readonly TraceRecord[]> {
-  const asked = async (wanted: readonly TraceKind[], of: RegionId | null) =>
+  const fetchKinds = async (wanted: readonly TraceKind[], of: RegionId | null) =>
     wanted.length === 0
       ? []
-      : (await ask({ before, limit: RECORDS, kinds: wanted, region: of, process: null, text: '' })).records;
-  if (region === null) return asked(kinds, null);
+      : (await ask({ before, limit: RECORD_LIMIT, kinds: wanted, region: of, process: null, text: '' }))
+          .records;
+  if (region === null) return fetchKinds(kinds, null);
   // Process and client records belong to no Region, so fetch them separately.
-  const isProcess = (kind: TraceKind) => /^(process|client)\./.test(kind);
-  const own = await asked(
-    kinds.filter((kind) => !isProcess(kind)),
+  const isProcessEvent = (kind: TraceKind) => /^(process|client)\./.test(kind);
+  const subjectRecords = await fetchKinds(
+    kinds.filter((kind) => !isProcessEvent(kind)),
     region,
   );
-  return [...own, ...(await asked(kinds.filter(isProcess), null))].sort((a, b) => a.n - b.n);
+  return [...subjectRecords, ...(await fetchKinds(kinds.filter(isProcessEvent), null))].sort(
+    (a, b) => a.n - b.n,
+  );
 }

@@ -16,9 +16,9 @@ export function tableHistories({ initial, jobs }: Catalogue): readonly TableHist
   for (const job of jobs) {
     const table = job.after ?? job.before;
     if (table === null) continue;
-    const found = lines.findIndex((line) => line.table.id === job.before?.id);
-    const { definitions = [], jobs: earlier = [] } = lines[found] ?? {};
-    lines[found < 0 ? lines.length : found] = {
+    const tableIndex = lines.findIndex((line) => line.table.id === job.before?.id);
+    const { definitions = [], jobs: earlier = [] } = lines[tableIndex] ?? {};
+    lines[tableIndex < 0 ? lines.length : tableIndex] = {
       definitions: [...definitions, table],
       table,
       jobs: [...earlier, job],

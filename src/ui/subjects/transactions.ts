@@ -18,7 +18,7 @@ const BLOCKING_MAX = 3;
  * The age from which a workload transaction is drawn merely for holding a lock: a younger lock would only flicker. `showsAll` draws the
  * oldest lock at any age.
  */
-const NOTICED_MS = 300;
+const SHOWN_TXN_MIN_AGE_MS = 300;
 
 /** A transaction as the cluster diagram draws it. */
 export interface DrawnTxn {
@@ -71,33 +71,37 @@ export function drawnTxns(
   const chosenStartTss = knownTxns
     .filter((txn) => txn.name !== null || txnHasId(txn, followed))
     .map(({ startTs }) => startTs);
-  const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
-  const isNoticed = (ts: Ts) => showsAll || chosenStartTss.includes(ts) || isOld(ts);
+  const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= SHOWN_TXN_MIN_AGE_MS;
+  const isShown = (ts: Ts) => showsAll || chosenStartTss.includes(ts) || isOld(ts);
   // Oldest first: the oldest lock is the first to hold the resolved ts back.
-  const owners = locks
+  const lockOwnerTss = locks
     .filter(isOnLeader)
     .map(({ startTs }) => startTs)
     .sort((a, b) => a - b);
-  const blocking = [
+  const blockingTss = [
     ...holders.map(({ startTs }) => startTs),
-    ...owners.filter(isOld),
-    ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),
-    ...owners.slice(0, Number(showsAll)),
+    ...lockOwnerTss.filter(isOld),
+    ...waits.flatMap(({ startTs, holderTs }) => (isShown(holderTs) ? [holderTs, startTs] : [])),
+    ...lockOwnerTss.slice(0, Number(showsAll)),
   ].filter((ts) => !chosenStartTss.includes(ts));
-  let unnamed = 0;
-  return [...new Set([...chosenStartTss, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap(
+  let unnamedCount = 0;
+  return [...new Set([...chosenStartTss, ...[...new Set(blockingTss)].slice(0, BLOCKING_MAX)])].flatMap(
     (startTs) => {
-      const its = (each: { readonly startTs: Ts }) => each.startTs === startTs;
-      const [txn, timeline, txnLocks] = [open.find(its), timelines.find(its), locks.filter(its)];
+      const belongsToTxn = (each: { readonly startTs: Ts }) => each.startTs === startTs;
+      const [txn, timeline, txnLocks] = [
+        open.find(belongsToTxn),
+        timelines.find(belongsToTxn),
+        locks.filter(belongsToTxn),
+      ];
       if (txn === undefined && txnLocks.length === 0) return [];
       const name = (txn ?? timeline)?.name ?? null;
       return {
         ...{ name, startTs, open: txn, timeline, locks: txnLocks, leaderLocks: txnLocks.filter(isOnLeader) },
-        colour: colourOfTxn(name, names, name === null ? unnamed++ : 0),
+        colour: colourOfTxn(name, names, name === null ? unnamedCount++ : 0),
         wait:
           closingWaitOf(timeline, txnLocks) ??
-          waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
-        holds: holders.filter(its).map(({ region }) => region),
+          waits.filter(belongsToTxn).map((wait) => ({ ...wait, isDeadlock: false }))[0],
+        holds: holders.filter(belongsToTxn).map(({ region }) => region),
       };
     },
   );
@@ -107,8 +111,8 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
   return regions.flatMap(({ id, cause }) => {
     const link = cause?.chain.find((each) => each[0] === 'via.lock');
     if (link === undefined || link[2] !== id) return [];
-    const prewritten = locks.filter(({ region, kind }) => region === id && kind === 'prewritten');
-    return prewritten.find(({ firstKey, count }) => count > 1 || firstKey === link[1]) ?? [];
+    const prewrittenLocks = locks.filter(({ region, kind }) => region === id && kind === 'prewritten');
+    return prewrittenLocks.find(({ firstKey, count }) => count > 1 || firstKey === link[1]) ?? [];
   });
 }
 

@@ -9,16 +9,16 @@ export type ThemeChoice = 'system' | Theme;
 /** The theme choices, in the order in which the page offers them. */
 export const THEME_CHOICES: readonly ThemeChoice[] = ['system', ...THEMES];
 
-const KEY = 'raftide.theme';
+const STORAGE_KEY = 'raftide.theme';
 const DARK = '(prefers-color-scheme: dark)';
 const CONTRAST = '(prefers-contrast: more)';
 
 export function storedThemeChoice(): ThemeChoice {
-  return themeNamed(browserStorage.get(KEY)) ?? 'system';
+  return themeNamed(browserStorage.get(STORAGE_KEY)) ?? 'system';
 }
 
 export function storeThemeChoice(choice: ThemeChoice): void {
-  browserStorage.set(KEY, choice === 'system' ? null : choice);
+  browserStorage.set(STORAGE_KEY, choice === 'system' ? null : choice);
 }
 
 export function resolveTheme(choice: ThemeChoice): Theme {

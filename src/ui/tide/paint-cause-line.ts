@@ -34,8 +34,8 @@ export function paintLineToRootCause(
 ): void {
   const colour = context.colours.accent;
   // If the root cause is at PD, draw only one line to it: further lines would cross all zones and hide them.
-  const isFar = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
-  const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
+  const endsAtPd = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
+  const points = (endsAtPd ? starts.slice(0, 1) : starts).map(({ column, y }) => {
     const cells = cellExtentOf(column);
     return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
   });
@@ -73,8 +73,8 @@ function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
   const candidateYs = taken
     .flatMap(({ y, h }) => [y + h + 5, y - box.h - 1])
     .sort((a, b) => costOf(a) - costOf(b));
-  const places = [box, ...candidateYs.map((y) => ({ ...box, y }))];
-  return places.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
+  const candidateBoxes = [box, ...candidateYs.map((y) => ({ ...box, y }))];
+  return candidateBoxes.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
 }
 
 /** Returns the path from the resolved-ts view at `x` to a process in the cluster's drawing; empty if the process is not drawn. */
@@ -148,11 +148,11 @@ function tagOf(
 ): Tag | null {
   const { colours, unit } = context;
   const textStyle = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
-  const words = names.find((each) => penTextWidth(context, each, textStyle) + 12 <= within.w);
-  if (words === undefined) return null;
-  const [w, h] = [Math.min(within.w, penTextWidth(context, words, textStyle) + 16), Math.max(17, 20 * unit)];
+  const label = names.find((each) => penTextWidth(context, each, textStyle) + 12 <= within.w);
+  if (label === undefined) return null;
+  const [w, h] = [Math.min(within.w, penTextWidth(context, label, textStyle) + 16), Math.max(17, 20 * unit)];
   const left = Math.max(within.x, Math.min(point.x - w / 2, within.x + within.w - w));
-  return { words, textStyle, box: rect(left, point.y - h / 2, w, h) };
+  return { words: label, textStyle, box: rect(left, point.y - h / 2, w, h) };
 }
 
 function paintTag(context: PaintContext, { words, textStyle, box }: Tag): void {

@@ -30,7 +30,7 @@ import { waitsForTargetFault } from '../base/sink-trouble.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
 
-const WAVE_PX = 46;
+const WAVELENGTH_PX = 46;
 /** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
 export const CAUSE_LINES_MAX = 2;
 
@@ -67,17 +67,24 @@ export function paintResolvedTsView(
     feedCheckpoint === null ? null : { ts: feedCheckpoint.ts, y: yOf(lagAt(feedCheckpoint, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(context.frame.regions);
-  const stuck = columns.filter(
+  const stuckColumns = columns.filter(
     ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
   );
   horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const column of columns)
-    paintResolvedTsColumn(context, box, column, yOf(column.ageUs), checkpointY, stuck.includes(column));
-  const nearPx = 24 * Math.max(1, context.unit);
+    paintResolvedTsColumn(
+      context,
+      box,
+      column,
+      yOf(column.ageUs),
+      checkpointY,
+      stuckColumns.includes(column),
+    );
+  const nearThresholdPx = 24 * Math.max(1, context.unit);
   for (const { column, ageUs } of columns)
     context.parts.push([
       `tide:${column.regions[0]}`,
-      rect(column.x, yOf(ageUs) - nearPx, column.w, 1.5 * nearPx),
+      rect(column.x, yOf(ageUs) - nearThresholdPx, column.w, 1.5 * nearThresholdPx),
     ]);
   paintSinking(context, columns, yOf, checkpointY ?? box.y + box.h);
   if (context.hasDetail) for (const column of columns) paintHolders(context, column, yOf);
@@ -85,12 +92,12 @@ export function paintResolvedTsView(
   // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
   // long.
   const heldRegionIds = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
-  const labels = stuck
+  const labels = stuckColumns
     .filter(({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)))
     .flatMap((column) => nameStuck(context, box, column, yOf(column.ageUs)) ?? []);
   const first = columns.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
-  paintLines(context, box, stuck, yOf, checkpointY, labels);
+  paintLines(context, box, stuckColumns, yOf, checkpointY, labels);
   // Show the hint about the sinking write only while the strip above the resolved-ts view is free: notes about faults and timers use the
   // same strip.
   if (
@@ -124,12 +131,12 @@ function paintLines(
   // resolved ts.
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
   if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
-  const isHeld = (id: RegionId) => {
+  const hasSameRootCause = (id: RegionId) => {
     const regionCause = regionsById(frame.regions).get(id)?.cause;
     return regionCause !== undefined && haveSameRoot(regionCause, cause);
   };
   const startPoints = stuck
-    .filter(({ column }) => column.regions.some(isHeld))
+    .filter(({ column }) => column.regions.some(hasSameRootCause))
     .sort((a, b) => a.ts - b.ts)
     .slice(0, CAUSE_LINES_MAX)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
@@ -139,9 +146,15 @@ function paintLines(
   // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
   // names the same cause.
   // A fault of the target is named by its own note, except on a phone, where that is only an icon.
-  const isNamed = !hasLocks && (context.layout.isCompact || !waitsForTargetFault(frame, changefeed));
-  const hold = lineToRootCause(frame, cause);
-  paintLineToRootCause(context, box, startPoints, isNamed ? hold : { ...hold, names: [] }, labels);
+  const showsCauseLabel = !hasLocks && (context.layout.isCompact || !waitsForTargetFault(frame, changefeed));
+  const causeLine = lineToRootCause(frame, cause);
+  paintLineToRootCause(
+    context,
+    box,
+    startPoints,
+    showsCauseLabel ? causeLine : { ...causeLine, names: [] },
+    labels,
+  );
 }
 
 /**
@@ -172,9 +185,13 @@ function paintCheckpoints(
   const { state, now, changefeed, layout } = context;
   const colour = context.colours.deep;
   const right = box.x + box.w;
-  for (const other of state.journal?.lags ?? [])
-    if (other.changefeed !== changefeed && other.checkpoint !== null && other.checkpoint.ts !== TS_ZERO)
-      horizontalLine(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
+  for (const lagCurve of state.journal?.lags ?? [])
+    if (
+      lagCurve.changefeed !== changefeed &&
+      lagCurve.checkpoint !== null &&
+      lagCurve.checkpoint.ts !== TS_ZERO
+    )
+      horizontalLine(context, box.x, right, yOf(lagAt(lagCurve.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
   horizontalLine(context, box.x, right, ownY, { colour, width: 2 });
   // Extend the checkpoint's line to the lag plot, to show that the lag curve traces this level.
@@ -193,10 +210,13 @@ function paintWorstLag(
   const { frame, changefeed } = context;
   // Do not mark the worst lag while the lag has a current cause, whose label takes the same place. The chart still shows the peak.
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
-  const worstUs = highlightedWorstLagUs(context);
-  if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
-  horizontalLine(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
-  drawPill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
+  const worstLagUs = highlightedWorstLagUs(context);
+  if (worstLagUs === null || yOf(worstLagUs) < checkpointY + 12) return;
+  horizontalLine(context, box.x, box.x + box.w, yOf(worstLagUs), {
+    colour: context.colours.accent,
+    width: 1.6,
+  });
+  drawPill(context, say.story.stage.lagReached(worstLagUs), box.x + box.w - 8, yOf(worstLagUs));
 }
 
 export function paintResolvedTsColumn(
@@ -218,11 +238,11 @@ export function paintResolvedTsColumn(
   const phase = state.reducedMotion ? 0 : now / 1e6 / (state.scenario?.rate ?? 1);
   const height = isStuck || column.isBin ? 0 : 1.7;
   const count = height === 0 ? 1 : Math.ceil((right - left) / 5);
-  const surface: Point[] = Array.from({ length: count + 1 }, (_, i) => {
+  const wavePoints: Point[] = Array.from({ length: count + 1 }, (_, i) => {
     const x = left + ((right - left) * i) / count;
-    return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVE_PX - phase / 3)) };
+    return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVELENGTH_PX - phase / 3)) };
   });
-  tracePath(context, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
+  tracePath(context, [...wavePoints, { x: right, y: bottom }, { x: left, y: bottom }]);
   ctx.fillStyle = colours.waterTop;
   ctx.fill();
   if (checkpointY !== null) {
@@ -232,7 +252,7 @@ export function paintResolvedTsColumn(
   }
   stroke(
     context,
-    surface,
+    wavePoints,
     isStuck ? { colour: colours.accent, width: 2.4 } : { colour: colours.water, width: 1.8 },
   );
 }
@@ -251,11 +271,11 @@ function paintSinking(
   const nowMs = pdNowMs(frame, now);
   const stampY = yOf(columns.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
   const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
-  for (const each of state.journal?.writes ?? []) {
-    if (each.ts === TS_ZERO || each.outcome !== 'acked') continue;
-    const y = yOf((nowMs - tsMs(each.ts)) * 1_000);
+  for (const write of state.journal?.writes ?? []) {
+    if (write.ts === TS_ZERO || write.outcome !== 'acked') continue;
+    const y = yOf((nowMs - tsMs(write.ts)) * 1_000);
     if (y >= floor - 1) continue;
-    const x = xOfWrite(each, axis);
+    const x = xOfWrite(write, axis);
     const tsColumn = columns.findLast(({ column }) => column.x <= x);
     if (tsColumn === undefined || tsColumn.ts === TS_ZERO) continue;
     // Skip dots that would cover the first column's timestamp label.
@@ -268,7 +288,7 @@ function paintSinking(
     const { column } = tsColumn;
     const inset = Math.min(column.w / 2, radius + 3);
     const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    if (each.ts > tsColumn.ts) drawDot(context, point, radius, null, colours.deep);
+    if (write.ts > tsColumn.ts) drawDot(context, point, radius, null, colours.deep);
     else withOpacity(context, 0.75, () => drawDot(context, point, radius, colours.deep));
   }
 }
@@ -315,18 +335,18 @@ function nameStuck(
     weight: 600,
     align: 'center',
   } as const;
-  const words = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
+  const stuckLabel = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
     (each) => penTextWidth(context, each, textStyle) < column.w - 2,
   );
-  if (words === undefined || y < box.y + 20) return null;
+  if (stuckLabel === undefined || y < box.y + 20) return null;
   // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
-  const w = penTextWidth(context, words, textStyle) + 4;
+  const w = penTextWidth(context, stuckLabel, textStyle) + 4;
   context.ctx.fillStyle = context.colours.paper;
   const h = 16 * Math.max(1, context.unit);
-  const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
-  context.ctx.fillRect(ground.x, ground.y, w, h);
-  drawText(context, words, column.x + column.w / 2, y - 3 - h / 2, textStyle);
-  return ground;
+  const labelBackground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
+  context.ctx.fillRect(labelBackground.x, labelBackground.y, w, h);
+  drawText(context, stuckLabel, column.x + column.w / 2, y - 3 - h / 2, textStyle);
+  return labelBackground;
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;

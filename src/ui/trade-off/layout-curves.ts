@@ -40,16 +40,18 @@ export function layoutCurves(
 ) {
   const { plan, chosen } = curves;
   const axis: TimeAxis = { box, window: { from: -0.5, to: plan.values.length - 0.5 } };
-  const all = tradeOffPointsWithResults(curves).map((each) => ({
+  const allPoints = tradeOffPointsWithResults(curves).map((each) => ({
     ...each,
     at: plan.values.indexOf(each.point.value),
     value: placeOf(each, id),
   }));
-  const rows = LINES.filter((line) => all.some(({ point, value }) => point.line === line && value === null));
-  const values = all.flatMap(({ value }) => value ?? []);
+  const rows = LINES.filter((line) =>
+    allPoints.some(({ point, value }) => point.line === line && value === null),
+  );
+  const values = allPoints.flatMap(({ value }) => value ?? []);
   // A run without a valid result gets NaN, which leaves a gap in the curve.
   const samplesOf = (line: CurveKind): Sample[] =>
-    all.flatMap(({ point, result, at, value }) =>
+    allPoints.flatMap(({ point, result, at, value }) =>
       point.line === line ? { at, value: (result?.status === 'ok' ? value : null) ?? Number.NaN } : [],
     );
   const plot: Plot = {
@@ -68,7 +70,7 @@ export function layoutCurves(
       })),
     ],
   };
-  const marks = all.map((each): PointMark => ({
+  const marks = allPoints.map((each): PointMark => ({
     ...each,
     x: xOfTime(axis, each.at),
     y:
@@ -78,7 +80,7 @@ export function layoutCurves(
   }));
   const x = xOfTime(axis, plan.values.indexOf(chosen.value));
   const area = { ...box, y: box.y + titlePx, h: box.h - titlePx };
-  const isEmpty = values.length === 0 && all.some(({ result }) => result?.status === 'ok');
+  const isEmpty = values.length === 0 && allPoints.some(({ result }) => result?.status === 'ok');
   const shapes = [
     ...plotShapes(plot, axis, colours),
     verticalLineShape(x, area.y, box.y + box.h, { colour: colours.ink, width: 1.3 }),
@@ -112,9 +114,9 @@ function placeOf({ result }: TradeOffPointWithResult, id: PlottedFigureId): numb
 function scaleFor(values: readonly number[], isCount: boolean): Scale {
   const [least, most] = [Math.min(...values), Math.max(0, ...values)];
   if (least === 0 || most <= 10 * least) {
-    const top = most * 1.2 || 1;
-    const scale = linearScale(top);
-    return isCount ? { ...scale, ticks: (count) => scale.ticks(Math.min(count, top)) } : scale;
+    const axisTop = most * 1.2 || 1;
+    const scale = linearScale(axisTop);
+    return isCount ? { ...scale, ticks: (count) => scale.ticks(Math.min(count, axisTop)) } : scale;
   }
   const [low, high] = [least / 1.8, most * 1.15];
   const ticks = (steps: readonly number[], from = low): number[] => {

@@ -18,9 +18,9 @@ interface Obstacles {
 
 const LABEL_PX = 18;
 /** The candidate vertical offsets of a label from its point, in text lines. */
-const OFFSETS = [1, -1, 0, 2.1, -2.1, 3.2, -3.2];
+const LINE_OFFSETS = [1, -1, 0, 2.1, -2.1, 3.2, -3.2];
 /** The penalties for a label's bad placement, each expressed as an equivalent distance from its point in pixels. */
-const COSTS = { curve: 20, dot: 80, overlap: 2_000, order: 10_000 };
+const PLACEMENT_PENALTIES = { curve: 20, dot: 80, overlap: 2_000, order: 10_000 };
 
 /**
  * Places labels near their points, in the points' vertical order, avoiding dots, curves and each other. A plot has at most three labels, so
@@ -33,9 +33,9 @@ export function placePointLabels<L extends Label>(
 ): Place<L>[] {
   let layouts: { places: Place<L>[]; cost: number }[] = [{ places: [], cost: 0 }];
   for (const label of labels.toSorted((a, b) => a.y - b.y)) {
-    const choices = placesOf(label, obstacles, area);
+    const candidatePlaces = placesOf(label, obstacles, area);
     layouts = layouts.flatMap(({ places, cost }) =>
-      choices.map((place) => ({
+      candidatePlaces.map((place) => ({
         places: [...places, place],
         cost: places.reduce((sum, upper) => sum + costOfPair(upper, place), cost + place.cost),
       })),
@@ -47,12 +47,15 @@ export function placePointLabels<L extends Label>(
 function placesOf<L extends Label>(label: L, { dots, curves }: Obstacles, area: Rect): Place<L>[] {
   const { x, y, w } = label;
   return [x + 12, x - 12 - w].flatMap((wanted) =>
-    OFFSETS.map((lines) => {
+    LINE_OFFSETS.map((lines) => {
       const left = clamp(wanted, area.x, area.x + area.w - w);
       const top = clamp(y + (lines - 0.5) * LABEL_PX, area.y, area.y + area.h - LABEL_PX);
       const box = rect(left, top, w, LABEL_PX);
       const distance = Math.abs(centre(box).y - y) + 4 * Math.abs(left - wanted);
-      const cost = distance + COSTS.dot * covered(box, dots) + COSTS.curve * covered(box, curves);
+      const cost =
+        distance +
+        PLACEMENT_PENALTIES.dot * covered(box, dots) +
+        PLACEMENT_PENALTIES.curve * covered(box, curves);
       return { label, box, cost };
     }),
   );
@@ -72,5 +75,8 @@ function covered(box: Rect, points: readonly Point[]): number {
 function costOfPair(upper: Place<Label>, lower: Place<Label>): number {
   const leastGap = Math.min(lower.label.y - upper.label.y, LABEL_PX / 2);
   const isOutOfOrder = lower.box.y - upper.box.y < leastGap - 0.01;
-  return COSTS.order * Number(isOutOfOrder) + COSTS.overlap * Number(overlaps(upper.box, lower.box));
+  return (
+    PLACEMENT_PENALTIES.order * Number(isOutOfOrder) +
+    PLACEMENT_PENALTIES.overlap * Number(overlaps(upper.box, lower.box))
+  );
 }

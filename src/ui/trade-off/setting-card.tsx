@@ -39,11 +39,14 @@ const AFTER_SCRIPT_US = 15 * US_PER_S;
 
 function requestFor(scenario: ScenarioDoc, field: VariableField): VaryRequest {
   const until = Math.ceil((scenario.commands.at(-1)?.at ?? 0) / US_PER_S) * US_PER_S + AFTER_SCRIPT_US;
-  const isLong =
+  const canShortenRun =
     !scenario.stopWhenDrained &&
     until < headlessEndTime(scenario, null) &&
     !scenario.commands.some(isContinueRunCommand);
-  return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
+  return {
+    over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`],
+    ...(canShortenRun && { until }),
+  };
 }
 
 /** The form that chooses the setting to vary, its values, and the metrics to plot. */
@@ -172,7 +175,7 @@ function FieldSearch({
 }) {
   const [query, setQuery] = useState<string | null>(null);
   const words = say.tradeOff.card;
-  const chosen = fields.find(({ path }) => path === shown);
+  const chosenField = fields.find(({ path }) => path === shown);
   return (
     <Command shouldFilter={false} label={words.vary}>
       <Command.Input
@@ -200,9 +203,10 @@ function FieldSearch({
             </Command.Item>
           ))}
       </Command.List>
-      {chosen && (
+      {chosenField && (
         <small>
-          {chosen.meaning} {chosen.setting && words.inProduction(fieldText(shown, chosen.setting.real))}
+          {chosenField.meaning}{' '}
+          {chosenField.setting && words.inProduction(fieldText(shown, chosenField.setting.real))}
         </small>
       )}
     </Command>

@@ -52,10 +52,10 @@ export function TradeOffChart({
   const words = say.tradeOff;
   const tableH = box.h >= 330 ? TABLE_PX : 0;
   const plotsH = box.h - TITLE_PX - SLIDER_PX - tableH;
-  const upper = rect(0, TITLE_PX, box.w, Math.round(plotsH * 0.56));
-  const slider = rect(0, upper.y + upper.h, box.w, SLIDER_PX);
-  const lower = rect(0, slider.y + slider.h, box.w, plotsH - upper.h);
-  const shown = plan && chosen && { curves: { plan, answers, chosen }, runner };
+  const upperPlotBox = rect(0, TITLE_PX, box.w, Math.round(plotsH * 0.56));
+  const slider = rect(0, upperPlotBox.y + upperPlotBox.h, box.w, SLIDER_PX);
+  const lowerPlotBox = rect(0, slider.y + slider.h, box.w, plotsH - upperPlotBox.h);
+  const chartProps = plan && chosen && { curves: { plan, answers, chosen }, runner };
   return (
     <section className="trade-off" style={rectStyle(box)} aria-label={words.name} data-view="trade-off">
       <PopoverButton
@@ -73,19 +73,26 @@ export function TradeOffChart({
         )}
         <ChevronDown size={13} aria-hidden="true" />
       </PopoverButton>
-      {shown === null ? (
-        [upper, lower].map((each) => <div key={each.y} className="outline-shape" style={rectStyle(each)} />)
+      {chartProps === null ? (
+        [upperPlotBox, lowerPlotBox].map((each) => (
+          <div key={each.y} className="outline-shape" style={rectStyle(each)} />
+        ))
       ) : (
         <>
-          <Figure {...shown} id={shown.curves.plan.figures[0]} box={upper} titlePx={0} />
-          <Figure {...shown} id={shown.curves.plan.figures[1]} box={lower} titlePx={INNER_TITLE_PX} />
-          <b className="trade-off-lower" style={{ top: lower.y }}>
-            {words.figures[shown.curves.plan.figures[1]]}
+          <Figure {...chartProps} id={chartProps.curves.plan.figures[0]} box={upperPlotBox} titlePx={0} />
+          <Figure
+            {...chartProps}
+            id={chartProps.curves.plan.figures[1]}
+            box={lowerPlotBox}
+            titlePx={INNER_TITLE_PX}
+          />
+          <b className="trade-off-lower" style={{ top: lowerPlotBox.y }}>
+            {words.figures[chartProps.curves.plan.figures[1]]}
           </b>
-          <Slider {...shown} box={slider} />
+          <Slider {...chartProps} box={slider} />
           {tableH > 0 && (
             <div className="stage-below" style={rectStyle(rect(0, box.h - tableH + 4, box.w, tableH - 4))}>
-              <Table {...shown} />
+              <Table {...chartProps} />
             </div>
           )}
         </>
@@ -155,7 +162,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
   const index = plan.values.indexOf(chosen.value);
   const stepPx = box.w / plan.values.length;
   const labels = plan.values.map((value) => formatSettingValue(plan, value));
-  const every = Math.ceil(
+  const labelStride = Math.ceil(
     Math.max(...labels.map((label) => textWidth(label, { px: 11.5, weight: 400 }) + 8)) / stepPx,
   );
   const pointAt = (step: number) => {
@@ -182,7 +189,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
               {stepPx > 56 && <ChevronRight size={11} />}
             </b>
           ) : (
-            (i - index) % every === 0 && label
+            (i - index) % labelStride === 0 && label
           )}
         </span>
       ))}
@@ -240,15 +247,15 @@ function Table({ curves, runner }: Shown) {
 export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOffState }) {
   if (plan === null || chosen === null || runner === null) return null;
   const { words, warns, offer } = noteOnTradeOff({ plan, answers, chosen });
-  const accept = () => {
-    const changed = runner.plan({ ...plan.request, ...offer?.change });
-    if (changed.ok) void runner.run(changed.value);
+  const acceptOffer = () => {
+    const changedPlan = runner.plan({ ...plan.request, ...offer?.change });
+    if (changedPlan.ok) void runner.run(changedPlan.value);
   };
   return (
     <p className="trade-off-note" data-status={warns}>
       {words}
       {offer !== undefined && (
-        <button type="button" className="btn" onClick={accept}>
+        <button type="button" className="btn" onClick={acceptOffer}>
           {offer.label}
         </button>
       )}

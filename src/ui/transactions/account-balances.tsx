@@ -22,7 +22,7 @@ export function AccountBalances({
   const total = cluster === 'upstream' ? words.together : words.inSecond;
   const xs = accounts.map(({ key }) => axis.xOfRow(key)).sort((a, b) => a - b);
   const w = Math.min(150, ...xs.slice(1).map((x, i) => x - (xs[i] ?? 0)));
-  const most = Math.max(1, ...accounts.map(({ balance }) => balance));
+  const maxBalance = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
     <div className="txn-ledger" style={rectStyle(box)} data-narrow={w < 19 || undefined}>
       <p data-wrong={(right !== null && sum !== right) || undefined} style={{ width: layout.header.x }}>
@@ -30,7 +30,7 @@ export function AccountBalances({
       </p>
       <ol aria-label={say.txn.ledger.title}>
         {accounts.map(({ key, balance, pending, isPrimary = false }) => {
-          const change = pending === null ? '' : `${pending > 0 ? '+' : '−'}${Math.abs(pending)}`;
+          const pendingText = pending === null ? '' : `${pending > 0 ? '+' : '−'}${Math.abs(pending)}`;
           return (
             <li
               key={key}
@@ -41,10 +41,10 @@ export function AccountBalances({
               <b aria-hidden="true" className="num">
                 {balance}
                 {w >= 56 && pending !== null && (
-                  <em> {w >= 150 ? words[isPrimary ? 'decides' : 'waitsFor'](change) : change}</em>
+                  <em> {w >= 150 ? words[isPrimary ? 'decides' : 'waitsFor'](pendingText) : pendingText}</em>
                 )}
               </b>
-              <i style={{ height: `${(Math.max(0, balance) / most) * 48}%` }} />
+              <i style={{ height: `${(Math.max(0, balance) / maxBalance) * 48}%` }} />
               <small aria-hidden="true">
                 {w >= 150 ? say.txn.account(accountNumber(key)) : accountNumber(key)}
               </small>

@@ -68,8 +68,8 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
       };
     }
     if (box !== layout.lag) return plot;
-    const own = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];
-    return { ...plot, layers: [...bands, ...layers], notes: [...notes, ...own] };
+    const noteShapes = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];
+    return { ...plot, layers: [...bands, ...layers], notes: [...notes, ...noteShapes] };
   });
 }
 
@@ -83,10 +83,11 @@ function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const textStyle = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
   const availableW = xOfTime(axis, sample.at) - axis.box.x - 10;
-  const full = say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs));
-  const words =
-    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < availableW) ?? '';
+  const fullLabel = say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs));
+  const label =
+    [fullLabel, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < availableW) ??
+    '';
   return layout.isCompact
     ? [dot]
-    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...textStyle }];
+    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words: label, ...textStyle }];
 }

@@ -100,8 +100,8 @@ export function pointOfLock(
 }
 
 function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
-  const encoded = encodeRawKey(key);
-  return encodeRawKey(firstKey) <= encoded && encoded <= encodeRawKey(lastKey);
+  const encodedKey = encodeRawKey(key);
+  return encodeRawKey(firstKey) <= encodedKey && encodedKey <= encodeRawKey(lastKey);
 }
 
 /** Returns up to `LOST_MAX` locks that an open transaction believes it holds, but that a store has lost. */
@@ -142,17 +142,17 @@ function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayo
     x >= left + 6 && x + w <= left + cellW - 6 && others.every(([start, end]) => end <= x || start >= x + w);
   const name = rowName(row.firstKey);
   const { inMemory, lost } = say.txn.lock;
-  const choices = {
+  const labelChoices = {
     memory: [inMemory(name), name],
     lost: [lost(name), say.txn.line.lost],
     logged: [name],
     prewritten: [name],
   };
-  for (const words of choices[row.kind]) {
-    const w = txnLabelWidth(words, unit) + 4;
+  for (const label of labelChoices[row.kind]) {
+    const w = txnLabelWidth(label, unit) + 4;
     const x = [from - w, to].find((each) => isFree(each, w));
     if (x !== undefined)
-      return { ...mark, label: { words, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };
+      return { ...mark, label: { words: label, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };
   }
   return mark;
 }

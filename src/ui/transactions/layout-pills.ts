@@ -14,7 +14,7 @@ const GAP_PX = 6;
  * A transaction's label (pill) is widened over its locks only if it would overlap its neighbours by less than this. It then pushes them
  * aside.
  */
-const OVERLAP_PX = 40;
+const OVERLAP_MAX_PX = 40;
 
 export interface TxnPill {
   readonly txn: DrawnTxn;
@@ -33,37 +33,37 @@ export function layoutTxnPills(
   now: SimTime,
 ): TxnPill[] {
   const pills = drawn.map((txn) => {
-    const own = marks.filter((mark) => mark.txn === txn);
-    const leading = own.filter(({ isOnLeader }) => isOnLeader);
-    const xs = (leading.length > 0 ? leading : own).flatMap(({ bar, x }) => bar ?? [x ?? 0]);
-    const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
-    const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
-    const spoken = say.txn.state.of(titleOfDrawnTxn(txn), txnStateText(txn, now));
-    return { txn, spoken, words: spoken, middle: (from + to) / 2, span: to - from + 24, w: 0 };
+    const txnMarks = marks.filter((mark) => mark.txn === txn);
+    const leaderMarks = txnMarks.filter(({ isOnLeader }) => isOnLeader);
+    const xs = (leaderMarks.length > 0 ? leaderMarks : txnMarks).flatMap(({ bar, x }) => bar ?? [x ?? 0]);
+    const xWithoutLocks = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
+    const [from, to] = xs.length === 0 ? [xWithoutLocks, xWithoutLocks] : [Math.min(...xs), Math.max(...xs)];
+    const ariaLabel = say.txn.state.of(titleOfDrawnTxn(txn), txnStateText(txn, now));
+    return { txn, spoken: ariaLabel, words: ariaLabel, middle: (from + to) / 2, span: to - from + 24, w: 0 };
   });
   const widthOf = ({ words, w }: { words: string; w: number }) =>
     Math.max(w, txnLabelWidth(words, unit) + 14);
-  const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
+  const neededWidth = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
   for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour))
-    if (needed() > client.w) pill.words = titleOfDrawnTxn(pill.txn);
+    if (neededWidth() > client.w) pill.words = titleOfDrawnTxn(pill.txn);
   // Widen a transaction's label to span all its locks, if that does not crowd another label.
   for (const pill of pills) {
     const isClear = pills.every(
       (other) =>
         other === pill ||
-        Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_PX,
+        Math.abs(other.middle - pill.middle) > (pill.span + widthOf(other)) / 2 - OVERLAP_MAX_PX,
     );
-    if (isClear && needed() - widthOf(pill) + pill.span <= client.w) pill.w = pill.span;
+    if (isClear && neededWidth() - widthOf(pill) + pill.span <= client.w) pill.w = pill.span;
   }
-  const shrink = Math.min(1, client.w / needed());
-  let [left, rest] = [client.x, needed() * shrink];
+  const shrinkFactor = Math.min(1, client.w / neededWidth());
+  let [left, rest] = [client.x, neededWidth() * shrinkFactor];
   return pills
     .sort((a, b) => a.middle - b.middle)
     .map(({ middle, txn, words, spoken, w: least }) => {
-      const w = widthOf({ words, w: least }) * shrink;
+      const w = widthOf({ words, w: least }) * shrinkFactor;
       const x = Math.min(Math.max(left, middle - w / 2), client.x + client.w - rest);
-      left = x + w + GAP_PX * shrink;
-      rest -= w + GAP_PX * shrink;
+      left = x + w + GAP_PX * shrinkFactor;
+      rest -= w + GAP_PX * shrinkFactor;
       return { txn, words, spoken, box: rect(x, client.y + 1, w, client.h - 4) };
     });
 }

@@ -30,19 +30,19 @@ export function layoutLockWaitArrows(
   marks: readonly LockMark[],
   stage: Stage,
 ): LockWaitArrow[] {
-  const placed: LockWaitArrow[] = [];
+  const placedArrows: LockWaitArrow[] = [];
   const padlocks = marks.flatMap(({ x, y, radius }) =>
     x === null ? [] : inflateRect(rect(x, y, 0, 0), radius),
   );
   for (const arrow of pills.flatMap((pill) => arrowOf(pill, drawn, marks, stage) ?? [])) {
     const { label } = arrow;
-    const taken = [...padlocks, ...placed.flatMap((each) => each.label ?? [])];
+    const occupiedBoxes = [...padlocks, ...placedArrows.flatMap((each) => each.label ?? [])];
     // Arrows without a label are drawn first, so that they pass under the labels.
-    if (label === null || taken.some((box) => overlaps(box, label)))
-      placed.unshift({ ...arrow, label: null });
-    else placed.push(arrow);
+    if (label === null || occupiedBoxes.some((box) => overlaps(box, label)))
+      placedArrows.unshift({ ...arrow, label: null });
+    else placedArrows.push(arrow);
   }
-  return placed;
+  return placedArrows;
 }
 
 /**
@@ -57,31 +57,37 @@ function arrowOf(
 ): LockWaitArrow | null {
   const { wait } = txn;
   const holder = drawn.find(({ startTs }) => startTs === wait?.holderTs);
-  const goal = wait === undefined || holder === undefined ? null : pointOfLock(wait.key, holder, marks, axis);
-  if (wait === undefined || holder === undefined || goal === null) return null;
-  const own = marks.find((mark) => mark.txn === txn && mark.isOnLeader && mark.x !== null);
-  const start = own === undefined ? { x: box.x + box.w / 2, y: box.y + box.h } : { x: own.x ?? 0, y: own.y };
-  const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
-  const isMutual = holder.wait?.holderTs === txn.startTs;
+  const holderLockPoint =
+    wait === undefined || holder === undefined ? null : pointOfLock(wait.key, holder, marks, axis);
+  if (wait === undefined || holder === undefined || holderLockPoint === null) return null;
+  const waiterMark = marks.find((mark) => mark.txn === txn && mark.isOnLeader && mark.x !== null);
+  const start =
+    waiterMark === undefined
+      ? { x: box.x + box.w / 2, y: box.y + box.h }
+      : { x: waiterMark.x ?? 0, y: waiterMark.y };
+  const length = Math.hypot(holderLockPoint.x - start.x, holderLockPoint.y - start.y) || 1;
+  const isMutualWait = holder.wait?.holderTs === txn.startTs;
   const bend =
-    own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
-  const control = {
-    x: (start.x + goal.x) / 2 + (goal.y - start.y) * bend,
-    y: (start.y + goal.y) / 2 - (goal.x - start.x) * bend,
+    waiterMark === undefined
+      ? 0
+      : (isMutualWait ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
+  const controlPoint = {
+    x: (start.x + holderLockPoint.x) / 2 + (holderLockPoint.y - start.y) * bend,
+    y: (start.y + holderLockPoint.y) / 2 - (holderLockPoint.x - start.x) * bend,
   };
   const [from, tip, to] = [
-    towards(start, control, own?.radius ?? 0),
-    towards(goal, control, goal.radius + 1),
-    towards(goal, control, goal.radius + 9),
+    towards(start, controlPoint, waiterMark?.radius ?? 0),
+    towards(holderLockPoint, controlPoint, holderLockPoint.radius + 1),
+    towards(holderLockPoint, controlPoint, holderLockPoint.radius + 9),
   ];
   const angle = (Math.atan2(tip.y - to.y, tip.x - to.x) * 180) / Math.PI;
-  const path = `M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`;
+  const path = `M${from.x} ${from.y}Q${controlPoint.x} ${controlPoint.y} ${to.x} ${to.y}`;
   const words = wait.isDeadlock
     ? say.txn.lock.deadlock
     : say.txn.lock.waitsFor(say.txn.quoted(titleOfDrawnTxn(holder)));
   const w = txnLabelWidth(words, layout.unit) + 10;
-  const middle = { x: (from.x + 2 * control.x + to.x) / 4, y: (from.y + 2 * control.y + to.y) / 4 };
-  const hasRoom = own !== undefined && Math.abs(goal.x - start.x) > w + 44;
+  const middle = { x: (from.x + 2 * controlPoint.x + to.x) / 4, y: (from.y + 2 * controlPoint.y + to.y) / 4 };
+  const hasRoom = waiterMark !== undefined && Math.abs(holderLockPoint.x - start.x) > w + 44;
   const label = hasRoom ? rect(middle.x - w / 2, middle.y - 9, w, 18) : null;
   return { txn, isDeadlock: wait.isDeadlock, path, tip, angle, words, label };
 }

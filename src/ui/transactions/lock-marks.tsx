@@ -70,7 +70,7 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
     row.store,
     isPrimary,
   );
-  const spot = {
+  const clickTarget = {
     target: refTo.txn(txn),
     name,
     description: name,
@@ -81,14 +81,14 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
     <>
       {bar !== null && (
         <StageButton
-          {...spot}
+          {...clickTarget}
           className={`txn-bar txn-${txn.colour}`}
           box={rect(bar[0], y - 0.55 * radius, Math.max(4, bar[1] - bar[0]), 1.1 * radius)}
         />
       )}
       {x !== null && (
         <StageButton
-          {...spot}
+          {...clickTarget}
           className={`txn-lock txn-${txn.colour}`}
           box={rect(x - radius, y - radius, 2 * radius, 2 * radius)}
         >
@@ -111,10 +111,10 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
 
 /** Returns the SVG path of the lines from a transaction's label down to its locks on leaders. The lines are vertical below `bendY`. */
 function threadsOf({ txn, box }: TxnPill, marks: readonly LockMark[], bendY: number): string {
-  const own = marks.filter((mark) => mark.txn === txn && mark.isOnLeader);
-  return own
+  const txnMarks = marks.filter((mark) => mark.txn === txn && mark.isOnLeader);
+  return txnMarks
     .flatMap(({ x, y, radius, isPrimary }) =>
-      x !== null && (isPrimary || own.length <= THREADS_MAX)
+      x !== null && (isPrimary || txnMarks.length <= THREADS_MAX)
         ? `M${clamp(x, box.x + 10, box.x + box.w - 10)} ${box.y + box.h}L${x} ${bendY}V${y - radius}`
         : [],
     )

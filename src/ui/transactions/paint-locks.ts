@@ -43,11 +43,11 @@ export function paintLocksOnResolvedTsView(
   const drawnTxns = context.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
-  const lying = drawnTxns.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
-  for (const { txn, locks } of lying) paintLocks(context, txn, locks, tide);
-  for (const { txn, locks } of lying)
+  const locksByTxn = drawnTxns.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
+  for (const { txn, locks } of locksByTxn) paintLocks(context, txn, locks, tide);
+  for (const { txn, locks } of locksByTxn)
     for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(context, txn, lock, tide);
-  for (const { txn, locks } of lying) {
+  for (const { txn, locks } of locksByTxn) {
     if (locks.length === 0) namePassed(context, txn, tide);
     else if (txn.holds.length === 0) nameOwner(context, txn, locks, tide);
   }
@@ -61,9 +61,9 @@ function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide
   return leaderLocks.flatMap((row) => {
     const column = waterOf(row, tide);
     if (row.kind !== 'prewritten' || column === undefined) return [];
-    const level = tide.yOf(Math.min(column.ageUs, timestampAgeUs(startTs, context)));
+    const lockY = tide.yOf(Math.min(column.ageUs, timestampAgeUs(startTs, context)));
     const x = xInColumn(row.firstKey, column.column, context.axis, tide.radius + 4);
-    return [{ row, column, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
+    return [{ row, column, x, y: Math.max(tide.box.y + 2, lockY - 0.75 * tide.radius) }];
   });
 }
 
@@ -110,9 +110,9 @@ function writeFree(
 ): boolean {
   const { box, taken } = tide;
   const h = (textStyle.size ?? 13) * Math.max(0.85, context.unit) + 3;
-  for (const words of choices) {
-    const w = penTextWidth(context, words, textStyle) + 6;
-    const free = placesFor(w)
+  for (const label of choices) {
+    const w = penTextWidth(context, label, textStyle) + 6;
+    const freeBox = placesFor(w)
       .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
       .find(
         (each) =>
@@ -120,9 +120,9 @@ function writeFree(
           each.y + h <= box.y + box.h &&
           taken.every((other) => !overlaps(each, other)),
       );
-    if (free === undefined) continue;
-    taken.push(free);
-    drawText(context, words, free.x + w / 2, free.y + h / 2, { ...textStyle, align: 'center' });
+    if (freeBox === undefined) continue;
+    taken.push(freeBox);
+    drawText(context, label, freeBox.x + w / 2, freeBox.y + h / 2, { ...textStyle, align: 'center' });
     return true;
   }
   return false;
@@ -155,16 +155,16 @@ function nameHold(
       ? tsColumn.ageUs
       : now - txn.timeline.hold.from,
   );
-  const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
+  const smallTextStyle = { colour: colours.ink, size: 13.5, halo: colours.paper };
   if (availableH >= 2 * lineH - 6) {
-    const large = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
-    writeFree(context, tide, [heldForText], large, spotsInColumn(top));
+    const largeTextStyle = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
+    writeFree(context, tide, [heldForText], largeTextStyle, spotsInColumn(top));
     if (
       writeFree(
         context,
         tide,
         [words.by(countPrewritten(prewrittenLocks), owner), words.byShort(owner)],
-        small,
+        smallTextStyle,
         spotsInColumn(top + lineH + 1),
       )
     )
@@ -174,7 +174,7 @@ function nameHold(
     context,
     tide,
     [`${heldForText} ${words.byShort(owner)}`, owner],
-    { ...small, colour, weight: 600 },
+    { ...smallTextStyle, colour, weight: 600 },
     (w) => besides({ x, y: y - 7 }, w, tide),
   );
 }

@@ -26,10 +26,10 @@ export function txnRenderStateOf(
   // After a seek backwards, `txnLives` is still that of the later moment until the worker answers, so drop transactions that have not
   // begun.
   const timelines = state.txnLives.filter(({ from }) => from <= state.cursor);
-  const followed = followedTxnOf(state);
+  const followedTxn = followedTxnOf(state);
   const txnsToDraw = drawnTxns(frame, {
     timelines,
-    followed,
+    followed: followedTxn,
     names,
     showsAll: layout.hasLocks && layout.txnStrip === null,
   });
@@ -38,17 +38,25 @@ export function txnRenderStateOf(
     const ref = refTo.peer(row.region, row.store);
     occupiedExtents.set(ref, [...(occupiedExtents.get(ref) ?? []), extent]);
   }
-  const timeline = timelines.find((each) => txnHasId(each, followed));
+  const timeline = timelines.find((each) => txnHasId(each, followedTxn));
   const changes =
     timeline === undefined || timeline.end?.is === 'aborted' || frame.changefeeds.length !== 1
       ? []
       : timeline.changes;
-  const carried = changes
+  const carriedRows = changes
     .filter(({ reached }) => reached === 'prewrite' || reached === 'commit')
     .map(({ key, reached }) => ({ x: axis.xOfRow(key), isCommitted: reached === 'commit' }))
     .sort((a, b) => a.x - b.x);
   const atTarget = timeline === undefined || changes.length === 0 ? null : targetWords(timeline);
-  return { drawn: txnsToDraw, timelines, followed, names, taken: occupiedExtents, carried, atTarget };
+  return {
+    drawn: txnsToDraw,
+    timelines,
+    followed: followedTxn,
+    names,
+    taken: occupiedExtents,
+    carried: carriedRows,
+    atTarget,
+  };
 }
 
 function targetWords(timeline: TxnTimeline): string {

@@ -23,8 +23,8 @@ export function TxnRowsInCaptureLanes(props: StageRowProps & { txns: TxnRenderSt
       const rows = followedTxnRowsInSpan(props, own);
       if (rows.length === 0) return null;
       const isCommitted = rows.every((row) => row.isCommitted);
-      const choices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, timeline.rows);
-      const note = noteAmong(rows, spanExtentOf(own.span, props), choices, lane, layout.unit);
+      const labelChoices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, timeline.rows);
+      const note = noteAmong(rows, spanExtentOf(own.span, props), labelChoices, lane, layout.unit);
       return (
         <div
           key={`${i} ${own.span.span}`}
@@ -57,8 +57,10 @@ function noteAmong(
     const start = edges[i] ?? from;
     return { ...lane, x: start + DOT_PX, w: end - start - 2 * DOT_PX };
   });
-  const preferred = [...gaps.slice(1), ...gaps.slice(0, 1)];
+  const gapsByPreference = [...gaps.slice(1), ...gaps.slice(0, 1)];
   return choices.flatMap((words) =>
-    preferred.filter(({ w }) => firstFittingText([words], w, unit) !== '').map((box) => ({ words, box })),
+    gapsByPreference
+      .filter(({ w }) => firstFittingText([words], w, unit) !== '')
+      .map((box) => ({ words, box })),
   )[0];
 }

@@ -47,18 +47,18 @@ function segment(is: Kind, from: SimTime | null, to: SimTime | null): TxnSegment
  */
 export function txnStepsClientWaitsFor(timeline: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
   const { steps, end, waits } = timeline;
-  const done = steps.map((step) => ofStep(step, timeline));
-  const extra = done.length - STEPS_MAX;
+  const doneSegments = steps.map((step) => ofStep(step, timeline));
+  const excessCount = doneSegments.length - STEPS_MAX;
   const shownSegments =
-    extra <= 0
-      ? done
+    excessCount <= 0
+      ? doneSegments
       : [
           {
-            ...segment('earlier', timeline.from, steps[extra]?.to ?? null),
-            name: say.txn.strip.first(extra + 1),
+            ...segment('earlier', timeline.from, steps[excessCount]?.to ?? null),
+            name: say.txn.strip.first(excessCount + 1),
             where: '',
           },
-          ...done.slice(extra + 1),
+          ...doneSegments.slice(excessCount + 1),
         ];
   const from = steps.at(-1)?.to ?? timeline.from;
   if (end !== null)
@@ -66,12 +66,12 @@ export function txnStepsClientWaitsFor(timeline: TxnTimeline, open: OpenTxn | un
       ? [...shownSegments, segment('abandoned', from, null)]
       : shownSegments;
   const phase = STEP_OF_PHASE[open?.phase ?? 'start-ts'];
-  const running = waits.at(-1)?.to === null && phase === 'lock' ? 'wait' : phase;
-  const isLast = ['prewrite', 'commit-primary', 'rollback'].includes(running);
+  const runningStep = waits.at(-1)?.to === null && phase === 'lock' ? 'wait' : phase;
+  const isFinalPhase = ['prewrite', 'commit-primary', 'rollback'].includes(runningStep);
   return [
     ...shownSegments,
-    segment(running, from, null),
-    ...(isLast ? [] : [segment('prewrite', null, null)]),
+    segment(runningStep, from, null),
+    ...(isFinalPhase ? [] : [segment('prewrite', null, null)]),
   ];
 }
 

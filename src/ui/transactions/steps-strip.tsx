@@ -40,7 +40,7 @@ export function TxnStepsStrip({
 }: Pick<StageRowProps, 'frame' | 'state'> & { timeline: TxnTimeline }) {
   const words = say.txn.strip;
   const { end } = timeline;
-  const before = txnStepsClientWaitsFor(
+  const awaitedSegments = txnStepsClientWaitsFor(
     timeline,
     frame.transactions?.open.find(({ startTs }) => startTs === timeline.startTs),
   );
@@ -54,7 +54,7 @@ export function TxnStepsStrip({
           {hasEnded ? words.waited : words.waits}{' '}
           <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - timeline.from))}</b>
         </p>
-        <Segments segments={before} now={cursor} />
+        <Segments segments={awaitedSegments} now={cursor} />
       </div>
       <div className="txn-end" data-end={end?.is}>
         <span>{words.ends[end?.is ?? 'committed']}</span>
@@ -82,10 +82,10 @@ export function TxnStepsStrip({
 
 function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: SimTime }) {
   const { controller } = usePage();
-  const usOf = ({ from, to }: TxnSegment) => (from === null ? 0 : Math.max(0, (to ?? now) - from));
+  const durationUsOf = ({ from, to }: TxnSegment) => (from === null ? 0 : Math.max(0, (to ?? now) - from));
   const totalUs = Math.max(
     1,
-    segments.reduce((sum, each) => sum + usOf(each), 0),
+    segments.reduce((sum, each) => sum + durationUsOf(each), 0),
   );
   return (
     <ol>
@@ -95,7 +95,7 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
         return (
           <li
             key={`${i} ${is}`}
-            style={{ flexGrow: isToScale && from !== null ? (4 * usOf(each)) / totalUs : 1 }}
+            style={{ flexGrow: isToScale && from !== null ? (4 * durationUsOf(each)) / totalUs : 1 }}
           >
             <button
               type="button"
@@ -107,8 +107,8 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
                 void controller.seek(to ?? from ?? now);
               }}
             >
-              <i>{(to !== null || usOf(each) > 0) && briefDuration(usOf(each))}</i> <b>{name}</b>{' '}
-              <small>{where}</small>
+              <i>{(to !== null || durationUsOf(each) > 0) && briefDuration(durationUsOf(each))}</i>{' '}
+              <b>{name}</b> <small>{where}</small>
             </button>
           </li>
         );

@@ -129,14 +129,14 @@ function Followed({ id, ...props }: Props & { id: string }) {
  */
 function FollowLatest({ state: { journal }, layout: { latency } }: Props) {
   const { controller } = usePage();
-  const latest = journal?.writes.findLast(({ op, outcome }) => op === 'txn' && outcome === 'acked');
+  const latestTxnWrite = journal?.writes.findLast(({ op, outcome }) => op === 'txn' && outcome === 'acked');
   return (
-    latest !== undefined && (
+    latestTxnWrite !== undefined && (
       <button
         type="button"
         className="btn txn-latest"
         style={{ left: latency.x + 6, top: latency.y + 28 }}
-        onClick={() => void controller.selectTxnOf(latest)}
+        onClick={() => void controller.selectTxnOf(latestTxnWrite)}
       >
         {say.txn.strip.latest}
       </button>

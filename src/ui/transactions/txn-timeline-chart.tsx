@@ -40,11 +40,11 @@ export function TxnTimelineChart({
     layout,
     state: { cursor: now },
   } = props;
-  const named = txns.timelines.filter(({ name }) => name !== null);
+  const namedTimelines = txns.timelines.filter(({ name }) => name !== null);
   const rank = (timeline: TxnTimeline) =>
     Number(txnHasId(timeline, txns.followed)) * 2 + Number(timeline.end === null);
-  const kept = named.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
-  const shownTimelines = named.filter((timeline) => kept.includes(timeline));
+  const keptTimelines = namedTimelines.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
+  const shownTimelines = namedTimelines.filter((timeline) => keptTimelines.includes(timeline));
   if (shownTimelines.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
   const from = Math.min(...shownTimelines.map((timeline) => timeline.from));
   const until = Math.max(...shownTimelines.map((timeline) => lastMomentOf(timeline, now)));
@@ -128,13 +128,13 @@ function phasesOf(timeline: TxnTimeline, all: readonly TxnTimeline[], now: SimTi
       words: words.waits(say.txn.quoted(titleOfTxn(holder)), (to ?? now) - from),
     });
   }
-  const copied = copiedAt(timeline);
-  if (end !== null && copied !== null)
+  const copiedTime = copiedAt(timeline);
+  if (end !== null && copiedTime !== null)
     phases.push({
       is: 'delivery',
       from: hold?.to ?? end.at,
-      to: copied,
-      words: words.delivery(copied - (hold?.to ?? end.at)),
+      to: copiedTime,
+      words: words.delivery(copiedTime - (hold?.to ?? end.at)),
     });
   if (hold !== null)
     phases.push({
@@ -149,12 +149,12 @@ function phasesOf(timeline: TxnTimeline, all: readonly TxnTimeline[], now: SimTi
 /** Returns alternative labels for how a transaction ended, from the longest to the shortest; empty while it is open. */
 function endWords({ end }: TxnTimeline): string[] {
   if (end === null) return [];
-  const sign = { committed: '✓', aborted: '✕', unknown: '?', abandoned: '…' }[end.is];
+  const outcomeSign = { committed: '✓', aborted: '✕', unknown: '?', abandoned: '…' }[end.is];
   const error =
     end.is === 'aborted' && end.error !== null && end.error[0] !== 'failure.rolled-back'
       ? [tell(end.error)]
       : [];
-  return [...[...error, say.txn.strip.ends[end.is]].map((words) => `${sign} ${words}`), sign];
+  return [...[...error, say.txn.strip.ends[end.is]].map((words) => `${outcomeSign} ${words}`), outcomeSign];
 }
 
 /**
@@ -195,15 +195,15 @@ function Row({
   const phases = phasesOf(timeline, txns.timelines, now);
   const colour = `txn-${colourOfTxn(timeline.name, txns.names)}`;
   const right = xOf(lastMomentOf(timeline, now)) + 6;
-  const ending = endWords(timeline);
+  const endLabels = endWords(timeline);
   const rows =
     frame.transactions?.open.find(({ startTs }) => startTs === timeline.startTs && startTs !== TS_ZERO)
       ?.keys ?? timeline.rows;
-  const text = [say.txn.rows(rows), ...phases.map((phase) => phase.words[0]), ending[0]]
+  const text = [say.txn.rows(rows), ...phases.map((phase) => phase.words[0]), endLabels[0]]
     .filter(Boolean)
     .join('; ');
   const [heartbeat] = timeline.heartbeats;
-  const isAhead = timeline.end === null && timeline.hold !== null && !isCompact;
+  const isStillHolding = timeline.end === null && timeline.hold !== null && !isCompact;
   return (
     <>
       <StageButton
@@ -255,11 +255,11 @@ function Row({
           </b>
         ))}
         <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={timeline.end?.is}>
-          {isAhead
+          {isStillHolding
             ? words.ahead
                 .slice(0, frame.changefeeds.length > 0 ? 3 : 1)
                 .map((name) => <em key={name}>{name}</em>)
-            : firstFittingText(ending, box.w - right, unit)}
+            : firstFittingText(endLabels, box.w - right, unit)}
         </p>
       </div>
     </>

@@ -18,7 +18,7 @@ export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
     isOver: state.shown?.run !== 'running' || !state.commands.some(({ at }) => at > state.shownAt),
   }));
   if (rule === null || !(isWanted || isBack || hasBroken)) return null;
-  const words = hasBroken ? say.breaking.why : say.breaking.offer;
+  const buttonLabel = hasBroken ? say.breaking.why : say.breaking.offer;
   return (
     <>
       {!isBack && !hasBroken && rule !== EXPLAIN_ANY_VIOLATION && (
@@ -39,7 +39,7 @@ export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
         data-break-offer=""
         onClick={() => showBrokenRule(store, rule)}
       >
-        {isBack ? say.breaking.backToWhy : words}
+        {isBack ? say.breaking.backToWhy : buttonLabel}
       </button>
     </>
   );

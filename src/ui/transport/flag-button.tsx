@@ -35,7 +35,7 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
   const { store, controller } = page;
   const button = useRef<HTMLButtonElement>(null);
   const pressedX = useRef<number | null>(null);
-  const dragged = useRef(false);
+  const wasDragged = useRef(false);
   const { command } = flag;
   const commit = () => commitDraft(page, button.current);
   const edit = (editing: number) => store.setState({ editing });
@@ -51,24 +51,24 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
   };
   useListeners(button, {
     pointerdown: (event) => {
-      dragged.current = false;
+      wasDragged.current = false;
       if (command === null || event.button !== 0) return;
       pressedX.current = event.clientX;
       button.current?.setPointerCapture(event.pointerId);
     },
     pointermove: (event) => {
       if (command === null || pressedX.current === null) return;
-      if (!dragged.current && Math.abs(event.clientX - pressedX.current) < DRAG_MIN_PX) return;
-      dragged.current = true;
+      if (!wasDragged.current && Math.abs(event.clientX - pressedX.current) < DRAG_MIN_PX) return;
+      wasDragged.current = true;
       store.setState({ draft: { command, at: moment(event.clientX) } });
     },
     pointerup: () => {
       pressedX.current = null;
-      if (dragged.current) commit();
+      if (wasDragged.current) commit();
     },
     pointercancel: cancel,
     click: () => {
-      if (!dragged.current)
+      if (!wasDragged.current)
         void (command === null ? controller.seek(flag.at) : seekToEffectOfCommand(controller, command));
     },
     dblclick: () => {
@@ -89,11 +89,11 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
         Enter: () => edit(command),
         Escape: cancel,
       };
-      const run = actions[event.key];
-      if (run === undefined) return;
+      const keyAction = actions[event.key];
+      if (keyAction === undefined) return;
       event.preventDefault();
       event.stopPropagation();
-      run();
+      keyAction();
     },
     keyup: (event) => {
       if (event.key.startsWith('Arrow')) commit();
@@ -123,18 +123,18 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
 /** Moves the command to where its flag was let go. */
 function commitDraft({ store, controller }: Page, button: HTMLElement | null): void {
   const { draft, commands } = store.getState();
-  const moving = draft === null ? undefined : commands[draft.command];
-  if (draft === null || moving === undefined) return;
-  const moved = { ...moving, at: Math.round(draft.at) };
-  if (moved.at === moving.at) {
+  const draggedCommand = draft === null ? undefined : commands[draft.command];
+  if (draft === null || draggedCommand === undefined) return;
+  const movedCommand = { ...draggedCommand, at: Math.round(draft.at) };
+  if (movedCommand.at === draggedCommand.at) {
     store.setState({ draft: null });
     return;
   }
   void moveCommand(controller, draft.command, draft.at).then(() => {
     store.setState({ draft: null });
     // Moving past another command changes this command's index, so move the focus with it.
-    const place = store.getState().commands.findIndex((each) => sameCommand(each, moved));
-    focusFlag(button, place);
+    const commandIndex = store.getState().commands.findIndex((each) => sameCommand(each, movedCommand));
+    focusFlag(button, commandIndex);
   });
 }
 

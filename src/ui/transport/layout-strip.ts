@@ -9,12 +9,12 @@ export const TIMELINE_STRIP_HEIGHT = 43;
 export const LABEL_Y = 13;
 /** The width reserved for the label "Run" at the left of the timeline strip. */
 const NAME_W = 34;
-const EDGE = 7;
+const EDGE_MARGIN_PX = 7;
 /** The width reserved for the time label at the timeline strip's right end. */
 export const END_LABEL_WIDTH = 44;
-const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600].map(
-  (seconds) => seconds * US_PER_S,
-);
+const STRIP_END_TIMES_US = [
+  2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600,
+].map((seconds) => seconds * US_PER_S);
 
 /** The timeline strip's track and time range: all that is needed to convert between times and x. */
 export interface StripAxis {
@@ -31,7 +31,7 @@ export interface StripFlag {
 }
 
 export function stripAxis(width: number, horizonUs: SimTime): StripAxis {
-  return { track: rect(NAME_W, 27, Math.max(20, width - NAME_W - EDGE), 6), horizonUs };
+  return { track: rect(NAME_W, 27, Math.max(20, width - NAME_W - EDGE_MARGIN_PX), 6), horizonUs };
 }
 
 /**
@@ -43,8 +43,8 @@ export function stripEndTimeOf(run: {
   readonly newest: SimTime;
   readonly commands: readonly { readonly at: SimTime }[];
 }): SimTime {
-  const wanted = 1.2 * Math.max(run.newest, run.commands.at(-1)?.at ?? 0, 4 * US_PER_S);
-  return Math.min(run.untilUs, ENDS_US.find((end) => wanted <= end) ?? run.untilUs);
+  const wantedEndUs = 1.2 * Math.max(run.newest, run.commands.at(-1)?.at ?? 0, 4 * US_PER_S);
+  return Math.min(run.untilUs, STRIP_END_TIMES_US.find((end) => wantedEndUs <= end) ?? run.untilUs);
 }
 
 /** Returns the x of a time on the run's timeline, clamped to the timeline's track. */
@@ -66,21 +66,25 @@ export function layoutStripFlags(
   measure: (words: string) => number,
 ): readonly StripFlag[] {
   const { track } = axis;
-  const placed = flags.map((flag) => ({ flag, x: stripXOf(axis, flag.at), labelX: null as number | null }));
-  const taken = placed.map(({ x }) => ({ left: x - 2, right: x + 7 }));
+  const placedFlags = flags.map((flag) => ({
+    flag,
+    x: stripXOf(axis, flag.at),
+    labelX: null as number | null,
+  }));
+  const occupiedRanges = placedFlags.map(({ x }) => ({ left: x - 2, right: x + 7 }));
   const isFree = (left: number, right: number) =>
     left >= 0 &&
     right <= track.x + track.w - END_LABEL_WIDTH &&
-    taken.every((other) => right <= other.left || left >= other.right);
+    occupiedRanges.every((other) => right <= other.left || left >= other.right);
   // Among flags of equal rank, place the labels of later flags first: what was just done must be readable.
-  for (const each of placed.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {
-    const w = measure(each.flag.words);
-    const left = [each.x + 10, each.x - 4 - w].find((x) => isFree(x, x + w));
+  for (const placedFlag of placedFlags.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {
+    const w = measure(placedFlag.flag.words);
+    const left = [placedFlag.x + 10, placedFlag.x - 4 - w].find((x) => isFree(x, x + w));
     if (left === undefined) continue;
-    each.labelX = left;
-    taken.push({ left: left - 6, right: left + w + 6 });
+    placedFlag.labelX = left;
+    occupiedRanges.push({ left: left - 6, right: left + w + 6 });
   }
-  return placed;
+  return placedFlags;
 }
 
 /** Returns a timeline flag's priority for getting a label: a violation first, and a command that is still to come last. */

@@ -29,15 +29,15 @@ export function paintTrack(
   colours: Palette,
 ): void {
   const { track } = axis;
-  const fill = (to: number, colour: string) => {
+  const fillTrackTo = (to: number, colour: string) => {
     ctx.fillStyle = colour;
     roundRect(ctx, { ...track, w: Math.max(0, to - track.x) }, 3);
     ctx.fill();
   };
-  fill(track.x + track.w, colours.hairline);
-  fill(stripXOf(axis, newest), colours.shallow);
+  fillTrackTo(track.x + track.w, colours.hairline);
+  fillTrackTo(stripXOf(axis, newest), colours.shallow);
   if (window !== null) {
-    fill(stripXOf(axis, cursor), colours.water);
+    fillTrackTo(stripXOf(axis, cursor), colours.water);
     const from = stripXOf(axis, window.from);
     ctx.strokeStyle = colours.ink3;
     ctx.globalAlpha = 0.55;

@@ -49,7 +49,7 @@ function timesOf(state: UiState): TimelineProgress {
   return { newest, cursor, window: heldWindow ?? chartWindowAt(state, cursor) };
 }
 
-const moving = (state: UiState) => [
+const playheadDependencies = (state: UiState) => [
   state.cursor,
   state.newest,
   state.pendingSeek,
@@ -57,7 +57,7 @@ const moving = (state: UiState) => [
   state.showsWholeRun,
   state.zoom,
 ];
-const still = () => [];
+const noDependencies = () => [];
 
 /** The whole run as one line: the playhead, a frame around what the chart shows, and a flag to drag for each command. */
 export function RunTimelineStrip() {
@@ -82,10 +82,10 @@ export function RunTimelineStrip() {
   const { w } = useSize(pane);
   const horizonUs = heldUs ?? grownUs;
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
-  const all = useTimelineFlags(marks, commands, draft);
+  const allFlags = useTimelineFlags(marks, commands, draft);
   const flags = useMemo(
-    () => layoutStripFlags(axis, all, (words) => textWidth(words, FLAG_FONT) + 2),
-    [axis, all],
+    () => layoutStripFlags(axis, allFlags, (words) => textWidth(words, FLAG_FONT) + 2),
+    [axis, allFlags],
   );
   const paintStill = useCallback<CanvasPaintFunction>(
     (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
@@ -99,7 +99,7 @@ export function RunTimelineStrip() {
     timeAtStripX(axis, clientX - (pane.current?.getBoundingClientRect().left ?? 0));
   const size = { w: horizonUs === 0 ? 0 : w, h: TIMELINE_STRIP_HEIGHT };
 
-  const places = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
+  const commandIndexes = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
   return (
     <div
       ref={pane}
@@ -107,8 +107,13 @@ export function RunTimelineStrip() {
       style={{ height: TIMELINE_STRIP_HEIGHT }}
       data-view="timeline"
     >
-      <CanvasLayer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
-      <CanvasLayer size={size} paint={paintMoving} depends={moving} className="absolute inset-0" />
+      <CanvasLayer size={size} paint={paintStill} depends={noDependencies} className="absolute inset-0" />
+      <CanvasLayer
+        size={size}
+        paint={paintMoving}
+        depends={playheadDependencies}
+        className="absolute inset-0"
+      />
       {isReady && <Slider layout={axis} onHold={hold} />}
       {isReady &&
         flags.map(({ flag, x }, index) => (
@@ -117,7 +122,7 @@ export function RunTimelineStrip() {
             flag={flag}
             x={x}
             width={14}
-            isStop={flag.command === (places.findLast((place) => place <= stop) ?? places[0])}
+            isStop={flag.command === (commandIndexes.findLast((place) => place <= stop) ?? commandIndexes[0])}
             onFocus={setStop}
             horizonUs={horizonUs}
             moment={momentUnder}
@@ -135,31 +140,31 @@ function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: Sim
     newest: state.shownNewest,
   }));
   const input = useRef<HTMLInputElement>(null);
-  const hold = (isScrubbing: boolean) => {
+  const holdHorizon = (isScrubbing: boolean) => {
     onHold(isScrubbing ? layout.horizonUs : null);
     store.setState({ isScrubbing });
   };
   useListeners(input, {
-    pointerdown: () => hold(true),
-    pointerup: () => hold(false),
-    pointercancel: () => hold(false),
+    pointerdown: () => holdHorizon(true),
+    pointerup: () => holdHorizon(false),
+    pointercancel: () => holdHorizon(false),
     keydown: (event) => {
-      const share = layout.horizonUs / (event.shiftKey ? 10 : 100);
+      const keyStepUs = layout.horizonUs / (event.shiftKey ? 10 : 100);
       const actions: Readonly<Record<string, () => unknown>> = {
-        ArrowLeft: () => controller.seekBy(-share),
-        ArrowDown: () => controller.seekBy(-share),
-        ArrowRight: () => controller.seekBy(share),
-        ArrowUp: () => controller.seekBy(share),
+        ArrowLeft: () => controller.seekBy(-keyStepUs),
+        ArrowDown: () => controller.seekBy(-keyStepUs),
+        ArrowRight: () => controller.seekBy(keyStepUs),
+        ArrowUp: () => controller.seekBy(keyStepUs),
         PageDown: () => controller.seekBy(-layout.horizonUs / 10),
         PageUp: () => controller.seekBy(layout.horizonUs / 10),
         Home: () => controller.seek(0),
         End: () => controller.seek(store.getState().newest),
       };
-      const run = actions[event.key];
-      if (run === undefined || event.ctrlKey || event.metaKey) return;
+      const keyAction = actions[event.key];
+      if (keyAction === undefined || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       event.stopPropagation();
-      void run();
+      void keyAction();
     },
   });
   return (

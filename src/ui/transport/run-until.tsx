@@ -11,10 +11,10 @@ const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')
 export function RunUntil({ disabled }: { disabled: boolean }) {
   const { store, controller } = usePage();
   const { open, waiting } = useUi((state) => ({ open: state.untilOpen, waiting: state.waiting !== null }));
-  const go = async (condition: RunCondition) => {
+  const runToCondition = async (condition: RunCondition) => {
     store.setState({ untilOpen: false });
-    const met = await controller.runUntil(condition);
-    controller.toast('info', met.ok ? say.until.met(met.value) : met.error);
+    const runResult = await controller.runUntil(condition);
+    controller.toast('info', runResult.ok ? say.until.met(runResult.value) : runResult.error);
   };
   if (waiting) {
     return (
@@ -33,7 +33,7 @@ export function RunUntil({ disabled }: { disabled: boolean }) {
     <PopoverButton
       open={open}
       setOpen={(untilOpen) => store.setState({ untilOpen })}
-      card={(place) => <UntilCard {...place} go={(condition) => void go(condition)} />}
+      card={(place) => <UntilCard {...place} go={(condition) => void runToCondition(condition)} />}
       className="btn"
       title={`${say.until.open} (U)`}
       disabled={disabled}

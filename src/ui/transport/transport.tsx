@@ -24,16 +24,16 @@ const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, PLAYBACK_RATE_MAX];
 export function PlaybackControls({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller } = usePage();
   const { playing, cursor, rate, pace, opening } = state;
-  const achieved = useUi((now) => now.achievedRate);
+  const achievedRate = useUi((now) => now.achievedRate);
   const words = say.story.transport;
   const isReady = opening === null && state.frame !== null;
   const action = firstTrueKey({ pause: playing, again: isReady && controller.atEnd() }, 'play');
   const Icon = { play: Play, pause: Pause, again: RotateCcw }[action];
-  const paced = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
+  const speedRanges = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);
 
-  const now = playbackRateAt(paced, cursor, rate);
+  const now = playbackRateAt(speedRanges, cursor, rate);
 
-  const isBehind = playing && achieved !== null && achieved < 0.8 * now && now === rate;
+  const isBehind = playing && achievedRate !== null && achievedRate < 0.8 * now && now === rate;
   return (
     <div className="story-transport">
       <button
@@ -49,7 +49,7 @@ export function PlaybackControls({ state, children }: { state: UiState; children
       <span
         className="story-time"
         data-behind={isBehind || undefined}
-        title={isBehind ? say.timeline.achieved(words.at(achieved)) : undefined}
+        title={isBehind ? say.timeline.achieved(words.at(achievedRate)) : undefined}
       >
         <b className="num">{formatTimeToMs(cursor)}</b>
         <Speed rate={rate} now={now} own={state.scenario?.rate ?? rate} />

@@ -39,7 +39,7 @@ function Ask({ go }: { go: (condition: RunCondition) => void }) {
     else if (kind === 'violation' || kind === 'caption') go({ on: kind });
     else go({ on: 'leader', region: kind === 'region' ? region : null });
   };
-  const choice = (id: Kind, label: string) => (
+  const conditionOption = (id: Kind, label: string) => (
     <label className="flex min-h-[26px] items-center gap-2 text-xs">
       <input
         type="radio"
@@ -54,11 +54,11 @@ function Ask({ go }: { go: (condition: RunCondition) => void }) {
   return (
     <form onSubmit={submit} className="flex flex-col" noValidate>
       <p className="chart-voice mb-1 text-[17px]">{say.until.title}</p>
-      {choice('leader', say.until.leader)}
-      {region !== null && choice('region', say.until.leaderOf(region))}
-      {choice('caption', say.until.caption)}
-      {choice('violation', say.until.violation)}
-      {choice('lag', say.until.lag)}
+      {conditionOption('leader', say.until.leader)}
+      {region !== null && conditionOption('region', say.until.leaderOf(region))}
+      {conditionOption('caption', say.until.caption)}
+      {conditionOption('violation', say.until.violation)}
+      {conditionOption('lag', say.until.lag)}
       {kind === 'lag' && (
         <div className="mb-1 ml-[21px] flex items-center gap-2">
           <select
@@ -85,7 +85,7 @@ function Ask({ go }: { go: (condition: RunCondition) => void }) {
           <span className="text-2xs text-ink-3">{say.until.ms}</span>
         </div>
       )}
-      {choice('log', say.until.log)}
+      {conditionOption('log', say.until.log)}
       {kind === 'log' && (
         <input
           aria-label={say.until.words}

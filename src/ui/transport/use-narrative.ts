@@ -14,7 +14,7 @@ import { useFontLoads } from '../widgets/canvas-layer.tsx';
 export function useThrottledUiState(): UiState {
   const { store } = usePage();
   const fontLoads = useFontLoads();
-  const changes = useUi((state) => [
+  const dependencies = useUi((state) => [
     state.shown,
     state.shownAt,
     state.playing,
@@ -48,7 +48,10 @@ export function useThrottledUiState(): UiState {
     state.lesson,
     state.reducedMotion,
   ]);
-  return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);
+  return useMemo(
+    () => ({ ...store.getState(), changes: dependencies, fontLoads }),
+    [store, dependencies, fontLoads],
+  );
 }
 
 /** Adds a placeholder for a click that the engine has not answered yet, so that the narration can describe the click at once. */

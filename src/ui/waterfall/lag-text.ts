@@ -11,12 +11,12 @@ type Names = Pick<Frame, 'azs' | 'tables'>;
 /** Returns the sentence that explains a lag: its longest cause and, if that is not itself a failure, the longest failure too. */
 export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names): string {
   const { lag, hindered } = waterfallStrings();
-  const longest = rows
+  const longestRows = rows
     .filter(({ cause }) => cause !== null)
     .sort((a, b) => totalDurationOf(b.bars) - totalDurationOf(a.bars));
-  const reported = [longest[0], longest.find(({ isFailure }) => isFailure)];
+  const reportedRows = [longestRows[0], longestRows.find(({ isFailure }) => isFailure)];
   const causes = rows.flatMap((row) =>
-    row.cause !== null && reported.includes(row)
+    row.cause !== null && reportedRows.includes(row)
       ? hindered(briefDuration(totalDurationOf(row.bars)), describeCause(row.cause.says, names))
       : [],
   );
@@ -25,9 +25,11 @@ export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names
 
 export function lagRowName({ cause }: LagRow, names: Names): string {
   if (cause === null) return waterfallStrings().lag.kinds.usual;
-  const words = describeCause(cause.says, names);
+  const causeText = describeCause(cause.says, names);
   // Capitalize the text, unless it begins with an id such as `pd-1`, or may begin with a view's name.
-  return /^[a-z]+ /.test(words) && !cause.says[0].startsWith('cause.view') ? sentenceCase(words) : words;
+  return /^[a-z]+ /.test(causeText) && !cause.says[0].startsWith('cause.view')
+    ? sentenceCase(causeText)
+    : causeText;
 }
 
 /** Returns the note beside one row of a lag's waterfall chart: the last link in the chain that waits for that row's cause. */

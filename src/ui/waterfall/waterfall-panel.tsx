@@ -41,7 +41,7 @@ function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame 
   const { controller } = usePage();
   const words = waterfallStrings();
   const hasStartTs = write.rows.some(({ phase }) => phase !== null && phase !== 'start-ts');
-  const follow = async () => {
+  const followWrite = async () => {
     await controller.followTxnOf({ request: write.request, until: write.to });
     showTool(controller, null);
   };
@@ -67,7 +67,7 @@ function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame 
         ))}
         <small>{words.began(write.request, formatTimeToMs(write.at))}</small>
         {hasStartTs && (
-          <button type="button" className="btn min-h-[24px]" onClick={() => void follow()}>
+          <button type="button" className="btn min-h-[24px]" onClick={() => void followWrite()}>
             {words.follow}
           </button>
         )}
@@ -78,7 +78,7 @@ function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame 
 
 function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
   const words = waterfallStrings();
-  const whole = { from: lag.at - lag.us, to: lag.at };
+  const lagRange = { from: lag.at - lag.us, to: lag.at };
   return (
     <Panel sentence={lagSentence(lag, frame)}>
       <ol aria-label={words.table}>
@@ -86,7 +86,7 @@ function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
           <Row
             key={row.cause?.says.join() ?? ''}
             bars={row.bars.map((bar) => ({ ...bar, is: kindOf(row) }))}
-            whole={whole}
+            whole={lagRange}
             reason={lagRowReason(row, lag, frame)}
           >
             <b data-failed={row.isFailure || undefined}>{lagRowName(row, frame)}</b>
@@ -102,7 +102,7 @@ function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
             us={totalDurationOf(lag.rows.flatMap((row) => (kindOf(row) === is ? row.bars : [])))}
           />
         ))}
-        {whole.from >= 0 && <small>{words.lag.began(formatTimeToMs(whole.from))}</small>}
+        {lagRange.from >= 0 && <small>{words.lag.began(formatTimeToMs(lagRange.from))}</small>}
       </footer>
     </Panel>
   );
@@ -146,7 +146,7 @@ interface RowProps {
 function Row({ bars, whole, reason, children }: RowProps) {
   const { controller } = usePage();
   const now = useUi((state) => state.shownAt);
-  const share = (us: number) => `${(100 * us) / (whole.to - whole.from)}%`;
+  const percentOf = (us: number) => `${(100 * us) / (whole.to - whole.from)}%`;
   // Clamp the seek target to 0, since a changefeed's start ts can lie before the run began.
   const at = Math.max(0, bars[0]?.from ?? whole.to);
   return (
@@ -163,11 +163,11 @@ function Row({ bars, whole, reason, children }: RowProps) {
             <i
               key={from}
               data-wait={is}
-              style={{ left: share(from - whole.from), width: share(to - from) }}
+              style={{ left: percentOf(from - whole.from), width: percentOf(to - from) }}
             />
           ))}
           {whole.from <= now && now < whole.to && (
-            <i data-playhead="" style={{ left: share(now - whole.from) }} />
+            <i data-playhead="" style={{ left: percentOf(now - whole.from) }} />
           )}
         </span>
         <span className="waterfall-reason">{reason}</span>

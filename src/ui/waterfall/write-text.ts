@@ -38,19 +38,19 @@ export function latencySentence(write: WriteLatencyWaterfall, names: Names): str
 function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
   const words = waterfallStrings();
-  const us = write.to - write.at;
+  const latencyUs = write.to - write.at;
   // For a write that fails at once, omit how long it was blocked: that short time would be misread as the length of the outage.
-  const failsAtOnce = error !== null && us < WAIT_THRESHOLD_US;
-  if (obstacle !== null && obstacle.us >= RELEVANT_SHARE * us)
+  const failsAtOnce = error !== null && latencyUs < WAIT_THRESHOLD_US;
+  if (obstacle !== null && obstacle.us >= RELEVANT_SHARE * latencyUs)
     return words.hindered(
-      failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : briefDuration(obstacle.us),
+      failsAtOnce || obstacle.us >= WHOLE_SHARE * latencyUs ? null : briefDuration(obstacle.us),
       describeCause(obstacle.says, names),
     );
   if (error !== null) return describeCause(error, names);
   const longestFailure = longest(
     rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: totalDurationOf(row.bars) })),
   );
-  if (longestFailure !== undefined && longestFailure.us >= RELEVANT_SHARE * us)
+  if (longestFailure !== undefined && longestFailure.us >= RELEVANT_SHARE * latencyUs)
     return words.lost(formatDuration(longestFailure.us), tell(longestFailure.error));
   const wait = longest(waitTotalsOf(write));
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);

@@ -9,7 +9,7 @@ import type { Size } from '../base/geometry.ts';
 import { cancelPaint, queuePaint, type Painter } from '../base/paint-queue.ts';
 
 /** The callbacks that repaint each canvas, and re-render each text-measuring component, after a font has loaded. */
-const everyone = new Set<Painter>();
+const allPainters = new Set<Painter>();
 
 let palette: { theme: string; colours: Palette } | null = null;
 
@@ -24,7 +24,7 @@ let fontLoads = 0;
 function repaintAll(): void {
   fontLoads++;
   forgetWidths();
-  for (const redraw of everyone) redraw();
+  for (const redraw of allPainters) redraw();
 }
 document.fonts.addEventListener('loadingdone', repaintAll);
 let fontsAsked = false;
@@ -37,8 +37,8 @@ function askForFonts(): void {
 }
 
 function onFonts(redraw: Painter): () => void {
-  everyone.add(redraw);
-  return () => everyone.delete(redraw);
+  allPainters.add(redraw);
+  return () => allPainters.delete(redraw);
 }
 
 /** Renders again when a font has loaded, since texts then have other widths. */
@@ -50,13 +50,13 @@ export function useFontLoads(): number {
 export function useSize(ref: RefObject<HTMLElement | null>): Size {
   useFontLoads();
   const [size, setSize] = useState<Size>({ w: 0, h: 0 });
-  const watched = useRef<{ element: HTMLElement; observer: ResizeObserver } | null>(null);
+  const observedElement = useRef<{ element: HTMLElement; observer: ResizeObserver } | null>(null);
   // This effect runs after every render: the ref may point at another element than when the component mounted.
   useEffect(() => {
     const element = ref.current;
-    if (element === (watched.current?.element ?? null)) return;
-    watched.current?.observer.disconnect();
-    watched.current = null;
+    if (element === (observedElement.current?.element ?? null)) return;
+    observedElement.current?.observer.disconnect();
+    observedElement.current = null;
     if (element === null) return;
     const measure = () => {
       const { clientWidth: w, clientHeight: h } = element;
@@ -65,12 +65,12 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size {
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
-    watched.current = { element, observer };
+    observedElement.current = { element, observer };
   });
   useEffect(
     () => () => {
-      watched.current?.observer.disconnect();
-      watched.current = null;
+      observedElement.current?.observer.disconnect();
+      observedElement.current = null;
     },
     [],
   );
@@ -122,25 +122,29 @@ export function CanvasLayer({
       paint(ctx, state, coloursFor(state.theme), { w, h });
     };
     const redraw = () => queuePaint(draw);
-    let seen: readonly unknown[] = [];
-    const look = (state: UiState) => {
+    let lastDependencies: readonly unknown[] = [];
+    const redrawIfChanged = (state: UiState) => {
       const now = [state.theme, ...depends(state)];
-      if (now.length === seen.length && now.every((value, index) => Object.is(value, seen[index]))) return;
-      seen = now;
+      if (
+        now.length === lastDependencies.length &&
+        now.every((value, index) => Object.is(value, lastDependencies[index]))
+      )
+        return;
+      lastDependencies = now;
       queuePaint(draw);
     };
-    everyone.add(redraw);
+    allPainters.add(redraw);
     askForFonts();
-    look(store.getState());
+    redrawIfChanged(store.getState());
     // Resizing clears a canvas, so repaint it now, before the browser shows it empty.
     if (isResized) {
       cancelPaint(draw);
       draw();
     }
-    const stop = store.subscribe(look);
+    const unsubscribe = store.subscribe(redrawIfChanged);
     return () => {
-      stop();
-      everyone.delete(redraw);
+      unsubscribe();
+      allPainters.delete(redraw);
       cancelPaint(draw);
     };
   }, [store, w, h, paint, depends]);

@@ -5,11 +5,11 @@ import { say } from '../strings/index.ts';
 /** Names where a design was published, as a link if there is a URL. */
 export function DesignCitation({ design }: { design: PublishedDesignId }) {
   const { name, url } = PUBLISHED_DESIGNS[design].source;
-  const words = say.stories.source(name);
-  if (url === null) return <span className="design-source">{words}</span>;
+  const citationText = say.stories.source(name);
+  if (url === null) return <span className="design-source">{citationText}</span>;
   return (
     <a className="design-source" href={url} target="_blank" rel="noreferrer">
-      {words}
+      {citationText}
     </a>
   );
 }

@@ -21,7 +21,7 @@ export function FloatingCard({
   className: string;
   children: ReactNode;
 }) {
-  const left = useRef(false);
+  const hasLeftCard = useRef(false);
   return (
     <Popover.Root open onOpenChange={(open) => !open && onClose()}>
       <Popover.Anchor virtualRef={anchor} />
@@ -37,11 +37,11 @@ export function FloatingCard({
             const onAnchor = event.target instanceof Node && anchor.current?.contains(event.target) === true;
             // A click on the card's own button is not an outside click: the button closes the card itself.
             if (onAnchor) event.preventDefault();
-            else left.current = true;
+            else hasLeftCard.current = true;
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            if (!left.current) anchor.current?.focus();
+            if (!hasLeftCard.current) anchor.current?.focus();
           }}
         >
           {children}

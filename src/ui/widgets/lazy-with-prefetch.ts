@@ -2,14 +2,14 @@ import { lazy } from 'react';
 import type { ComponentType } from 'react';
 
 /** The loaders of lazy components that have not been prefetched yet. */
-const awaited: (() => Promise<unknown>)[] = [];
+const pendingLoaders: (() => Promise<unknown>)[] = [];
 
 /**
  * Makes a lazy component that the first paint does not need. It is fetched when it is first shown, or earlier when the page is idle ({@link
  * prefetchWhenIdle}), so that nobody waits for it after a click.
  */
 export function lazyWithPrefetch<P extends object>(load: () => Promise<ComponentType<P>>) {
-  awaited.push(load);
+  pendingLoaders.push(load);
   return lazy(async () => ({ default: await load() }));
 }
 
@@ -20,36 +20,36 @@ interface Idle {
 }
 
 /** Safari has no idle callbacks, so there a short timer separates one fetch from the next. */
-const PAUSE_MS = 200;
+const PREFETCH_PAUSE_MS = 200;
 
 const PAGE_IDLE: Idle =
   typeof requestIdleCallback === 'function'
     ? { request: (work) => requestIdleCallback(work), cancel: (id) => cancelIdleCallback(id) }
-    : { request: (work) => window.setTimeout(work, PAUSE_MS), cancel: (id) => clearTimeout(id) };
+    : { request: (work) => window.setTimeout(work, PREFETCH_PAUSE_MS), cancel: (id) => clearTimeout(id) };
 
 /** Prefetches the lazy components, one each time the page is idle. Returns a function that stops prefetching. */
 export function prefetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {
-  let over = false;
+  let isStopped = false;
   let next = 0;
   const goOn = () => {
     next = idle.request(() => {
       void fetchAhead().then((more) => {
         // If prefetching was stopped during this fetch, request no further idle callback, which nobody could cancel.
-        if (more && !over) goOn();
+        if (more && !isStopped) goOn();
       });
     });
   };
   goOn();
   return () => {
-    over = true;
+    isStopped = true;
     idle.cancel(next);
   };
 }
 
 /** Prefetches the next lazy component. Resolves to false when none is left. */
 async function fetchAhead(): Promise<boolean> {
-  const load = awaited.shift();
+  const load = pendingLoaders.shift();
   // A failed prefetch is ignored: the failure is reported when the component is shown.
   await load?.().catch(() => undefined);
-  return awaited.length > 0;
+  return pendingLoaders.length > 0;
 }

@@ -12,28 +12,28 @@ export function useListeners(
   handlers: Handlers,
   capture = false,
 ): void {
-  const newest = useRef(handlers);
+  const latestHandlers = useRef(handlers);
   useEffect(() => {
-    newest.current = handlers;
+    latestHandlers.current = handlers;
   });
-  const kinds = Object.keys(handlers).join(' ');
+  const eventTypes = Object.keys(handlers).join(' ');
   useEffect(() => {
     const element = target.current;
     if (element === null) return;
     const listener = (event: Event) => {
-      const handler = Reflect.get(newest.current, event.type);
+      const handler = Reflect.get(latestHandlers.current, event.type);
       if (typeof handler === 'function') Reflect.apply(handler, undefined, [event]);
     };
-    const names = kinds.split(' ');
+    const names = eventTypes.split(' ');
     for (const name of names) element.addEventListener(name, listener, { capture });
     return () => {
       for (const name of names) element.removeEventListener(name, listener, { capture });
     };
-  }, [target, kinds, capture]);
+  }, [target, eventTypes, capture]);
 }
 
 /** Returns the `data-ref` of the entity on which an event happened; null for the background. */
 export function entityRefOfEvent(event: Event): string | null {
-  const under = event.target instanceof Element ? event.target.closest('[data-ref]') : null;
-  return under?.getAttribute('data-ref') ?? null;
+  const refElement = event.target instanceof Element ? event.target.closest('[data-ref]') : null;
+  return refElement?.getAttribute('data-ref') ?? null;
 }

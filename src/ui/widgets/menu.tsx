@@ -27,7 +27,7 @@ export function Menu({
   children: ReactNode;
 }) {
   const opener = useRef<Element | null>(document.activeElement);
-  const entered = useRef(!byKeyboard);
+  const hasEnteredMenu = useRef(!byKeyboard);
   return (
     <DropdownMenu.Root open onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -44,8 +44,8 @@ export function Menu({
           aria-labelledby={undefined}
           onFocus={({ target, currentTarget }) => {
             // The menu itself gets the focus when it opens. If it was opened by keyboard, pass the focus to the first item.
-            if (entered.current || target !== currentTarget) return;
-            entered.current = true;
+            if (hasEnteredMenu.current || target !== currentTarget) return;
+            hasEnteredMenu.current = true;
             currentTarget.querySelector<HTMLElement>(ITEMS)?.focus();
           }}
           onKeyDown={({ key, target, currentTarget }) => {

@@ -1,5 +1,5 @@
 /** Matches text that must not wrap: a name with its number, or a value with its unit. */
-const TOGETHER =
+const NO_BREAK_PATTERN =
   /(\b(?:[Ss]tore|Region|[Zz]one|term)s? \d+|\b[Cc]apture [A-Z]\b|\b[a-z]+-\d+\b|\b\d[\d.,]* (?:[mµ]?s|min)\b)/;
 
 /**
@@ -7,7 +7,7 @@ const TOGETHER =
  * the sentence.
  */
 export function NoBreakText({ words }: { words: string }) {
-  return words.split(TOGETHER).map((part, index) =>
+  return words.split(NO_BREAK_PATTERN).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (

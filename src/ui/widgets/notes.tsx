@@ -6,17 +6,19 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
-const ONWARD = 'cursor-pointer font-medium whitespace-nowrap text-ink underline underline-offset-2';
+const LINK_CLASS = 'cursor-pointer font-medium whitespace-nowrap text-ink underline underline-offset-2';
 
 /** The lines under the header of every screen. */
 export function HeaderNotes({ hasRun }: { hasRun: boolean }) {
-  const isFull = useUi((state) => state.shown?.run === 'full');
+  const isRunFull = useUi((state) => state.shown?.run === 'full');
   return (
     <>
       <Banner />
       <OldReleaseNote />
       <LinkNote />
-      {hasRun && isFull && <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>}
+      {hasRun && isRunFull && (
+        <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>
+      )}
     </>
   );
 }
@@ -42,7 +44,7 @@ function OldReleaseNote() {
   return (
     <Note onClose={() => page.store.setState({ newerRelease: null })}>
       {say.link.isOld(RELEASE_NAME)}{' '}
-      <button type="button" className={ONWARD} onClick={() => page.openInNewest()}>
+      <button type="button" className={LINK_CLASS} onClick={() => page.openInNewest()}>
         {say.link.openIn(newer)}
       </button>
     </Note>
@@ -69,7 +71,7 @@ function LinkNote() {
       {link === null ? (
         say.link.toGet(gitTagOfRelease(release))
       ) : (
-        <a className={ONWARD} href={link} target={isEmbedded ? '_blank' : undefined}>
+        <a className={LINK_CLASS} href={link} target={isEmbedded ? '_blank' : undefined}>
           {say.link.openIn(release)}
         </a>
       )}

@@ -13,18 +13,18 @@ import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 const OutcomeCard = lazyWithPrefetch(async () => (await import('./outcome-card.tsx')).OutcomeCard);
 
 /** The icon and colours of each result. The icons must differ, since a narrow header shows only the icon. */
-const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly tone: string }>> = {
+const RESULT_STYLES: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly tone: string }>> = {
   ok: { Icon: Check, tone: 'text-ink-2 [&>svg]:text-ok' },
   unjudged: { Icon: CircleDashed, tone: 'border-warn text-warn' },
   degraded: { Icon: TriangleAlert, tone: 'border-warn bg-warn-soft text-warn' },
   broken: { Icon: OctagonX, tone: 'border-bad bg-bad-soft text-bad' },
 };
 const NOT_BEGUN = { Icon: CircleDashed, tone: 'text-ink-2' };
-const WAITING = { Icon: Hourglass, tone: 'border-warn text-warn' };
+const WAITING_STYLE = { Icon: Hourglass, tone: 'border-warn text-warn' };
 
 export function badgeStyleOf(outcome: Outcome) {
   if (outcome.atMs === 0) return NOT_BEGUN;
-  return waitForStatusBadge(outcome) === undefined ? LOOKS[outcome.result] : WAITING;
+  return waitForStatusBadge(outcome) === undefined ? RESULT_STYLES[outcome.result] : WAITING_STYLE;
 }
 
 interface BadgeProps {
@@ -41,18 +41,18 @@ export function OutcomeBadge({
   const [open, setOpen] = useState(false);
   const { outcome } = run;
   const { Icon, tone } = badgeStyleOf(outcome);
-  const words = resultLabel(outcome);
+  const label = resultLabel(outcome);
   return (
     <PopoverButton
       open={open}
       setOpen={setOpen}
       card={(place) => <OutcomeCard {...place} run={run} onChecks={onChecks} />}
       className={`btn shrink-0 rounded-full ${inHeader ? 'max-lg:px-[7px]' : ''} ${tone}`}
-      title={words}
+      title={label}
       data-result={outcome.result}
     >
       <Icon size={13} aria-hidden="true" />
-      <span className={inHeader ? 'max-lg:sr-only' : undefined}>{words}</span>
+      <span className={inHeader ? 'max-lg:sr-only' : undefined}>{label}</span>
     </PopoverButton>
   );
 }

@@ -15,17 +15,17 @@ export function LessonPathLink({
   children?: ReactNode;
 }) {
   const page = usePage();
-  const place = firstUnfinishedLesson([design]) ?? { design, step: 1 };
+  const nextStep = firstUnfinishedLesson([design]) ?? { design, step: 1 };
   return (
     <a
       className={className}
-      href={stepHref(place)}
+      href={stepHref(nextStep)}
       data-path-open={design}
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         // Open the step directly: the address may already name this step, behind a dialog, and then following the link would do nothing.
         event.preventDefault();
-        page.openStep(place);
+        page.openStep(nextStep);
       }}
     >
       {children}

@@ -7,7 +7,7 @@ import { bugsEn } from '../strings/en/bugs.ts';
 import { lazyStrings } from '../strings/index.ts';
 import './real-bug.css';
 
-const words = () => lazyStrings('bugs', bugsEn);
+const bugStrings = () => lazyStrings('bugs', bugsEn);
 
 /** Links to the bug reports on which a story is based, if there are any. */
 export function BugReports({ story }: { story: string }) {
@@ -15,7 +15,7 @@ export function BugReports({ story }: { story: string }) {
   if (bug === null) return null;
   return (
     <span className="bug-reports">
-      <span>{words().basedOn}</span>
+      <span>{bugStrings().basedOn}</span>
       {bug.reports.map((report) => (
         <a key={report} href={reportUrl(report)} target="_blank" rel="noreferrer">
           {report}
@@ -28,13 +28,13 @@ export function BugReports({ story }: { story: string }) {
 /** The note under the header for a real bug that no switched-off rule reproduces: why it has no failing run, and a button to the next bug. */
 export function UnreproducedBugNote({ story }: { story: string }) {
   const bug = realBugOf(story);
-  const reasons: Partial<Record<string, string>> = words().noRule;
-  const why = reasons[story];
-  if (bug === null || why === undefined) return null;
+  const reasons: Partial<Record<string, string>> = bugStrings().noRule;
+  const noRuleReason = reasons[story];
+  if (bug === null || noRuleReason === undefined) return null;
   return (
     <div role="note" className="bug-note">
       <Info size={14} className="shrink-0 text-ink-3 max-sm:hidden" aria-hidden="true" />
-      <p>{words().noBrokenRun(why)}</p>
+      <p>{bugStrings().noBrokenRun(noRuleReason)}</p>
       <NextBugButton bug={bug} />
     </div>
   );
@@ -48,7 +48,7 @@ export function NextBugButton({ bug }: { bug: RealBug }) {
       className="btn btn-ink"
       onClick={() => page.openFragment(bugHref(nextRealBug(bug)))}
     >
-      {words().next}
+      {bugStrings().next}
     </button>
   );
 }
@@ -58,7 +58,7 @@ export function PlayWithBugFixButton({ bug: { story, rule } }: { bug: RealBug })
   const page = usePage();
   return (
     <button type="button" className="btn" onClick={() => page.openStory(story)}>
-      {rule?.initially === 'off' ? words().playOwnFix : words().playFixed}
+      {rule?.initially === 'off' ? bugStrings().playOwnFix : bugStrings().playFixed}
     </button>
   );
 }

@@ -5,8 +5,8 @@ import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { widthInLetters } from '../strings/format.ts';
 
 /** The factor by which the headline may be taller than its box before its font shrinks. Line spacing may stick out without harm. */
-const OVERHANG = 1.06;
-const LEAST_PX = 11;
+const OVERFLOW_FACTOR = 1.06;
+const FONT_MIN_PX = 11;
 
 /**
  * The sentence at the top of a screen. A long one gets a smaller font, so that it stays within its box. `children` replace its plain
@@ -44,14 +44,14 @@ export function HeadlineSentence({ words, children }: { words: string; children?
  * because buttons beside the sentence take from its width.
  */
 function keepFitted(box: HTMLElement): () => void {
-  const fit = () => shrinkToFit(box);
-  // No initial call of `fit` is needed: a ResizeObserver calls back once before the next paint.
-  const observer = new ResizeObserver(fit);
+  const refit = () => shrinkToFit(box);
+  // No initial call of `refit` is needed: a ResizeObserver calls back once before the next paint.
+  const observer = new ResizeObserver(refit);
   observer.observe(box);
-  document.fonts.addEventListener('loadingdone', fit);
+  document.fonts.addEventListener('loadingdone', refit);
   return () => {
     observer.disconnect();
-    document.fonts.removeEventListener('loadingdone', fit);
+    document.fonts.removeEventListener('loadingdone', refit);
   };
 }
 
@@ -62,7 +62,11 @@ function shrinkToFit(box: HTMLElement): void {
   const { fontSize, overflowY } = getComputedStyle(box);
   // Text in a box that scrolls cannot cover anything, so it need not shrink.
   if (overflowY !== 'visible') return;
-  const room = OVERHANG * box.clientHeight;
-  for (let px = Number.parseFloat(fontSize) - 1; px >= LEAST_PX && text.offsetHeight > room; px--)
-    text.style.fontSize = `${px}px`;
+  const maxHeightPx = OVERFLOW_FACTOR * box.clientHeight;
+  for (
+    let fontPx = Number.parseFloat(fontSize) - 1;
+    fontPx >= FONT_MIN_PX && text.offsetHeight > maxHeightPx;
+    fontPx--
+  )
+    text.style.fontSize = `${fontPx}px`;
 }

@@ -13,7 +13,7 @@ export function TimersCard({ scenario, ...place }: PopoverAnchorProps & { scenar
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);
   const words = say.timers;
-  const choose = async (timers: TimerPreset) => {
+  const chooseTimers = async (timers: TimerPreset) => {
     place.onClose();
     await rerunWithTimerPreset(controller, timers);
     const { storyShowsRule } = await import('../../scenario/rules/index.ts');
@@ -32,7 +32,7 @@ export function TimersCard({ scenario, ...place }: PopoverAnchorProps & { scenar
       align="start"
       className="grid w-[330px] justify-items-start gap-2 p-3 text-xs"
     >
-      <TimersSwitch scenario={scenario} onSwitch={(timers) => void choose(timers)} />
+      <TimersSwitch scenario={scenario} onSwitch={(timers) => void chooseTimers(timers)} />
       <p className="text-ink-2">{words.hints.watchable}</p>
       {hasInspector && (
         <button type="button" className="btn" onClick={showValues}>

@@ -15,7 +15,7 @@ export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
   const config = useUi(({ opening, history }) => (opening?.scenario ?? history?.present.document)?.config);
   const words = say.story.clocks;
   if (config === undefined) return null;
-  const choose = async (generation: (typeof GENERATIONS)[number]) => {
+  const chooseSource = async (generation: (typeof GENERATIONS)[number]) => {
     const isSwitched = await rerun(controller, (open) => ({
       config: { ...open.config, causalTs: { ...open.config.causalTs, generation } },
     }));
@@ -28,7 +28,7 @@ export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
       <Switch
         label={words.title}
         chosen={config.causalTs.generation}
-        onChoose={(id) => void choose(id)}
+        onChoose={(id) => void chooseSource(id)}
         choices={GENERATIONS.map((id) => ({
           id,
           words: words.short[id],

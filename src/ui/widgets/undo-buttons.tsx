@@ -5,17 +5,17 @@ import { say } from '../strings/index.ts';
 /** Undo and Redo. Beside a story's sentence, where room is short, `isBrief` leaves out the icons and a button that has nothing to do. */
 export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
   const { controller } = usePage();
-  const can = useUi(({ history }) => ({
+  const availableSteps = useUi(({ history }) => ({
     undo: history !== null && history.past.length > 0,
     redo: history !== null && history.future.length > 0,
   }));
   const button = (step: 'undo' | 'redo', Icon: typeof Undo2, keys: string) =>
-    (can[step] || !isBrief) && (
+    (availableSteps[step] || !isBrief) && (
       <button
         type="button"
         className="btn"
         title={keys}
-        aria-disabled={!can[step]}
+        aria-disabled={!availableSteps[step]}
         onClick={() => void controller[step]()}
       >
         {!isBrief && <Icon size={13} aria-hidden="true" />}

@@ -6,9 +6,9 @@ import type { Size } from '../base/geometry.ts';
 import { useUi } from '../state/context.ts';
 import { DOCK_TAB_BAR_PX, dockHeights } from '../state/dock-height.ts';
 
-const STILL_MS = 2_000;
+const POINTER_IDLE_MS = 2_000;
 /** In full-screen mode, as in a talk, everything is drawn larger by this factor. */
-const TALK = 1.12;
+const FULL_SCREEN_SCALE = 1.12;
 
 function listen(listener: () => void): () => void {
   document.addEventListener('fullscreenchange', listener);
@@ -48,27 +48,32 @@ export function useDockPx(): number {
  * else, such as the dock, takes.
  */
 export function useDisplayMode(takenPx = 0): DisplayMode {
-  const isTalk = useSyncExternalStore(listen, isFullScreen);
+  const isPresenting = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
   const isPhone = w <= PHONE_BREAKPOINT_PX;
   // Full-screen mode has no header, which makes up for the height of the tool panel's tab bar.
-  const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? DOCK_TAB_BAR_PX : 0))) / 900);
+  const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isPresenting ? DOCK_TAB_BAR_PX : 0))) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
-    if (!isTalk) return undefined;
+    if (!isPresenting) return undefined;
     let timer: ReturnType<typeof setTimeout> | null = null;
-    const move = () => {
+    const handlePointerMove = () => {
       setStill(false);
       if (timer !== null) clearTimeout(timer);
-      timer = setTimeout(() => setStill(true), STILL_MS);
+      timer = setTimeout(() => setStill(true), POINTER_IDLE_MS);
     };
-    window.addEventListener('pointermove', move);
+    window.addEventListener('pointermove', handlePointerMove);
     return () => {
-      window.removeEventListener('pointermove', move);
+      window.removeEventListener('pointermove', handlePointerMove);
       if (timer !== null) clearTimeout(timer);
     };
-  }, [isTalk]);
-  return { isTalk, isStill, isPhone, unit: isPhone ? 0.8 : Math.max(0.66, scale) * (isTalk ? TALK : 1) };
+  }, [isPresenting]);
+  return {
+    isTalk: isPresenting,
+    isStill,
+    isPhone,
+    unit: isPhone ? 0.8 : Math.max(0.66, scale) * (isPresenting ? FULL_SCREEN_SCALE : 1),
+  };
 }
 
 /** Returns the style that sets `--u`, the CSS unit by which `story.css` sizes everything. */

@@ -23,12 +23,12 @@ export function buildStateBars(
   end: SimTime,
   scope: RaceDiagramScope,
 ): RaceDiagramBarWithTrace[] {
-  const recorded = (Object.keys(STATE_BAR_SPECS) as TracedRaceStateId[]).flatMap((state) =>
+  const recordedBars = (Object.keys(STATE_BAR_SPECS) as TracedRaceStateId[]).flatMap((state) =>
     follow(state, records, scope),
   );
   return [
-    ...recorded.map((bar) => withSubscriber(bar, records)),
-    ...recorded.flatMap((bar) => (bar.state === 'lock' ? lostLock(bar, records) : [])),
+    ...recordedBars.map((bar) => withSubscriber(bar, records)),
+    ...recordedBars.flatMap((bar) => (bar.state === 'lock' ? lostLock(bar, records) : [])),
     ...leaseBars(leases, records, end, scope),
   ];
 }
@@ -42,10 +42,11 @@ function follow<State extends TracedRaceStateId>(
   if (!when(scope)) return [];
   const bars: (RaceDiagramBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] =
     [];
-  let open: typeof bars = [];
+  let openBars: typeof bars = [];
   for (const record of records) {
-    for (const bar of open) if (ends(record, bar, scope)) Object.assign(bar, { to: record.at, last: record });
-    open = open.filter(({ to }) => to === null);
+    for (const bar of openBars)
+      if (ends(record, bar, scope)) Object.assign(bar, { to: record.at, last: record });
+    openBars = openBars.filter(({ to }) => to === null);
     const event = begins(record, scope);
     if (event === false) continue;
     const bar = {
@@ -58,7 +59,7 @@ function follow<State extends TracedRaceStateId>(
       last: null,
     };
     bars.push(bar);
-    open.push(bar);
+    openBars.push(bar);
   }
   // The cast is needed because the compiler cannot relate the type parameter `State` to that state's event type.
   return bars as RaceDiagramBarWithTrace[];
@@ -69,14 +70,14 @@ function withSubscriber(
   records: readonly TraceRecord[],
 ): RaceDiagramBarWithTrace {
   if (bar.state !== 'scans' && bar.state !== 'subscription') return bar;
-  const feeds = recordsOfKind(records, 'cdc.subscribed').filter(
+  const subscriptions = recordsOfKind(records, 'cdc.subscribed').filter(
     ({ event }) => event.region === bar.event.region,
   );
-  const subscribeEvent = feeds.findLast(
+  const subscribeEvent = subscriptions.findLast(
     ({ at, by, event }) => at <= bar.from && by === bar.lane && event.requestId === bar.event.requestId,
   )?.event;
   if (subscribeEvent === undefined) return bar;
-  const hasOthers = feeds.some(({ event }) => event.changefeed !== subscribeEvent.changefeed);
+  const hasOthers = subscriptions.some(({ event }) => event.changefeed !== subscribeEvent.changefeed);
   return { ...bar, subscriber: hasOthers ? subscribeEvent.changefeed : subscribeEvent.capture };
 }
 

@@ -14,9 +14,9 @@ import { isEventOfKind } from './states.ts';
 
 const DIFFERENCES_MAX = 3;
 /** The process states that are reported as differences if, with the protocol rule on, they end sooner or never begin. */
-const WATCHED: readonly RaceStateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
+const WATCHED_STATES: readonly RaceStateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
 /** The fields by which an event is matched between the runs with the protocol rule off and on. */
-const IDENTITY = [
+const IDENTITY_FIELDS = [
   'key',
   'value',
   'role',
@@ -41,20 +41,20 @@ export function differencesWithRuleOn(
   scope: RaceDiagramScope,
 ): DifferenceWithRuleOn[] {
   if (step === null) return [];
-  const later = saved.records.filter(({ n }) => n >= step.n);
+  const laterRecords = saved.records.filter(({ n }) => n >= step.n);
   const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
   const end = scope.origin.at;
-  const others = buildStateBars(
-    [...scope.past.filter(({ n }) => n < step.n), ...later],
+  const otherBars = buildStateBars(
+    [...scope.past.filter(({ n }) => n < step.n), ...laterRecords],
     leases,
     end + VIOLATION_GRACE_US,
     scope,
   );
   const ofBars = bars.flatMap((bar, i): DifferenceWithRuleOn[] => {
-    const isRival = bar.state === 'leads' || bar.state === 'replicates';
-    if (!WATCHED.includes(bar.state) || (bar.to ?? end) < step.at) return [];
-    if (isRival && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
-    const matchingBar = others.find(
+    const isExclusiveState = bar.state === 'leads' || bar.state === 'replicates';
+    if (!WATCHED_STATES.includes(bar.state) || (bar.to ?? end) < step.at) return [];
+    if (isExclusiveState && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
+    const matchingBar = otherBars.find(
       (each) =>
         each.state === bar.state &&
         each.lane === bar.lane &&
@@ -71,7 +71,7 @@ export function differencesWithRuleOn(
   const eventDifferences = instead.flatMap(({ process: lane, at, events }) =>
     events.map((event): DifferenceWithRuleOn => ({ is: 'event', lane, at, event })),
   );
-  const outcome = outcomeOf(scope, later, step.at).filter(
+  const outcome = outcomeOf(scope, laterRecords, step.at).filter(
     (each) =>
       !eventDifferences.some(
         (known) =>
@@ -111,10 +111,10 @@ function outcomeOf(
   later: readonly TraceRecord[],
   stepAt: number,
 ): DifferenceWithRuleOn[] {
-  const harmed = harmedIn(scope);
-  const { at = -1, process } = scope.cards[harmed?.card ?? -1] ?? {};
-  if (harmed === undefined || at < stepAt) return [];
-  const { card, event } = harmed;
+  const harmedCard = harmedIn(scope);
+  const { at = -1, process } = scope.cards[harmedCard?.card ?? -1] ?? {};
+  if (harmedCard === undefined || at < stepAt) return [];
+  const { card, event } = harmedCard;
   if (event.kind === 'client.acked') {
     for (const { by: lane, at: answeredAt, event: answer } of later)
       if (
@@ -143,5 +143,5 @@ function identityOf(event: TraceEvent): string {
   const ts =
     fields['sourceTs'] ||
     (isEventOfKind(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
-  return JSON.stringify([event.kind, ts, ...IDENTITY.map((field) => fields[field])]);
+  return JSON.stringify([event.kind, ts, ...IDENTITY_FIELDS.map((field) => fields[field])]);
 }

@@ -18,22 +18,22 @@ import { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind, STATE_BAR_SPECS } from './states.ts';
 
 /**
- * In the timeline diagram of a race, a state shorter than `INSTANT_US` counts as an instant. An overlap of states shorter than
- * `HANDOVER_US` is ignored, since a former leader needs a message to learn of its successor.
+ * In the timeline diagram of a race, a state shorter than `INSTANT_MAX_US` counts as an instant. An overlap of states shorter than
+ * `HANDOVER_OVERLAP_US` is ignored, since a former leader needs a message to learn of its successor.
  */
-const INSTANT_US = 5_000;
-const HANDOVER_US = 20_000;
+const INSTANT_MAX_US = 5_000;
+const HANDOVER_OVERLAP_US = 20_000;
 /** The timeline diagram of a race is not drawn if it has more lanes or bars than these limits. */
 const LANES_MAX = 6;
 const BARS_MAX = 14;
 
 /** The states that only one process may hold at a time. */
-const EXCLUSIVE: readonly RaceStateId[] = ['leads', 'leads-pd', 'replicates'];
+const EXCLUSIVE_STATES: readonly RaceStateId[] = ['leads', 'leads-pd', 'replicates'];
 /**
  * The process states that mean that a protocol is half done, such as a split in progress. A failure counts as a race if one of its key
  * events happens during such a state.
  */
-const HALFWAY: readonly RaceStateId[] = [
+const TRANSITIONAL_STATES: readonly RaceStateId[] = [
   'asks',
   'uncommitted',
   'lease',
@@ -62,31 +62,33 @@ export function buildRaceDiagram(
 ): RaceDiagramData | null {
   const { records, leases, items } = found.broken;
   const scope = new RaceDiagramScope(cards, origin, recordsBeforeViolation(records, origin));
-  const all = buildStateBars(scope.past, leases, origin.at, scope).filter((bar) => touchesCard(bar, scope));
-  const arriving = raceDiagramMessages(arrows, all, items, scope);
-  const brought = all.filter(
+  const allBars = buildStateBars(scope.past, leases, origin.at, scope).filter((bar) =>
+    touchesCard(bar, scope),
+  );
+  const arrivingMessages = raceDiagramMessages(arrows, allBars, items, scope);
+  const brought = allBars.filter(
     ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATE_BAR_SPECS[state].bringsLane,
   );
   const lanes = [
     ...new Set([
       ...scope.lanes,
       ...brought.map(({ lane }) => lane),
-      ...arriving.flatMap(({ from, to }) => [from, to]),
+      ...arrivingMessages.flatMap(({ from, to }) => [from, to]),
     ]),
   ];
-  const shownBars = all.filter(({ lane }) => lanes.includes(lane));
+  const shownBars = allBars.filter(({ lane }) => lanes.includes(lane));
   const overlaps = overlapsOf(shownBars, scope);
   if (
     lanes.length > LANES_MAX ||
     shownBars.length > BARS_MAX ||
-    !isRace(shownBars, arriving, overlaps, scope)
+    !isRace(shownBars, arrivingMessages, overlaps, scope)
   )
     return null;
   const bars = shownBars.map(({ item: _item, last: _last, ...bar }): RaceDiagramBar => bar);
   return {
     lanes,
     bars,
-    flights: arriving,
+    flights: arrivingMessages,
     overlaps,
     differences: differencesWithRuleOn(found, instead, bars, overlaps, scope),
     key: scope.key,
@@ -97,7 +99,7 @@ function touchesCard(bar: RaceDiagramBarWithTrace, scope: RaceDiagramScope): boo
   const { cards, origin } = scope;
   const to = bar.to ?? origin.at;
   const isWithinBar = ({ at }: { readonly at: SimTime }) =>
-    bar.from <= at && at <= to && to - bar.from > INSTANT_US;
+    bar.from <= at && at <= to && to - bar.from > INSTANT_MAX_US;
   const step = cards.find(({ isStep }) => isStep);
   if (bar.state === 'uncommitted') return step !== undefined && isWithinBar(step) && bar.from < step.at;
   // The lease that a newly elected leader takes is routine, so it is not drawn.
@@ -125,16 +127,16 @@ function overlapsOf(
   // A leader that has applied a merge also leads the keys of the source Region.
   const claimOf = (bar: RaceDiagramBarWithTrace): string | null => {
     if (bar.state === 'merged') return leadsAt(bar, scope) ? `leads ${bar.event.source}` : null;
-    if (!EXCLUSIVE.includes(bar.state)) return null;
+    if (!EXCLUSIVE_STATES.includes(bar.state)) return null;
     return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
   };
-  const until = (bar: RaceDiagramBarWithTrace) =>
+  const endTimeOf = (bar: RaceDiagramBarWithTrace) =>
     (bar.state === 'merged' ? (leadsUntil(bar, scope) ?? bar.to) : bar.to) ?? Infinity;
   return bars.flatMap((a, i) =>
     bars.flatMap((b, j): ForbiddenStateOverlap[] => {
-      const [from, to] = [Math.max(a.from, b.from), Math.min(until(a), until(b))];
+      const [from, to] = [Math.max(a.from, b.from), Math.min(endTimeOf(a), endTimeOf(b))];
       const isClash = i < j && a.lane !== b.lane && claimOf(a) !== null && claimOf(a) === claimOf(b);
-      return isClash && Math.min(to, end) - from > HANDOVER_US
+      return isClash && Math.min(to, end) - from > HANDOVER_OVERLAP_US
         ? [{ bars: [i, j], from, to: to > end ? null : to }]
         : [];
     }),
@@ -166,28 +168,31 @@ function isRace(
   overlaps: readonly ForbiddenStateOverlap[],
   { cards, origin }: RaceDiagramScope,
 ): boolean {
-  const since = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
-  const decisive = cards.filter(
+  const stepTime = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
+  const decisiveCards = cards.filter(
     ({ at, events: [event] }) =>
-      at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
+      at >= stepTime && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
   // Tests whether a key event falls inside a process's state, such as its leadership. The event that ends the state in the normal way does
   // not count.
   const isInside = (bar: RaceDiagramBarWithTrace) =>
-    decisive.some(
+    decisiveCards.some(
       ({ at, events, isStep }) =>
         bar.from < at &&
         at <= (bar.to ?? origin.at) &&
         (isStep || !events.some((event) => event === bar.last?.event)),
     );
-  const holders = bars.flatMap(({ state, lane }) => (state === 'leads-pd' || state === 'owner' ? lane : []));
+  const leaderLanes = bars.flatMap(({ state, lane }) =>
+    state === 'leads-pd' || state === 'owner' ? lane : [],
+  );
   return (
     overlaps.length > 0 ||
     flights.some(
       (flight) =>
-        isSlowMessage(flight) && cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_US),
+        isSlowMessage(flight) &&
+        cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_MAX_US),
     ) ||
-    new Set(holders).size > 1 ||
-    bars.some((bar) => HALFWAY.includes(bar.state) && isInside(bar))
+    new Set(leaderLanes).size > 1 ||
+    bars.some((bar) => TRANSITIONAL_STATES.includes(bar.state) && isInside(bar))
   );
 }

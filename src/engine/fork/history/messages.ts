@@ -8,7 +8,7 @@ import type { RaceDiagramBarWithTrace } from './bars.ts';
 import type { RaceDiagramScope } from './scope.ts';
 
 /** The kinds of message that a race diagram may draw as the cause of a displayed event, even if the message was not slow. */
-const TELLING: readonly string[] = [
+const CAUSAL_MESSAGE_KINDS: readonly string[] = [
   'raw.get-response',
   'raw.write-response',
   'raw.cas-response',
@@ -34,7 +34,7 @@ export function raceDiagramMessages(
   const isHeld = ({ to, at }: SentMessage) =>
     bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
   const first = scope.cards[0]?.at ?? 0;
-  const all = [
+  const allMessages = [
     ...arrows.flatMap(({ messages }) =>
       (messages.length === 1 || messages.some(isSlowMessage)) && !messages.some(isHeld) ? messages : [],
     ),
@@ -47,10 +47,10 @@ export function raceDiagramMessages(
   ].filter(
     (each) => each.from !== 'console' && each.from !== each.to && each.at <= scope.origin.at && !isHeld(each),
   );
-  const isSame = (a: SentMessage, b: SentMessage) =>
+  const isSameMessage = (a: SentMessage, b: SentMessage) =>
     a.from === b.from && a.to === b.to && a.sentAt === b.sentAt;
-  return all
-    .filter((message) => all.find((each) => isSame(each, message)) === message)
+  return allMessages
+    .filter((message) => allMessages.find((each) => isSameMessage(each, message)) === message)
     .map(({ kind, from, to, sentAt, at, batch = [] }) => ({
       ...{ kind, from, to, sentAt, at },
       types: batch.flatMap(([region, type]) => (scope.regions.has(region) ? type : [])),
@@ -77,7 +77,7 @@ function ofCard(
   const isAnswer = isEventOfKind(event, 'client.acked', 'txn.read');
   return last.filter(
     (message) =>
-      (TELLING.includes(message.kind) && isAnswer === message.kind.endsWith('response')) ||
+      (CAUSAL_MESSAGE_KINDS.includes(message.kind) && isAnswer === message.kind.endsWith('response')) ||
       (isStep && isSlowMessage(message)),
   );
 }

@@ -32,10 +32,12 @@ export class RaceDiagramScope {
     this.events = events;
     this.violationId = origin.says[0];
     this.key = keys.find((key) => statementArgs.includes(key)) ?? keys[0] ?? '';
-    const written = recordsOfKind(past, 'raw.proposed').findLast(
+    const lastProposal = recordsOfKind(past, 'raw.proposed').findLast(
       ({ event }) => event.key === this.key && event.cluster === 'upstream',
     );
-    this.regions = new Set(regions.length > 0 || written === undefined ? regions : [written.event.region]);
+    this.regions = new Set(
+      regions.length > 0 || lastProposal === undefined ? regions : [lastProposal.event.region],
+    );
     this.lanes = new Set(
       cards.flatMap((card) => [
         card.process,

@@ -28,8 +28,13 @@ export interface StateBarSpec<State extends RaceStateId> {
 export type TracedRaceStateId = Exclude<RaceStateId, 'lease' | 'lost-lock'>;
 
 const LEASES = ['read-your-writes', 'lease-disjoint'];
-const LOSSES = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
-const FEEDS = [...LOSSES, 'resolved-ts-safety.sent', 'resolved-ts-safety.published', 'resolved-ts-quorum'];
+const LOSS_CHECKS = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
+const CHANGEFEED_CHECKS = [
+  ...LOSS_CHECKS,
+  'resolved-ts-safety.sent',
+  'resolved-ts-safety.published',
+  'resolved-ts-quorum',
+];
 const ELECTIONS = ['leader-calm.lonely', 'election-safety.two-leaders'];
 
 export const isLeaseCheck = (check: string): boolean => LEASES.some((start) => check.startsWith(start));
@@ -39,7 +44,7 @@ export const isEventOfKind = <Kind extends TraceKind>(
   ...kinds: readonly Kind[]
 ): event is EventOf<Kind> => (kinds as readonly string[]).includes(event.kind);
 
-const dies = ({ event }: TraceRecord, { lane }: Pick<UnfinishedStateBar, 'lane'>) =>
+const isProcessDeath = ({ event }: TraceRecord, { lane }: Pick<UnfinishedStateBar, 'lane'>) =>
   isEventOfKind(event, 'process.crashed') && event.process === lane;
 
 /** True if the record is an event of one of these kinds, with the same process and Region as the race diagram's state `bar`. */
@@ -92,7 +97,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
       isHarmed(record, record.event, scope) &&
       record.event,
     ends: (record, bar) =>
-      dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
+      isProcessDeath(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
   },
   asks: {
     when: (scope) => scope.isOf(...ELECTIONS),
@@ -102,14 +107,14 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
       isHarmed(record, record.event, scope) &&
       record.event,
     ends: (record, bar) =>
-      dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
+      isProcessDeath(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
   },
   uncommitted: {
     when: (scope) => scope.isOf(...LEASES),
     begins: ({ event }, scope) =>
       isEventOfKind(event, 'raft.role-changed') && event.role === 'leader' && scope.isOnCard(event) && event,
     ends: (record, bar) =>
-      dies(record, bar) ||
+      isProcessDeath(record, bar) ||
       inRegion(record, bar, 'raft.role-changed') ||
       (inRegion(record, bar, 'raft.committed') &&
         'term' in record.event &&
@@ -120,14 +125,16 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     when: (scope) => scope.isOf('tso-'),
     begins: ({ event }) => isEventOfKind(event, 'pd.elected') && event.cluster === 'upstream' && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'pd.stepped-down')),
+      isProcessDeath(record, bar) ||
+      (record.by === bar.lane && isEventOfKind(record.event, 'pd.stepped-down')),
   },
   owner: {
     bringsLane: true,
     when: (scope) => scope.isOf('owner-writes'),
     begins: ({ event }) => isEventOfKind(event, 'owner.elected') && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'capture.session-lost')),
+      isProcessDeath(record, bar) ||
+      (record.by === bar.lane && isEventOfKind(record.event, 'capture.session-lost')),
   },
   replicates: {
     bringsLane: true,
@@ -141,7 +148,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
       isOfHarmedFeed(event, scope) &&
       event,
     ends: (record, bar) =>
-      dies(record, bar) ||
+      isProcessDeath(record, bar) ||
       (record.by === bar.lane &&
         isEventOfKind(record.event, 'span.table-state') &&
         record.event.span === bar.event.span &&
@@ -154,8 +161,8 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     begins: ({ by, n, event }, { past }) =>
       isEventOfKind(event, 'capture.registered') &&
       isEventOfKind(
-        past.find((later) => later.n > n && (expires(later, by) || dies(later, { lane: by })))?.event ??
-          event,
+        past.find((later) => later.n > n && (expires(later, by) || isProcessDeath(later, { lane: by })))
+          ?.event ?? event,
         'etcd.lease-expired',
       ) &&
       event,
@@ -194,7 +201,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     when: (scope) => scope.has('region.split-proposed'),
     begins: onCard('region.split-proposed'),
     ends: (record, bar) =>
-      dies(record, bar) ||
+      isProcessDeath(record, bar) ||
       (inRegion(record, bar, 'region.updated') &&
         'reason' in record.event &&
         record.event.reason === 'split'),
@@ -222,26 +229,27 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     when: (scope) => scope.has('raft.snapshot-sent'),
     begins: onCard('raft.snapshot-sent'),
     lane: ({ to }) => `store-${to}`,
-    ends: (record, bar) => dies(record, bar) || inRegion(record, bar, 'raft.snapshot-applied'),
+    ends: (record, bar) => isProcessDeath(record, bar) || inRegion(record, bar, 'raft.snapshot-applied'),
   },
   scans: {
     bringsLane: true,
-    when: (scope) => scope.isOf(...FEEDS) && !scope.hasCopies,
+    when: (scope) => scope.isOf(...CHANGEFEED_CHECKS) && !scope.hasCopies,
     begins: (record, scope) =>
       isEventOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, scope) && record.event,
     ends: (record, bar) =>
-      dies(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
+      isProcessDeath(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
   },
   subscription: {
     bringsLane: true,
-    when: (scope) => scope.isOf(...FEEDS) && !scope.hasCopies,
+    when: (scope) => scope.isOf(...CHANGEFEED_CHECKS) && !scope.hasCopies,
     begins: (record, scope) =>
       isEventOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, scope) && record.event,
-    ends: (record, bar) => dies(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
+    ends: (record, bar) =>
+      isProcessDeath(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
   },
-  closed: { when: (scope) => scope.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
+  closed: { when: (scope) => scope.has('cdc.error'), begins: onCard('cdc.error'), ends: isProcessDeath },
   'not-copied': {
-    when: (scope) => scope.isOf(...LOSSES) && !scope.hasCopies,
+    when: (scope) => scope.isOf(...LOSS_CHECKS) && !scope.hasCopies,
     begins: upstreamWrite,
     ends: ({ event }, { event: { key, ts } }) =>
       (isEventOfKind(event, ...WRITE_EVENT_KINDS) && event.key === key && event.sourceTs === ts) ||
@@ -249,7 +257,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
         event.keys.some((each, i) => each === key && event.tss[i] === ts)),
   },
   'not-sent': {
-    when: (scope) => scope.has('cdc.sent') && !scope.isOf(...LOSSES) && !scope.has('cdc.error'),
+    when: (scope) => scope.has('cdc.sent') && !scope.isOf(...LOSS_CHECKS) && !scope.has('cdc.error'),
     begins: upstreamWrite,
     ends: ({ event }, bar) =>
       isEventOfKind(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
@@ -262,7 +270,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
       events.some((each) => 'request' in each && each.request === event.request) &&
       event,
     ends: (record, bar) =>
-      dies(record, bar) ||
+      isProcessDeath(record, bar) ||
       (record.by === bar.lane &&
         isEventOfKind(record.event, 'raw.proposed', 'raw.refused') &&
         record.event.request === bar.event.request),
@@ -294,7 +302,7 @@ export function releasesLock(
 
 export function losesLock(record: TraceRecord, bar: UnfinishedStateBar<'lock'>): boolean {
   const isInMemory = bar.event.kind === 'txn.locked' && bar.event.kept === 'memory';
-  return isInMemory && (dies(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
+  return isInMemory && (isProcessDeath(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
 }
 
 function expires({ event }: TraceRecord, process: ProcessId): boolean {

@@ -12,10 +12,10 @@ export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined {
 /** Returns a random element, with probability proportional to `weight`, which must return whole numbers. */
 export function drawByWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
   const total = all.reduce((sum, each) => sum + weight(each), 0);
-  let left = rng.below(Math.max(1, total));
+  let remainingWeight = rng.below(Math.max(1, total));
   for (const each of all) {
-    left -= weight(each);
-    if (left < 0) return each;
+    remainingWeight -= weight(each);
+    if (remainingWeight < 0) return each;
   }
   return undefined;
 }
@@ -27,13 +27,13 @@ export function drawSeveralByWeight<T>(
   weight: (each: T) => number,
   rng: Rng,
 ): T[] {
-  const drawn: T[] = [];
-  while (drawn.length < count) {
-    const next = drawByWeight(all, (each) => (drawn.includes(each) ? 0 : weight(each)), rng);
+  const drawnItems: T[] = [];
+  while (drawnItems.length < count) {
+    const next = drawByWeight(all, (each) => (drawnItems.includes(each) ? 0 : weight(each)), rng);
     if (next === undefined) break;
-    drawn.push(next);
+    drawnItems.push(next);
   }
-  return drawn;
+  return drawnItems;
 }
 
 /**
@@ -41,8 +41,8 @@ export function drawSeveralByWeight<T>(
  * length.
  */
 export function drawDuration(longestUs: number, octaves: number, rng: Rng): number {
-  const top = Math.max(1, Math.floor(longestUs / US_PER_MS / (1 << rng.below(octaves))));
-  return rng.between(Math.ceil(top / 2), top) * US_PER_MS;
+  const upperBoundMs = Math.max(1, Math.floor(longestUs / US_PER_MS / (1 << rng.below(octaves))));
+  return rng.between(Math.ceil(upperBoundMs / 2), upperBoundMs) * US_PER_MS;
 }
 
 /** The election timeout, which is the unit of the nemesis's times so that they fit the timers of any story. */

@@ -166,10 +166,10 @@ const stallStore =
  */
 const stallScans: FaultActionGenerator = (ctx) => {
   const from = ctx.rng.chance(5, 6) ? oneOf(ctx.frame.workloads, ctx.rng)?.process : undefined;
-  const addUs = drawDuration(ctx.electionUs / 16, 2, ctx.rng);
+  const addedDelayUs = drawDuration(ctx.electionUs / 16, 2, ctx.rng);
   return replicasOf(ctx).flatMap((process) => [
     fault('stall-lane', { process, lane: 'scan' }),
-    ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs })]),
+    ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs: addedDelayUs })]),
   ]);
 };
 
@@ -229,8 +229,8 @@ const refuseWrites: FaultActionGenerator = (ctx) => {
       rng,
     ) ?? '';
   const randomFault = drawFault(TARGET_ERROR, '', ctx);
-  const on = rng.chance(1, 2) ? { on: 'all' } : {};
-  return [{ ...randomFault, with: { ...randomFault.with, process: target.id, error, ...on } }];
+  const scopeParam = rng.chance(1, 2) ? { on: 'all' } : {};
+  return [{ ...randomFault, with: { ...randomFault.with, process: target.id, error, ...scopeParam } }];
 };
 
 export function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
@@ -268,7 +268,7 @@ export const CRASH_FAULT_KIND: NemesisFaultKind = { name: 'crash', weight: 4, mo
 
 export const ISOLATE_FAULT_KIND: NemesisFaultKind = { name: 'isolate', weight: 2, move: isolate };
 
-const REFUSING: NemesisFaultKind = {
+const REFUSAL_FAULT: NemesisFaultKind = {
   name: 'target error + capture change',
   isDownstream: true,
   weight: 4,
@@ -288,7 +288,7 @@ const operation = (name: string, weight: number, list: FaultActionGenerator): Ne
 const regionChange = overruling(anyOf(splitActions, mergeActions, mergeActions, leaderTransferActions));
 
 /** The nemesis's faults and operations that need more than one replica. */
-const REPLICATED: readonly NemesisFaultKind[] = [
+const REPLICATED_FAULTS: readonly NemesisFaultKind[] = [
   operation('transfer', 4, leaderTransferActions),
   operation('replicas', 2, replicaChanges),
   ISOLATE_FAULT_KIND,
@@ -316,7 +316,7 @@ const REPLICATED: readonly NemesisFaultKind[] = [
 ];
 
 /** The nemesis's faults and operations that need a changefeed. */
-const CAPTURED: readonly NemesisFaultKind[] = [
+const CHANGEFEED_FAULT_KINDS: readonly NemesisFaultKind[] = [
   { ...operation('changefeed', 3, changefeedAdminActions), isDownstream: true },
   { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
   {
@@ -427,8 +427,8 @@ export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisF
         move: (ctx) => [drawFault(kind, '', ctx)],
       }),
     ),
-    ...(cluster.replicas > 1 ? REPLICATED : []),
-    ...(cluster.changefeeds.length > 0 ? CAPTURED : []),
-    ...(cluster.changefeeds.some(hasTargetServer) ? [REFUSING] : []),
+    ...(cluster.replicas > 1 ? REPLICATED_FAULTS : []),
+    ...(cluster.changefeeds.length > 0 ? CHANGEFEED_FAULT_KINDS : []),
+    ...(cluster.changefeeds.some(hasTargetServer) ? [REFUSAL_FAULT] : []),
   ];
 }

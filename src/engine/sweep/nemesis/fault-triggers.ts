@@ -30,30 +30,30 @@ function cue<K extends TraceKind>(
 }
 
 const inRegion = ({ region }: { region: number }): Partial<NemesisTarget> => ({ region });
-const between = ({ region, to }: { region: number; to: number }): Partial<NemesisTarget> => ({
+const targetOfPeerMessage = ({ region, to }: { region: number; to: number }): Partial<NemesisTarget> => ({
   region,
   other: storeProcess(to),
 });
-const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
+const targetIfUpstream = ({ region, cluster }: { region: number; cluster: string }) =>
   cluster === 'upstream' ? { region } : null;
-const towards = (other: ProcessId | undefined): Partial<NemesisTarget> =>
+const targetWithOther = (other: ProcessId | undefined): Partial<NemesisTarget> =>
   other === undefined ? {} : { other };
 
 /** Returns the trace events that can trigger a fault of the nemesis (its cues) in a run of this scenario. */
 export function faultTriggersOf({ cluster, workload }: ScenarioDoc): readonly FaultTrigger[] {
   const { changefeeds, replicas, pd, streaming } = cluster;
-  const targetOf = (changefeed: string): ProcessId | undefined => {
+  const sinkServerIdOf = (changefeed: string): ProcessId | undefined => {
     const sink = changefeeds.find(({ id }) => id === changefeed)?.sink;
     const parsed = sink === undefined ? null : parseSinkUri(sink);
     return parsed?.ok === true ? sinkServerOf(parsed.value)?.id : undefined;
   };
-  const when = (isThere: boolean, ...cues: FaultTrigger[]) => (isThere ? cues : []);
+  const triggersIf = (isThere: boolean, ...cues: FaultTrigger[]) => (isThere ? cues : []);
   return [
     cue('split', 'region.split-proposed', inRegion, 'split'),
     cue('merge', 'region.merge-prepared', inRegion, 'merge'),
-    ...when(
+    ...triggersIf(
       replicas > 1,
-      cue('transfer', 'raft.transfer-started', between, 'transfer'),
+      cue('transfer', 'raft.transfer-started', targetOfPeerMessage, 'transfer'),
       cue('vote', 'raft.voted', inRegion, 'crash'),
       cue(
         'new leader',
@@ -61,49 +61,54 @@ export function faultTriggersOf({ cluster, workload }: ScenarioDoc): readonly Fa
         (event) => (event.role === 'leader' ? inRegion(event) : null),
         'transfer',
       ),
-      cue('snapshot', 'raft.snapshot-sent', between, 'replicas'),
+      cue('snapshot', 'raft.snapshot-sent', targetOfPeerMessage, 'replicas'),
       cue(
         'membership change',
         'region.updated',
-        (event) => (event.reason === 'conf-change' ? upstream(event) : null),
+        (event) => (event.reason === 'conf-change' ? targetIfUpstream(event) : null),
         'replicas',
       ),
     ),
-    ...when(
+    ...triggersIf(
       workload.some((spec) => !writesRows(spec)),
-      cue('write', 'raw.proposed', upstream),
+      cue('write', 'raw.proposed', targetIfUpstream),
     ),
-    ...when(
+    ...triggersIf(
       workload.some(writesRows),
-      cue('prewrite', 'txn.prewrite-proposed', upstream),
-      cue('commit', 'txn.commit-proposed', upstream),
+      cue('prewrite', 'txn.prewrite-proposed', targetIfUpstream),
+      cue('commit', 'txn.commit-proposed', targetIfUpstream),
     ),
-    ...when(
+    ...triggersIf(
       pd.otherAzs.length > 0,
       cue('PD election', 'pd.elected', () => ({}), 'pd'),
     ),
-    ...when(
+    ...triggersIf(
       changefeeds.length > 0,
       cue('scan', 'cdc.snapshot-taken', inRegion, 'changefeed'),
       cue('span move', 'span.state-changed', () => ({}), 'changefeed'),
-      cue('sink flush', 'sink.sent', ({ changefeed }) => towards(targetOf(changefeed))),
+      cue('sink flush', 'sink.sent', ({ changefeed }) => targetWithOther(sinkServerIdOf(changefeed))),
     ),
-    ...when(
+    ...triggersIf(
       changefeeds.some(({ redo }) => redo !== undefined),
       cue('redo flush', 'storage.put', ({ process, from }) =>
-        process === REDO_STORE ? towards(from) : null,
+        process === REDO_STORE ? targetWithOther(from) : null,
       ),
     ),
-    ...when(
+    ...triggersIf(
       changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
       cue('syncpoint', 'syncpoint.written', () => ({})),
     ),
-    ...when(
+    ...triggersIf(
       cluster.tables !== undefined,
-      cue('schema change', 'ddl.sent', ({ changefeed }) => towards(targetOf(changefeed)), 'changefeed'),
+      cue(
+        'schema change',
+        'ddl.sent',
+        ({ changefeed }) => targetWithOther(sinkServerIdOf(changefeed)),
+        'changefeed',
+      ),
       cue('end of a schema change', 'ddl.finished', () => ({}), 'changefeed'),
     ),
-    ...when(
+    ...triggersIf(
       streaming !== undefined,
       cue('stream checkpoint', 'stream.committing', () => ({})),
     ),

@@ -9,8 +9,8 @@ const OCTAVES = 10;
 
 /** Draws the parameters of a fault of the catalogue, aimed at the Region and processes in `scene.aim`. */
 export function drawFault(kind: FaultKind, id: string, ctx: NemesisContext): ActionOf['fault'] {
-  const pairs = kind.params.map((param) => [param.name, valueOf(param, ctx)] as const);
-  return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };
+  const paramEntries = kind.params.map((param) => [param.name, valueOf(param, ctx)] as const);
+  return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(paramEntries) };
 }
 
 function valueOf(param: FaultParam, { frame, aim, electionUs, rng }: NemesisContext): string | number {

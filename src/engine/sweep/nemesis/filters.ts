@@ -14,11 +14,11 @@ import { oneOf } from './chance.ts';
  */
 
 const DRAFTS = 'drafts';
-const OUTSIDE = ['!bank.old_*', `!${qualifiedTableName(DRAFTS)}`];
+const EXCLUSION_RULES = ['!bank.old_*', `!${qualifiedTableName(DRAFTS)}`];
 
 const FILTERS = [
-  ['bank.*', ...OUTSIDE],
-  ['*.*', '!*.accounts', ...OUTSIDE],
+  ['bank.*', ...EXCLUSION_RULES],
+  ['*.*', '!*.accounts', ...EXCLUSION_RULES],
   ['bank.accounts', 'bank.[jl]*'],
   ['bank.accounts'],
 ] as const;
@@ -49,18 +49,18 @@ export function isRenameAcrossFilter(action: Action, { cluster }: ScenarioDoc): 
  */
 export function drawFilterRenames({ cluster, commands }: ScenarioDoc, rng: Rng): readonly Action[] {
   const table = oneOf(['journal', 'ledger'], rng);
-  const archive = `old_${commands.length}`;
+  const archiveTableName = `old_${commands.length}`;
   const rename = (from: string, to: string): Action => ({ do: 'ddl', op: 'renameTable', table: from, to });
   const draft: Action = { do: 'ddl', op: 'createTable', table: DRAFTS };
-  const isCurable = cluster.changefeeds.every(
+  const canRenameAcrossFilter = cluster.changefeeds.every(
     (each) => each.filter === undefined || !hasSyncpointsOrRedo(each),
   );
-  if (!isCurable) return [rename(table, archive), { ...draft, table }];
+  if (!canRenameAcrossFilter) return [rename(table, archiveTableName), { ...draft, table }];
   return oneOf(
     [
-      [rename(table, archive), { ...draft, table }],
+      [rename(table, archiveTableName), { ...draft, table }],
       [rename(DRAFTS, table), draft],
-      [draft, rename(`${table},${DRAFTS}`, `${archive},${table}`)],
+      [draft, rename(`${table},${DRAFTS}`, `${archiveTableName},${table}`)],
     ],
     rng,
   );

@@ -10,15 +10,15 @@ export function healAll(engine: Engine): void {
 /** Returns the actions that heal every fault, bring back every process that still has its disk, and resume every paused changefeed. */
 export function repairActionsOf(engine: Engine): readonly Action[] {
   const frame = engine.frame();
-  const resumed = frame.changefeeds
+  const resumeActions = frame.changefeeds
     .filter(({ state }) => state === 'stopped')
     .map(({ id }): Action => ({ do: 'resumeChangefeed', changefeed: id }));
-  return [...healing(frame, engine.isRolling), ...resumed];
+  return [...healing(frame, engine.isRolling), ...resumeActions];
 }
 
 function healing(frame: Frame, isRolling: boolean): readonly Action[] {
   const heals = frame.faults.map((fault): Action => ({ do: 'heal', id: fault.id }));
-  const back = frame.processes
+  const reviveActions = frame.processes
     .filter(
       (row) =>
         row.health !== 'up' && !frame.stores.some((store) => store.process === row.id && store.diskLost),
@@ -26,16 +26,16 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
     .map((row): Action => ({ do: row.health === 'down' ? 'restart' : 'resume', process: row.id }));
   const stores = frame.stores.filter((row) => row.service === 'Up' && row.cluster === 'upstream');
   // Delete stores that have lost their disk, and lift every leader eviction.
-  const gone = stores
+  const deleteStoreActions = stores
     .filter((row) => row.diskLost)
     .map((row): Action => ({ do: 'deleteStore', store: row.id }));
-  const leading = stores
+  const endEvictionActions = stores
     // Leave the eviction alone during a rolling restart: the restart lifts it by itself, and without it would wait a minute for the leaders
     // to leave.
     .filter((row) => row.evicted && !isRolling)
     .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
   // Restart drained captures: operators drain a capture in order to restart it.
-  const drained = frame.captures
+  const captureRestartActions = frame.captures
     .filter((row) => row.drained)
     .flatMap(({ process }): Action[] => [
       { do: 'kill', process },
@@ -43,10 +43,10 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
     ]);
   return [
     ...heals,
-    ...back,
-    ...drained,
-    ...gone,
-    ...leading,
+    ...reviveActions,
+    ...captureRestartActions,
+    ...deleteStoreActions,
+    ...endEvictionActions,
     ...frame.streams.flatMap(streamingRepairActions),
   ];
 }

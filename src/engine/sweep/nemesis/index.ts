@@ -42,7 +42,7 @@ const LASTS_OCTAVES = 6;
 const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 /** The factors on the load that the nemesis draws from. */
-const LOADS = [0, 1, 2, 5] as const;
+const LOAD_FACTORS = [0, 1, 2, 5] as const;
 const STRIKES_AT_A_MARK = 2;
 /** The longest pause between two checks for the next recovery step. */
 const ENDING_GAP_US = 200 * US_PER_MS;
@@ -184,17 +184,17 @@ export class Nemesis implements FaultInjector {
    * points lie between two durable steps.
    */
   onMark({ mark, process, region, at }: CoverageHit): void {
-    const times = this.struck?.get(mark) ?? 0;
+    const strikeCount = this.struck?.get(mark) ?? 0;
     const isRare = this.rare.includes(mark);
     if (
       this.struck === null ||
       !(isRare || this.swarm.marks.has(mark)) ||
-      times >= (isRare ? 1 : STRIKES_AT_A_MARK)
+      strikeCount >= (isRare ? 1 : STRIKES_AT_A_MARK)
     )
       return;
     // Skip some hits of a coverage point at random: most come in bursts, and the first of a burst is not the only interesting one.
     if (this.rng.chance(1, isRare ? 4 : 2)) return;
-    this.struck.set(mark, times + 1);
+    this.struck.set(mark, strikeCount + 1);
     this.plan(at, (engine) => this.strikeAt(engine, { process, ...(region === null ? {} : { region }) }));
   }
 
@@ -207,29 +207,33 @@ export class Nemesis implements FaultInjector {
         this.ending.strikeDisaster(engine),
       );
     if (record.event.kind === 'command.applied' && record.event.action === 'disaster') this.isLost = true;
-    const cue = this.watched.find(({ kind }) => kind === record.event.kind);
-    const cueTarget = cue?.aim(record) ?? null;
-    if (cue === undefined || cueTarget === null) return;
+    const trigger = this.watched.find(({ kind }) => kind === record.event.kind);
+    const cueTarget = trigger?.aim(record) ?? null;
+    if (trigger === undefined || cueTarget === null) return;
     const { rng, swarm } = this;
     // If the triggering event involves two processes, aim the fault at either.
-    const aim =
+    const faultTarget =
       cueTarget.other !== undefined && rng.chance(1, 2)
         ? { ...cueTarget, process: cueTarget.other, other: record.by }
         : { ...cueTarget, process: record.by };
-    this.watched = this.watched.filter((each) => each !== cue);
+    this.watched = this.watched.filter((each) => each !== trigger);
     // Inject the fault at once, or about one message delay or disk write later.
     const at =
       record.at + oneOf([0, 0, rng.below(US_PER_MS), drawDuration(this.electionUs / 32, 4, rng)], rng);
-    const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
+    const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(trigger.name));
     this.plan(at, (engine) => {
-      if (theme === undefined) return this.injectFault(engine, aim);
+      if (theme === undefined) return this.injectFault(engine, faultTarget);
       const frame = engine.frame();
-      const busy = completeNemesisTarget(isRegionIdle(frame, aim.region) ? {} : aim, frame, rng);
-      this.play(engine, theme.move, frame, busy, drawDuration(this.electionUs / 2, 3, rng));
+      const busyTarget = completeNemesisTarget(
+        isRegionIdle(frame, faultTarget.region) ? {} : faultTarget,
+        frame,
+        rng,
+      );
+      this.play(engine, theme.move, frame, busyTarget, drawDuration(this.electionUs / 2, 3, rng));
     });
-    const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
-    this.plan(at + drawDuration(restUs, 2, rng), () => {
-      this.watched = [...this.watched, cue];
+    const triggerCooldownUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
+    this.plan(at + drawDuration(triggerCooldownUs, 2, rng), () => {
+      this.watched = [...this.watched, trigger];
     });
   }
 
@@ -243,15 +247,15 @@ export class Nemesis implements FaultInjector {
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
     // Sometimes aim only at the Region and pick the process anew, since the Region's other replicas are in the middle of the same protocol
     // step.
-    const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
-    const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE_FAULT_KIND : CRASH_FAULT_KIND;
+    const outageTarget = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
+    const outageKind = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE_FAULT_KIND : CRASH_FAULT_KIND;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
     else if (rng.chance(1, 2) && this.activeFaultCount <= this.swarm.atOnce)
       // The crashed or isolated process comes back either soon, or so late that the others have moved on without it.
       this.attempt(
         engine,
-        outage,
-        victim,
+        outageKind,
+        outageTarget,
         rng.chance(1, 2) ? this.lengthOf() : drawDuration(2 * this.electionUs, 1, rng),
       );
     else this.injectFault(engine, aim);
@@ -262,15 +266,15 @@ export class Nemesis implements FaultInjector {
    * some time later, as it would have been in the earlier run.
    */
   private planBranch({ at, process, region, salt }: SearchBranchPoint): void {
-    const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
+    const faultTarget = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
       engine.act({ do: 'reroll', salt });
       const repairs = repairActionsOf(engine);
       this.plan(at + drawDuration(2 * this.electionUs, 5, this.rng), (later) => {
         for (const action of repairs) later.act(action);
       });
-      this.focus = completeNemesisTarget(aim, engine.frame(), this.rng);
-      if (this.rng.chance(3, 4)) this.strikeAt(engine, aim);
+      this.focus = completeNemesisTarget(faultTarget, engine.frame(), this.rng);
+      if (this.rng.chance(3, 4)) this.strikeAt(engine, faultTarget);
     });
   }
 
@@ -294,12 +298,12 @@ export class Nemesis implements FaultInjector {
     const { rng, electionUs } = this;
     this.plan(after + drawDuration(electionUs / 2, 2, rng), (engine) => {
       // Make half of the faults aimed at captures short: a capture must also survive an outage that loses messages but not its etcd lease.
-      const lastsUs =
+      const durationUs =
         theme.outlastsElection === true && (theme.isDownstream !== true || rng.chance(1, 2))
           ? this.lengthOf(theme)
           : (this.longOne() ?? drawDuration(electionUs, 2, rng));
-      const isPlayed = this.attempt(engine, theme, this.focused(engine.frame()), lastsUs);
-      this.round(theme, engine.at + (isPlayed ? lastsUs : 0));
+      const wasInjected = this.attempt(engine, theme, this.focused(engine.frame()), durationUs);
+      this.round(theme, engine.at + (wasInjected ? durationUs : 0));
     });
   }
 
@@ -325,8 +329,8 @@ export class Nemesis implements FaultInjector {
    */
   private injectFault(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
-    const isFull = this.activeFaultCount >= swarm.atOnce + (aimed === undefined ? 0 : 1);
-    const kinds = swarm.faultKinds.filter(({ isOperation }) => !isFull || isOperation === true);
+    const isAtFaultLimit = this.activeFaultCount >= swarm.atOnce + (aimed === undefined ? 0 : 1);
+    const kinds = swarm.faultKinds.filter(({ isOperation }) => !isAtFaultLimit || isOperation === true);
     if (kinds.length === 0) return;
     const target = aimed ?? this.focused(engine.frame());
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
@@ -337,10 +341,10 @@ export class Nemesis implements FaultInjector {
 
   /** Submits a random schema change, or sometimes several at once, which then wait for each other or commit out of order. */
   private changeSchema(engine: Engine, tables: readonly TableSpec[]): void {
-    let remaining = oneOf([1, 1, 3], this.rng);
-    for (let draw = 0; draw < 3 * DRAWS_MAX && remaining > 0; draw++) {
+    let ddlsLeft = oneOf([1, 1, 3], this.rng);
+    for (let draw = 0; draw < 3 * DRAWS_MAX && ddlsLeft > 0; draw++) {
       const action = drawDdl(tables, this.rng);
-      if (!isRenameAcrossFilter(action, this.scenario) && engine.act(action).ok) remaining--;
+      if (!isRenameAcrossFilter(action, this.scenario) && engine.act(action).ok) ddlsLeft--;
     }
   }
 
@@ -362,7 +366,9 @@ export class Nemesis implements FaultInjector {
   /** Changes the load at random, but only if the script does: a seed of any other document keeps its run. */
   private planLoadChanges(rng: Rng): void {
     if (this.givenScenario.commands.some((command) => command.do === 'setLoad'))
-      this.repeat(this.lengthUs / 2, (engine) => engine.act({ do: 'setLoad', times: oneOf(LOADS, rng) }));
+      this.repeat(this.lengthUs / 2, (engine) =>
+        engine.act({ do: 'setLoad', times: oneOf(LOAD_FACTORS, rng) }),
+      );
   }
 
   /**
@@ -398,25 +404,26 @@ export class Nemesis implements FaultInjector {
     lastsUs: number,
   ): boolean {
     const frame = engine.frame();
-    const aim = completeNemesisTarget(given, frame, this.rng);
-    const isPlayed = this.play(engine, kind.move, frame, aim, lastsUs);
-    if (isPlayed) this.followUp(kind, aim, engine.at, lastsUs);
-    return isPlayed;
+    const faultTarget = completeNemesisTarget(given, frame, this.rng);
+    const wasInjected = this.play(engine, kind.move, frame, faultTarget, lastsUs);
+    if (wasInjected) this.followUp(kind, faultTarget, engine.at, lastsUs);
+    return wasInjected;
   }
 
   private followUp(kind: NemesisFaultKind, aim: NemesisTarget, now: SimTime, lastsUs: number): void {
     const { rng } = this;
     const { meanwhile } = kind;
-    const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
-    const soon = () => now + drawDuration(lastsUs, 4, rng);
+    const isMainFaultKind = kind === this.swarm.theme || kind === this.swarm.downstream;
+    const drawFollowUpTime = () => now + drawDuration(lastsUs, 4, rng);
     // Sometimes add another fault at the same target: most bugs need two or three faults in one place.
-    if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.injectFault(engine, aim));
+    if (rng.chance(1, isMainFaultKind ? 8 : 4))
+      this.plan(drawFollowUpTime(), (engine) => this.injectFault(engine, aim));
     const { tables } = this.scenario.cluster;
-    if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
-      this.plan(soon(), (engine) => this.changeSchema(engine, tables));
+    if (isMainFaultKind && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
+      this.plan(drawFollowUpTime(), (engine) => this.changeSchema(engine, tables));
     if (meanwhile === undefined) return;
-    for (let remaining = rng.between(isTheme ? 2 : 1, 3); remaining > 0; remaining--)
-      this.plan(soon(), (engine) => {
+    for (let followUpsLeft = rng.between(isMainFaultKind ? 2 : 1, 3); followUpsLeft > 0; followUpsLeft--)
+      this.plan(drawFollowUpTime(), (engine) => {
         const frame = engine.frame();
         // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
         const target = rng.chance(1, 3) ? completeNemesisTarget({ process: aim.process }, frame, rng) : aim;
@@ -428,9 +435,9 @@ export class Nemesis implements FaultInjector {
   private lengthOf(kind?: NemesisFaultKind): number {
     const { rng, electionUs } = this;
     if (kind?.outlastsElection === true) return drawDuration(LASTS_ELECTIONS * electionUs, 1, rng);
-    const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.lengthUs);
-    if (kind?.meanwhile === undefined) return drawDuration(longestUs, LASTS_OCTAVES, rng);
-    return this.longOne() ?? drawDuration(longestUs, LONG_OCTAVES, rng);
+    const maxDurationUs = Math.min(LASTS_ELECTIONS * electionUs, this.lengthUs);
+    if (kind?.meanwhile === undefined) return drawDuration(maxDurationUs, LASTS_OCTAVES, rng);
+    return this.longOne() ?? drawDuration(maxDurationUs, LONG_OCTAVES, rng);
   }
 
   /** Now and then returns a duration long enough for leases to expire and retries to give up; otherwise null. */
@@ -453,15 +460,17 @@ export class Nemesis implements FaultInjector {
   ): boolean {
     const { rng, electionUs } = this;
     if (!this.ending.isPrepared) return false;
-    const done = move({ frame, aim, electionUs, rng })
+    const appliedActions = move({ frame, aim, electionUs, rng })
       .map((action): Action => (action.do === 'fault' ? { ...action, id: `n${++this.faults}` } : action))
       .filter(
         (action) => isSurvivableAction(action, frame, this.scenario) && !this.ending.forbids(action, frame),
       )
       .filter((action) => engine.act(action).ok);
-    if (done.length === 0) return false;
-    this.toAgents.push(...new Set(done.flatMap((action) => relayAgentFaultName(action, frame) ?? [])));
-    const inverseActions = done.flatMap((action) => inverseAction(action) ?? []);
+    if (appliedActions.length === 0) return false;
+    this.toAgents.push(
+      ...new Set(appliedActions.flatMap((action) => relayAgentFaultName(action, frame) ?? [])),
+    );
+    const inverseActions = appliedActions.flatMap((action) => inverseAction(action) ?? []);
     if (inverseActions.length > 0) {
       this.activeFaultCount++;
       this.plan(engine.at + lastsUs, (later) => {

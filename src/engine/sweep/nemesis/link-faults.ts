@@ -10,7 +10,7 @@ import { drawDuration, oneOf } from './chance.ts';
 
 type Role = (process: ProcessRow) => boolean;
 
-const upstream =
+const upstreamRoleOf =
   (...kinds: readonly ProcessRow['kind'][]): Role =>
   ({ kind, cluster }) =>
     cluster === 'upstream' && kinds.includes(kind);
@@ -42,13 +42,13 @@ function silence(
   const callers = frame.processes.filter(isCaller);
   const caller = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
   if (caller === undefined) return [];
-  const addUs = drawDuration(4 * electionUs, 4, rng);
+  const addedDelayUs = drawDuration(4 * electionUs, 4, rng);
   const faultOf = oneOf<(service: string) => Pick<ActionOf['fault'], 'fault' | 'with'>>(
     [
       (from) => ({ fault: 'cut-link', with: { from, to: caller, ways: 'one' } }),
       (from) => ({ fault: 'cut-link', with: { from, to: caller } }),
-      (to) => ({ fault: 'slow-link', with: { from: caller, to, ways: 'one', addUs } }),
-      (from) => ({ fault: 'slow-link', with: { from, to: caller, ways: 'one', addUs } }),
+      (to) => ({ fault: 'slow-link', with: { from: caller, to, ways: 'one', addUs: addedDelayUs } }),
+      (from) => ({ fault: 'slow-link', with: { from, to: caller, ways: 'one', addUs: addedDelayUs } }),
       (to) => ({ fault: 'lossy-link', with: { from: caller, to, lossPpm: 200_000 } }),
     ],
     rng,
@@ -79,10 +79,10 @@ export const cutOffCapture = (ctx: NemesisContext) =>
   silence(
     ctx,
     isCapture,
-    oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], ctx.rng),
+    oneOf([upstreamRoleOf('pd', 'etcd'), upstreamRoleOf('pd', 'etcd', 'capture'), isCapture], ctx.rng),
   );
 
 export function drawServiceLinkFaults(ctx: NemesisContext): readonly Action[] {
   const [caller, service] = oneOf(CALLS, ctx.rng);
-  return silence(ctx, upstream(caller), upstream(service));
+  return silence(ctx, upstreamRoleOf(caller), upstreamRoleOf(service));
 }

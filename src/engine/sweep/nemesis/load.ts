@@ -11,13 +11,13 @@ import type { FaultPrecondition } from './fault-kinds.ts';
 const RAW_OPERATIONS = [100, 200, 400] as const;
 /** The longest mean think time, in election timeouts. A thread that slept through the healing would keep the trial from becoming idle. */
 const THINK_ELECTIONS = 2;
-const READS = 500;
-const TRANSACTIONS = [80, 160, 320] as const;
+const READS_PER_TRIAL = 500;
+const TXN_COUNT_CHOICES = [80, 160, 320] as const;
 /**
  * The number of operations per trial for a workload that the seed's main kind of fault depends on. A lock or a proposal lives for
  * milliseconds, so many operations are needed for two to overlap.
  */
-const DENSE = 400;
+const DENSE_OPS_PER_TRIAL = 400;
 /** One in this many seeds keeps the document's own load, among those whose main kind of fault needs no particular load or settings. */
 const AS_GIVEN_ONE_IN = 4;
 const [SHARED, READERS] = ['shared-keys', 'readers'];
@@ -29,31 +29,37 @@ export function drawLoad(
   needs: readonly FaultPrecondition[],
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
-  const given = scenario.workload;
+  const scenarioWorkloads = scenario.workload;
   // Streaming clusters keep their load: the cost of views grows with every row, and their faults do not depend on the load.
   if (scenario.cluster.streaming !== undefined || (needs.length === 0 && rng.chance(1, AS_GIVEN_ONE_IN)))
-    return { workload: given, names: [] };
+    return { workload: scenarioWorkloads, names: [] };
   const names: string[] = [];
   const thinkUs = (threads: number, operations: number) =>
     Math.min(
       Math.ceil((threads * lengthUs) / operations / US_PER_MS) * US_PER_MS,
       THINK_ELECTIONS * electionTimeoutUsOf(scenario),
     );
-  const banks = given.filter(({ kind }) => kind === 'bank');
+  const banks = scenarioWorkloads.filter(({ kind }) => kind === 'bank');
   const [needsBank, needsRaw] = [needs.includes('transactions'), needs.includes('raw keys')];
-  const alone = drawOnlyKind(scenario, needs, rng);
-  if (alone !== null) names.push(alone === 'bank' ? 'transactions only' : 'raw keys only');
+  const onlyWorkloadKind = drawOnlyKind(scenario, needs, rng);
+  if (onlyWorkloadKind !== null)
+    names.push(onlyWorkloadKind === 'bank' ? 'transactions only' : 'raw keys only');
 
-  const workload = given.flatMap((spec): WorkloadSpec[] => {
-    if (spec.kind === 'reads' && alone === 'mixed') return [];
+  const workload = scenarioWorkloads.flatMap((spec): WorkloadSpec[] => {
+    if (spec.kind === 'reads' && onlyWorkloadKind === 'mixed') return [];
     if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
-    if (alone !== null && spec.kind !== alone) return [];
+    if (onlyWorkloadKind !== null && spec.kind !== onlyWorkloadKind) return [];
     // Use many threads if the fault depends on the load: a few would all soon be stuck on the faulty Region, leaving no requests to race.
     const threads = oneOf(needs.length > 0 ? [16, 32] : [2, 4, 8, 16], rng);
     if (spec.kind === 'mixed') {
       const keys = oneOf([spec.keys, threads, 4 * threads], rng);
       return [
-        { ...spec, threads, keys, thinkUs: thinkUs(threads, needsRaw ? DENSE : oneOf(RAW_OPERATIONS, rng)) },
+        {
+          ...spec,
+          threads,
+          keys,
+          thinkUs: thinkUs(threads, needsRaw ? DENSE_OPS_PER_TRIAL : oneOf(RAW_OPERATIONS, rng)),
+        },
       ];
     }
     const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
@@ -71,7 +77,7 @@ export function drawLoad(
           banks.length > 1 || hasReadWorkloads(scenario)
             ? spec.accounts
             : oneOf(needsBank ? [spec.accounts, 40, 40, 100] : [spec.accounts, spec.accounts, 4, 40], rng),
-        thinkUs: thinkUs(threads, needsBank ? DENSE : oneOf(TRANSACTIONS, rng)),
+        thinkUs: thinkUs(threads, needsBank ? DENSE_OPS_PER_TRIAL : oneOf(TXN_COUNT_CHOICES, rng)),
         keepAlive: spec.keepAlive || rng.chance(1, 4),
         // Sometimes use a value that is too long to be stored in its lock.
         noteBytes: oneOf([spec.noteBytes, spec.noteBytes, 300], rng),
@@ -82,23 +88,30 @@ export function drawLoad(
   const first = workload.find(({ kind }) => kind === 'mixed');
   const hasRoom =
     workload.length + 2 <= LIMITS.workloads &&
-    !given.some(({ id, kind }) => id === SHARED || id === READERS || kind === 'ycsb' || kind === 'locks');
+    !scenarioWorkloads.some(
+      ({ id, kind }) => id === SHARED || id === READERS || kind === 'ycsb' || kind === 'locks',
+    );
   if (first !== undefined && hasRoom && rng.chance(2, 3)) {
     // Add a workload with shared keys: each key of a mixed workload has one thread, so no operations on a key are concurrent.
-    const common = { id: SHARED, threads: oneOf([4, 12], rng), startAtUs: first.startAtUs, endAtUs: 0 };
+    const sharedFields = { id: SHARED, threads: oneOf([4, 12], rng), startAtUs: first.startAtUs, endAtUs: 0 };
     const operations = oneOf(RAW_OPERATIONS, rng);
     const isCas = rng.chance(1, 4);
     names.push(isCas ? 'compare-and-swap' : 'shared keys');
     workload.push(
       isCas
         ? {
-            ...common,
+            ...sharedFields,
             kind: 'locks',
             locks: oneOf([1, 3], rng),
-            thinkUs: thinkUs(common.threads, operations),
+            thinkUs: thinkUs(sharedFields.threads, operations),
           }
         : {
-            ...{ ...common, kind: 'ycsb', mix: oneOf(['a', 'a', 'b'], rng), records: oneOf([2, 4, 12], rng) },
+            ...{
+              ...sharedFields,
+              kind: 'ycsb',
+              mix: oneOf(['a', 'a', 'b'], rng),
+              records: oneOf([2, 4, 12], rng),
+            },
             ...{ fields: 1, fieldBytes: 32, operations: 0, arrivals: 'random' },
             targetOpsPerS: Math.ceil((operations * US_PER_S) / lengthUs),
           },
@@ -115,7 +128,7 @@ export function drawLoad(
       keys: 32,
       readPercent: 100,
       deletePercent: 0,
-      thinkUs: thinkUs(8, READS),
+      thinkUs: thinkUs(8, READS_PER_TRIAL),
     });
   }
   return { workload, names: [...new Set(names)] };

@@ -5,7 +5,7 @@ import { oneOf } from './chance.ts';
 
 /** Draws the statements of a named transaction on a bank's accounts, which holds rows, transfers money, or is large. */
 export function drawNamedTxn(txn: string, { firstAccount = 0, accounts }: BankWorkload, rng: Rng): Action[] {
-  const update = (): Action => {
+  const drawUpdate = (): Action => {
     const offset = rng.below(accounts);
     const account = firstAccount + offset;
     if (rng.chance(1, 3))
@@ -21,7 +21,7 @@ export function drawNamedTxn(txn: string, { firstAccount = 0, accounts }: BankWo
   };
   return [
     { do: 'txnBegin', txn, ...(rng.chance(1, 5) && { mode: 'optimistic' }) },
-    ...Array.from({ length: rng.between(1, 3) }, update),
+    ...Array.from({ length: rng.between(1, 3) }, drawUpdate),
     { do: rng.chance(1, 4) ? 'txnRollback' : 'txnCommit', txn },
   ];
 }

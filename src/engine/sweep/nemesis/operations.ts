@@ -27,11 +27,11 @@ export function splitActions({ aim: { region } }: NemesisContext): readonly Acti
  * lists a replica move that aligns them, as PD would do first.
  */
 export function mergeActions({ frame, aim: { region } }: NemesisContext): readonly Action[] {
-  const all = upstreamRegions(frame);
-  const index = all.findIndex(({ id }) => id === region);
-  const targetRegion = all[index];
+  const regions = upstreamRegions(frame);
+  const index = regions.findIndex(({ id }) => id === region);
+  const targetRegion = regions[index];
   if (targetRegion === undefined) return [];
-  return [all[index - 1], all[index + 1]].flatMap((next): Action[] => {
+  return [regions[index - 1], regions[index + 1]].flatMap((next): Action[] => {
     if (next === undefined) return [];
     const from = next.stores.find((store) => !targetRegion.stores.includes(store));
     const to = targetRegion.stores.find((store) => !next.stores.includes(store));
@@ -50,10 +50,10 @@ export function replicaChanges(ctx: NemesisContext): readonly Action[] {
   if (row === undefined) return [];
   const { id: region, stores } = row;
   const from = oneOf(stores, ctx.rng) ?? 0;
-  const free = upstreamStores(ctx.frame).filter(({ id }) => !stores.includes(id));
+  const storesWithoutReplica = upstreamStores(ctx.frame).filter(({ id }) => !stores.includes(id));
   return [
     { do: 'removePeer', region, store: from },
-    ...free.flatMap(({ id: to }): Action[] => [
+    ...storesWithoutReplica.flatMap(({ id: to }): Action[] => [
       { do: 'addPeer', region, store: to },
       { do: 'movePeer', region, from, to },
       { do: 'movePeer', region, from: row.leader, to },

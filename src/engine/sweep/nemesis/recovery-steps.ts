@@ -9,9 +9,9 @@ import type { Frame } from '../../../model/frame.ts';
 /** The most attempts of a recovery tool. One that gives up more often has a reason that the injected faults do not explain. */
 const TRIES_MAX = 4;
 
-const NEAR_US = US_PER_S;
+const DISASTER_LEAD_TIME_US = US_PER_S;
 
-const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup.restored'];
+const SUCCESS_EVENT_KINDS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup.restored'];
 
 /**
  * Carries out a script's disaster, recovery, switchover, backup and restore under the nemesis. Faults can delay a step or make its tool
@@ -31,16 +31,16 @@ export class DisasterRecoveryDriver {
   private awaited: TraceKind | null;
 
   constructor(scenario: ScenarioDoc) {
-    const steps = migrationCommandsOf(scenario);
-    this.steps = steps;
-    this.rest = scenario.commands.filter((command) => !steps.includes(command));
-    this.lastAt = steps.at(-1)?.at ?? 0;
-    const way = steps.find((step) => step.do === 'recover')?.way;
-    const prepared = way === 'redo' ? 'redo.durable' : 'syncpoint.written';
+    const migrationCommands = migrationCommandsOf(scenario);
+    this.steps = migrationCommands;
+    this.rest = scenario.commands.filter((command) => !migrationCommands.includes(command));
+    this.lastAt = migrationCommands.at(-1)?.at ?? 0;
+    const recoveryMethod = migrationCommands.find((step) => step.do === 'recover')?.way;
+    const readyEventKind = recoveryMethod === 'redo' ? 'redo.durable' : 'syncpoint.written';
     // Inject no faults until the backup has begun: it would miss a write that a fault delays beyond the safe interval, as it would in the
     // real system.
-    const backup = steps.some((step) => step.do === 'backup') ? 'backup.began' : null;
-    this.awaited = way === undefined ? backup : prepared;
+    const backup = migrationCommands.some((step) => step.do === 'backup') ? 'backup.began' : null;
+    this.awaited = recoveryMethod === undefined ? backup : readyEventKind;
   }
 
   /** True once faults and the disaster may begin. */
@@ -64,14 +64,14 @@ export class DisasterRecoveryDriver {
   /** True if the disaster is the next step, and is due soon. */
   isDisasterNear(now: SimTime): boolean {
     const [step] = this.steps;
-    return step?.do === 'disaster' && step.at - now <= NEAR_US;
+    return step?.do === 'disaster' && step.at - now <= DISASTER_LEAD_TIME_US;
   }
 
   observe(event: TraceEvent): void {
     if (event.kind === this.awaited) this.awaited = null;
     if (!this.isAtWork) return;
     const hasGivenUp = event.kind === 'recovery.refused' || event.kind === 'recovery.failed';
-    if (SUCCESS.includes(event.kind)) this.next();
+    if (SUCCESS_EVENT_KINDS.includes(event.kind)) this.next();
     else if (hasGivenUp) this.onGivenUp();
   }
 
@@ -109,9 +109,10 @@ export class DisasterRecoveryDriver {
 
   /** Triggers the disaster, even ahead of its time. Returns false if it is not the next step, or there is nothing to recover from yet. */
   strikeDisaster(engine: Engine): boolean {
-    const isStruck = this.steps[0]?.do === 'disaster' && this.isPrepared && engine.act({ do: 'disaster' }).ok;
-    if (isStruck) this.next();
-    return isStruck;
+    const hasDisasterStruck =
+      this.steps[0]?.do === 'disaster' && this.isPrepared && engine.act({ do: 'disaster' }).ok;
+    if (hasDisasterStruck) this.next();
+    return hasDisasterStruck;
   }
 
   private next(): void {

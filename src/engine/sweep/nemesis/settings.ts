@@ -18,7 +18,7 @@ type Choices = {
  * Variations of the settings that a seed uses with a chance of 1/2 instead of 1/3. Without them an outage causes no Raft snapshot and no
  * late answer, and a short partition loses no message.
  */
-const FREQUENT: readonly string[] = ['short logs', 'patient clients', 'no backlogs'];
+const FREQUENT_VARIATIONS: readonly string[] = ['short logs', 'patient clients', 'no backlogs'];
 
 /** Settings that an operator could choose or a machine could have, without giving up any guarantee. Each widens a race or opens a rare path. */
 function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Choices>> {
@@ -63,7 +63,7 @@ export function drawSettings(
   const names: string[] = [];
   for (const [variation, choices] of Object.entries(variationsOf(given))) {
     const isNeeded = needs.some((need) => need === variation);
-    if (!isNeeded && !rng.chance(1, FREQUENT.includes(variation) ? 2 : 3)) continue;
+    if (!isNeeded && !rng.chance(1, FREQUENT_VARIATIONS.includes(variation) ? 2 : 3)) continue;
     for (const { group, name, values } of settingsOf(choices)) {
       const [now, drawn] = [config[group]?.[name], oneOf(values, rng)];
       const setting = (SETTINGS as Groups<Setting<unknown>>)[group]?.[name];

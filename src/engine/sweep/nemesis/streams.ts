@@ -18,12 +18,12 @@ const CHANGEFEED_CRASH_ONE_IN = 40;
  */
 export function drawStreamingFaults({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
-  const crashing = processes.filter(
+  const crashCandidates = processes.filter(
     ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(CHANGEFEED_CRASH_ONE_IN) === 0,
   );
   return [
     ...streams.flatMap((row) => clusterFault(row, streams.length === 1, rng)),
-    ...crashing.flatMap(({ id: process }): Action[] => [
+    ...crashCandidates.flatMap(({ id: process }): Action[] => [
       { do: 'kill', process },
       { do: 'restart', process },
     ]),
@@ -36,63 +36,63 @@ function clusterFault(
   isAlone: boolean,
   rng: Rng,
 ): readonly Action[] {
-  const one = <T>(all: readonly T[]): T => must(all[rng.below(all.length)], 'choice');
+  const pickOne = <T>(all: readonly T[]): T => must(all[rng.below(all.length)], 'choice');
   const sql = (text: string): Action => ({ do: 'sql', text, stream });
   const absentProcess = processes.find(({ health }) => health !== 'up');
   if (absentProcess !== undefined && rng.below(3) > 0)
     return [{ do: absentProcess.health === 'down' ? 'restart' : 'resume', process: absentProcess.id }];
   if (views.length === 0) return [];
-  const { name: view, process } = one(views);
+  const { name: view, process } = pickOne(views);
   // Select from a random view, in `bank` or another database. If the view lacks the column, the statement fails, as it would for a real
   // user.
-  const source = () => one(views).name.replace(/^\w+$/, 'bank.$&');
+  const drawSourceName = () => pickOne(views).name.replace(/^\w+$/, 'bank.$&');
   const query = () =>
-    one([
-      `SELECT * FROM ${source()}`,
-      `SELECT balance, count(*) AS n FROM ${source()} WHERE balance >= 95 GROUP BY balance`,
-      `SELECT a.balance FROM ${source()} a JOIN ${source()} b ON a.balance = b.balance`,
+    pickOne([
+      `SELECT * FROM ${drawSourceName()}`,
+      `SELECT balance, count(*) AS n FROM ${drawSourceName()} WHERE balance >= 95 GROUP BY balance`,
+      `SELECT a.balance FROM ${drawSourceName()} a JOIN ${drawSourceName()} b ON a.balance = b.balance`,
     ]);
-  const create = () => {
-    const options = `node = ${process.slice(process.lastIndexOf('-') + 1)}, row_cost = '${one([1, 10, 80])}ms'`;
+  const drawCreateView = () => {
+    const options = `node = ${process.slice(process.lastIndexOf('-') + 1)}, row_cost = '${pickOne([1, 10, 80])}ms'`;
     return [
       sql(
-        `CREATE MATERIALIZED VIEW ${one(['bank', 'bank', 'audit'])}.v${rng.below(3)} WITH (${options}) AS ${rng.below(8) === 0 ? 'SELECT * FROM feed' : query()}`,
+        `CREATE MATERIALIZED VIEW ${pickOne(['bank', 'bank', 'audit'])}.v${rng.below(3)} WITH (${options}) AS ${rng.below(8) === 0 ? 'SELECT * FROM feed' : query()}`,
       ),
     ];
   };
-  const read = () => [sql(`SET query_policy = '${one(QUERY_POLICIES)}'`), sql(query())];
+  const drawReadActions = () => [sql(`SET query_policy = '${pickOne(QUERY_POLICIES)}'`), sql(query())];
   const settings = [
-    `barrier_interval_ms = ${one([200, 500, 1_000])}`,
-    `checkpoint_frequency = ${one([1, 2, 3])}`,
-    `in_flight_barrier_nums = ${one([1, 3, 100])}`,
-    `max_lag_epochs = ${one([0, 1, 2])}`,
-    `isolation = ${one(['on', 'off'])}`,
+    `barrier_interval_ms = ${pickOne([200, 500, 1_000])}`,
+    `checkpoint_frequency = ${pickOne([1, 2, 3])}`,
+    `in_flight_barrier_nums = ${pickOne([1, 3, 100])}`,
+    `max_lag_epochs = ${pickOne([0, 1, 2])}`,
+    `isolation = ${pickOne(['on', 'off'])}`,
   ];
-  const [from, to] = [one(processes).id, process];
-  return one<() => readonly Action[]>([
-    create,
-    create,
-    read,
-    read,
+  const [from, to] = [pickOne(processes).id, process];
+  return pickOne<() => readonly Action[]>([
+    drawCreateView,
+    drawCreateView,
+    drawReadActions,
+    drawReadActions,
     () => [sql(`DROP MATERIALIZED VIEW ${view}${rng.below(4) === 0 ? ' CASCADE' : ''}`)],
-    () => [sql(`ALTER SYSTEM SET ${one(settings)}`)],
-    () => [sql(`ALTER SYSTEM SET ${isAlone ? `scope = ${one(COMMIT_SCOPES)}` : one(settings)}`)],
-    () => [sql(one(['FLUSH', 'RECOVER', 'SHOW JOBS']))],
-    () => [{ do: 'slowView', view, rowUs: one([5, 30, 150]) * US_PER_MS, stream }],
+    () => [sql(`ALTER SYSTEM SET ${pickOne(settings)}`)],
+    () => [sql(`ALTER SYSTEM SET ${isAlone ? `scope = ${pickOne(COMMIT_SCOPES)}` : pickOne(settings)}`)],
+    () => [sql(pickOne(['FLUSH', 'RECOVER', 'SHOW JOBS']))],
+    () => [{ do: 'slowView', view, rowUs: pickOne([5, 30, 150]) * US_PER_MS, stream }],
     () => [{ do: 'failActor', view, stream }],
     () => [
-      one<Action>([
+      pickOne<Action>([
         { do: 'failUpload', process },
         { do: 'failCommit', stream },
         { do: 'unregisterNode', process },
       ]),
     ],
-    () => [{ do: one(['kill', 'kill', 'pause'] as const), process: from }],
+    () => [{ do: pickOne(['kill', 'kill', 'pause'] as const), process: from }],
     () => [
       {
         do: 'fault',
         id: `${stream}-link`,
-        fault: one(['cut-link', 'lossy-link', 'slow-link']),
+        fault: pickOne(['cut-link', 'lossy-link', 'slow-link']),
         with: { from, to },
       },
     ],

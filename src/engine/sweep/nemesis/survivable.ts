@@ -45,11 +45,17 @@ function holds(region: RegionId, stores: readonly StoreId[], frame: Frame): bool
 function isSpare(store: StoreId, frame: Frame): boolean {
   if (frame.pd.some(({ operators }) => operators.length > 0)) return false;
   const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
-  const touched = frame.peers.filter((peer) => peer.store === store).map((peer) => peer.region);
-  return touched.every((region) => {
+  const regionsOnStore = frame.peers.filter((peer) => peer.store === store).map((peer) => peer.region);
+  return regionsOnStore.every((region) => {
     // A store that was down may still have a replica that the Region has removed.
-    const own = frame.peers.filter((peer) => peer.region === region && holds(region, [peer.store], frame));
-    const voters = own.filter((peer) => peer.member === 'voter');
-    return own.length === 3 && voters.length === 3 && !own.some((peer) => lost.includes(peer.store));
+    const regionPeers = frame.peers.filter(
+      (peer) => peer.region === region && holds(region, [peer.store], frame),
+    );
+    const voters = regionPeers.filter((peer) => peer.member === 'voter');
+    return (
+      regionPeers.length === 3 &&
+      voters.length === 3 &&
+      !regionPeers.some((peer) => lost.includes(peer.store))
+    );
   });
 }

@@ -15,17 +15,17 @@ import {
 } from '../../../model/coverage-points.ts';
 
 /** Faults begin at this time, when the cluster has elected its leaders. */
-const FROM_US = 600 * US_PER_MS;
+const FAULTS_START_US = 600 * US_PER_MS;
 
 /**
  * The lengths of the fault phase to draw from, in election timeouts. Most failures come early, so most trials are short; some need several
  * timeouts to pass.
  */
-const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
+const PHASE_LENGTHS_ELECTIONS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
 /** A length of the fault phase, in election timeouts, that fits two successive faults which each last until a new leader is elected. */
 const ELECTION_ROUNDS = 8;
 /** The shortest length drawn for the fault phase with streaming clusters, which take seconds to recover. */
-const STREAMING_US = 6 * US_PER_S;
+const STREAMING_MIN_PHASE_US = 6 * US_PER_S;
 /**
  * The drawn length of the fault phase is at least this many flush intervals: a file sink has nothing to lose before its first flush, and
  * shows a loss at a later one.
@@ -116,13 +116,13 @@ function drawLength(
   }: Pick<SwarmFaultSelection, 'theme' | 'downstream' | 'isDownstreamOnly'>,
   rng: Rng,
 ): number {
-  const electionUs = electionTimeoutUsOf(scenario);
+  const electionTimeoutUs = electionTimeoutUsOf(scenario);
   return Math.max(
-    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionUs : 0,
-    downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionUs : 0,
-    isDownstreamOnly ? ELECTION_ROUNDS * electionUs : 0,
-    oneOf(LENGTHS, rng) * electionUs,
-    scenario.cluster.streaming === undefined ? 0 : STREAMING_US,
+    theme?.outlastsElection === true ? ELECTION_ROUNDS * electionTimeoutUs : 0,
+    downstream?.outlastsElection === true ? (ELECTION_ROUNDS / 2) * electionTimeoutUs : 0,
+    isDownstreamOnly ? ELECTION_ROUNDS * electionTimeoutUs : 0,
+    oneOf(PHASE_LENGTHS_ELECTIONS, rng) * electionTimeoutUs,
+    scenario.cluster.streaming === undefined ? 0 : STREAMING_MIN_PHASE_US,
     FLUSH_ROUNDS * flushIntervalOf(scenario),
     scenario.commands.findLast((command) => command.do === 'disaster')?.at ?? 0,
   );
@@ -138,58 +138,60 @@ export function drawSwarmFaultSelection(
   endingAt = 0,
   branch?: SearchBranchPoint,
 ): SwarmFaultSelection {
-  const every = nemesisFaultKindsOf(scenario);
-  const downstream = downstreamOf(every, rng.fork('downstream'));
+  const allFaultKinds = nemesisFaultKindsOf(scenario);
+  const downstream = downstreamOf(allFaultKinds, rng.fork('downstream'));
   // If a changefeed writes to a broker, object store or database, usually inject faults only on the changefeed's side: every trial tests
   // the cluster, but only a few have such a sink.
   const isDownstreamOnly =
     downstream !== undefined &&
     scenario.cluster.changefeeds.some(hasTargetServer) &&
     rng.fork('only').chance(2, 3);
-  const all = isDownstreamOnly ? every.filter(({ isDownstream }) => isDownstream) : every;
-  const theme = themeOf(branch?.salt ?? scenario.seed, all);
-  const electionUs = electionTimeoutUsOf(scenario);
-  const lengthUs = drawLength(scenario, { theme, downstream, isDownstreamOnly }, rng);
-  const fromUs = branch?.at ?? FROM_US;
-  const untilUs = Math.max(
+  const eligibleFaultKinds = isDownstreamOnly
+    ? allFaultKinds.filter(({ isDownstream }) => isDownstream)
+    : allFaultKinds;
+  const theme = themeOf(branch?.salt ?? scenario.seed, eligibleFaultKinds);
+  const electionTimeoutUs = electionTimeoutUsOf(scenario);
+  const faultPhaseUs = drawLength(scenario, { theme, downstream, isDownstreamOnly }, rng);
+  const faultsStartUs = branch?.at ?? FAULTS_START_US;
+  const faultsEndUs = Math.max(
     branch === undefined
-      ? Math.min(endOfFaults(scenario), fromUs + lengthUs)
-      : fromUs + oneOf(BRANCH_LENGTHS, rng) * electionUs,
-    endingAt === 0 ? 0 : endingAt + ENDING_ELECTIONS * electionUs,
+      ? Math.min(endOfFaults(scenario), faultsStartUs + faultPhaseUs)
+      : faultsStartUs + oneOf(BRANCH_LENGTHS, rng) * electionTimeoutUs,
+    endingAt === 0 ? 0 : endingAt + ENDING_ELECTIONS * electionTimeoutUs,
   );
   const weightOf = ({ weight }: NemesisFaultKind) => weight;
-  const possible = faultTriggersOf(scenario);
+  const possibleTriggers = faultTriggersOf(scenario);
   const ofTheme = drawSeveralByWeight(
-    possible,
+    possibleTriggers,
     rng.between(0, downstream === undefined ? 1 : 2),
     ({ name }) => Number([theme, downstream].some((each) => each?.alsoAt?.includes(name))),
     rng,
   );
-  const cues = drawSeveralByWeight(
-    possible,
+  const triggers = drawSeveralByWeight(
+    possibleTriggers,
     oneOf(theme === undefined ? [0, 1, 1, 2] : [0, 1], rng),
     () => 1,
     rng,
   );
   const kinds = new Set([
     ...drawSeveralByWeight(
-      all.filter(({ isOperation }) => isOperation !== true),
+      eligibleFaultKinds.filter(({ isOperation }) => isOperation !== true),
       rng.between(2, 4),
       weightOf,
       rng,
     ),
     ...drawSeveralByWeight(
-      all.filter(({ isOperation }) => isOperation === true),
+      eligibleFaultKinds.filter(({ isOperation }) => isOperation === true),
       rng.between(0, 2),
       weightOf,
       rng,
     ),
-    ...all.filter(({ name }) => cues.some(({ needs }) => needs === name)),
+    ...eligibleFaultKinds.filter(({ name }) => triggers.some(({ needs }) => needs === name)),
   ]);
   const ofMarks = rng.fork('marks');
   return {
-    fromUs,
-    untilUs,
+    fromUs: faultsStartUs,
+    untilUs: faultsEndUs,
     theme,
     downstream,
     isDownstreamOnly,
@@ -197,9 +199,11 @@ export function drawSwarmFaultSelection(
       ofMarks.chance(1, 2) ? COVERAGE_POINT_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
     ),
     faultKinds: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
-    cues: [...new Set([...ofTheme, ...cues])],
+    cues: [...new Set([...ofTheme, ...triggers])],
     // Inject random faults less often if the seed has a main kind of fault, which needs a cluster that still serves.
-    gapUs: Math.ceil((untilUs - fromUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),
+    gapUs: Math.ceil(
+      (faultsEndUs - faultsStartUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng),
+    ),
     atOnce: oneOf(theme === undefined ? [1, 2, 2, 3] : [1, 1, 2], rng),
     isFocused: rng.chance(1, 2),
   };

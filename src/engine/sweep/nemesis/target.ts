@@ -63,11 +63,11 @@ export function isRegionIdle(frame: Frame, region: RegionId | undefined): boolea
  * crash says nothing about the system.
  */
 function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId {
-  const all = processes.filter(({ kind }) => clients || kind !== 'client');
-  const kind = oneOf([...new Set(all.map((row) => row.kind))], rng);
+  const eligibleProcesses = processes.filter(({ kind }) => clients || kind !== 'client');
+  const kind = oneOf([...new Set(eligibleProcesses.map((row) => row.kind))], rng);
   return (
     oneOf(
-      all.filter((row) => row.kind === kind),
+      eligibleProcesses.filter((row) => row.kind === kind),
       rng,
     )?.id ?? ''
   );

@@ -29,19 +29,22 @@ export function drawVariedScenario(
     ? { ...drawn, txn: drawLocking(drawn.txn, !hasPessimisticTxns(given), rng) }
     : drawn;
   const changefeeds = drawFilters(given, rng.fork('filters'));
-  const isFiltered = changefeeds.some(({ filter }) => filter !== undefined);
+  const hasTableFilter = changefeeds.some(({ filter }) => filter !== undefined);
   return {
     scenario: { ...given, cluster: { ...given.cluster, changefeeds }, workload, config },
-    names: [...ofLoad, ...ofSettings, ...(isFiltered ? ['table filter'] : [])],
+    names: [...ofLoad, ...ofSettings, ...(hasTableFilter ? ['table filter'] : [])],
   };
 }
 
 /** Draws each setting of pessimistic locks that has its default. Fair locking is also drawn where `isUnused`: the scenario has chosen nothing. */
 function drawLocking(txn: TxnConfig, isUnused: boolean, rng: Rng): TxnConfig {
-  const kept = oneOf(['memory', 'memory', 'pipelined', 'sync'] as const, rng.fork('pessimistic locks'));
+  const lockStorageMode = oneOf(
+    ['memory', 'memory', 'pipelined', 'sync'] as const,
+    rng.fork('pessimistic locks'),
+  );
   return {
     ...txn,
-    pessimisticLocks: txn.pessimisticLocks === 'memory' ? kept : txn.pessimisticLocks,
+    pessimisticLocks: txn.pessimisticLocks === 'memory' ? lockStorageMode : txn.pessimisticLocks,
     fairLocking: (txn.fairLocking || isUnused) && rng.fork('fair locking').chance(2, 3),
   };
 }

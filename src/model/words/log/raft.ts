@@ -10,7 +10,7 @@ export const raftLogLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
     `Region ${region}: store ${store} votes for ${peerName(candidate, candidateStore)} in term ${term}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
-    `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${ROUNDS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
+    `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${VOTE_ROUND_LABELS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
   'raft.agent-changed': ({ region, store, to, agent }) =>
     `Region ${region}: store ${store} now reaches store ${to} ${agent === 0 ? 'directly' : `through store ${agent}`}`,
   'raft.appended': ({ region, store, from, terms }) =>
@@ -56,7 +56,7 @@ function becomes({ role, term, lead, leadStore }: EventOf<'raft.role-changed'>):
   }
 }
 
-const ROUNDS = {
+const VOTE_ROUND_LABELS = {
   'pre-vote': 'pre-vote request',
   vote: 'vote request',
   read: 'read index',

@@ -41,14 +41,14 @@ export const rawLogLines: LogLinesFor<RawEvent['kind']> = {
 const NOTHING = 'nothing';
 
 function operation({ op, key, value, expected }: EventOf<'client.invoked'>): string {
-  const written = shortValue(value, NOTHING);
-  if (op === 'cas') return `cas ${key}: ${shortValue(expected ?? null, NOTHING)} → ${written}`;
-  return op === 'put' ? `put ${key} = ${written}` : `${op} ${key}`;
+  const writtenValue = shortValue(value, NOTHING);
+  if (op === 'cas') return `cas ${key}: ${shortValue(expected ?? null, NOTHING)} → ${writtenValue}`;
+  return op === 'put' ? `put ${key} = ${writtenValue}` : `${op} ${key}`;
 }
 
 function outcome({ op, key, value, ts }: EventOf<'client.acked'>): string {
-  const read = shortValue(value, NOTHING);
-  if (op === 'get') return ` reads ${key} = ${read}`;
-  if (op === 'cas' && ts === 0) return `: cas of ${key} writes nothing, it found ${read}`;
+  const readValue = shortValue(value, NOTHING);
+  if (op === 'get') return ` reads ${key} = ${readValue}`;
+  if (op === 'cas' && ts === 0) return `: cas of ${key} writes nothing, it found ${readValue}`;
   return `: ${op} of ${key} is acknowledged`;
 }

@@ -3,19 +3,19 @@ import type { RecoveryPhase } from '../../recovery.ts';
 import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
-const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+const countedNoun = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
 
 const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
   'read-changes': () => 'reads what was written downstream since then',
-  'write-back': (rows) => `has ${some(rows, 'row')} to write back`,
-  'read-log': (files) => `reads ${some(files, 'file')} of the redo log`,
-  'apply-log': (rows) => `has ${some(rows, 'row')} to write`,
+  'write-back': (rows) => `has ${countedNoun(rows, 'row')} to write back`,
+  'read-log': (files) => `reads ${countedNoun(files, 'file')} of the redo log`,
+  'apply-log': (rows) => `has ${countedNoun(rows, 'row')} to write`,
   'lock-regions': () => 'closes each Region to readers and writers',
-  rewrite: (regions) => `has the stores rewrite ${some(regions, 'Region')}`,
+  rewrite: (regions) => `has the stores rewrite ${countedNoun(regions, 'Region')}`,
   'stop-writes': () => 'tells the application to stop writing',
   drain: () => 'waits until the checkpoint has passed the last write',
   reverse: () => 'removes the changefeed, to create one in the other direction',
-  'restore-files': (files) => `restores ${some(files, 'file')}`,
+  'restore-files': (files) => `restores ${countedNoun(files, 'file')}`,
   'first-commit': () => 'points the application at the downstream cluster',
 };
 
@@ -44,5 +44,5 @@ export const recoveryLogLines: LogLinesFor<RecoveryEvent['kind']> = {
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
     `${process} has finished the backup: [backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
   'backup.restored': ({ process, backupTs, keys }) =>
-    `${process} has restored ${some(keys, 'key')} from the backup of ${formatTs(backupTs)}`,
+    `${process} has restored ${countedNoun(keys, 'key')} from the backup of ${formatTs(backupTs)}`,
 };

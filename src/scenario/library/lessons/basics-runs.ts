@@ -6,14 +6,14 @@ import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
  * The settings shared by two simple scenarios for lessons, an election and a merge. Lessons need their own, because every built-in scenario
  * with an election or a merge adds a complication.
  */
-const PLAIN = {
+const BASE_SCENARIO = {
   config: STORY_CONFIG,
   untilUs: atSeconds(8),
   rate: 0.2,
 };
 
 export const ELECTION_SCENARIO = scenarioFromDefinition({
-  ...PLAIN,
+  ...BASE_SCENARIO,
   id: 'basics-election',
   title: 'An election',
   shows:
@@ -30,7 +30,7 @@ export const ELECTION_SCENARIO = scenarioFromDefinition({
 });
 
 export const MERGE_SCENARIO = scenarioFromDefinition({
-  ...PLAIN,
+  ...BASE_SCENARIO,
   id: 'basics-merge',
   title: 'A merge',
   shows: 'A Region stops taking writes, and its neighbour takes over its keys.',

@@ -15,7 +15,7 @@ const REGIONS_MAX = 4;
  * Slower playback speeds for parts of a lesson's exercise. At full speed, a write would time out or an election end before the learner has
  * read the text about it.
  */
-const RATES = { write: 0.05, election: 0.3 };
+const PLAYBACK_RATES = { write: 0.05, election: 0.3 };
 
 /**
  * A nearly idle read workload. Without any workload, a run continued past its end would get writers, which the lesson's picture does not
@@ -60,13 +60,13 @@ export const DISK_EXERCISE: Turn = {
     },
     ({ faults, peers, outcome: { service } }, past, records) => {
       const figures = { stalled: faults.length, value: writesIn(past) };
-      const texts = { figures, points: 'write:count', rate: RATES.write };
+      const texts = { figures, points: 'write:count', rate: PLAYBACK_RATES.write };
       if (service.waiting > 0) {
-        const committed = Math.max(...peers.map(({ commit }) => commit));
-        const isShort =
-          peers.some(({ last }) => last > committed) &&
-          peers.filter(({ persisted }) => persisted > committed).length < 2;
-        return { ...texts, kind: isShort && faults.length >= 2 ? 'waits' : 'writing' };
+        const maxCommitIndex = Math.max(...peers.map(({ commit }) => commit));
+        const lacksQuorum =
+          peers.some(({ last }) => last > maxCommitIndex) &&
+          peers.filter(({ persisted }) => persisted > maxCommitIndex).length < 2;
+        return { ...texts, kind: lacksQuorum && faults.length >= 2 ? 'waits' : 'writing' };
       }
       const isAnswered = records.some(
         ({ event }) =>
@@ -91,13 +91,18 @@ export const ELECTION_EXERCISE: Turn = {
       led: '**Store {store} leads**, elected for term {term}. It can commit writes, because {running} running stores of three are a majority.',
     },
     ({ stores, peers }) => {
-      const up = stores.filter(({ health }) => health === 'up').map(({ id }) => id);
-      const [first, running] = [up[0], up.length];
+      const upStoreIds = stores.filter(({ health }) => health === 'up').map(({ id }) => id);
+      const [first, running] = [upStoreIds[0], upStoreIds.length];
       if (first === undefined) return { kind: 'dark', points: 'write:disks' };
       if (running === 1) return { kind: 'alone', figures: { store: first }, points: `write:store-${first}` };
-      const leader = peers.find(({ role, store }) => role === 'leader' && up.includes(store));
+      const leader = peers.find(({ role, store }) => role === 'leader' && upStoreIds.includes(store));
       if (leader === undefined)
-        return { kind: 'electing', figures: { running }, points: 'write:timer', rate: RATES.election };
+        return {
+          kind: 'electing',
+          figures: { running },
+          points: 'write:timer',
+          rate: PLAYBACK_RATES.election,
+        };
       const { store, term } = leader;
       return { kind: 'led', figures: { store, term, running }, points: `write:store-${store}` };
     },
@@ -107,8 +112,10 @@ export const ELECTION_EXERCISE: Turn = {
 export const REGION_EXERCISE: Turn = {
   switches: [
     operator('Split', (regions) => {
-      const largest = regions.filter(({ hasTwoKeys }) => hasTwoKeys).sort((a, b) => b.keys - a.keys)[0];
-      return largest && regions.length < REGIONS_MAX ? [{ do: 'splitRegion', region: largest.id }] : [];
+      const largestRegion = regions.filter(({ hasTwoKeys }) => hasTwoKeys).sort((a, b) => b.keys - a.keys)[0];
+      return largestRegion && regions.length < REGIONS_MAX
+        ? [{ do: 'splitRegion', region: largestRegion.id }]
+        : [];
     }),
     operator('Merge', ([first, second]) =>
       first && second ? [{ do: 'mergeRegion', region: first.id }] : [],

@@ -4,8 +4,8 @@ import { DISK_EXERCISE, ELECTION_EXERCISE, IDLE_READ_WORKLOAD, REGION_EXERCISE }
 import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 
 const WRITES: PaneOptions = { showsWrites: true };
-const VOTES: PaneOptions = { showsWrites: true, showsElection: true };
-const CLUSTER: PaneOptions = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
+const ELECTION_PANE_OPTIONS: PaneOptions = { showsWrites: true, showsElection: true };
+const CLUSTER_PANE_OPTIONS: PaneOptions = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
 
 export const BASICS_LESSONS: readonly LearningPathStep[] = [
   {
@@ -92,7 +92,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     run: ELECTION_SCENARIO,
-    panes: { ...VOTES, showsTimers: true },
+    panes: { ...ELECTION_PANE_OPTIONS, showsTimers: true },
     stops: [
       {
         id: 'heartbeats',
@@ -150,7 +150,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'incomplete-log',
-    panes: VOTES,
+    panes: ELECTION_PANE_OPTIONS,
     stops: [
       {
         id: 'behind',
@@ -181,7 +181,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'hot-region',
-    panes: CLUSTER,
+    panes: CLUSTER_PANE_OPTIONS,
     stops: [
       {
         id: 'one',
@@ -221,7 +221,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     run: MERGE_SCENARIO,
-    panes: CLUSTER,
+    panes: CLUSTER_PANE_OPTIONS,
     stops: [
       {
         id: 'small',

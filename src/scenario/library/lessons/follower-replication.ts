@@ -6,9 +6,9 @@ import { killRestartButton } from './switches.ts';
  * The workload of the follower replication lessons. Few writes keep a lesson quick to open, and large ones keep the drawn bands of traffic
  * wide.
  */
-const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
+const LIGHT_LOAD = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
-const AGENTS = defineFeedback(
+const AGENT_FEEDBACK = defineFeedback(
   {
     'no-majority':
       'With **{down} of 5 stores** down, no write can reach a majority. Agents only pass copies on, so they cannot help.',
@@ -21,21 +21,24 @@ const AGENTS = defineFeedback(
       'Store {leader} leads, and has chosen **stores {first} and {second}** as agents: both other zones have two running stores.',
   },
   ({ stores, peers, regions: [region] }) => {
-    const running = stores.filter(({ health }) => health === 'up');
-    const down = stores.length - running.length;
-    if (down > running.length) return { kind: 'no-majority', figures: { down }, points: 'relay:down' };
-    const leader = running.find(({ id }) => id === region?.leader);
+    const runningStores = stores.filter(({ health }) => health === 'up');
+    const downStoreCount = stores.length - runningStores.length;
+    if (downStoreCount > runningStores.length)
+      return { kind: 'no-majority', figures: { down: downStoreCount }, points: 'relay:down' };
+    const leader = runningStores.find(({ id }) => id === region?.leader);
     if (leader === undefined) return { kind: 'electing', points: 'relay:up', rate: 0.3 };
-    const paired = running.filter(
-      ({ id, az }) => az !== leader.az && running.some((other) => other.az === az && other.id !== id),
+    const storesWithZonePeer = runningStores.filter(
+      ({ id, az }) => az !== leader.az && runningStores.some((other) => other.az === az && other.id !== id),
     );
-    if (paired.length === 0) return { kind: 'direct', figures: { leader: leader.id }, points: 'role:leader' };
-    const agents = paired.filter(({ id }) =>
+    if (storesWithZonePeer.length === 0)
+      return { kind: 'direct', figures: { leader: leader.id }, points: 'role:leader' };
+    const agents = storesWithZonePeer.filter(({ id }) =>
       peers.some(({ store, note }) => store === id && note === 'relaying'),
     );
     const [first, second] = agents;
     // No feedback is shown while a zone is still changing its relay agent.
-    if (first === undefined || first.az === second?.az || 2 * agents.length !== paired.length) return null;
+    if (first === undefined || first.az === second?.az || 2 * agents.length !== storesWithZonePeer.length)
+      return null;
     const figures = { leader: leader.id, first: first.id };
     return second === undefined
       ? { kind: 'agent', figures, points: `relay:${first.id}` }
@@ -46,7 +49,7 @@ const AGENTS = defineFeedback(
 export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'fr-three-az-learners',
-    load: LIGHT,
+    load: LIGHT_LOAD,
     panes: { hides: HIDE_ALL_PANES, ribbons: 'direct' },
     stops: [
       {
@@ -83,7 +86,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'fr-async-fetch',
-    load: LIGHT,
+    load: LIGHT_LOAD,
     panes: { hides: HIDE_ALL_PANES, ribbons: 'messages' },
     stops: [
       {
@@ -134,7 +137,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'fr-agent-crash',
-    load: { ...LIGHT, endAtUs: 0 },
+    load: { ...LIGHT_LOAD, endAtUs: 0 },
     panes: { hides: HIDE_ALL_PANES, ribbons: 'own' },
     stops: [
       {
@@ -164,7 +167,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(7),
         caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is gone?',
         points: 'role:leader',
-        answers: AGENTS,
+        answers: AGENT_FEEDBACK,
         switches: [1, 2, 3, 4, 5].map((store) => killRestartButton(`store ${store}`, `store-${store}`)),
       },
     ],

@@ -22,7 +22,7 @@ function slowSwitch(view: string): ExerciseButton {
 /** The age in seconds above which a view counts as stale. A healthy view stays below it. */
 const STALE_S = 3;
 
-const STALENESS = defineFeedback(
+const STALENESS_FEEDBACK = defineFeedback(
   {
     slowed: 'Each row now takes {row} s in **“{view}”**. Watch the age of “rich”.',
     input:
@@ -37,18 +37,18 @@ const STALENESS = defineFeedback(
     const viewsOf = (stream: string) => streams.find(({ id }) => id === stream)?.views ?? [];
     const isStale = (stream: string, view = 'rich') =>
       viewsOf(stream).some(({ name, ageUs }) => name === view && (ageUs ?? 0) > STALE_S * US_PER_S);
-    const slow = viewsOf('partial')
+    const slowViews = viewsOf('partial')
       .filter(({ rowUs }) => rowUs === SLOW_ROW_US)
       .map(({ name }) => name);
-    const preferredView = ['accounts', 'rich'].find((name) => slow.includes(name));
-    const view = preferredView ?? slow[0] ?? '';
+    const preferredView = ['accounts', 'rich'].find((name) => slowViews.includes(name));
+    const view = preferredView ?? slowViews[0] ?? '';
     const texts = {
       figures: { view, age: STALE_S, row: SLOW_ROW_US / US_PER_S },
       points: 'view:partial/rich',
     };
     if (preferredView === 'accounts' && isStale('partial', preferredView)) return { kind: 'input', ...texts };
-    if (isStale('partial')) return slow.includes('rich') ? { kind: 'itself', ...texts } : null;
-    if (slow.length === 0) return isStale('global') ? null : { kind: 'fresh', ...texts };
+    if (isStale('partial')) return slowViews.includes('rich') ? { kind: 'itself', ...texts } : null;
+    if (slowViews.length === 0) return isStale('global') ? null : { kind: 'fresh', ...texts };
     if (preferredView === undefined && isStale('global')) return { kind: 'spared', ...texts };
     return { kind: 'slowed', ...texts, points: `card:${view}`, rate: 0.7 };
   },
@@ -228,7 +228,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
           'Your turn: slow any view, and release it again. Which ones can make **“rich”** stale, even with partial checkpoints?',
         points: 'view:partial/rich',
         switches: ['accounts', 'levels', 'rich', 'alike'].map(slowSwitch),
-        answers: STALENESS,
+        answers: STALENESS_FEEDBACK,
       },
     ],
   },

@@ -11,13 +11,13 @@ import type { ExerciseButton } from './switches.ts';
 
 const KEY = 'a';
 /** Cuts only the link from PD to store 2: the store's clock stops, but PD still hears which Regions it leads. */
-const CUT = {
+const CUT_LINK_ACTION = {
   do: 'fault',
   id: 'no-time',
   fault: 'cut-link',
   with: { from: 'pd-1', to: 'store-2', ways: 'one' },
 } as const;
-const HEAL = { do: 'heal', id: CUT.id } as const;
+const HEAL = { do: 'heal', id: CUT_LINK_ACTION.id } as const;
 
 /**
  * Commands that prepare the lesson's interactive exercise: they split the merged Region again, and stop store 2's clock. A clock that
@@ -27,7 +27,7 @@ export const EXERCISE_SETUP_COMMANDS: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
   { at: ms(6_300), do: 'splitRegion', region: 2, key: 'm' },
   { at: ms(6_900), do: 'transferLeader', region: 3, store: 1 },
-  { at: ms(7_200), ...CUT },
+  { at: ms(7_200), ...CUT_LINK_ACTION },
   // These writes replace v1 and v2 in the picture, so that the learner begins with versions in order.
   ...[3, 4, 5].map((n) => ({ at: ms(9_000 + 20 * n), do: 'put', key: KEY, value: `v${n}` }) as const),
 ];
@@ -74,7 +74,7 @@ export const TIMESTAMP_BUTTONS: readonly ExerciseButton[] = [
     key: regions.length === 1 ? 'm' : 'g',
   })),
   operator('Merge', ({ id }) => ({ do: 'mergeRegion', region: id })),
-  { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT], off: [HEAL] },
+  { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT_LINK_ACTION], off: [HEAL] },
 ];
 
 /**
@@ -111,22 +111,31 @@ export const TIMESTAMP_FEEDBACK = defineFeedback(
       at <= frame.at && event.kind === 'client.acked' && event.op === 'put' ? event : [],
     );
     const last = versions.find(({ value }) => value === `v${writesIn(past)}`);
-    const top = versions.toSorted((a, b) => a.ts - b.ts).at(-1);
+    const highestTsVersion = versions.toSorted((a, b) => a.ts - b.ts).at(-1);
     const region = regionOfKey(frame);
     const leader = frame.stores.find(({ id }) => id === region?.leader);
-    if (!last || !top || !region || !leader) return null;
-    const figures = { last: last.value ?? '', top: top.value ?? '', region: region.id, store: leader.id };
-    const behindAt = (ts: Ts) => ({ ...figures, gap: gapWords(physicalMs(top.ts) - physicalMs(ts)) });
+    if (!last || !highestTsVersion || !region || !leader) return null;
+    const figures = {
+      last: last.value ?? '',
+      top: highestTsVersion.value ?? '',
+      region: region.id,
+      store: leader.id,
+    };
+    const behindAt = (ts: Ts) => ({
+      ...figures,
+      gap: gapWords(physicalMs(highestTsVersion.ts) - physicalMs(ts)),
+    });
     const [version, points] = [`version:${figures.last}`, 'clock:store-2'];
     const hasWritten = past.at(-1)?.do === 'put';
     // Two writes that are sent together may be stamped in either order.
-    if (hasWritten && last !== top)
-      return versions.indexOf(top) < versions.indexOf(last)
+    if (hasWritten && last !== highestTsVersion)
+      return versions.indexOf(highestTsVersion) < versions.indexOf(last)
         ? { kind: 'back', figures: behindAt(last.ts), points: version }
         : null;
     if (leader.id === 2 && isCut(frame)) {
-      if (leader.clockTs < top.ts) return { kind: 'behind', figures: behindAt(leader.clockTs), points };
-      return { kind: (leader.lifted?.to ?? 0) > top.ts ? 'jumped' : 'ahead', figures, points };
+      if (leader.clockTs < highestTsVersion.ts)
+        return { kind: 'behind', figures: behindAt(leader.clockTs), points };
+      return { kind: (leader.lifted?.to ?? 0) > highestTsVersion.ts ? 'jumped' : 'ahead', figures, points };
     }
     if (hasWritten) return { kind: 'ordered', figures, points: version };
     return isCut(frame)
@@ -148,5 +157,5 @@ function regionOfKey({ regions }: Frame): RegionRow | undefined {
 }
 
 function isCut({ faults }: Frame): boolean {
-  return faults.some(({ id }) => id === CUT.id);
+  return faults.some(({ id }) => id === CUT_LINK_ACTION.id);
 }

@@ -4,8 +4,8 @@ import { aStoreDiesStory } from '../a-store-dies.ts';
 import type { PaneOptions } from '../staging.ts';
 import { triggerAtSeconds, captionOfStop, type LessonStop } from './step.ts';
 
-const UPSTREAM: PaneOptions = { hides: ['sink', 'chart'] };
-const DOWNSTREAM: PaneOptions = { hides: ['cluster', 'chart'] };
+const UPSTREAM_PANE_OPTIONS: PaneOptions = { hides: ['sink', 'chart'] };
+const DOWNSTREAM_PANE_OPTIONS: PaneOptions = { hides: ['cluster', 'chart'] };
 
 const stops: readonly LessonStop[] = [
   {
@@ -14,7 +14,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'TiKV is a key-value database. **Each row** is one of its servers, called a store, in an availability zone of its own.',
     points: 'stage:zones',
-    panes: UPSTREAM,
+    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'region',
@@ -22,7 +22,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'The keys are cut into ranges. Each column is one range, called **a Region**. Every store here holds a replica of it.',
     points: 'region:4',
-    panes: UPSTREAM,
+    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'raft',
@@ -30,7 +30,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'One replica, **the leader**, takes the writes. The arrows are Raft messages: a write is safe once two replicas have it.',
     points: 'peer:4@1',
-    panes: UPSTREAM,
+    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'hlc',
@@ -38,7 +38,7 @@ const stops: readonly LessonStop[] = [
     caption:
       '**Its store** timestamps each write with milliseconds from PD, the time service, and its own counter: a hybrid logical clock, or HLC.',
     points: 'store:1',
-    panes: UPSTREAM,
+    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'cached',
@@ -46,7 +46,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'The HLC was the prototype’s clock. TiKV shipped another design: each store caches timestamps from **PD**.',
     points: 'process:pd-1',
-    panes: UPSTREAM,
+    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'watermark',
@@ -54,7 +54,7 @@ const stops: readonly LessonStop[] = [
     caption:
       '**The resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
     points: 'tide:resolved-ts',
-    panes: DOWNSTREAM,
+    panes: DOWNSTREAM_PANE_OPTIONS,
   },
   {
     id: 'captures',
@@ -63,7 +63,7 @@ const stops: readonly LessonStop[] = [
       '**A capture** copies the writes of its keys to a second cluster, downstream. Below the checkpoint, all have arrived.',
     points: 'process:capture-b',
     button: 'Split Region 4',
-    panes: DOWNSTREAM,
+    panes: DOWNSTREAM_PANE_OPTIONS,
   },
   {
     id: 'split',

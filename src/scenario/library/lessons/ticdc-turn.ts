@@ -22,13 +22,14 @@ export const CAPTURE_FEEDBACK = defineFeedback(
   },
   ({ captures, changefeeds: [changefeed], etcd }, past) => {
     const points = 'spans:lags';
-    const running = captures.filter(({ health }) => health === 'up');
-    if (running.length === 0) return { kind: 'all-down', points };
+    const runningCaptures = captures.filter(({ health }) => health === 'up');
+    if (runningCaptures.length === 0) return { kind: 'all-down', points };
     const owner = etcd?.owner ?? null;
     if (etcd === null || owner === null || changefeed === undefined) return null;
-    const isDead = (id: string | null) => id !== null && running.every(({ capture }) => capture !== id);
+    const isDead = (id: string | null) =>
+      id !== null && runningCaptures.every(({ capture }) => capture !== id);
     if (isDead(owner)) return { kind: 'no-owner', points, rate: 0.5 };
-    const isLeaseLeft = etcd.leases > running.length;
+    const isLeaseLeft = etcd.leases > runningCaptures.length;
     if (isLeaseLeft && changefeed.spans.some(({ primary }) => isDead(primary)))
       return { kind: 'orphans', points: 'spans:orphan', rate: 0.5 };
     const process = processOfCapture(owner);

@@ -19,7 +19,7 @@ function disasterAt(seconds: number): ExerciseButton {
 
 const SYNCPOINT_EVERY_S = 2;
 
-const LOSSES = defineFeedback(
+const LOSS_FEEDBACK = defineFeedback(
   {
     lost: 'Upstream is lost at {at} s. Undo will take back **everything since the last syncpoint**.',
     undone:
@@ -34,14 +34,14 @@ const LOSSES = defineFeedback(
     const lostAt = recovery.disasterAtMs / 1_000;
     if (recovery.rtoMs === null)
       return { kind: 'lost', figures: { at: lostAt }, points: 'histories:at-risk', rate: 0.25 };
-    const since = (recovery.disasterAtMs - recovery.rpoMs) / 1_000;
-    const next = since + SYNCPOINT_EVERY_S;
+    const recoveryPointS = (recovery.disasterAtMs - recovery.rpoMs) / 1_000;
+    const next = recoveryPointS + SYNCPOINT_EVERY_S;
     const texts = {
-      figures: { at: lostAt, lost: recovery.lostTxns, since, next },
+      figures: { at: lostAt, lost: recovery.lostTxns, since: recoveryPointS, next },
       points: 'histories:missing',
     };
     if (next < lostAt) return { kind: 'unrecorded', ...texts };
-    return { kind: since > SYNCPOINT_EVERY_S ? 'renewed' : 'undone', ...texts };
+    return { kind: recoveryPointS > SYNCPOINT_EVERY_S ? 'renewed' : 'undone', ...texts };
   },
 );
 
@@ -236,7 +236,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
           'Your turn: choose when upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
         points: 'histories:at-risk',
         switches: [3.8, 4.7, 5.3].map(disasterAt),
-        answers: LOSSES,
+        answers: LOSS_FEEDBACK,
         panes: { conceals: ['timestamps', 'recovery-tool'] },
       },
     ],

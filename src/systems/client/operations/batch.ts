@@ -74,7 +74,15 @@ export const batch: OperationKind = {
     items.forEach(({ key, value }, i) => {
       const request = must(requests[i], 'request');
       if (request === 0) return;
-      ctx.trace({ kind: 'client.invoked', client, request, op: OPS[op], key, value, batch: slot.request });
+      ctx.trace({
+        kind: 'client.invoked',
+        client,
+        request,
+        op: SINGLE_OP_BY_BATCH_OP[op],
+        key,
+        value,
+        batch: slot.request,
+      });
     });
     const work: BatchWork = {
       ...{ requests, parts: [], outstanding: items.length, answered: 0, how: 'acked', error: null },
@@ -93,14 +101,14 @@ export const batch: OperationKind = {
 
   onSpansRegions(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
     const { items } = specOf(slot);
-    const inside: number[] = [];
-    const outside: number[] = [];
+    const indexesInRange: number[] = [];
+    const indexesOutOfRange: number[] = [];
     for (const i of partOf(slot, call)) {
       const isInside = rangeContains(range, encodeRawKey(must(items[i], 'item').key));
-      (isInside ? inside : outside).push(i);
+      (isInside ? indexesInRange : indexesOutOfRange).push(i);
     }
-    send(slot, inside, host, ctx);
-    send(slot, outside, host, ctx);
+    send(slot, indexesInRange, host, ctx);
+    send(slot, indexesOutOfRange, host, ctx);
   },
 
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
@@ -119,7 +127,15 @@ export const batch: OperationKind = {
       results[i] = readResult;
       if (request === 0) return;
       const { process: client } = host;
-      ctx.trace({ kind: 'client.acked', client, request, op: OPS[op], key, ...readResult, latencyUs });
+      ctx.trace({
+        kind: 'client.acked',
+        client,
+        request,
+        op: SINGLE_OP_BY_BATCH_OP[op],
+        key,
+        ...readResult,
+        latencyUs,
+      });
     });
     slot.work = {
       ...{ ...work, requests, found: results },
@@ -133,21 +149,28 @@ export const batch: OperationKind = {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const work = workOf(slot);
-    const ending: Ending = slot.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
+    const outcome: Ending = slot.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
     for (const i of part) {
       const { key } = must(items[i], 'item');
       const request = must(work.requests[i], 'request');
       if (request === 0) continue;
-      ctx.trace({ kind: `client.${ending}`, client: host.process, request, op: OPS[op], key, error });
+      ctx.trace({
+        kind: `client.${outcome}`,
+        client: host.process,
+        request,
+        op: SINGLE_OP_BY_BATCH_OP[op],
+        key,
+        error,
+      });
     }
-    const worst = work.how === 'unknown' ? work.how : ending;
-    slot.work = { ...work, outstanding: work.outstanding - part.length, how: worst, error };
+    const worstOutcome = work.how === 'unknown' ? work.how : outcome;
+    slot.work = { ...work, outstanding: work.outstanding - part.length, how: worstOutcome, error };
     finish(slot, host, ctx);
   },
 };
 
 /** By kind of batch, the operation that the history records for each key. */
-const OPS = { batchPut: 'put', batchGet: 'get', batchDelete: 'delete' } as const;
+const SINGLE_OP_BY_BATCH_OP = { batchPut: 'put', batchGet: 'get', batchDelete: 'delete' } as const;
 
 function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: ActorContext): void {
   const { op, items, ttlS } = specOf(slot);

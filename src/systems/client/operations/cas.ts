@@ -75,9 +75,9 @@ export const cas: OperationKind = {
   onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { key } = slot.spec as CasSpec;
     const { request } = slot;
-    const ending = slot.undetermined ? 'unknown' : 'failed';
-    ctx.trace({ kind: `client.${ending}`, client: host.process, request, op: 'cas', key, error });
-    host.answerConsole(slot, [`answer.${ending}`, error], ctx);
-    host.end(slot, ending, ctx);
+    const outcome = slot.undetermined ? 'unknown' : 'failed';
+    ctx.trace({ kind: `client.${outcome}`, client: host.process, request, op: 'cas', key, error });
+    host.answerConsole(slot, [`answer.${outcome}`, error], ctx);
+    host.end(slot, outcome, ctx);
   },
 };

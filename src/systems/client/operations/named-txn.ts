@@ -58,11 +58,11 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   const { statement, typed } = next;
   if (statement.type === 'update') {
     const readKeys = new Set(reads);
-    const added = statement.keys.filter((key) => !readKeys.has(key));
+    const newReadKeys = statement.keys.filter((key) => !readKeys.has(key));
     // A transfer between two accounts is two SQL statements, and the one for the paying account runs first.
-    const isPayerNew = statement.amount !== undefined && added.length === 2;
-    const statementEnds = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
-    const plan = { reads: [...reads, ...added], statements: [...statements, ...statementEnds] };
+    const isPayerNew = statement.amount !== undefined && newReadKeys.length === 2;
+    const statementEnds = [...(isPayerNew ? [reads.length + 1] : []), reads.length + newReadKeys.length];
+    const plan = { reads: [...reads, ...newReadKeys], statements: [...statements, ...statementEnds] };
     change(slot, { queue, updates: [...updates, statement] }, plan);
   } else change(slot, { queue }, { ending: statement.type });
   slot.typed = typed;

@@ -96,15 +96,15 @@ function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorC
 /** Returns a key just below the encoded `bound`, and above every real key below it. Its Region ends at `bound` or contains it. */
 function justBelow(bound: string): string {
   const last = bound.charCodeAt(bound.length - 1);
-  const shorter = bound.slice(0, -1);
-  return last === 0 ? shorter : shorter + String.fromCharCode(last - 1) + '\xff'.repeat(9);
+  const shortenedBound = bound.slice(0, -1);
+  return last === 0 ? shortenedBound : shortenedBound + String.fromCharCode(last - 1) + '\xff'.repeat(9);
 }
 
 function rowsAnswer(rows: readonly ScannedRow[], keyOnly: boolean, regions: number): Answered {
-  const returned = rows
+  const returnedRows = rows
     .slice(0, ROWS_SHOWN_MAX)
     .map(({ key, value }): RowStatement => (keyOnly ? ['row.key', key] : ['row.pair', key, value]));
-  return ['answer.scanned', rows.length, regions, returned, Math.max(0, rows.length - ROWS_SHOWN_MAX)];
+  return ['answer.scanned', rows.length, regions, returnedRows, Math.max(0, rows.length - ROWS_SHOWN_MAX)];
 }
 
 function specOf(slot: Slot): ScanSpec {

@@ -75,10 +75,10 @@ export const single: OperationKind = {
   onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { op, key } = specOf(slot);
     const { request } = slot;
-    const ending = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
-    ctx.trace({ kind: `client.${ending}`, client: host.process, request, op, key, error });
-    host.answerConsole(slot, [`answer.${ending}`, error], ctx);
-    host.end(slot, ending, ctx);
+    const outcome = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
+    ctx.trace({ kind: `client.${outcome}`, client: host.process, request, op, key, error });
+    host.answerConsole(slot, [`answer.${outcome}`, error], ctx);
+    host.end(slot, outcome, ctx);
   },
 };
 

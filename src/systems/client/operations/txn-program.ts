@@ -111,11 +111,11 @@ export function mutationsOf(
     case 'append':
       return reads
         .flatMap((key, i): Mutation[] => {
-          const added = program.steps.flatMap((step, index) =>
+          const appendedElements = program.steps.flatMap((step, index) =>
             step.appends && step.key === key ? [elementOf(request, index)] : [],
           );
-          const value = `${values[i] ?? ''} ${added.join(' ')}`.trim();
-          return added.length === 0 ? [] : [{ op: 'put', key, value }];
+          const value = `${values[i] ?? ''} ${appendedElements.join(' ')}`.trim();
+          return appendedElements.length === 0 ? [] : [{ op: 'put', key, value }];
         })
         .sort((a, b) => (encodeRawKey(a.key) < encodeRawKey(b.key) ? -1 : 1));
     case 'script':
@@ -167,13 +167,13 @@ export function answerToUpdate(
   values: readonly (string | null)[],
 ): ConsoleAnswer {
   const { keys, amount } = must(script.updates.at(-1), 'an update');
-  const updated = ['answer.txn-updated', keys.length] as const;
-  if (amount === undefined) return updated;
+  const updatedStatement = ['answer.txn-updated', keys.length] as const;
+  if (amount === undefined) return updatedStatement;
   const { balances, isSkipped } = applyUpdates(script, reads, values);
-  const isOpened = keys.every((key) => balances.get(key) !== null);
+  const doAccountsExist = keys.every((key) => balances.get(key) !== null);
   return isSkipped
-    ? ['answer.txn-not-moved', isOpened ? (balances.get(keys[0] ?? '') ?? null) : null]
-    : updated;
+    ? ['answer.txn-not-moved', doAccountsExist ? (balances.get(keys[0] ?? '') ?? null) : null]
+    : updatedStatement;
 }
 
 /**

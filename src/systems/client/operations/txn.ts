@@ -193,9 +193,9 @@ class WorkloadTxn implements TxnHost {
           ctx,
         );
         // An application retries after a conflict or a deadlock, so these count as aborts. A lock timeout counts as a failure.
-        const ending = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
+        const outcome = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
         ctx.report(
-          isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how: ending },
+          isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how: outcome },
         );
         return;
       }

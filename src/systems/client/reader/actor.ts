@@ -49,12 +49,12 @@ const LOCKED: ClientFailure = ['failure.error', 'KeyIsLocked'];
 const AT_LEADER = { replicaRead: 'leader', stalenessUs: 0 } as const;
 const POLL: Timer = { kind: 'client.poll' };
 /** The pseudo thread index under which the periodic poll of PD requests a timestamp. Unlike a thread's request, that one has no deadline. */
-const POLLER = -1;
+const POLLER_THREAD_INDEX = -1;
 /**
  * How often a client thread checks again while a stale read would be from before the run began. It cannot sleep through that time, because
  * `setReads` may lower the staleness.
  */
-const RECHECK_US = 50 * US_PER_MS;
+const RECHECK_INTERVAL_US = 50 * US_PER_MS;
 
 /**
  * The client of one `reads` workload. Its reads are ordinary read-only transactions. It chooses their timestamp and their replica, and
@@ -119,7 +119,7 @@ export class ReaderActor extends ClientActor {
     if (timer.kind === 'client.sweep') this.recordPdWait(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
     else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
-      ctx.setTimer(RECHECK_US, timer);
+      ctx.setTimer(RECHECK_INTERVAL_US, timer);
     else super.timer(timer, ctx);
   }
 
@@ -154,7 +154,7 @@ export class ReaderActor extends ClientActor {
     this.askState(ctx);
     if (this.isPollingTso || this.reads.policy.stalenessUs === 0) return;
     this.isPollingTso = true;
-    super.askTs(this.callerOf(POLLER), ctx);
+    super.askTs(this.callerOf(POLLER_THREAD_INDEX), ctx);
   }
 
   private askState(ctx: ActorContext): void {
@@ -163,7 +163,7 @@ export class ReaderActor extends ClientActor {
   }
 
   override callerOf(index: number): Slot {
-    return index === POLLER ? new Slot(POLLER, ONE_OFF, 0) : super.callerOf(index);
+    return index === POLLER_THREAD_INDEX ? new Slot(POLLER_THREAD_INDEX, ONE_OFF, 0) : super.callerOf(index);
   }
 
   /**
@@ -184,7 +184,7 @@ export class ReaderActor extends ClientActor {
     // The PD member that sent the timestamp is serving, so ask it now for the lowest safe ts and the GC safe point. Its answer then arrives
     // before the read has looked up its first Region.
     if (!oracle.hasReadState) this.askState(ctx);
-    if (caller === POLLER) this.isPollingTso = false;
+    if (caller === POLLER_THREAD_INDEX) this.isPollingTso = false;
     else if (!isStaleRead(slot)) this.startAt(slot, ts, ctx);
     else this.startStaleRead(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
   }
@@ -215,12 +215,12 @@ export class ReaderActor extends ClientActor {
     if (call.spec.body.kind !== 'kv.get') return { store: target.store };
     const { region } = target;
     const previousTries = call.tries as Tries | null;
-    const isSame =
+    const isSameRegionEpoch =
       previousTries?.region.id === region.id && sameEpoch(previousTries.region.epoch, region.epoch);
-    const before = isSame ? previousTries.attempts : [];
-    const attempt = this.attemptAfter(before, call, target, ctx);
+    const previousAttempts = isSameRegionEpoch ? previousTries.attempts : [];
+    const attempt = this.attemptAfter(previousAttempts, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
-    call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
+    call.tries = attempt && ({ region, attempts: [...previousAttempts, attempt] } satisfies Tries);
     const isOfPast = isStaleRead(this.callerOf(call.caller));
     return attempt && { store: attempt.store, fields: { mode: attempt.mode, isOfPast } };
   }
@@ -358,8 +358,9 @@ export class ReaderActor extends ClientActor {
   }
 
   private recordPdWait(ctx: ActorContext): void {
-    const lateUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
-    const awaitsStartTs = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
+    const overdueCutoffUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
+    const awaitsStartTs = (slot: Slot) =>
+      slot.invokedAtUs < overdueCutoffUs && workOf(slot).phase === 'start-ts';
     const slot = this.slots.busy().find(awaitsStartTs);
     if (slot !== undefined) this.recordFailure(slot, ['failure.no-timestamp'], ctx);
   }

@@ -40,9 +40,9 @@ export class Oracle {
 
   /** Returns the ts of a stale read, never from before the run began (client-go: oracle/oracles/pd.go, getStaleTimestampWithLastTS). */
   staleTs({ stalenessUs, bounded }: ReadPolicy, nowUs: number): Ts {
-    const agoMs = Math.ceil(Math.min(stalenessUs, nowUs) / US_PER_MS);
-    const oldest = composeTs(Math.max(1, this.pdMs(nowUs) - agoMs), 0);
-    return bounded ? maxTs(oldest, this.lowestSafeTs) : oldest;
+    const stalenessMs = Math.ceil(Math.min(stalenessUs, nowUs) / US_PER_MS);
+    const oldestTs = composeTs(Math.max(1, this.pdMs(nowUs) - stalenessMs), 0);
+    return bounded ? maxTs(oldestTs, this.lowestSafeTs) : oldestTs;
   }
 
   ageUs(ts: Ts, nowUs: number): number {

@@ -56,11 +56,11 @@ export class ReadStats {
     if (this.open === null) return;
     const { sinceUs, lastErrorUs, timeByCause } = this.open;
     const causeEntry = timeByCause.find((each) => nameOf(each.cause) === nameOf(cause));
-    const us = (causeEntry?.us ?? 0) + nowUs - lastErrorUs;
+    const totalWaitUs = (causeEntry?.us ?? 0) + nowUs - lastErrorUs;
     this.open = {
       sinceUs,
       lastErrorUs: nowUs,
-      timeByCause: [...timeByCause.filter((each) => each !== causeEntry), { cause, us }],
+      timeByCause: [...timeByCause.filter((each) => each !== causeEntry), { cause, us: totalWaitUs }],
     };
   }
 
@@ -90,8 +90,10 @@ export class ReadStats {
   }
 
   longestOutage(nowUs: number): Outage {
-    const present = this.currentOutage(nowUs);
-    return present !== null && present.lengthUs > this.longest.lengthUs ? present : this.longest;
+    const currentOutage = this.currentOutage(nowUs);
+    return currentOutage !== null && currentOutage.lengthUs > this.longest.lengthUs
+      ? currentOutage
+      : this.longest;
   }
 
   clone(): ReadStats {

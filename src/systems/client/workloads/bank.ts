@@ -65,8 +65,8 @@ export class BankWorkload extends Workload {
     const amount = 1 + random.below(AMOUNT_MAX);
     const note = paddedValue(`${thread}.${opsStarted}`, spec.noteBytes);
     const { firstAccount = 0 } = spec;
-    const pair = [firstAccount + from, firstAccount + to] as const;
-    return this.move(['bank.move', amount, ...pair], pair.map(accountKey), {
+    const accountPair = [firstAccount + from, firstAccount + to] as const;
+    return this.move(['bank.move', amount, ...accountPair], accountPair.map(accountKey), {
       type: 'transfer',
       amount,
       note,
@@ -97,8 +97,8 @@ export class BankWorkload extends Workload {
     const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
     // A pessimistic transfer locks its accounts in two statements, the payer's first. So two transfers can deadlock.
-    const locked: TxnSpec = { ...op, mode, statements: [1, 2] };
-    return { type: 'op', op: mode === 'pessimistic' && program.type === 'transfer' ? locked : op };
+    const pessimisticTxn: TxnSpec = { ...op, mode, statements: [1, 2] };
+    return { type: 'op', op: mode === 'pessimistic' && program.type === 'transfer' ? pessimisticTxn : op };
   }
 }
 

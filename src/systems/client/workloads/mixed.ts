@@ -33,8 +33,8 @@ export class MixedWorkload extends Workload {
 
   get says(): WorkloadStatement {
     const { threads, keys, readPercent, deletePercent } = this.spec;
-    const puts = 100 - readPercent - deletePercent;
-    return ['workload.mixed', threads, keys, puts, deletePercent, readPercent];
+    const putPercent = 100 - readPercent - deletePercent;
+    return ['workload.mixed', threads, keys, putPercent, deletePercent, readPercent];
   }
 
   next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
@@ -44,9 +44,9 @@ export class MixedWorkload extends Workload {
     if (keys <= 0 || this.isOver(spec.endAtUs, nowUs)) return DONE;
     const random = rng();
     const key = keyOf(context.firstThread + own, copy * keys + random.below(keys));
-    const draw = random.below(100);
-    if (draw < spec.readPercent) return move({ op: 'get', key, value: null });
-    if (draw < spec.readPercent + spec.deletePercent) return move({ op: 'delete', key, value: null });
+    const percentRoll = random.below(100);
+    if (percentRoll < spec.readPercent) return move({ op: 'get', key, value: null });
+    if (percentRoll < spec.readPercent + spec.deletePercent) return move({ op: 'delete', key, value: null });
     const value = valueOf(key, context.run * VALUES_PER_RUN + opsStarted + 1, spec.valueBytes);
     return move({ op: 'put', key, value });
   }

@@ -127,9 +127,9 @@ export class YcsbWorkload extends Workload {
     if (targetOpsPerS === 0 || !this.released) return nowUs;
     // A read-modify-write is one operation, so its write follows without a pause (`ClientThread` in YCSB).
     if (this.mustContinue(thread)) return dueUs;
-    const everyUs = this.pauseUs;
+    const pauseUs = this.pauseUs;
     // The pause counts from the last due time, so a thread that is late catches up.
-    return dueUs + (arrivals === 'random' ? exponential(rng(), everyUs) : everyUs);
+    return dueUs + (arrivals === 'random' ? exponential(rng(), pauseUs) : pauseUs);
   }
 
   /**

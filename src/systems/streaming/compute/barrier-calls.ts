@@ -51,9 +51,11 @@ export class BarrierCalls {
     this.reports = this.reports.filter(({ actor }) => running.has(actor));
     this.open = this.open.filter(({ epoch, actors }) => {
       if (this.failCallIfActorFailed(actors, ctx)) return false;
-      const awaited = actors.filter((actor) => running.has(actor));
-      const reports = this.reports.filter((each) => each.epoch === epoch && awaited.includes(each.actor));
-      if (reports.length < awaited.length) return true;
+      const awaitedActors = actors.filter((actor) => running.has(actor));
+      const reports = this.reports.filter(
+        (each) => each.epoch === epoch && awaitedActors.includes(each.actor),
+      );
+      if (reports.length < awaitedActors.length) return true;
       this.reports = this.reports.filter((each) => !reports.includes(each));
       ctx.send(this.meta, sized({ kind: 'stream.barrier-complete-response', reports }));
       return false;

@@ -110,7 +110,7 @@ export class ChangefeedReader {
     if (id !== this.pendingFetch?.id) return;
     this.pendingFetch = null;
     if (partitions.every((records) => records.length === 0)) return;
-    const arrived = partitions.flatMap((records, partition) =>
+    const arrivedRecords = partitions.flatMap((records, partition) =>
       records.flatMap((record, i) => {
         const upsert = upsertIn(record, this.plan);
         // Drop the rows that the changefeed has sent again.
@@ -118,7 +118,7 @@ export class ChangefeedReader {
         return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];
       }),
     );
-    this.buffered = [...this.buffered, ...arrived].sort((a, b) => a.ts - b.ts);
+    this.buffered = [...this.buffered, ...arrivedRecords].sort((a, b) => a.ts - b.ts);
     this.watermarks = partitions.map((records, i) =>
       records.map(({ watermark }) => watermark).reduce(maxTs, this.watermarks[i] ?? TS_ZERO),
     );
@@ -133,12 +133,12 @@ export class ChangefeedReader {
 
   /** Removes the next chunk from the buffer, and returns it as changes. The old values are read from `table`. */
   take(wanted: number, table: StateTable): Change[] {
-    const taken = this.buffered.slice(0, this.chunk(wanted));
-    this.buffered = this.buffered.slice(taken.length);
-    const reached =
-      this.readyRows === 0 ? this.watermark : minTs(this.watermark, taken.at(-1)?.ts ?? TS_ZERO);
-    this.position = maxTs(this.position, reached);
-    return [...new Map(taken.map(({ id, row }) => [id, row]))].flatMap(([id, row]) => [
+    const takenRows = this.buffered.slice(0, this.chunk(wanted));
+    this.buffered = this.buffered.slice(takenRows.length);
+    const reachedTs =
+      this.readyRows === 0 ? this.watermark : minTs(this.watermark, takenRows.at(-1)?.ts ?? TS_ZERO);
+    this.position = maxTs(this.position, reachedTs);
+    return [...new Map(takenRows.map(({ id, row }) => [id, row]))].flatMap(([id, row]) => [
       ...table.find([id]).map((old) => ({ row: old.row, weight: -1 })),
       ...(row === null ? [] : [{ row, weight: 1 }]),
     ]);

@@ -13,7 +13,7 @@ import { BarrierCalls } from './barrier-calls.ts';
 import { StreamActor } from './stream-actor.ts';
 import type { ChunkTimer, SendToActor } from './stream-actor.ts';
 
-const POLL_US = 100 * US_PER_MS;
+const POLL_INTERVAL_US = 100 * US_PER_MS;
 const POLL = { kind: 'stream.poll' } as const;
 const HEARTBEAT = { kind: 'stream.beat' } as const;
 
@@ -33,7 +33,7 @@ export class ComputeNode extends StreamServer implements Actor {
   private hasLocalMessages = false;
 
   start(ctx: ActorContext): void {
-    ctx.setTimer(POLL_US / 2, POLL);
+    ctx.setTimer(POLL_INTERVAL_US / 2, POLL);
     this.sendHeartbeat(ctx);
   }
 
@@ -92,7 +92,7 @@ export class ComputeNode extends StreamServer implements Actor {
     if (timer.kind === 'stream.beat') this.sendHeartbeat(ctx);
     else if (timer.kind === 'stream.poll') {
       for (const { reader } of this.actors.values()) reader?.poll(ctx);
-      ctx.setTimer(POLL_US, POLL);
+      ctx.setTimer(POLL_INTERVAL_US, POLL);
     } else if (timer.kind === 'stream.chunk') {
       this.actors.get(timer.actor)?.endChunk(timer, this.sender(ctx), ctx);
       this.run(ctx);
@@ -140,15 +140,15 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   private run(ctx: ActorContext): void {
-    const post = this.sender(ctx);
-    const collected = (report: Collected) =>
+    const sendToActor = this.sender(ctx);
+    const reportCollected = (report: Collected) =>
       this.calls === null
         ? ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.collected', ...report }))
         : this.calls.onCollected(report);
     do {
       this.hasLocalMessages = false;
       for (const actor of this.actors.values()) {
-        if (actor.failure === null) actor.run(post, collected, ctx);
+        if (actor.failure === null) actor.run(sendToActor, reportCollected, ctx);
         if (actor.failure !== null) this.fail([actor], actor.failure, actor.opening.view.name, ctx);
       }
     } while (this.hasLocalMessages);

@@ -17,7 +17,7 @@ import { ChangefeedReader } from './changefeed-reader.ts';
 import { ViewState } from './view-state.ts';
 
 /** The most work that an actor does between two checks for barriers, unless a single row takes longer. */
-const CHUNK_US = 100 * US_PER_MS;
+const MAX_CHUNK_WORK_US = 100 * US_PER_MS;
 
 export interface ChunkTimer {
   readonly kind: 'stream.chunk';
@@ -143,14 +143,14 @@ export class StreamActor {
 
   private load(ctx: ActorContext): void {
     const { storage, paths } = this.state;
-    const all = [paths, ...this.opening.snapshots];
-    if (!storage.fetch(all.flat(), ctx)) return;
-    const loadedObjects = all.map((each) => storage.read(each)).filter((objects) => objects !== null);
-    if (loadedObjects.length < all.length) {
+    const pathGroups = [paths, ...this.opening.snapshots];
+    if (!storage.fetch(pathGroups.flat(), ctx)) return;
+    const loadedObjects = pathGroups.map((each) => storage.read(each)).filter((objects) => objects !== null);
+    if (loadedObjects.length < pathGroups.length) {
       this.failure = 'read';
       return;
     }
-    storage.forget(all.flat());
+    storage.forget(pathGroups.flat());
     const [ownObjects = [], ...snapshots] = loadedObjects;
     this.cursor = this.state.load(ownObjects, ctx);
     const {
@@ -218,10 +218,10 @@ export class StreamActor {
     for (const [i, item] of items.entries()) {
       if (item.is !== 'barrier' && epochsLeft-- === 0) return;
       if (item.is !== 'object' || !storage.fetch([item.path], ctx)) continue;
-      const log = storage.read([item.path])?.[0]?.tables.find(({ name }) => name === 'rows');
+      const rowLog = storage.read([item.path])?.[0]?.tables.find(({ name }) => name === 'rows');
       storage.forget([item.path]);
-      if (log === undefined) this.failure = 'read';
-      else items[i] = { is: 'rows', changes: log.changes };
+      if (rowLog === undefined) this.failure = 'read';
+      else items[i] = { is: 'rows', changes: rowLog.changes };
     }
   }
 
@@ -234,9 +234,9 @@ export class StreamActor {
   }
 
   private passBarrier(ctx: ActorContext): boolean {
-    const aligned = this.align(ctx);
+    const isAligned = this.align(ctx);
     const [barrier] = this.barriers;
-    if (barrier === undefined || (barrier.epoch > 0 && !aligned)) return false;
+    if (barrier === undefined || (barrier.epoch > 0 && !isAligned)) return false;
     this.barriers.shift();
     const { epoch, checkpoint, hold } = barrier;
     if (epoch > 0) this.moveCursor();
@@ -277,7 +277,7 @@ export class StreamActor {
   }
 
   private beginChunk(ctx: ActorContext): void {
-    const chunk = this.nextChunk(Math.max(1, Math.floor(CHUNK_US / this.rowUs)), ctx);
+    const chunk = this.nextChunk(Math.max(1, Math.floor(MAX_CHUNK_WORK_US / this.rowUs)), ctx);
     if (chunk === null) return;
     this.busy = true;
     this.workUs += chunk.rows * this.rowUs;
@@ -293,15 +293,15 @@ export class StreamActor {
       if (rows > 0 || reader.position < reader.watermark) return { input: 0, place: 0, rows };
     }
     for (const [input, { items }] of this.inputs.entries()) {
-      const place = ruleOn(this.env.rules, 'R-STREAM-ALIGN')
+      const inputIndex = ruleOn(this.env.rules, 'R-STREAM-ALIGN')
         ? 0
         : items.findIndex(({ is }) => is !== 'barrier');
-      const item = items[place];
+      const item = items[inputIndex];
       if (item?.is !== 'rows') continue;
       const changes = item.changes.slice(0, wanted);
       const rows = this.state.operators.countWithinJoinLimit(input, changes, ctx.limit('stream.chunk-pairs'));
       ctx.sometimes('limit.stream.chunk-pairs', rows < changes.length);
-      return { input, place, rows };
+      return { input, place: inputIndex, rows };
     }
     return null;
   }

@@ -58,9 +58,9 @@ export class ViewState {
   save(epoch: Epoch, cursor: Cursor, ctx: ActorContext): Omit<Upload, 'workUs' | 'left'> {
     const { actor, view } = this.opening;
     const { rows } = this.operators;
-    const prev = this.epoch;
-    const isFullObject = prev === 0 || this.objects % ctx.limit('stream.object-chain') === 0;
-    ctx.sometimes('limit.stream.object-chain', isFullObject && prev !== 0);
+    const previousEpoch = this.epoch;
+    const isFullObject = previousEpoch === 0 || this.objects % ctx.limit('stream.object-chain') === 0;
+    ctx.sometimes('limit.stream.object-chain', isFullObject && previousEpoch !== 0);
     const path = `${view.name}/${actor}-${this.objects++}-epoch-${epoch}.json`;
     const log = rows.dirty.all;
     const tables = [...this.operators.tables].map(([name, table]) => ({
@@ -75,7 +75,7 @@ export class ViewState {
     return {
       path,
       whole: isFullObject,
-      prev,
+      prev: previousEpoch,
       position: cursor.position,
       changes: log.length,
       logBytes,

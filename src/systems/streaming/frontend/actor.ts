@@ -20,7 +20,7 @@ import type { Query } from './query.ts';
 import type { Session } from './read-epoch.ts';
 
 const STATEMENT_TIMEOUT_US = 10 * US_PER_S;
-const RECONNECT_US = 200 * US_PER_MS;
+const RECONNECT_DELAY_US = 200 * US_PER_MS;
 const RECONNECT = { kind: 'stream.reconnect' } as const;
 const ROWS_KEPT = 20;
 const ROWS_TRACED = 5;
@@ -97,7 +97,7 @@ export class FrontendActor extends StreamServer implements Actor {
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.running?.storage.disconnected(peer, ctx);
     if (peer !== metaProcessOf(this.env.spec.id)) return;
-    if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
+    if (!this.reconnecting) ctx.setTimer(RECONNECT_DELAY_US, RECONNECT);
     this.reconnecting = true;
     if (this.running?.isSentToMeta === true) this.running.outcome = outcomeOf(false, ['sql.no-meta']);
     this.proceed(ctx);
@@ -114,13 +114,13 @@ export class FrontendActor extends StreamServer implements Actor {
   awaitedViews(): ViewName[] {
     const { running, version, session } = this;
     if (running === null || version === null) return [];
-    const before = (epoch: Epoch) =>
+    const viewsBehindEpoch = (epoch: Epoch) =>
       version.views.flatMap(({ name, creating, committed }) => (!creating && committed < epoch ? name : []));
     if (running.flush !== null)
-      return before(running.flush).filter((name) => databaseOfView(name) === DEFAULT_DATABASE);
+      return viewsBehindEpoch(running.flush).filter((name) => databaseOfView(name) === DEFAULT_DATABASE);
     const parsed = parseSql(running.text);
-    const read = parsed.ok && parsed.value.is === 'select' ? parsed.value.select.from : [];
-    return before(session.seen).filter((name) => read.some(({ view }) => view === name));
+    const selectSources = parsed.ok && parsed.value.is === 'select' ? parsed.value.select.from : [];
+    return viewsBehindEpoch(session.seen).filter((name) => selectSources.some(({ view }) => view === name));
   }
 
   private proceed(ctx: ActorContext): void {
@@ -187,9 +187,9 @@ export class FrontendActor extends StreamServer implements Actor {
     ctx: ActorContext,
   ): Outcome | null {
     if (running.query === null) {
-      const prepared = prepare(select, version, this.session);
-      if (!prepared.ok) return outcomeOf(false, prepared.error);
-      running.query = prepared.value;
+      const preparedQuery = prepare(select, version, this.session);
+      if (!preparedQuery.ok) return outcomeOf(false, preparedQuery.error);
+      running.query = preparedQuery.value;
     }
     const { query, storage, text } = running;
     if (query === null || !storage.fetch(query.paths.flat(), ctx)) return null;

@@ -27,8 +27,8 @@ export function prepare(select: Select, version: Version, session: Session): Res
   const plan = planSelect(select, version.views);
   if (!plan.ok) return plan;
   const views = plan.value.inputs.map((name) => viewOf(version, name));
-  const unready = views.find((view) => !isReadable(view));
-  if (unready !== undefined) return fail(['sql.not-ready', unready.name]);
+  const unreadableView = views.find((view) => !isReadable(view));
+  if (unreadableView !== undefined) return fail(['sql.not-ready', unreadableView.name]);
   const choice = readEpoch(views, version, session);
   if (choice === null) return ok(null);
   const paths: string[][] = [];

@@ -22,8 +22,8 @@ export function readEpoch(
   version: Version,
   { policy, pinned, seen }: Session,
 ): EpochChoice | null {
-  const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
-  const common = Math.min(...views.map(({ committed }) => committed));
+  const viewEpochsText = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
+  const minCommittedEpoch = Math.min(...views.map(({ committed }) => committed));
   const latestEpoch = (reason: Exclude<QueryEpochReason, readonly ['read.latest', string]>): EpochChoice => ({
     epochs: views.map(() => reason[1]),
     why: reason,
@@ -32,18 +32,18 @@ export function readEpoch(
     case 'global-min':
     case 'created-min': {
       // Even `global-min` skips a table that is still being created and has no epoch yet, because it has never committed.
-      const counted = version.views.filter(
+      const eligibleViews = version.views.filter(
         (view) => !view.creating || (policy === 'global-min' && epochOf(view) > 0),
       );
-      const oldest = counted.reduce((a, b) => (epochOf(b) < epochOf(a) ? b : a));
-      return latestEpoch([`read.${policy}`, epochOf(oldest), oldest.name]);
+      const oldestView = eligibleViews.reduce((a, b) => (epochOf(b) < epochOf(a) ? b : a));
+      return latestEpoch([`read.${policy}`, epochOf(oldestView), oldestView.name]);
     }
     case 'involved-min':
-      return latestEpoch(['read.involved-min', common, each]);
+      return latestEpoch(['read.involved-min', minCommittedEpoch, viewEpochsText]);
     case 'latest':
-      return { epochs: views.map(({ committed }) => committed), why: ['read.latest', each] };
+      return { epochs: views.map(({ committed }) => committed), why: ['read.latest', viewEpochsText] };
     case 'monotone':
-      return common < seen ? null : latestEpoch(['read.monotone', common, seen]);
+      return minCommittedEpoch < seen ? null : latestEpoch(['read.monotone', minCommittedEpoch, seen]);
     case 'pinned':
       return latestEpoch(['read.pinned', pinned]);
   }

@@ -79,8 +79,10 @@ export class MetaActor extends StreamServer implements Actor {
         for (const report of message.reports) collect(state, report, ctx);
         break;
       case 'stream.failed': {
-        const failed = state.version.views.filter((view) => message.actors.includes(state.job(view).actor));
-        restart(state, namesOf(failed), message.cause, message.culprit, ctx);
+        const failedViews = state.version.views.filter((view) =>
+          message.actors.includes(state.job(view).actor),
+        );
+        restart(state, namesOf(failedViews), message.cause, message.culprit, ctx);
         break;
       }
       case 'stream.heartbeat':
@@ -120,10 +122,10 @@ export class MetaActor extends StreamServer implements Actor {
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     const { state } = this;
-    const failed = state.version.views.filter(
+    const failedViews = state.version.views.filter(
       (view) => computeProcessOf(state.stream, view.node) === peer && state.job(view).phase !== 'closed',
     );
-    restart(state, namesOf(failed), 'node', peer, ctx);
+    restart(state, namesOf(failedViews), 'node', peer, ctx);
     this.proceed(ctx);
   }
 
@@ -207,14 +209,14 @@ export class MetaActor extends StreamServer implements Actor {
 
   private nextStatement(ctx: ActorContext): Omit<Commit, 'sinceUs'> | null {
     for (let next = this.statements.shift(); next !== undefined; next = this.statements.shift()) {
-      const changed = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
-      if (changed.ok)
+      const ddlResult = applyDdl(next.ddl, this.state.version, this.env.spec.computeNodes);
+      if (ddlResult.ok)
         return {
-          version: changed.value.version,
+          version: ddlResult.value.version,
           shares: [],
-          answer: { id: next.id, says: changed.value.says },
+          answer: { id: next.id, says: ddlResult.value.says },
         };
-      this.answer(next.id, false, changed.error, ctx);
+      this.answer(next.id, false, ddlResult.error, ctx);
     }
     return null;
   }

@@ -16,9 +16,9 @@ import type { Job, MetaState, InFlightBarrier } from './state.ts';
 export function byNode(views: readonly StoredView[]): [StoredView, ...StoredView[]][] {
   const nodes = new Map<number, [StoredView, ...StoredView[]]>();
   for (const view of views) {
-    const others = nodes.get(view.node);
-    if (others === undefined) nodes.set(view.node, [view]);
-    else others.push(view);
+    const viewsOnNode = nodes.get(view.node);
+    if (viewsOnNode === undefined) nodes.set(view.node, [view]);
+    else viewsOnNode.push(view);
   }
   return [...nodes.values()];
 }
@@ -33,21 +33,25 @@ export function isInjecting({ pending }: Job): boolean {
 
 export function onInjected(meta: MetaState, barrier: number, actors: readonly ActorId[]): void {
   for (const job of meta.jobs.values()) {
-    const newest = job.pending.at(-1);
-    if (actors.includes(job.actor) && newest?.barrier === barrier && newest.stage === 'injecting')
-      setStage(job, newest, 'injected');
+    const newestBarrier = job.pending.at(-1);
+    if (
+      actors.includes(job.actor) &&
+      newestBarrier?.barrier === barrier &&
+      newestBarrier.stage === 'injecting'
+    )
+      setStage(job, newestBarrier, 'injected');
   }
 }
 
 /** Calls BarrierComplete for each barrier whose injection all of its nodes have acknowledged. */
 export function sendBarrierComplete(meta: MetaState, ctx: ActorContext): void {
   for (const { pending } of meta.jobs.values()) {
-    const newest = pending.at(-1);
-    if (newest?.stage !== 'injected') continue;
-    const shares = meta.sharesOf(newest);
+    const newestBarrier = pending.at(-1);
+    if (newestBarrier?.stage !== 'injected') continue;
+    const shares = meta.sharesOf(newestBarrier);
     if (shares.some(({ share }) => share.stage === 'injecting')) continue;
     for (const { view, share } of shares) setStage(meta.job(view), share, 'collecting');
-    const { epoch } = newest;
+    const { epoch } = newestBarrier;
     const views = shares.map(({ view }) => view);
     ctx.trace({ kind: 'stream.inject-answered', stream: meta.stream, views: namesOf(views), epoch });
     for (const nodeViews of byNode(views)) {

@@ -17,8 +17,12 @@ type Due = Pick<InFlightBarrier, 'epoch' | 'checkpoint' | 'atUs'>;
  */
 export function injectDue(meta: MetaState, ctx: ActorContext): void {
   for (const graph of meta.graphs)
-    for (let due = nextBarrier(meta, graph, ctx); due !== null; due = nextBarrier(meta, graph, ctx))
-      inject(meta, graph, due, ctx);
+    for (
+      let dueBarrier = nextBarrier(meta, graph, ctx);
+      dueBarrier !== null;
+      dueBarrier = nextBarrier(meta, graph, ctx)
+    )
+      inject(meta, graph, dueBarrier, ctx);
 }
 
 function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext): Due | null {
@@ -31,15 +35,15 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorCo
   // A new view that has lost an upstream log gets no barrier, since its snapshot may be permanently incomplete.
   if (first.committed === 0 && first.creating && first.lost.length > 0) return null;
   const job = meta.job(first);
-  const ticked = Math.max(...jobs.map((each) => Math.max(each.lastTickEpoch, each.injected)));
+  const latestEpoch = Math.max(...jobs.map((each) => Math.max(each.lastTickEpoch, each.injected)));
   const atUs = ctx.monotonicUs();
   if (first.snapshotRows !== null)
-    return ticked < meta.epoch && job.pending.length === 0 ? { epoch: 0, checkpoint: true, atUs } : null;
-  const followed = upstreamsSharingEpochs(first, version);
-  if (followed.length > 0 && ruleOn(env.rules, 'R-STREAM-UPSTREAM-FIRST'))
-    return nextBarrierFromLogs(followed, job);
-  if (ticked >= meta.epoch || mergingInto(meta, graph) !== undefined) return null;
-  return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > ticked, atUs };
+    return latestEpoch < meta.epoch && job.pending.length === 0 ? { epoch: 0, checkpoint: true, atUs } : null;
+  const followedUpstreams = upstreamsSharingEpochs(first, version);
+  if (followedUpstreams.length > 0 && ruleOn(env.rules, 'R-STREAM-UPSTREAM-FIRST'))
+    return nextBarrierFromLogs(followedUpstreams, job);
+  if (latestEpoch >= meta.epoch || mergingInto(meta, graph) !== undefined) return null;
+  return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > latestEpoch, atUs };
 }
 
 /**
@@ -146,10 +150,10 @@ export function laggingReaderOf(view: StoredView, version: Version): StoredView 
 
 /** Records that an actor has collected a barrier. Returns true if all of the barrier's views have now collected it. */
 export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: ActorContext): boolean {
-  const pending = meta.jobOf(actor)?.pending ?? [];
-  const pendingBarrier = pending.find((each) => each.epoch === epoch);
+  const pendingBarriers = meta.jobOf(actor)?.pending ?? [];
+  const pendingBarrier = pendingBarriers.find((each) => each.epoch === epoch);
   if (pendingBarrier === undefined) return false;
-  pending[pending.indexOf(pendingBarrier)] = { ...pendingBarrier, collected: true, upload };
+  pendingBarriers[pendingBarriers.indexOf(pendingBarrier)] = { ...pendingBarrier, collected: true, upload };
   const shares = meta.sharesOf(pendingBarrier);
   if (shares.some(({ share }) => !share.collected)) return false;
   ctx.trace({

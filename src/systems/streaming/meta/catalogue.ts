@@ -22,15 +22,15 @@ export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
  * truncated after that point.
  */
 function create(spec: ViewSpec, version: Version, nodes: number): Changed {
-  const defined = defineView(spec, version.views, nodes);
-  if (!defined.ok) return defined;
-  const upstreams = upstreamsOf(defined.value, version);
-  const unready = upstreams.find((upstream) => !isReadable(upstream));
-  if (unready !== undefined) return fail(['sql.not-ready', unready.name]);
+  const viewDefinition = defineView(spec, version.views, nodes);
+  if (!viewDefinition.ok) return viewDefinition;
+  const upstreams = upstreamsOf(viewDefinition.value, version);
+  const unreadableView = upstreams.find((upstream) => !isReadable(upstream));
+  if (unreadableView !== undefined) return fail(['sql.not-ready', unreadableView.name]);
   const view = {
-    ...storedView(defined.value, version.nextViewId),
+    ...storedView(viewDefinition.value, version.nextViewId),
     creating: true,
-    snapshotRows: isTable(defined.value)
+    snapshotRows: isTable(viewDefinition.value)
       ? null
       : upstreams.reduce((sum, { history }) => sum + (history.at(-1)?.rows ?? 0), 0),
     cursors: upstreams.map(({ committed }) => committed),
@@ -43,8 +43,9 @@ function create(spec: ViewSpec, version: Version, nodes: number): Changed {
 
 function drop(view: ViewName, cascade: boolean, version: Version): Changed {
   if (!version.views.some(({ name }) => name === view)) return fail(noSuchView(view, version.views));
-  const all = withDependents([view], version);
-  if (all.length > 1 && !cascade) return fail(['sql.depended-on', view, all.slice(1).join(', ')]);
-  const views = version.views.filter(({ name }) => !all.includes(name));
-  return ok({ version: { ...version, views }, says: ['sql.dropped', all.join(', ')] });
+  const affectedViewNames = withDependents([view], version);
+  if (affectedViewNames.length > 1 && !cascade)
+    return fail(['sql.depended-on', view, affectedViewNames.slice(1).join(', ')]);
+  const views = version.views.filter(({ name }) => !affectedViewNames.includes(name));
+  return ok({ version: { ...version, views }, says: ['sql.dropped', affectedViewNames.join(', ')] });
 }

@@ -27,10 +27,10 @@ export function cutCheckpoint(meta: MetaState): Omit<Commit, 'sinceUs'> | null {
   const shares: Commit['shares'][number][] = [];
   const views = meta.version.views.map((before) => {
     const view = before.creating && meta.job(before).joined ? { ...before, creating: false } : before;
-    const share = completed(meta, before);
-    if (share?.checkpoint !== true) return view;
-    shares.push({ ...share, name: view.name });
-    return withCheckpoint(view, share, meta.version);
+    const completedBarrier = completed(meta, before);
+    if (completedBarrier?.checkpoint !== true) return view;
+    shares.push({ ...completedBarrier, name: view.name });
+    return withCheckpoint(view, completedBarrier, meta.version);
   });
   if (views.every((view, i) => view === meta.version.views[i])) return null;
   return { version: { ...meta.version, views }, shares, answer: null };
@@ -44,35 +44,35 @@ function withCheckpoint(
   const checkpoint = { ...must(upload, 'upload of a checkpoint'), epoch, atUs };
   if (epoch === 0)
     return { ...view, history: [checkpoint], snapshotRows: checkpoint.left === 0 ? null : view.snapshotRows };
-  const before = view.committed === 0 ? [] : view.history;
+  const previousCheckpoints = view.committed === 0 ? [] : view.history;
   const spanUs = Math.max(
     params.barrierIntervalUs * params.checkpointFrequency,
-    atUs - (before.at(-1)?.atUs ?? atUs),
+    atUs - (previousCheckpoints.at(-1)?.atUs ?? atUs),
   );
   const loadUs = (checkpoint.workUs / spanUs) * US_PER_S;
   return {
     ...view,
     committed: epoch,
     cursors,
-    history: [...before, checkpoint],
-    loadUs: Math.floor(before.length === 0 ? loadUs : (view.loadUs + loadUs) / 2),
+    history: [...previousCheckpoints, checkpoint],
+    loadUs: Math.floor(previousCheckpoints.length === 0 ? loadUs : (view.loadUs + loadUs) / 2),
   };
 }
 
 /** Returns the version without the log entries that no reader needs, and without the checkpoints that no query can ask for. */
 export function truncated(version: Version, { spec, rules }: Env): Version {
-  const slowest = Math.min(
+  const minViewEpoch = Math.min(
     ...version.views.filter(({ creating, lost }) => !creating || lost.length === 0).map(epochOf),
   );
   const views = version.views.map((view) => {
     const { history } = view;
     const olderThan = (us: number) =>
       history.findLast(({ atUs }) => atUs <= (history.at(-1)?.atUs ?? 0) - us)?.epoch ?? 0;
-    const pins = (ruleOn(rules, 'R-STREAM-PIN-LOG') ? readersOf(view, version) : []).map((reader) =>
+    const pinnedEpochs = (ruleOn(rules, 'R-STREAM-PIN-LOG') ? readersOf(view, version) : []).map((reader) =>
       Math.max(cursorOn(view, reader), sharesEpochs(view, reader, version) ? 0 : olderThan(spec.retentionUs)),
     );
-    const logFrom = Math.max(view.logFrom, Math.min(view.committed, ...pins));
-    const oldestNeededEpoch = Math.min(logFrom, slowest, olderThan(spec.timeTravelUs));
+    const logFrom = Math.max(view.logFrom, Math.min(view.committed, ...pinnedEpochs));
+    const oldestNeededEpoch = Math.min(logFrom, minViewEpoch, olderThan(spec.timeTravelUs));
     const first = history.findLastIndex(({ epoch, whole }) => whole && epoch <= oldestNeededEpoch);
     return logFrom === view.logFrom && first <= 0
       ? view
@@ -82,8 +82,10 @@ export function truncated(version: Version, { spec, rules }: Env): Version {
 }
 
 function withLosses(view: StoredView, version: Version): StoredView {
-  const lost = upstreamsOf(view, version).filter(
+  const lostUpstreams = upstreamsOf(view, version).filter(
     (upstream) => !view.lost.includes(upstream.name) && cursorOn(upstream, view) < upstream.logFrom,
   );
-  return lost.length === 0 ? view : { ...view, lost: [...view.lost, ...new Set(namesOf(lost))] };
+  return lostUpstreams.length === 0
+    ? view
+    : { ...view, lost: [...view.lost, ...new Set(namesOf(lostUpstreams))] };
 }

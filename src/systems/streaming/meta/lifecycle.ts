@@ -52,8 +52,8 @@ export function restart(
   const atUs = ctx.monotonicUs();
   const views = namesOf(groups.flat().sort((a, b) => a.id - b.id));
   ctx.trace({ kind: 'stream.restarting', stream: meta.stream, views, cause, culprit });
-  const mark = RESTART_COVERAGE_POINTS[cause];
-  if (mark !== undefined) ctx.sometimes(mark);
+  const coveragePoint = RESTART_COVERAGE_POINTS[cause];
+  if (coveragePoint !== undefined) ctx.sometimes(coveragePoint);
   ctx.sometimes('stream.restart-during-commit', meta.commit !== null);
   for (const group of groups) {
     const attempts =
@@ -79,16 +79,17 @@ export function restart(
 
 function backoffUs(attempts: number, ctx: ActorContext): number {
   if (attempts === 0) return 0;
-  const fullUs = Math.min(BACKOFF_MAX_US, BACKOFF_BASE_US << Math.min(attempts - 1, 10));
-  return ctx.rng('backoff').between(fullUs / 2, fullUs);
+  const fullBackoffUs = Math.min(BACKOFF_MAX_US, BACKOFF_BASE_US << Math.min(attempts - 1, 10));
+  return ctx.rng('backoff').between(fullBackoffUs / 2, fullBackoffUs);
 }
 
 /** Advances the life cycle of every view that is not yet running in its graph. */
 export function bringUp(meta: MetaState, ctx: ActorContext): void {
   if ([...meta.jobs.values()].every(({ phase, joined }) => phase === 'running' && joined)) return;
   for (const group of groupsOf(meta.version.views, meta.version.params.scope)) {
-    const closed = group.filter((view) => meta.job(view).phase === 'closed');
-    if (closed.every((view) => mayOpen(meta, view, ctx))) for (const view of closed) open(meta, view, ctx);
+    const closedViews = group.filter((view) => meta.job(view).phase === 'closed');
+    if (closedViews.every((view) => mayOpen(meta, view, ctx)))
+      for (const view of closedViews) open(meta, view, ctx);
     for (const view of group) if (!meta.job(view).joined) merge(meta, view, group, ctx);
   }
   for (const graph of meta.graphs)
@@ -98,9 +99,10 @@ export function bringUp(meta: MetaState, ctx: ActorContext): void {
 function mayOpen(meta: MetaState, view: StoredView, ctx: ActorContext): boolean {
   const isMoving = meta.commit?.version.views.some(({ id, node }) => id === view.id && node !== view.node);
   if (isMoving === true || !meta.lastHeartbeatUs.has(view.node)) return false;
-  const committing = meta.commit?.shares.some(({ name }) => name === view.name) === true;
+  const isCommitting = meta.commit?.shares.some(({ name }) => name === view.name) === true;
   return (
-    ctx.monotonicUs() >= meta.job(view).opensAtUs && !(committing && ruleOn(meta.env.rules, 'R-STREAM-DRAIN'))
+    ctx.monotonicUs() >= meta.job(view).opensAtUs &&
+    !(isCommitting && ruleOn(meta.env.rules, 'R-STREAM-DRAIN'))
   );
 }
 
@@ -113,16 +115,17 @@ function open(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   job.injected = epochOf(view);
   job.cursors = view.cursors;
   const { id, name, sql, node, rowUs, plan, committed } = view;
-  const unread = view.snapshotRows === null || view.lost.length > 0 ? [] : upstreamsOf(view, meta.version);
-  const snapshots = unread.map((upstream) => pathsAt(upstream, cursorOn(upstream, view)));
+  const upstreamsToSnapshot =
+    view.snapshotRows === null || view.lost.length > 0 ? [] : upstreamsOf(view, meta.version);
+  const snapshots = upstreamsToSnapshot.map((upstream) => pathsAt(upstream, cursorOn(upstream, view)));
   ctx.trace({ kind: 'stream.opening', stream: meta.stream, view: name, actor, epoch: committed });
-  const opening = {
+  const openParams = {
     actor,
     view: { id, name, sql, node, rowUs, plan },
     state: pathsAt(view, committed),
     snapshots,
   };
-  meta.sendToNodeOf(view, { kind: 'stream.open', opening }, ctx);
+  meta.sendToNodeOf(view, { kind: 'stream.open', opening: openParams }, ctx);
 }
 
 /** True if a view has read all that its upstream views have committed, so that channels can replace their logs. */
@@ -147,7 +150,7 @@ function start(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext)
 export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   const { phase, actor } = meta.job(view);
   if (phase !== 'running') return;
-  const outlets = meta.version.views.flatMap((reader) =>
+  const outputChannels = meta.version.views.flatMap((reader) =>
     reader.plan.inputs.flatMap((name, input) =>
       name === view.name && meta.hasChannel(view, reader)
         ? [
@@ -161,7 +164,7 @@ export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): v
         : [],
     ),
   );
-  meta.sendToNodeOf(view, { kind: 'stream.connect', actor, outlets }, ctx);
+  meta.sendToNodeOf(view, { kind: 'stream.connect', actor, outlets: outputChannels }, ctx);
 }
 
 /**
@@ -171,7 +174,7 @@ export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): v
 function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: ActorContext): void {
   const job = meta.job(view);
   const upstreams = channelUpstreams(view, meta.version);
-  const ready =
+  const isReadyToMerge =
     isNearlyCaughtUp(meta, view) &&
     upstreams.every((upstream) => meta.job(upstream).joined) &&
     [view, ...group.filter((other) => meta.job(other).joined)].every(
@@ -180,7 +183,7 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
   const hasNoBarrierInFlight =
     upstreams.length === 0 || [view, ...upstreams].every((each) => meta.job(each).pending.length === 0);
   const eventFields = { stream: meta.stream, view: view.name };
-  if (ready && hasNoBarrierInFlight && isFullyCaughtUp(meta, view)) {
+  if (isReadyToMerge && hasNoBarrierInFlight && isFullyCaughtUp(meta, view)) {
     job.joined = true;
     job.merging = false;
     ctx.trace({ kind: 'stream.joined', ...eventFields, epoch: view.committed });
@@ -192,11 +195,12 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
     (upstream) =>
       meta.job(upstream).pending.findLast(({ checkpoint }) => checkpoint)?.epoch ?? upstream.committed,
   );
-  const merging = ready && epoch === other && (epoch > view.committed || isFullyCaughtUp(meta, view));
-  if (merging && !job.merging)
+  const isMerging =
+    isReadyToMerge && epoch === other && (epoch > view.committed || isFullyCaughtUp(meta, view));
+  if (isMerging && !job.merging)
     ctx.trace({ kind: 'stream.merging', ...eventFields, views: namesOf(upstreams), epoch });
-  ctx.sometimes('stream.barrier-waits-for-merge', merging && !job.merging);
-  job.merging = merging;
+  ctx.sometimes('stream.barrier-waits-for-merge', isMerging && !job.merging);
+  job.merging = isMerging;
 }
 
 function isNearlyCaughtUp({ version, env }: MetaState, view: StoredView): boolean {

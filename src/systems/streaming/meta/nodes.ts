@@ -18,7 +18,7 @@ export interface Expiry {
 }
 
 /** An expiry timer that fires more than this late was delayed by a pause of meta. */
-const LATE_US = 100_000;
+const MAX_TIMER_DELAY_US = 100_000;
 
 /** Registers all compute nodes when meta starts. Heartbeats are not persisted, so every node's timeout starts over. */
 export function admitNodes(meta: MetaState, ctx: ActorContext): void {
@@ -40,7 +40,7 @@ export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: ActorContext):
   const nowUs = ctx.monotonicUs();
   for (const [node, heardUs] of [...meta.lastHeartbeatUs]) {
     // After a pause of meta, heartbeats may still be queued behind this timer, so the node's timeout starts over.
-    if (nowUs - dueUs > LATE_US) meta.lastHeartbeatUs.set(node, nowUs);
+    if (nowUs - dueUs > MAX_TIMER_DELAY_US) meta.lastHeartbeatUs.set(node, nowUs);
     else if (nowUs - heardUs >= meta.env.spec.nodeTimeoutUs) dropNode(meta, node, ctx);
   }
   awaitExpiry(meta, ctx);

@@ -24,8 +24,8 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Actor
     job.attempts = 0;
     traceCheckpoint(stream, view, viewOf(before, name), ctx);
   }
-  const dropped = before.views.filter(({ id }) => !version.views.some((view) => view.id === id));
-  for (const view of dropped) {
+  const droppedViews = before.views.filter(({ id }) => !version.views.some((view) => view.id === id));
+  for (const view of droppedViews) {
     ctx.trace({ kind: 'stream.dropped', stream, view: view.name });
     meta.sendToNodeOf(view, { kind: 'stream.close', actor: meta.job(view).actor }, ctx);
     ctx.sometimes('stream.view-dropped');
@@ -55,12 +55,15 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Actor
     for (const upstream of view.lost.slice(previousView.lost.length))
       ctx.trace({ kind: 'stream.log-lost', ...eventFields, upstream });
     ctx.sometimes('stream.log-lost', view.lost.length > previousView.lost.length);
-    if (dropped.length > 0) connect(meta, view, ctx);
+    if (droppedViews.length > 0) connect(meta, view, ctx);
     vacuum(stream, previousView, view.history[0]?.path, ctx);
   }
-  const stuck = withDependents(namesOf(version.views.filter(({ lost }) => lost.length > 0)), version);
+  const stuckViewNames = withDependents(
+    namesOf(version.views.filter(({ lost }) => lost.length > 0)),
+    version,
+  );
   const upToTs = version.views
-    .filter(({ name }) => !stuck.includes(name))
+    .filter(({ name }) => !stuckViewNames.includes(name))
     .map((view) => (meta.job(view).joined ? upToTsOf(view) : TS_ZERO))
     .reduce(minTs, TS_MAX);
   const logBytes = version.views.reduce((sum, view) => sum + logBytesOf(view), 0);

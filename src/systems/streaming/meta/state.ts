@@ -108,8 +108,8 @@ export class MetaState {
   /** Returns the views that have the given barrier in flight, each with its own record of the barrier (`share`). */
   sharesOf({ barrier }: InFlightBarrier): { readonly view: StoredView; readonly share: InFlightBarrier }[] {
     return this.version.views.flatMap((view) => {
-      const share = this.job(view).pending.find((each) => each.barrier >= barrier);
-      return share?.barrier === barrier ? [{ view, share }] : [];
+      const pendingBarrier = this.job(view).pending.find((each) => each.barrier >= barrier);
+      return pendingBarrier?.barrier === barrier ? [{ view, share: pendingBarrier }] : [];
     });
   }
 

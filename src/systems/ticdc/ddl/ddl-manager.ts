@@ -83,8 +83,8 @@ export class DdlManager {
     const { rules } = env;
     const atBarrier = stored.barrier === stored.checkpoint || !ruleOn(rules, 'R-DDL-ONCE');
     ctx.sometimes('ddl.next-owner-starts-at-barrier', stored.barrier === stored.checkpoint);
-    const leftover = ruleOn(rules, 'R-DDL-FORGET') ? null : (former?.currentJobState ?? null);
-    return new DdlManager(spec, stored, atBarrier && ruleOn(rules, 'R-DDL-RESUME'), leftover);
+    const staleDdlState = ruleOn(rules, 'R-DDL-FORGET') ? null : (former?.currentJobState ?? null);
+    return new DdlManager(spec, stored, atBarrier && ruleOn(rules, 'R-DDL-RESUME'), staleDdlState);
   }
 
   get tables(): readonly Table[] | null {
@@ -143,8 +143,8 @@ export class DdlManager {
     this.sending ??= DdlSink.send(this.spec.sink ?? DEFAULT_SINK, this.spec.id, job, context);
     this.sending.tick(context);
     // The jobs of one RENAME statement share a ts, so only the last waits for the stored barrier to pass it.
-    const isLast = this.pending[1]?.ts !== job.ts;
-    if (!this.sending.done || (isLast && (stored.barrier ?? job.ts) <= job.ts)) return;
+    const isLastJobAtTs = this.pending[1]?.ts !== job.ts;
+    if (!this.sending.done || (isLastJobAtTs && (stored.barrier ?? job.ts) <= job.ts)) return;
     this.sending = null;
     this.pending = this.pending.slice(1);
     this.passedTs = job.ts;
@@ -189,12 +189,12 @@ export class DdlManager {
 
   row(nowUs: number): DdlRow {
     const { sending } = this;
-    const pending = this.pending.map((job) => {
+    const pendingJobs = this.pending.map((job) => {
       const [verb, table] = ddlVerbAndTable(job);
       const runningUs = sending?.job.ts === job.ts ? sending.runningUs(nowUs) : null;
       return { verb, table, tableId: isGlobal(job) ? null : (job.before?.id ?? null), ts: job.ts, runningUs };
     });
-    return { resolvedTs: this.knownTs, pending };
+    return { resolvedTs: this.knownTs, pending: pendingJobs };
   }
 
   clone(): DdlManager {
@@ -223,9 +223,9 @@ export class DdlManager {
     const jobs = catalogue.jobs.filter(
       (job) => job.ts > this.takenTs && job.ts <= resolved && carriesJob(this.spec, job),
     );
-    const refused = firstRefused(jobs, this.spec.filter, env.rules);
-    const untilTs = refused === null ? resolved : ((refused.ts - 1) as Ts);
-    this.refused = refused?.reason ?? null;
+    const firstRefusal = firstRefused(jobs, this.spec.filter, env.rules);
+    const untilTs = firstRefusal === null ? resolved : ((firstRefusal.ts - 1) as Ts);
+    this.refused = firstRefusal?.reason ?? null;
     for (const job of jobs) {
       if (job.ts > untilTs || !filterAcceptsJob(this.spec.filter, job)) continue;
       this.log?.add(job);

@@ -100,8 +100,8 @@ export class DdlSink {
   private get awaited(): readonly AwaitedReply[] {
     const attempt = this.request ?? this.statement ?? this.copier;
     if (attempt !== null) return attempt.awaited ?? [];
-    const target = parseSinkUri(this.uri);
-    const server = target.ok ? sinkServerOf(target.value) : null;
+    const sinkSpec = parseSinkUri(this.uri);
+    const server = sinkSpec.ok ? sinkServerOf(sinkSpec.value) : null;
     return server === null
       ? []
       : [{ on: 'target', server: server.id, error: this.warning, retryAt: this.retryAtUs }];
@@ -155,26 +155,26 @@ export class DdlSink {
     const { uri, changefeed, job } = this;
     const parsed = parseSinkUri(uri);
     assert(parsed.ok, `sink for ${uri}`);
-    const target = parsed.value;
+    const sinkSpec = parsed.value;
     this.attempts++;
     this.retryAtUs = Infinity;
-    if (target.kind === 'mysql') {
-      this.statement = new SqlDdl(target, changefeed, job);
+    if (sinkSpec.kind === 'mysql') {
+      this.statement = new SqlDdl(sinkSpec, changefeed, job);
       this.statement.begin(context);
       return this.follow(context);
     }
     this.trace('ddl.sent', context);
     const id = requestNumber(context);
-    switch (target.kind) {
+    switch (sinkSpec.kind) {
       case 'kafka':
-        return this.produce(target, id, context);
+        return this.produce(sinkSpec, id, context);
       case 's3': {
-        const file = schemaFile(tableAfterDdlJob(job), target.root, job);
-        const put: PutObject = {
+        const file = schemaFile(tableAfterDdlJob(job), sinkSpec.root, job);
+        const putRequest: PutObject = {
           ...{ kind: 's3.put', bytes: REQUEST_BYTES + file.body.length, id, changefeed },
           ...{ ...file, changes: [], ddl: job },
         };
-        return this.ask(target.server, put, context);
+        return this.ask(sinkSpec.server, putRequest, context);
       }
       case 'tikv': {
         const copier = makeSink(uri, { table: this.table, changefeed, span: '', token: 0 }, TS_ZERO, context);
@@ -189,7 +189,7 @@ export class DdlSink {
       case 'blackhole':
         return this.arrived(context.env.process, context);
       default:
-        return unreachable(target);
+        return unreachable(sinkSpec);
     }
   }
 
@@ -204,8 +204,8 @@ export class DdlSink {
   private produce(target: QueueTarget, id: number, context: CaptureContext): void {
     const { changefeed, job } = this;
     const { topic, partitions, partitionsGiven, protocol, extension } = target;
-    const everywhere = protocol !== 'canal-json';
-    const bytes = everywhere
+    const sendsToAllPartitions = protocol !== 'canal-json';
+    const bytes = sendsToAllPartitions
       ? encodeOpenMessage([encodeOpenDdl(job)])
       : { key: '', value: canalDdl(job, context.ctx.wallMs(), extension) };
     if (bytes.key.length + bytes.value.length + RECORD_OVERHEAD_BYTES > target.messageBytesMax) {
@@ -215,7 +215,7 @@ export class DdlSink {
     const record = { ...bytes, changes: [], watermark: TS_ZERO };
     const message: Produce = {
       ...{ kind: 'mq.produce', bytes: REQUEST_BYTES + bytesOf(record), id, changefeed, topic },
-      ...{ partitions, partitionsGiven, ddl: { job, everywhere } },
+      ...{ partitions, partitionsGiven, ddl: { job, everywhere: sendsToAllPartitions } },
       batches: [{ partition: 0, records: [record] }],
     };
     this.ask(target.server, message, context);

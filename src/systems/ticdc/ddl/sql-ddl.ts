@@ -20,7 +20,7 @@ const ASK_EVERY_US = 5 * US_PER_S;
 /** The time to wait for ADD INDEX. TiDB keeps building the index after its client stops waiting. */
 const INDEX_WAIT_US = 10 * US_PER_S;
 /** The DDL operations that may rewrite a table, and therefore have no timeout (isReorgOrPartitionDDL). */
-const REORGANIZING: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
+const REORG_DDL_OPS: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
 
 /**
  * Executes one schema change in an SQL database, in up to twenty tries (tiflow: cdc/sink/ddlsink/mysql/). While TiDB builds an index on the
@@ -60,14 +60,14 @@ export class SqlDdl {
   get isBusy(): boolean {
     if (this.stage === 'postponed') return true;
     return (
-      this.stage === 'sent' && REORGANIZING.includes(this.job.op) && this.request?.connectedAtUs !== null
+      this.stage === 'sent' && REORG_DDL_OPS.includes(this.job.op) && this.request?.connectedAtUs !== null
     );
   }
 
   /** True if the statement adds an index and TiDB has had it for long enough, so that it can finish asynchronously. */
   continuesAsync(nowUs: number): boolean {
-    const isIndex = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
-    return isIndex && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
+    const isAddIndexRunning = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
+    return isAddIndexRunning && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
   }
 
   get awaited(): readonly AwaitedReply[] {
@@ -113,7 +113,7 @@ export class SqlDdl {
       ...{ changefeed, job, tidb: target.tidb },
     };
     this.stage = 'sent';
-    this.send(statement, !REORGANIZING.includes(job.op), context);
+    this.send(statement, !REORG_DDL_OPS.includes(job.op), context);
   }
 
   private send(message: ExecuteDdl | ShowDdlJobs, timesOut: boolean, context: CaptureContext): void {

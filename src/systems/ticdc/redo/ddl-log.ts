@@ -49,12 +49,12 @@ export class DdlLog {
     const { changefeed } = this;
     const id = requestNumber(context);
     const body = ddlJobText(job);
-    const put: PutObject = {
+    const putRequest: PutObject = {
       ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
       path: ddlLogFilePath(context.env.capture, changefeed, job.ts, id),
       changes: [{ key: ddlJobKey(job.version), ts: job.ts }],
     };
-    this.request.send(put, context);
+    this.request.send(putRequest, context);
   }
 
   /** Handles a response from the object store. Returns false if the message is not for this log. */

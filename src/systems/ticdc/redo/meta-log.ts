@@ -211,7 +211,7 @@ export class MetaLog {
       return;
     }
     const keepFromTs = ruleOn(rules, 'R-REDO-KEEP') ? written.checkpointTs : written.resolvedTs;
-    const old = paths.filter((path) => (maxCommitTsOfFile(path) ?? Infinity) < keepFromTs);
-    this.obsolete = [...this.obsolete, ...old];
+    const obsoletePaths = paths.filter((path) => (maxCommitTsOfFile(path) ?? Infinity) < keepFromTs);
+    this.obsolete = [...this.obsolete, ...obsoletePaths];
   }
 }

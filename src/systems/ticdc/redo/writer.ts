@@ -56,9 +56,17 @@ export class RedoWriter {
   add(row: MountedRow): void {
     const { startTs, ts: commitTs, key, value, table } = row;
     if (startTs === undefined) return;
-    const inserted = value !== null && row.oldValue === null;
-    const deleted = value === null ? { oldValue: row.oldValue ?? null } : {};
-    this.rows.push({ commitTs, startTs, key, value, inserted, ...deleted, ...(table && { table }) });
+    const isInsert = value !== null && row.oldValue === null;
+    const oldValueField = value === null ? { oldValue: row.oldValue ?? null } : {};
+    this.rows.push({
+      commitTs,
+      startTs,
+      key,
+      value,
+      inserted: isInsert,
+      ...oldValueField,
+      ...(table && { table }),
+    });
     this.bufferedBytes += rowBytes(row);
   }
 
@@ -150,13 +158,13 @@ export class RedoWriter {
     let maxTs = TS_ZERO;
     for (const { commitTs } of rows) if (commitTs > maxTs) maxTs = commitTs;
     const body = rowsText(rows);
-    const put: PutObject = {
+    const putRequest: PutObject = {
       ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
       path: rowLogFilePath(context.env.capture, changefeed, maxTs, id),
       changes: rows.map(({ key, commitTs: ts }) => ({ key, ts })),
     };
     this.request = storeRequest(ruleOn(context.env.rules, 'R-REDO-PATIENCE') ? 'redo.tries' : FEW_TRIES);
-    this.request.send(put, context);
+    this.request.send(putRequest, context);
   }
 
   private onFlushed(): void {

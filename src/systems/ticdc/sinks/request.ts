@@ -21,7 +21,7 @@ export interface RetryPolicy {
 }
 
 /** The retry policy of the Kafka producer (sarama: Producer.Retry, as TiCDC sets it). It is the default. */
-const PRODUCER: RetryPolicy = {
+const PRODUCER_RETRY_POLICY: RetryPolicy = {
   tries: 'sink.tries',
   backoff: { baseMs: 100, capMs: 100 },
   timeoutUs: 10_000_000,
@@ -63,7 +63,7 @@ export class ServerRequest {
 
   constructor(
     readonly server: ProcessId,
-    private readonly retryPolicy: RetryPolicy = PRODUCER,
+    private readonly retryPolicy: RetryPolicy = PRODUCER_RETRY_POLICY,
   ) {}
 
   get pending(): boolean {
@@ -157,9 +157,9 @@ export class ServerRequest {
     if (from !== this.server || current === null || message.id !== current.id) return false;
     const { error = null } = message;
     const { statement } = this.retryPolicy;
-    const isAnswer = error === null || (statement !== undefined && !isRetried(error, statement));
-    this.current = isAnswer ? null : { ...current, error };
-    return isAnswer;
+    const isFinalResponse = error === null || (statement !== undefined && !isRetried(error, statement));
+    this.current = isFinalResponse ? null : { ...current, error };
+    return isFinalResponse;
   }
 
   /** Starts the backoff when the connection to the server breaks. Disconnects caused by other requests do not extend a running backoff. */

@@ -27,18 +27,18 @@ export function announce(
 ): number {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return 0;
-  const target = spec.value;
-  switch (target.kind) {
+  const sinkSpec = spec.value;
+  switch (sinkSpec.kind) {
     case 's3':
-      return putMetadata(target, changefeed, checkpoint, context);
+      return putMetadata(sinkSpec, changefeed, checkpoint, context);
     case 'kafka':
-      return produceWatermark(target, changefeed, checkpoint, context);
+      return produceWatermark(sinkSpec, changefeed, checkpoint, context);
     case 'tikv':
     case 'mysql':
     case 'blackhole':
       return 0;
     default:
-      return unreachable(target);
+      return unreachable(sinkSpec);
   }
 }
 
@@ -49,12 +49,12 @@ function putMetadata(
   context: CaptureContext,
 ): number {
   const body = metadataText(checkpoint);
-  const put: PutObject = {
+  const putRequest: PutObject = {
     ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id: requestNumber(context) },
     ...{ changefeed, path: metadataPath(target.root), body, changes: [], upToTs: checkpoint },
   };
-  context.ctx.send(target.server, put);
-  return put.id;
+  context.ctx.send(target.server, putRequest);
+  return putRequest.id;
 }
 
 function produceWatermark(

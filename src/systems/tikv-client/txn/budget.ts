@@ -9,7 +9,7 @@ import { workOf } from './send.ts';
  * 30 s for a timestamp, 80 s for a prewrite or a commit, and 40 s for the rest (client-go: txnkv/transaction/2pc.go, times
  * `BackOffWeight`).
  */
-const BUDGETS: Readonly<Record<TxnPhase, number>> = {
+const BUDGET_BY_PHASE: Readonly<Record<TxnPhase, number>> = {
   ...{ 'start-ts': 0.75, 'for-update-ts': 0.75, 'min-commit-ts': 0.75, 'commit-ts': 0.75 },
   ...{ prewrite: 2, commit: 2, secondaries: 2 },
   ...{ idle: 1, read: 1, lock: 1, release: 1, rollback: 1, cleanup: 1 },
@@ -18,7 +18,7 @@ const BUDGETS: Readonly<Record<TxnPhase, number>> = {
 /** Resets a transaction's deadline to the full retry budget of its current phase. An infinite deadline stays infinite. */
 export function renewBudget(caller: TxnCaller, ctx: ActorContext): void {
   if (caller.deadlineUs === Infinity) return;
-  const seconds = BUDGETS[workOf(caller).phase] * ctx.limit('client.op-seconds');
+  const seconds = BUDGET_BY_PHASE[workOf(caller).phase] * ctx.limit('client.op-seconds');
   caller.deadlineUs = ctx.monotonicUs() + seconds * US_PER_S;
 }
 

@@ -5,20 +5,20 @@ import type { TxnWork } from './work.ts';
 
 /** A long transaction sends heartbeats that extend its primary lock's TTL, so that other clients do not roll it back. */
 
-const DECIDED: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollback', 'cleanup'];
+const DECIDED_PHASES: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollback', 'cleanup'];
 
 /** Schedules the next heartbeat. */
 export function armHeartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
-  const everyUs = Math.floor((work.options.lockTtlMs * 1_000) / 2);
-  caller.work = { ...work, nextHeartbeatUs: ctx.monotonicUs() + everyUs } satisfies TxnWork;
-  host.sleep(caller, everyUs, ctx);
+  const intervalUs = Math.floor((work.options.lockTtlMs * 1_000) / 2);
+  caller.work = { ...work, nextHeartbeatUs: ctx.monotonicUs() + intervalUs } satisfies TxnWork;
+  host.sleep(caller, intervalUs, ctx);
 }
 
 export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const isDue = work.options.keepAlive && ctx.monotonicUs() >= work.nextHeartbeatUs;
-  if (!isDue || work.locks === 'none' || DECIDED.includes(work.phase)) return;
+  if (!isDue || work.locks === 'none' || DECIDED_PHASES.includes(work.phase)) return;
   armHeartBeat(caller, host, ctx);
   const primary = work.mutations[0]?.key ?? '';
   const isPessimistic = work.forUpdateTs !== undefined;

@@ -94,13 +94,13 @@ export function onStatus(
 }
 
 export function onSecondary(before: LockResolution, answer: KvCheckSecondaryLocksResponse): Step {
-  const committed = answer.commitTs > TS_ZERO;
+  const isCommitted = answer.commitTs > TS_ZERO;
   const resolution: LockResolution = {
     ...before,
     pendingResponses: before.pendingResponses - 1,
     // A committed secondary proves that all secondaries were locked.
-    locked: before.locked + (committed ? before.lock.secondaries.length : answer.locked),
-    commitTs: committed ? answer.commitTs : maxTs(before.commitTs, answer.minCommitTs),
+    locked: before.locked + (isCommitted ? before.lock.secondaries.length : answer.locked),
+    commitTs: isCommitted ? answer.commitTs : maxTs(before.commitTs, answer.minCommitTs),
   };
   return resolution.pendingResponses === 0 ? decide(resolution) : { resolution, requests: [] };
 }
@@ -113,8 +113,8 @@ export function onKeyResolved(resolution: LockResolution): LockResolution {
 /** Decides an async commit: it is committed if all its keys are locked, and is rolled back if one lock is missing. */
 function decide(resolution: LockResolution): Step {
   const { primary, secondaries } = resolution.lock;
-  const all = resolution.locked >= secondaries.length;
-  return resolveKeys(resolution, all ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
+  const areAllLocked = resolution.locked >= secondaries.length;
+  return resolveKeys(resolution, areAllLocked ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
 }
 
 /** Resolves the encountered locks (client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock). */

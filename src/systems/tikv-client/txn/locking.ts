@@ -27,8 +27,8 @@ export function beginLocking(
   const work = workOf(caller);
   const queue = keys.map((key): TxnWrite => ({ op: 'lock', key, value: null }));
   const mutations = [...work.mutations, ...queue];
-  const isFair = keys.length === 1 && must(host.txn, 'settings of transactions').fairLocking;
-  const statement = { items: [], queue, isFair, waitsSinceUs: null };
+  const usesFairLocking = keys.length === 1 && must(host.txn, 'settings of transactions').fairLocking;
+  const statement = { items: [], queue, isFair: usesFairLocking, waitsSinceUs: null };
   caller.work = { ...work, phase: 'lock', mutations, ...statement } satisfies TxnWork;
   renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
@@ -42,25 +42,26 @@ export function onLocked(
   host: TxnHost,
   ctx: ActorContext,
 ): boolean {
-  const before = workOf(caller);
-  const { startTs, forUpdateTs = startTs } = before;
-  const keys = must(before.items[index], 'batch').writes.map(({ key }) => key);
+  const previousWork = workOf(caller);
+  const { startTs, forUpdateTs = startTs } = previousWork;
+  const keys = must(previousWork.items[index], 'batch').writes.map(({ key }) => key);
   const valuesByKey = new Map(keys.map((key, i) => [key, read[i] ?? null]));
   const { reads } = host.planOf(caller);
-  const values = before.values.map((knownValue, i) => valuesByKey.get(reads[i] ?? '') ?? knownValue);
+  const values = previousWork.values.map((knownValue, i) => valuesByKey.get(reads[i] ?? '') ?? knownValue);
   const mutations =
     lockTs === undefined
-      ? before.mutations
-      : before.mutations.map((each) => (valuesByKey.has(each.key) ? { ...each, lockTs } : each));
-  const work = withItem({ ...before, values, mutations, locks: 'pessimistic' }, index, {
+      ? previousWork.mutations
+      : previousWork.mutations.map((each) => (valuesByKey.has(each.key) ? { ...each, lockTs } : each));
+  const work = withItem({ ...previousWork, values, mutations, locks: 'pessimistic' }, index, {
     state: 'done',
     resolution: null,
   });
   caller.work = work;
-  const isRepeated = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
-  if (!isRepeated) host.trace(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
-  if (before.locks === 'none') armHeartBeat(caller, host, ctx);
-  if (isRepeated) onLockConflict(caller, host, ctx);
+  const repeatsWithFreshTs = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
+  if (!repeatsWithFreshTs)
+    host.trace(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
+  if (previousWork.locks === 'none') armHeartBeat(caller, host, ctx);
+  if (repeatsWithFreshTs) onLockConflict(caller, host, ctx);
   else if (allDone(work)) return true;
   else sendBatches(caller, host, ctx);
   return false;

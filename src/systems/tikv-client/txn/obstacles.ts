@@ -63,9 +63,9 @@ export function onStatus(
   ctx: ActorContext,
 ): Next {
   const work = workOf(caller);
-  const obstacle = work.items[index]?.resolution ?? null;
-  if (obstacle === null) return 'wait';
-  const step = statusAnswered(obstacle, status, nowTs(work, ctx));
+  const resolution = work.items[index]?.resolution ?? null;
+  if (resolution === null) return 'wait';
+  const step = statusAnswered(resolution, status, nowTs(work, ctx));
   if (step !== null) {
     applyResolutionStep(caller, index, step, host, ctx);
     return 'wait';
@@ -74,7 +74,7 @@ export function onStatus(
   if (work.phase === 'lock') return 'retry';
   // TxnNotFound: the primary is not there yet.
   ctx.sometimes('txn.primary-not-there-yet', status.lock === null);
-  if (status.lock === null) return sleepOnLock(caller, index, obstacle.lock, host, ctx);
+  if (status.lock === null) return sleepOnLock(caller, index, resolution.lock, host, ctx);
   if (work.phase === 'read' && status.action === 'MinCommitTsPushed') {
     caller.work = { ...work, bypass: [...work.bypass, status.lock.startTs] } satisfies TxnWork;
     return 'retry';
@@ -89,18 +89,19 @@ export function onSecondary(
   host: TxnHost,
   ctx: ActorContext,
 ): void {
-  const obstacle = workOf(caller).items[index]?.resolution ?? null;
+  const resolution = workOf(caller).items[index]?.resolution ?? null;
   ctx.sometimes('txn.async-commit-recovered');
-  if (obstacle !== null) applyResolutionStep(caller, index, secondaryAnswered(obstacle, answer), host, ctx);
+  if (resolution !== null)
+    applyResolutionStep(caller, index, secondaryAnswered(resolution, answer), host, ctx);
 }
 
 export function onKeyResolved(caller: TxnCaller, index: number): Next {
   const work = workOf(caller);
-  const before = work.items[index]?.resolution ?? null;
-  if (before === null) return 'wait';
-  const obstacle = keyTold(before);
-  caller.work = withItem(work, index, { resolution: obstacle });
-  return obstacle.pendingResponses === 0 ? 'retry' : 'wait';
+  const previousResolution = work.items[index]?.resolution ?? null;
+  if (previousResolution === null) return 'wait';
+  const resolution = keyTold(previousResolution);
+  caller.work = withItem(work, index, { resolution });
+  return resolution.pendingResponses === 0 ? 'retry' : 'wait';
 }
 
 /** Stores the new state of a lock's resolution, and sends its requests. */
@@ -130,11 +131,11 @@ function sleepOnLock(
   ctx: ActorContext,
 ): Next {
   const work = workOf(caller);
-  const kind = work.phase === 'read' ? 'txnLockFast' : 'txnLock';
-  const leftMs = Math.max(0, physicalMs(lock.startTs) + lock.ttlMs - physicalMs(nowTs(work, ctx))) + 1;
+  const backoffKind = work.phase === 'read' ? 'txnLockFast' : 'txnLock';
+  const ttlLeftMs = Math.max(0, physicalMs(lock.startTs) + lock.ttlMs - physicalMs(nowTs(work, ctx))) + 1;
   const waitUs = Math.min(
-    leftMs * US_PER_MS,
-    backoffUs(kind, work.waits, host.client, ctx.rng('client/backoff')),
+    ttlLeftMs * US_PER_MS,
+    backoffUs(backoffKind, work.waits, host.client, ctx.rng('client/backoff')),
   );
   if (ctx.monotonicUs() + waitUs >= caller.deadlineUs) return 'late';
   caller.work = withItem({ ...work, waits: work.waits + 1 }, index, { state: 'asleep' });

@@ -27,12 +27,12 @@ export function send(
 ): void {
   const isPrewrite = body.kind === 'kv.prewrite';
   const keys = keysOf(body) ?? [key];
-  const payload = isPrewrite
+  const payloadBytes = isPrewrite
     ? totalBytes(body.mutations) + body.secondaries.length * KEY_BYTES
     : keys.length * KEY_BYTES;
   const spec: CallSpec = {
     encodedKey: encodeRawKey(key),
-    body: { bytes: REQUEST_BYTES + payload, ...body },
+    body: { bytes: REQUEST_BYTES + payloadBytes, ...body },
     readOnly: body.kind === 'kv.get',
     tag,
     pinned: 0,

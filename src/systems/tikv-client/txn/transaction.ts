@@ -142,18 +142,18 @@ function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: ActorContext)
 
 function nextStatement(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { reads, statements = [reads.length], ending = 'commit' } = host.planOf(caller);
-  const before = workOf(caller);
-  const end = statements[before.statements];
+  const previousWork = workOf(caller);
+  const end = statements[previousWork.statements];
   if (end === undefined) {
-    caller.work = { ...before, phase: 'idle', items: [] } satisfies TxnWork;
-    if (ending === 'open') host.trace(caller, { type: 'idle', startTs: before.startTs }, ctx);
+    caller.work = { ...previousWork, phase: 'idle', items: [] } satisfies TxnWork;
+    if (ending === 'open') host.trace(caller, { type: 'idle', startTs: previousWork.startTs }, ctx);
     else if (ending === 'rollback') rollback(caller, ['failure.rolled-back'], false, host, ctx);
-    else beginCommit(caller, host.writesOf(caller, before.values), host, ctx);
+    else beginCommit(caller, host.writesOf(caller, previousWork.values), host, ctx);
     return;
   }
-  const keys = reads.slice(before.values.length, end);
-  const values = [...before.values, ...keys.map(() => null)];
-  const work: TxnWork = { ...before, statements: before.statements + 1, values };
+  const keys = reads.slice(previousWork.values.length, end);
+  const values = [...previousWork.values, ...keys.map(() => null)];
+  const work: TxnWork = { ...previousWork, statements: previousWork.statements + 1, values };
   if (work.forUpdateTs === undefined) {
     caller.work = { ...work, phase: 'read', items: readItems(keys) } satisfies TxnWork;
     renewBudget(caller, ctx);
@@ -173,9 +173,9 @@ function onRead(
   host: TxnHost,
   ctx: ActorContext,
 ): void {
-  const before = workOf(caller);
-  const values = before.values.with(index - before.items.length, value);
-  const work = withItem({ ...before, values }, index, { state: 'done', resolution: null });
+  const previousWork = workOf(caller);
+  const values = previousWork.values.with(index - previousWork.items.length, value);
+  const work = withItem({ ...previousWork, values }, index, { state: 'done', resolution: null });
   caller.work = work;
   if (allDone(work)) onAllRead(caller, host, ctx);
 }
@@ -188,8 +188,8 @@ function onAllRead(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
 }
 
 function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHost, ctx: ActorContext): void {
-  const before = workOf(caller);
-  const work: TxnWork = { ...before, waitsSinceUs: before.waitsSinceUs ?? call.sentAtUs };
+  const previousWork = workOf(caller);
+  const work: TxnWork = { ...previousWork, waitsSinceUs: previousWork.waitsSinceUs ?? call.sentAtUs };
   caller.work = work;
   if (error.type === 'WriteConflict') onLockConflict(caller, host, ctx);
   else if (error.type === 'GCTooEarly') giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
@@ -202,24 +202,24 @@ function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHo
 /* ---- prewriting --------------------------------------------------------------------------------------------- */
 
 function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: ActorContext): void {
-  const before = workOf(caller);
-  host.trace(caller, { type: 'committing', startTs: before.startTs, keys: writes.length }, ctx);
+  const previousWork = workOf(caller);
+  host.trace(caller, { type: 'committing', startTs: previousWork.startTs, keys: writes.length }, ctx);
   if (writes.length === 0) {
-    if (before.locks === 'none') host.end(caller, 'acked', ctx);
+    if (previousWork.locks === 'none') host.end(caller, 'acked', ctx);
     else beginPhase(caller, 'release', host, ctx);
     return;
   }
-  const sorted = writes.toSorted((a, b) => compareStrings(encodeRawKey(a.key), encodeRawKey(b.key)));
+  const sortedWrites = writes.toSorted((a, b) => compareStrings(encodeRawKey(a.key), encodeRawKey(b.key)));
   // The key that a pessimistic transaction has locked first stays its primary.
   const first = Math.max(
     0,
-    sorted.findIndex(({ key }) => key === before.mutations[0]?.key),
+    sortedWrites.findIndex(({ key }) => key === previousWork.mutations[0]?.key),
   );
-  const mutations = withLockTs([...sorted.slice(first), ...sorted.slice(0, first)], before);
+  const mutations = withLockTs([...sortedWrites.slice(first), ...sortedWrites.slice(0, first)], previousWork);
   const bySize = commitOptions(host.planOf(caller), mutations, ctx);
-  const { lockTtlMs, keepAlive } = before.forUpdateTs === undefined ? bySize : before.options;
+  const { lockTtlMs, keepAlive } = previousWork.forUpdateTs === undefined ? bySize : previousWork.options;
   const options = { ...bySize, lockTtlMs, keepAlive };
-  const work: TxnWork = { ...before, mutations, options, ttlMs: lockTtlMs + ageMs(before, ctx) };
+  const work: TxnWork = { ...previousWork, mutations, options, ttlMs: lockTtlMs + ageMs(previousWork, ctx) };
   if (options.asyncCommit || options.onePc) {
     // The stores choose the commit ts. Get a lower bound from PD first, so that it is above that of every transaction committed so far.
     caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
@@ -249,15 +249,19 @@ function onPrewritten(
   host: TxnHost,
   ctx: ActorContext,
 ): void {
-  const before = workOf(caller);
-  if (before.phase !== 'prewrite') return;
+  const previousWork = workOf(caller);
+  if (previousWork.phase !== 'prewrite') return;
   // An attempt at a one-phase commit may have succeeded before a Region split divided the batch.
-  const { commitTs = before.commitTs } = before.options.onePc ? response : {};
-  if (isOnePc(before, must(before.items[index], 'batch').writes)) {
+  const { commitTs = previousWork.commitTs } = previousWork.options.onePc ? response : {};
+  if (isOnePc(previousWork, must(previousWork.items[index], 'batch').writes)) {
     endInOnePhase(caller, commitTs, host, ctx);
     return;
   }
-  const updatedWork = { ...before, commitTs, minCommitTs: maxTs(before.minCommitTs, response.minCommitTs) };
+  const updatedWork = {
+    ...previousWork,
+    commitTs,
+    minCommitTs: maxTs(previousWork.minCommitTs, response.minCommitTs),
+  };
   const work = withItem(updatedWork, index, { state: 'done', resolution: null });
   caller.work = work;
   if (!allDone(work)) {
@@ -422,15 +426,15 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
   const { asyncCommit, onePc } = work.options;
   const mayBeOnePc = onePc && work.locks === 'prewritten';
   const mayHaveCommitted = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
-  const ending = mayHaveCommitted && caller.undetermined ? 'unknown' : 'failed';
-  ctx.sometimes('txn.outcome-unknown', ending === 'unknown');
-  host.trace(caller, { type: ending === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
+  const outcome = mayHaveCommitted && caller.undetermined ? 'unknown' : 'failed';
+  ctx.sometimes('txn.outcome-unknown', outcome === 'unknown');
+  host.trace(caller, { type: outcome === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
   // Roll back in the background, or the locks would block others and hold back the resolved ts until they expire (client-go:
   // txnkv/transaction/2pc.go, cleanup).
   const mayHoldLocks = work.mutations.length > 0 && (work.locks !== 'none' || work.forUpdateTs !== undefined);
-  const cleaner = ending === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
-  if (cleaner !== null) beginPhase(cleaner, 'cleanup', host, ctx);
-  host.end(caller, ending, ctx);
+  const cleanupCaller = outcome === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
+  if (cleanupCaller !== null) beginPhase(cleanupCaller, 'cleanup', host, ctx);
+  host.end(caller, outcome, ctx);
 }
 
 /** Takes the next step for a blocked key: retries it, gives up, or keeps waiting. */

@@ -7,7 +7,7 @@ import type { Downstream } from './delegate.ts';
 import type { CdcEndpoint } from './endpoint.ts';
 
 /** A resolved ts counts as stalled if it has not advanced for this long, which spans several resolved-ts rounds. */
-const STALLED_US = 500_000;
+const STALL_THRESHOLD_US = 500_000;
 
 /**
  * Returns what holds back the Region's resolved ts and for how long, or null if only the interval between rounds does. The first reason in
@@ -29,8 +29,9 @@ export function holdReason(
   if (lastRound.unconfirmed.includes(id)) return ['held.no-quorum', stalledUs];
   const guard = lastRound.heldBy;
   if (guard !== null) return ['held.memory-lock', guard.key, guard.region, s.storeId, nowUs - guard.sinceUs];
-  const write = lastRound.unapplied.find(({ region }) => region === id);
-  if (write !== undefined) return ['held.unapplied-write', write.key, id, s.storeId, nowUs - write.sinceUs];
+  const unappliedWrite = lastRound.unapplied.find(({ region }) => region === id);
+  if (unappliedWrite !== undefined)
+    return ['held.unapplied-write', unappliedWrite.key, id, s.storeId, nowUs - unappliedWrite.sinceUs];
   const lock = cdc.oldestLock(id);
   if (lock !== null)
     return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];
@@ -49,15 +50,15 @@ function scanning(
   nowUs: number,
 ): ResolvedTsHoldReason {
   const { state, sinceUs } = subscription;
-  const lastsUs = nowUs - sinceUs;
+  const durationUs = nowUs - sinceUs;
   const { scansAhead } = cdc.backlog(region, subscription);
-  if (scansAhead >= 0) return ['held.scan-queued', scansAhead, lastsUs];
-  return [state === 'uninitialized' ? 'held.waits-for-snapshot' : 'held.scan-running', lastsUs];
+  if (scansAhead >= 0) return ['held.scan-queued', scansAhead, durationUs];
+  return [state === 'uninitialized' ? 'held.waits-for-snapshot' : 'held.scan-running', durationUs];
 }
 
 /** Returns the time since any subscriber's resolved ts last advanced, or 0 if that is too short to count as stalled. */
 function stalledForUs(subscriptions: readonly Downstream[], nowUs: number): number {
-  let risenUs = 0;
-  for (const each of subscriptions) if (each.advancedUs > risenUs) risenUs = each.advancedUs;
-  return risenUs === 0 || nowUs - risenUs < STALLED_US ? 0 : nowUs - risenUs;
+  let lastAdvancedUs = 0;
+  for (const each of subscriptions) if (each.advancedUs > lastAdvancedUs) lastAdvancedUs = each.advancedUs;
+  return lastAdvancedUs === 0 || nowUs - lastAdvancedUs < STALL_THRESHOLD_US ? 0 : nowUs - lastAdvancedUs;
 }

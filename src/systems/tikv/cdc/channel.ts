@@ -80,9 +80,9 @@ export class Channels {
 
   private use(bytes: number, ctx: ActorContext): void {
     const { sinkMemoryQuotaBytes: quota } = this.config;
-    const before = Math.floor((this.used * 8) / quota);
+    const previousQuotaEighths = Math.floor((this.used * 8) / quota);
     this.used += bytes;
-    if (Math.floor((this.used * 8) / quota) === before) return;
+    if (Math.floor((this.used * 8) / quota) === previousQuotaEighths) return;
     const { store, used, largest } = this;
     ctx.trace({ kind: 'cdc.sink-memory', store, used, quota, largest });
   }

@@ -24,25 +24,25 @@ export function onBatch(
   const delegate = c.delegates.get(region);
   if (delegate === undefined || !delegate.observing) return;
   if (c.rules.observeId && delegate.observeId !== observeId) return;
-  // A Region may hold both raw and transactional rows. Only one of `rows` and `txns` is filled at a time, so rows are sent in log order.
+  // A Region may hold both raw and transactional rows. Only one of `rows` and `txnRows` is filled at a time, so rows are sent in log order.
   let rows: CdcRow[] = [];
-  let txns: CdcTxnRow[] = [];
+  let txnRows: CdcTxnRow[] = [];
   const flush = (): void => {
     broadcast(c, delegate, rows, ctx);
-    broadcastTxns(c, delegate, txns, ctx);
+    broadcastTxns(c, delegate, txnRows, ctx);
     rows = [];
-    txns = [];
+    txnRows = [];
   };
   for (const command of commands) {
     if (command.type === 'write') {
-      if (txns.length > 0) flush();
+      if (txnRows.length > 0) flush();
       for (const pair of command.pairs) rows.push(rowOf(pair, command.ts));
       continue;
     }
     if (command.type === 'txn') {
       if (rows.length > 0) flush();
       trackLocks(command.modifies, delegate.locks, ctx.monotonicUs());
-      txns.push(...command.rows);
+      txnRows.push(...command.rows);
       continue;
     }
     const error = errorOf(c, command);

@@ -61,12 +61,12 @@ export function unsubscribe(
 function drop(c: CdcState, region: RegionId, matching: (downstream: Downstream) => boolean): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined) return;
-  const leaving = delegate.downstreams.filter(matching);
-  if (leaving.length === 0) return;
-  delegate.downstreams = delegate.downstreams.filter((d) => !leaving.includes(d));
+  const endingDownstreams = delegate.downstreams.filter(matching);
+  if (endingDownstreams.length === 0) return;
+  delegate.downstreams = delegate.downstreams.filter((d) => !endingDownstreams.includes(d));
   const last = delegate.downstreams.length === 0;
   if (last) c.delegates.delete(region);
-  const hasUnreadyLeaver = leaving.some((d) => d.state !== 'normal');
+  const hasUnreadyLeaver = endingDownstreams.some((d) => d.state !== 'normal');
   if (!last && (c.rules.keepObserving || !hasUnreadyLeaver)) return;
   delegate.observing = false;
   const peer = c.s.peers.get(region);

@@ -89,10 +89,10 @@ export class CdcEndpoint implements RaftstoreObserver {
   /** Returns the backlog that can delay a subscription: its Region's tasks in the FIFO, queued scans, and messages in its channel. */
   backlog(region: RegionId, { key, stream }: Downstream): Backlog {
     const { c } = this;
-    let tasks = 0;
-    for (const each of c.waiting.values()) if (each === region) tasks++;
+    let taskCount = 0;
+    for (const each of c.waiting.values()) if (each === region) taskCount++;
     return {
-      tasks,
+      tasks: taskCount,
       scansAhead: c.scanQueue.findIndex(({ downstream }) => downstream === key),
       messages: c.channels.waitingFor(stream),
     };
@@ -161,10 +161,11 @@ export class CdcEndpoint implements RaftstoreObserver {
   /* ---- out of the FIFO -------------------------------------------------------------------------------------------- */
 
   worked(work: QueuedWork, ctx: ActorContext): void {
-    const done = work as QueuedTask | ScanWork | CheckLeaderWork;
-    if (done.kind === 'check-leader') this.rounds.answer(done.from, done.message, ctx);
-    else if (done.kind === 'scan') onScan(this.c, done, ctx);
-    else this.onTask(done, ctx);
+    const finishedWork = work as QueuedTask | ScanWork | CheckLeaderWork;
+    if (finishedWork.kind === 'check-leader')
+      this.rounds.answer(finishedWork.from, finishedWork.message, ctx);
+    else if (finishedWork.kind === 'scan') onScan(this.c, finishedWork, ctx);
+    else this.onTask(finishedWork, ctx);
   }
 
   private onTask({ n, task }: QueuedTask, ctx: ActorContext): void {

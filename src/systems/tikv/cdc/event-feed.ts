@@ -72,13 +72,13 @@ export function sendTxnRows(
   const from: 'delta' | 'scan' = source === 'delta' ? 'delta' : 'scan';
   for (const { phase, key, op, startTs, commitTs, oldValue: old } of txns) {
     const oldValue = readableValue(key, old);
-    const common = { store: c.s.storeId, region, requestId, key, from };
+    const sharedFields = { store: c.s.storeId, region, requestId, key, from };
     if (phase === 'prewrite' || phase === 'rollback') {
-      ctx.trace({ kind: 'cdc.sent-txn', ...common, startTs, what: phase, oldValue });
+      ctx.trace({ kind: 'cdc.sent-txn', ...sharedFields, startTs, what: phase, oldValue });
     } else {
       ctx.trace({
         kind: 'cdc.sent',
-        ...common,
+        ...sharedFields,
         ts: commitTs,
         op,
         ...(phase === 'committed' && { oldValue }),

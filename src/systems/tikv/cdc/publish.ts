@@ -17,17 +17,17 @@ interface Group {
 
 /** Sends a round's resolved ts to the subscribers, in one message per stream and ts. */
 export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved, ctx: ActorContext): void {
-  const limits = new Map(unapplied.map(({ region, ts }) => [region, ts]));
+  const tsCapByRegion = new Map(unapplied.map(({ region, ts }) => [region, ts]));
   const groups = new Map<string, Group>();
   for (const region of regions) {
     const delegate = c.delegates.get(region);
     if (delegate === undefined) continue;
-    const raw = minTs(candidate, limits.get(region) ?? candidate);
+    const tsBeforeLocks = minTs(candidate, tsCapByRegion.get(region) ?? candidate);
     // A transaction that still holds a lock may commit at any ts above its start ts.
-    const ts = c.rules.trackLocks ? minTs(raw, delegate.locks.minTs()) : raw;
+    const ts = c.rules.trackLocks ? minTs(tsBeforeLocks, delegate.locks.minTs()) : tsBeforeLocks;
     for (const downstream of delegate.downstreams) {
-      const ready = downstream.state === 'normal' || !c.rules.noRtsBeforeInit;
-      if (!ready || ts <= downstream.resolvedTs) continue;
+      const isReady = downstream.state === 'normal' || !c.rules.noRtsBeforeInit;
+      if (!isReady || ts <= downstream.resolvedTs) continue;
       delegate.update(downstream.key, { resolvedTs: ts, advancedUs: ctx.monotonicUs() });
       const { stream } = downstream;
       const name = `${ts} ${stream}`;

@@ -130,6 +130,6 @@ export function onCaptureFailed(c: CdcState, then: Capture, error: RegionError, 
 /** Returns the part of the Region's range that the subscriber requested. */
 function intersection(region: KeyRange, wanted: KeyRange): KeyRange {
   const startKey = wanted.startKey > region.startKey ? wanted.startKey : region.startKey;
-  const shorter = wanted.endKey !== '' && (region.endKey === '' || wanted.endKey < region.endKey);
-  return { startKey, endKey: shorter ? wanted.endKey : region.endKey };
+  const endsBeforeRegion = wanted.endKey !== '' && (region.endKey === '' || wanted.endKey < region.endKey);
+  return { startKey, endKey: endsBeforeRegion ? wanted.endKey : region.endKey };
 }

@@ -60,15 +60,15 @@ export function scanChunk(
     // Stop at table keys: these entries are long values of transactions, not raw keys.
     if (isTableKey(storageKey)) return false;
     const key = stripTs(storageKey);
-    const newest = key !== lastKey;
+    const isNewestVersion = key !== lastKey;
     // A chunk ends only between keys, because the first version seen of a key must be its newest.
-    if (newest && isFull(entries, bytes)) {
+    if (isNewestVersion && isFull(entries, bytes)) {
       next = storageKey;
       return false;
     }
     entries++;
     bytes += storageKey.length + simulatedSizeOf(storageValue);
-    if (!newest) return true;
+    if (!isNewestVersion) return true;
     lastKey = key;
     const ts = decodeTsSuffix(storageKey);
     if (ts > checkpointTs) {
@@ -113,8 +113,8 @@ export function scanLocks(
     if (!changesKey(lock)) return true;
     locks.push({ key, lock });
     const value = lock.shortValue ?? snapshot.getCf('default', key + encodeTsSuffix(lock.startTs));
-    const old = valueBefore(snapshot, key, oldValueTs(lock, rules));
-    rows.push(prewriteRow(key, lock, lock.type === 'put' ? value : null, old));
+    const previousValue = valueBefore(snapshot, key, oldValueTs(lock, rules));
+    rows.push(prewriteRow(key, lock, lock.type === 'put' ? value : null, previousValue));
     return true;
   });
   return { locks, rows };
@@ -128,7 +128,7 @@ export function scanCommits(
   checkpointTs: Ts,
   isFull: IsFull,
 ): ScanChunk {
-  const txns: CdcTxnRow[] = [];
+  const txnRows: CdcTxnRow[] = [];
   let bytes = 0;
   let entries = 0;
   let next: string | null = null;
@@ -142,11 +142,11 @@ export function scanCommits(
     if (splitVersion(storageKey).ts <= checkpointTs) return true;
     const row = committedRow(snapshot, storageKey, record);
     if (row === null) return true;
-    txns.push(row);
+    txnRows.push(row);
     // A long value is read from the default column family, and TiKV counts all bytes read against the scan's speed limit (tikv:
     // components/cdc/src/initializer.rs).
     if (decodeWrite(record).shortValue === null) bytes += simulatedSizeOf(row.value);
     return true;
   });
-  return { cf: 'write', rows: [], txns, bytes, next };
+  return { cf: 'write', rows: [], txns: txnRows, bytes, next };
 }

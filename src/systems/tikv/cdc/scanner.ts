@@ -93,8 +93,8 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext
       ctx.reaches('cdc.scan-chunk-bytes', bytes, scan.region),
   );
   const now = ctx.monotonicUs();
-  const begin = c.scanThrottledUntilUs > now ? c.scanThrottledUntilUs : now;
-  c.scanThrottledUntilUs = begin + Math.ceil((read.bytes * 1_000_000) / scanBytesPerS);
+  const startUs = c.scanThrottledUntilUs > now ? c.scanThrottledUntilUs : now;
+  c.scanThrottledUntilUs = startUs + Math.ceil((read.bytes * 1_000_000) / scanBytesPerS);
   work(
     { kind: 'scan', scan: { ...scan, cf: read.cf }, chunk: read },
     endpointTaskUs + c.scanThrottledUntilUs - now,
@@ -117,11 +117,11 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
   const rows = scan.rows + chunk.rows.length + chunk.txns.length;
   // If no transaction ever wrote to the range, the scan ends after the raw keys.
   const commits = chunk.next === null && chunk.cf === 'default' && hasCommits(scan);
-  const done = chunk.next === null && !commits;
-  const source = done ? 'end-of-scan' : 'scan';
+  const isScanDone = chunk.next === null && !commits;
+  const source = isScanDone ? 'end-of-scan' : 'scan';
   if (chunk.cf === 'default') sendRows(c, downstream, region, chunk.rows, source, ctx);
   else sendTxnRows(c, downstream, region, rowsForDownstream(chunk.txns, downstream), source, ctx);
-  if (!done) {
+  if (!isScanDone) {
     const next: Scan = commits
       ? { ...scan, cf: 'write', position: scan.range.startKey, rows }
       : { ...scan, position: chunk.next ?? '', rows };

@@ -35,9 +35,9 @@ function rowsOfOnePc(engine: KvEngine, modifies: readonly Modify[], rules: RowRu
   if (!rules.onePc) return [];
   return modifies.flatMap(({ cf, key, value }) => {
     if (cf !== 'write' || value === null) return [];
-    const old = (encodedKey: string, commitTs: Ts) =>
+    const oldValueAt = (encodedKey: string, commitTs: Ts) =>
       oldValue(engine, encodedKey, rules.oldValue ? ((commitTs - 1) as Ts) : decodeWrite(value).startTs);
-    return wholeRow(engine, key, value, old) ?? [];
+    return wholeRow(engine, key, value, oldValueAt) ?? [];
   });
 }
 
@@ -53,8 +53,8 @@ function rowsOfModifies(engine: KvEngine, modifies: readonly Modify[], rules: Ro
     if (cf === 'lock' && value !== null) {
       const lock = decodeLock(value);
       if (!changesKey(lock)) continue;
-      const old = oldValue(engine, key, oldValueTs(lock, rules));
-      rows.push(prewriteRow(key, lock, longValue(modifies, engine, key, lock), old));
+      const previousValue = oldValue(engine, key, oldValueTs(lock, rules));
+      rows.push(prewriteRow(key, lock, longValue(modifies, engine, key, lock), previousValue));
     } else if (cf === 'write' && value !== null) {
       const row = commitRow(key, value);
       if (row !== null) rows.push(row);
@@ -103,15 +103,15 @@ function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   const write = decodeWrite(bytes);
   // Skip a commit record that was rewritten only to mark an overlapped rollback: it was already sent when it was first written.
   if (write.type === 'lock' || write.isRewritten === true) return null;
-  const common = {
+  const sharedFields = {
     key: decodeRawKey(encodedKey),
     value: null,
     oldValue: null,
     startTs: write.startTs,
     source: write.source,
   };
-  if (write.type === 'rollback') return { ...common, phase: 'rollback', op: 'put', commitTs: TS_ZERO };
-  return { ...common, phase: 'commit', op: write.type, commitTs: ts };
+  if (write.type === 'rollback') return { ...sharedFields, phase: 'rollback', op: 'put', commitTs: TS_ZERO };
+  return { ...sharedFields, phase: 'commit', op: write.type, commitTs: ts };
 }
 
 /** Returns the key's committed value as of `ts`, or null if it had none. */

@@ -60,8 +60,8 @@ export function noteRepeatedAnswer(
   ctx: ActorContext,
 ): void {
   const key = keyOf(question);
-  const before = s.answers.get(key);
-  if ((before?.refusal ?? null) !== refusal) noteAnswer(s, question, refusal, other, ctx);
+  const previousReply = s.answers.get(key);
+  if ((previousReply?.refusal ?? null) !== refusal) noteAnswer(s, question, refusal, other, ctx);
   if (refusal === null) s.answers.delete(key);
   else s.answers.set(key, { term: question.term, atUs: ctx.monotonicUs(), refusal, other });
 }

@@ -57,11 +57,11 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
 
 /** Resumes the merge target's apply, once the source has applied its PrepareMerge. */
 function resumeTarget(s: Store, source: Peer, ctx: ActorContext): void {
-  const target = s.peers.get(source.awaitedBy);
+  const mergeTarget = s.peers.get(source.awaitedBy);
   source.awaitedBy = 0;
-  if (target === undefined || target.awaitedSource !== source.region.id) return;
-  target.awaitedSource = 0;
-  runApply(s, target, target.applying, ctx);
+  if (mergeTarget === undefined || mergeTarget.awaitedSource !== source.region.id) return;
+  mergeTarget.awaitedSource = 0;
+  runApply(s, mergeTarget, mergeTarget.applying, ctx);
 }
 
 /**
@@ -93,7 +93,7 @@ function applyEntries(
   start: number,
   ctx: ActorContext,
 ): number {
-  let run = newApplyBatch(entries[start]?.index ?? 0);
+  let applyBatch = newApplyBatch(entries[start]?.index ?? 0);
   for (let i = start; i < entries.length; i++) {
     const entry = entries[i] as Entry;
     const command = commandOf(entry);
@@ -102,16 +102,16 @@ function applyEntries(
       !outdated(peer.region, command) &&
       blockedOnSource(s, peer, command, ctx)
     ) {
-      finishApplyBatch(s, peer, run, ctx);
+      finishApplyBatch(s, peer, applyBatch, ctx);
       return i;
     }
     peer.appliedIndex = entry.index;
     peer.appliedTerm = entry.term;
     peer.logBytes += entrySize(entry);
-    run.terms = appendedTo(run.terms, entry.term);
-    run.digests = appendedTo(run.digests, digestOf(entry));
+    applyBatch.terms = appendedTo(applyBatch.terms, entry.term);
+    applyBatch.digests = appendedTo(applyBatch.digests, digestOf(entry));
     if (command === null) {
-      collectAnswers(peer, entry, null, run);
+      collectAnswers(peer, entry, null, applyBatch);
       continue;
     }
     const error = outdated(peer.region, command) ? epochNotMatch(peer) : null;
@@ -121,34 +121,39 @@ function applyEntries(
         command.type === 'write' || command.type === 'txn',
         peer.region.id,
       );
-      run.observed = appendedTo(run.observed, { type: 'refused', index: entry.index, error });
-      collectAnswers(peer, entry, error, run);
+      applyBatch.observed = appendedTo(applyBatch.observed, { type: 'refused', index: entry.index, error });
+      collectAnswers(peer, entry, error, applyBatch);
     } else if (command.type === 'write') {
       applyWrite(s, peer, command);
-      run.observed = appendedTo(run.observed, {
+      applyBatch.observed = appendedTo(applyBatch.observed, {
         type: 'write',
         index: entry.index,
         ts: command.ts,
         pairs: command.pairs,
       });
-      collectAnswers(peer, entry, null, run);
+      collectAnswers(peer, entry, null, applyBatch);
     } else if (command.type === 'txn') {
       applyTxn(s, peer, command);
       if (peer.memoryLocks !== null) onLocksWritten(s, peer, command, ctx);
       const { modifies, changes } = command;
       const isOnePc = changes[0]?.type === 'commit' && changes[0].onePc === true;
-      run.observed = appendedTo(run.observed, { type: 'txn', index: entry.index, modifies, isOnePc });
-      collectAnswers(peer, entry, null, run);
+      applyBatch.observed = appendedTo(applyBatch.observed, {
+        type: 'txn',
+        index: entry.index,
+        modifies,
+        isOnePc,
+      });
+      collectAnswers(peer, entry, null, applyBatch);
     } else {
-      collectAnswers(peer, entry, null, run);
+      collectAnswers(peer, entry, null, applyBatch);
       // Observers get the data of the old epoch before they are notified of the new epoch.
-      finishApplyBatch(s, peer, run, ctx);
+      finishApplyBatch(s, peer, applyBatch, ctx);
       applyAdmin(s, peer, command, entry.index, ctx);
       if (s.peers.get(peer.region.id) !== peer) return entries.length;
-      run = newApplyBatch(entry.index + 1);
+      applyBatch = newApplyBatch(entry.index + 1);
     }
   }
-  finishApplyBatch(s, peer, run, ctx);
+  finishApplyBatch(s, peer, applyBatch, ctx);
   return entries.length;
 }
 
@@ -182,20 +187,20 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
 /** Collects the reply for this entry's proposal, and a StaleCommand error for every earlier proposal. */
 function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run: ApplyBatch): void {
   const { proposals } = peer;
-  let done = 0;
+  let settledCount = 0;
   for (const proposal of proposals) {
     if (proposal.term > entry.term || (proposal.term === entry.term && proposal.index > entry.index)) break;
     const isOwnEntry = proposal.term === entry.term && proposal.index === entry.index;
     // If a snapshot skipped a proposal's index, the peer cannot know which entry was committed there.
-    const undetermined = proposal.index < entry.index;
+    const isUndetermined = proposal.index < entry.index;
     run.answers = appendedTo(run.answers, {
       proposal,
-      error: isOwnEntry ? error : { type: 'StaleCommand', undetermined },
+      error: isOwnEntry ? error : { type: 'StaleCommand', undetermined: isUndetermined },
     });
-    done++;
+    settledCount++;
     if (isOwnEntry) break;
   }
-  if (done > 0) peer.proposals = sliceOrSharedEmpty(proposals, done);
+  if (settledCount > 0) peer.proposals = sliceOrSharedEmpty(proposals, settledCount);
 }
 
 function finishApplyBatch(s: Store, peer: Peer, run: ApplyBatch, ctx: ActorContext): void {

@@ -57,13 +57,13 @@ export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage,
 export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { raft } = peer;
   const refusal = raft.whyNoVote(item.message);
-  const others = {
+  const voterState = {
     log: raft.lastIndex,
     term: raft.term,
     voted: peer.storeOf(raft.hardState().vote),
     'hears-leader': peer.storeOf(raft.lead),
   };
-  answerCandidate(s, item, refusal, refusal === null ? 0 : others[refusal], ctx);
+  answerCandidate(s, item, refusal, refusal === null ? 0 : voterState[refusal], ctx);
 }
 
 /** Records a reply to a vote or pre-vote request. Does nothing for other messages. */

@@ -199,15 +199,16 @@ export function splitCommand(
   splitKeys: readonly string[],
   children: SplitCommand['children'],
 ): SplitCommand {
-  const words = splitKeys.join('|') + children.map((c) => `${c.regionId}:${c.peerIds.join(',')}`).join('|');
+  const payloadText =
+    splitKeys.join('|') + children.map((c) => `${c.regionId}:${c.peerIds.join(',')}`).join('|');
   return {
     type: 'split',
     version,
     confVer,
     splitKeys,
     children,
-    digest: hash32(words),
-    bytes: COMMAND_OVERHEAD_BYTES + words.length,
+    digest: hash32(payloadText),
+    bytes: COMMAND_OVERHEAD_BYTES + payloadText.length,
   };
 }
 
@@ -261,14 +262,14 @@ export function changePeersCommand(
   mode: ChangePeersCommand['mode'],
   changes: readonly PeerChange[],
 ): ChangePeersCommand {
-  const words = `${mode} ${confVer} ${changes.map((c) => `${c.change} ${c.peer}@${c.store}`).join(',')}`;
+  const payloadText = `${mode} ${confVer} ${changes.map((c) => `${c.change} ${c.peer}@${c.store}`).join(',')}`;
   return {
     type: 'change-peers',
     version,
     confVer,
     mode,
     changes,
-    digest: hash32(words),
+    digest: hash32(payloadText),
     bytes: COMMAND_OVERHEAD_BYTES + 16 * changes.length,
   };
 }

@@ -71,8 +71,9 @@ export function isPastMerge({ mergedInto }: Peer, region: Pick<Region, 'id' | 'e
 
 /** True if no replica of the merge's target Region on this store will ever absorb the source peer. */
 function isOrphanedSource(s: Store, source: Peer | undefined, target: Region): boolean {
-  const local = s.peers.get(target.id);
-  if (source !== undefined && local !== undefined && isPastMerge(source, local.region)) return true;
+  const localTarget = s.peers.get(target.id);
+  if (source !== undefined && localTarget !== undefined && isPastMerge(source, localTarget.region))
+    return true;
   return wasDestroyedHere(s, target);
 }
 

@@ -20,20 +20,20 @@ const IMBALANCE_MAX_PERCENT = 25;
 export function sampleRead(s: Store, peer: Peer, key: string, ctx: ActorContext): void {
   const { loadSplitWindowUs } = s.options.config.store;
   const nowUs = ctx.monotonicUs();
-  const before = peer.load;
-  if (before === null || nowUs >= before.windowStartUs + 2 * loadSplitWindowUs) {
+  const previousSample = peer.load;
+  if (previousSample === null || nowUs >= previousSample.windowStartUs + 2 * loadSplitWindowUs) {
     peer.load = { windowStartUs: nowUs, reads: 1, window: [key], hotWindows: 0, keys: [] };
     return;
   }
-  if (nowUs < before.windowStartUs + loadSplitWindowUs) {
-    const { windowStartUs, reads, hotWindows, keys } = before;
-    peer.load = { windowStartUs, reads: reads + 1, window: draw(before, key, ctx), hotWindows, keys };
+  if (nowUs < previousSample.windowStartUs + loadSplitWindowUs) {
+    const { windowStartUs, reads, hotWindows, keys } = previousSample;
+    peer.load = { windowStartUs, reads: reads + 1, window: draw(previousSample, key, ctx), hotWindows, keys };
     return;
   }
-  const closed = closeWindow(s, before);
-  peer.load = { ...closed, windowStartUs: nowUs, reads: 1, window: [key] };
-  if (!ctx.reaches('split.load-windows', closed.hotWindows, peer.region.id)) return;
-  const splitKey = balancedKey(closed.keys);
+  const closedSample = closeWindow(s, previousSample);
+  peer.load = { ...closedSample, windowStartUs: nowUs, reads: 1, window: [key] };
+  if (!ctx.reaches('split.load-windows', closedSample.hotWindows, peer.region.id)) return;
+  const splitKey = balancedKey(closedSample.keys);
   peer.load = null;
   if (splitKey !== null) askSplitByLoad(s, peer, splitKey, ctx);
 }
@@ -47,22 +47,22 @@ function draw(load: LoadSample, key: string, ctx: ActorContext): readonly string
 
 function closeWindow(s: Store, load: LoadSample): LoadSample {
   const { loadSplitQps, loadSplitWindowUs } = s.options.config.store;
-  const hot = load.reads * 1_000_000 >= loadSplitQps * loadSplitWindowUs;
-  if (!hot) return { ...load, hotWindows: 0, keys: [] };
+  const isHot = load.reads * 1_000_000 >= loadSplitQps * loadSplitWindowUs;
+  if (!isHot) return { ...load, hotWindows: 0, keys: [] };
   return { ...load, hotWindows: load.hotWindows + 1, keys: [...load.keys, ...load.window] };
 }
 
 /** Returns the key that divides the samples most evenly, or null if none does well enough, as when one key gets all the reads. */
 export function balancedKey(samples: readonly string[]): string | null {
-  const sorted = [...samples].sort(compareStrings);
-  let best: string | null = null;
+  const sortedSamples = [...samples].sort(compareStrings);
+  let bestSplitKey: string | null = null;
   let bestDifference = Infinity;
-  sorted.forEach((key, i) => {
-    if (i === 0 || key === sorted[i - 1]) return;
-    const difference = Math.abs(sorted.length - 2 * i);
-    if (difference >= bestDifference) return;
-    best = key;
-    bestDifference = difference;
+  sortedSamples.forEach((key, i) => {
+    if (i === 0 || key === sortedSamples[i - 1]) return;
+    const imbalance = Math.abs(sortedSamples.length - 2 * i);
+    if (imbalance >= bestDifference) return;
+    bestSplitKey = key;
+    bestDifference = imbalance;
   });
-  return bestDifference * 100 <= sorted.length * IMBALANCE_MAX_PERCENT ? best : null;
+  return bestDifference * 100 <= sortedSamples.length * IMBALANCE_MAX_PERCENT ? bestSplitKey : null;
 }

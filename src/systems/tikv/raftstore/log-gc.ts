@@ -31,20 +31,20 @@ function compactIndex(s: Store, peer: Peer, ctx: ActorContext): number {
   const first = peer.storage.firstIndex();
   const last = peer.raft.lastIndex;
   if (peer.appliedIndex - first >= logGcCountLimit || peer.logBytes >= logGcSizeLimitBytes) {
-    const half = first + Math.floor((last - first) / 2);
-    return Math.min(Math.max(half, slowestMatch(peer)), peer.storage.lastIndex());
+    const middleIndex = first + Math.floor((last - first) / 2);
+    return Math.min(Math.max(middleIndex, slowestMatch(peer)), peer.storage.lastIndex());
   }
   if (last - first < MIN_LOG_ENTRIES) return 0;
-  const replicated = slowestMatch(peer);
-  if (replicated < first) return 0;
+  const replicatedIndex = slowestMatch(peer);
+  if (replicatedIndex < first) return 0;
   if (
-    replicated - first < logGcThreshold &&
+    replicatedIndex - first < logGcThreshold &&
     !ctx.reaches('raft.log-gc-skips', peer.skippedLogGcs, peer.region.id)
   ) {
     peer.skippedLogGcs++;
     return 0;
   }
-  return replicated;
+  return replicatedIndex;
 }
 
 /** Returns the highest index that every peer has persisted, including this one. */
@@ -67,8 +67,8 @@ export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogComman
 
 /** Releases the cached snapshot's data once every transfer has finished or been abandoned. */
 function releaseSnapshot(s: Store, peer: Peer): void {
-  for (const other of peer.snapshotsSent?.keys() ?? SHARED_EMPTY_LIST) {
-    if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
+  for (const peerId of peer.snapshotsSent?.keys() ?? SHARED_EMPTY_LIST) {
+    if (peer.raft.matchOf(peerId) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(peerId);
   }
   if (peer.snapshotsSent === null && !isSnapshotNeeded(s, peer)) peer.storage.releaseSnapshot();
 }

@@ -23,9 +23,9 @@ export function unsafeChange(
 function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): OperatorStepFailure | null {
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
-  const since = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;
+  const activeSinceUs = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;
   const isResponsive = (id: PeerId): boolean =>
-    id === peer.id || (peer.peerHeartbeatsUs?.get(id) ?? since) >= since;
+    id === peer.id || (peer.peerHeartbeatsUs?.get(id) ?? activeSinceUs) >= activeSinceUs;
   const hasLiveQuorum = (region: Region): boolean => {
     const voters = region.peers.filter(({ role }) => role === 'voter' || role === 'incoming');
     return voters.filter(({ id }) => isResponsive(id)).length * 2 > voters.length;
@@ -37,14 +37,14 @@ function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): Op
 /** Returns a failure if the voters after the change could not commit without entries that are already compacted. */
 function incomplete(peer: Peer, after: Region): OperatorStepFailure | null {
   if (peer.region.peers.filter(isVoter).length === 1) return null;
-  const sets: PeerRole[][] = [['voter', 'incoming']];
-  if (isInJointConsensus(after)) sets.push(['voter', 'demoting']);
-  for (const roles of sets) {
-    const matches = after.peers
+  const voterRoleSets: PeerRole[][] = [['voter', 'incoming']];
+  if (isInJointConsensus(after)) voterRoleSets.push(['voter', 'demoting']);
+  for (const roles of voterRoleSets) {
+    const matchIndexes = after.peers
       .filter(({ role }) => roles.includes(role))
       .map(({ id }) => peer.raft.matchOf(id))
       .sort((a, b) => b - a);
-    const quorumIndex = matches[Math.floor(matches.length / 2)] ?? 0;
+    const quorumIndex = matchIndexes[Math.floor(matchIndexes.length / 2)] ?? 0;
     if (quorumIndex + 1 < peer.raft.firstIndex) return ['cancel.voters-need-snapshot'];
   }
   return null;

@@ -90,8 +90,8 @@ function refusal(peer: Peer, command: ChangePeersCommand): OperatorStepFailure |
     if (change === 'promote' && member.role !== 'learner') return ['cancel.already-voter', id];
     if (change === 'demote' && member.role !== 'voter') return ['cancel.no-voter', id];
   }
-  const after = changedRegion(region, command);
-  return after.peers.some(staysVoter) ? null : ['cancel.no-voter-left'];
+  const regionAfter = changedRegion(region, command);
+  return regionAfter.peers.some(staysVoter) ? null : ['cancel.no-voter-left'];
 }
 
 function unsafe(
@@ -145,11 +145,11 @@ function confChangeOf(command: ChangePeersCommand): AnyConfChange {
 export function changedRegion(region: Region, command: ChangePeersCommand): Region {
   const { confVer, version } = region.epoch;
   let peers = region.peers;
-  let changed = command.changes.length;
+  let changeCount = command.changes.length;
   const setRole = (id: PeerId, role: PeerRole): RegionPeer[] =>
     peers.map((peer) => (peer.id === id ? { ...peer, role } : peer));
   if (command.mode === 'leave-joint') {
-    changed = peers.filter((peer) => peer.role === 'incoming' || peer.role === 'demoting').length;
+    changeCount = peers.filter((peer) => peer.role === 'incoming' || peer.role === 'demoting').length;
     peers = peers.map((peer) => {
       if (peer.role === 'incoming') return { ...peer, role: 'voter' };
       return peer.role === 'demoting' ? { ...peer, role: 'learner' } : peer;
@@ -162,7 +162,7 @@ export function changedRegion(region: Region, command: ChangePeersCommand): Regi
     else if (change === 'promote') peers = setRole(id, joint ? 'incoming' : 'voter');
     else peers = setRole(id, joint ? 'demoting' : 'learner');
   }
-  return { ...region, peers, epoch: { confVer: confVer + changed, version } };
+  return { ...region, peers, epoch: { confVer: confVer + changeCount, version } };
 }
 
 export function applyChangePeers(
@@ -172,8 +172,8 @@ export function applyChangePeers(
   index: number,
   ctx: ActorContext,
 ): void {
-  const before = peer.region;
-  peer.region = changedRegion(before, command);
+  const regionBefore = peer.region;
+  peer.region = changedRegion(regionBefore, command);
   const state = confStateOf(peer.region);
   // If a newer snapshot is being written to disk, Raft has already adopted that snapshot's membership.
   if (peer.raft.restoringTo <= index) {
@@ -183,7 +183,7 @@ export function applyChangePeers(
   }
   peer.storage.setConfState(state);
   ctx.sometimes('raft.joint-state-entered', peer.isLeader && command.mode === 'enter-joint', peer.region.id);
-  const removedPeers = before.peers.filter((old) => peer.peerById(old.id) === null);
+  const removedPeers = regionBefore.peers.filter((old) => peer.peerById(old.id) === null);
   for (const { id, storeId } of removedPeers) peer.removed = appendedTo(peer.removed, { id, store: storeId });
   announceRegion(s, peer, 'conf-change', index, ctx);
   if (peer.peerById(peer.id) === null) {

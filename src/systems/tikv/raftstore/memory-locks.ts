@@ -30,8 +30,9 @@ export function keepInMemory(
   ctx: ActorContext,
 ): boolean {
   const region = peer.region.id;
-  const isLeaving = peer.transfer !== null || peer.raft.leadTransferee !== 0 || s.pendingMerges.has(region);
-  if (isLeaving || peer.appliedIndex < peer.locksLoggedUntil) return false;
+  const isHandingOver =
+    peer.transfer !== null || peer.raft.leadTransferee !== 0 || s.pendingMerges.has(region);
+  if (isHandingOver || peer.appliedIndex < peer.locksLoggedUntil) return false;
   const bytes = ((peer.memoryLocks?.size ?? 0) + locks.length) * MEMORY_LOCK_BYTES;
   if (ctx.reaches('txn.memory-lock-bytes', bytes - 1, region)) return false;
   for (const { key, lock } of locks) (peer.memoryLocks ??= new Map()).set(key, lock);
@@ -50,11 +51,11 @@ function forget(peer: Peer, key: string): void {
 
 /** Moves in-memory locks to the new Regions of a split. `parent` already has its new range. Locks that no child takes are lost. */
 export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ctx: ActorContext): void {
-  const leaving = [...(parent.memoryLocks ?? [])].filter(([key]) => !rangeContains(parent.region, key));
-  let lostCount = leaving.length;
-  for (const [key] of leaving) forget(parent, key);
+  const movedLocks = [...(parent.memoryLocks ?? [])].filter(([key]) => !rangeContains(parent.region, key));
+  let lostCount = movedLocks.length;
+  for (const [key] of movedLocks) forget(parent, key);
   for (const child of s.rules.locksSplit ? children : []) {
-    const childLocks = leaving.filter(([key]) => rangeContains(child.region, key));
+    const childLocks = movedLocks.filter(([key]) => rangeContains(child.region, key));
     if (childLocks.length === 0) continue;
     child.memoryLocks = new Map(childLocks);
     lostCount -= childLocks.length;
@@ -68,9 +69,9 @@ export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ct
  * proposing them could overwrite that command's result.
  */
 export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ctx: ActorContext): boolean {
-  const all = [...(peer.memoryLocks ?? [])];
-  const locks = all.filter(([key]) => s.txnServer?.isLatched(key) !== true);
-  if (locks.length === 0) return all.length === 0;
+  const memoryLocks = [...(peer.memoryLocks ?? [])];
+  const locks = memoryLocks.filter(([key]) => s.txnServer?.isLatched(key) !== true);
+  if (locks.length === 0) return memoryLocks.length === 0;
   const command = txnCommand(
     peer.region.epoch.version,
     0,
@@ -81,7 +82,7 @@ export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ct
   peer.locksLoggedUntil = peer.raft.lastIndex;
   traceMoved(s, peer, why, locks.length, ctx);
   traceTxn(s, peer, command, peer.raft.lastIndex, peer.raft.term, ctx);
-  return locks.length === all.length;
+  return locks.length === memoryLocks.length;
 }
 
 /** True if an unapplied entry changes the Region's version, so that apply would reject a command proposed now. */

@@ -71,9 +71,9 @@ function step(
   ctx: ActorContext,
 ): void {
   const isOfRead = message.type === 'MsgReadIndex' || message.type === 'MsgReadIndexResp';
-  const stepped =
+  const messageToStep =
     isOfRead && replicaReads !== null ? replicaReads.onReadIndex(peer, message, fromStore, ctx) : message;
-  if (stepped !== null) peer.raft.step(stepped);
+  if (messageToStep !== null) peer.raft.step(messageToStep);
 }
 
 /**

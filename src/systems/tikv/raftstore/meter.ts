@@ -40,14 +40,14 @@ export class StoreTraffic {
   count({ type, entries, snapshot, responses }: RaftMessage): number {
     const payload = payloadOf(entries);
     const snapshotBytes = snapshot?.data?.bytes ?? 0;
-    const header = MESSAGE_OVERHEAD_BYTES + responses.length * TARGET_BYTES;
+    const headerBytes = MESSAGE_OVERHEAD_BYTES + responses.length * TARGET_BYTES;
     this.payload += payload;
     this.copies += entries.length;
     this.snapshots += snapshotBytes;
-    if (type === 'MsgAppResp') this.acks += header;
-    else if (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') this.heartbeats += header;
-    else this.rest += header;
-    return header + payload + snapshotBytes;
+    if (type === 'MsgAppResp') this.acks += headerBytes;
+    else if (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') this.heartbeats += headerBytes;
+    else this.rest += headerBytes;
+    return headerBytes + payload + snapshotBytes;
   }
 
   countDirect(cause: DirectCause): void {
@@ -55,10 +55,10 @@ export class StoreTraffic {
   }
 
   countRelayed(leader: StoreId, { entries }: RaftMessage): void {
-    const before = this.relayed.get(leader) ?? { entries: 0, bytes: 0 };
+    const previousTotals = this.relayed.get(leader) ?? { entries: 0, bytes: 0 };
     this.relayed.set(leader, {
-      entries: before.entries + entries.length,
-      bytes: before.bytes + payloadOf(entries),
+      entries: previousTotals.entries + entries.length,
+      bytes: previousTotals.bytes + payloadOf(entries),
     });
   }
 

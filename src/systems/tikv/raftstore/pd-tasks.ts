@@ -51,8 +51,8 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
         failOperator(s, operator, region, obstacle, ctx);
         return;
       }
-      const untilUs = ctx.monotonicUs() + MERGE_TIMEOUT_FACTOR * s.options.config.pd.operatorTimeoutUs;
-      s.pendingMerges.set(region, { target: step.target, operator, untilUs });
+      const deadlineUs = ctx.monotonicUs() + MERGE_TIMEOUT_FACTOR * s.options.config.pd.operatorTimeoutUs;
+      s.pendingMerges.set(region, { target: step.target, operator, untilUs: deadlineUs });
       return;
     }
     case 'change-peer':
@@ -60,8 +60,8 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
     case 'leave-joint': {
       // Ignore an outdated step: PD resent it in reply to a heartbeat from before the change.
       if (!sameEpoch(message.epoch, peer.region.epoch)) return;
-      const untilUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
-      s.pendingConfChanges.set(region, { step, epoch: message.epoch, operator, untilUs });
+      const deadlineUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
+      s.pendingConfChanges.set(region, { step, epoch: message.epoch, operator, untilUs: deadlineUs });
       tryPendingConfChanges(s, ctx);
       return;
     }
@@ -87,22 +87,22 @@ const maxSize = (splitSize: number): number => (splitSize * 3) / 2;
  */
 function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): string[] {
   const entryBytes = peer.bytes / Math.max(1, peer.keys);
-  const cuts: string[] = [];
+  const splitKeys: string[] = [];
   let from = '';
   let size = 0;
   s.engine.scanVersions(peer.region, (versionedKey) => {
     const key = stripTs(versionedKey);
     if (from === '') from = key;
     size += entryBytes;
-    if (size > splitSize && key !== from && cuts.length < cutsMax) {
-      cuts.push(key);
+    if (size > splitSize && key !== from && splitKeys.length < cutsMax) {
+      splitKeys.push(key);
       from = key;
       size = entryBytes;
     }
-    return cuts.length < cutsMax || size + splitSize < maxSize(splitSize);
+    return splitKeys.length < cutsMax || size + splitSize < maxSize(splitSize);
   });
-  if (size + splitSize < maxSize(splitSize)) cuts.pop();
-  return cuts;
+  if (size + splitSize < maxSize(splitSize)) splitKeys.pop();
+  return splitKeys;
 }
 
 /** Requests a load-based split of the Region at `key`. */
@@ -117,11 +117,11 @@ function askSplit(
   wanted: readonly string[],
   ctx: ActorContext,
 ): void {
-  for (const ask of s.pendingSplits.values()) if (ask.region === peer.region.id) return;
+  for (const pendingSplit of s.pendingSplits.values()) if (pendingSplit.region === peer.region.id) return;
   const splitKeys = wanted.length > 0 ? wanted : middleKey(s, peer);
   const { startKey, endKey } = peer.region;
-  const inside = splitKeys.every((key) => key > startKey && (endKey === '' || key < endKey));
-  if (splitKeys.length === 0 || !inside) {
+  const areKeysInside = splitKeys.every((key) => key > startKey && (endKey === '' || key < endKey));
+  if (splitKeys.length === 0 || !areKeysInside) {
     const reason = splitKeys.length === 0 ? 'cancel.too-little-data' : 'cancel.key-outside';
     failOperator(s, operator, peer.region.id, [reason], ctx);
     return;
@@ -143,7 +143,7 @@ function askSplit(
  * the Region has fewer than two keys.
  */
 function middleKey(s: Store, peer: Peer): string[] {
-  const half = Math.floor(peer.keys / 2);
+  const halfKeyCount = Math.floor(peer.keys / 2);
   let scannedCount = 0;
   let first = '';
   let middle = '';
@@ -151,42 +151,48 @@ function middleKey(s: Store, peer: Peer): string[] {
     const key = stripTs(versionedKey);
     if (first === '') first = key;
     if (key !== first) middle = key;
-    return ++scannedCount <= half || middle === '';
+    return ++scannedCount <= halfKeyCount || middle === '';
   });
   return middle === '' ? [] : [middle];
 }
 
 export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: ActorContext): void {
-  const ask = s.pendingSplits.get(message.id);
+  const pendingSplit = s.pendingSplits.get(message.id);
   s.pendingSplits.delete(message.id);
-  if (ask === undefined) return;
+  if (pendingSplit === undefined) return;
   if (message.halted === true) {
-    failOperator(s, ask.operator, ask.region, ['cancel.scheduling-halted'], ctx);
+    failOperator(s, pendingSplit.operator, pendingSplit.region, ['cancel.scheduling-halted'], ctx);
     return;
   }
-  const peer = s.peers.get(ask.region);
+  const peer = s.peers.get(pendingSplit.region);
   if (
     message.stale ||
     peer === undefined ||
     !peer.isLeader ||
     peer.mergeState !== null ||
-    !sameEpoch(peer.region.epoch, ask.epoch)
+    !sameEpoch(peer.region.epoch, pendingSplit.epoch)
   ) {
-    ctx.sometimes('split.region-changed-before-ids', true, ask.region);
-    failOperator(s, ask.operator, ask.region, ['cancel.region-changed', ask.region], ctx);
+    ctx.sometimes('split.region-changed-before-ids', true, pendingSplit.region);
+    failOperator(
+      s,
+      pendingSplit.operator,
+      pendingSplit.region,
+      ['cancel.region-changed', pendingSplit.region],
+      ctx,
+    );
     return;
   }
-  const command = splitCommand(ask.epoch, ask.splitKeys, message.ids);
+  const command = splitCommand(pendingSplit.epoch, pendingSplit.splitKeys, message.ids);
   if (!proposeAdmin(s, peer, command, ctx)) {
-    failOperator(s, ask.operator, ask.region, ['cancel.proposal-dropped'], ctx);
+    failOperator(s, pendingSplit.operator, pendingSplit.region, ['cancel.proposal-dropped'], ctx);
     return;
   }
-  for (let i = 0; i < ask.splitKeys.length; i++) {
+  for (let i = 0; i < pendingSplit.splitKeys.length; i++) {
     ctx.trace({
       kind: 'region.split-proposed',
-      region: ask.region,
+      region: pendingSplit.region,
       store: s.storeId,
-      splitKey: ask.splitKeys[i] ?? '',
+      splitKey: pendingSplit.splitKeys[i] ?? '',
       newRegion: message.ids[i]?.regionId ?? 0,
     });
   }

@@ -172,15 +172,15 @@ function onCommitAdvanced(s: Store, peer: Peer, ctx: ActorContext): void {
 function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
   const isBlocked = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
-  let done = 0;
-  for (const mark of peer.leaseProposals) {
-    if (mark.index > peer.committed) break;
-    const until = mark.atUs + s.options.config.raft.leaderLeaseUs;
-    if (until > peer.leaseUntilUs && !isBlocked) peer.leaseUntilUs = until;
-    done++;
+  let settledCount = 0;
+  for (const leaseProposal of peer.leaseProposals) {
+    if (leaseProposal.index > peer.committed) break;
+    const leaseUntilUs = leaseProposal.atUs + s.options.config.raft.leaderLeaseUs;
+    if (leaseUntilUs > peer.leaseUntilUs && !isBlocked) peer.leaseUntilUs = leaseUntilUs;
+    settledCount++;
   }
-  if (done === 0) return;
-  peer.leaseProposals = sliceOrSharedEmpty(peer.leaseProposals, done);
+  if (settledCount === 0) return;
+  peer.leaseProposals = sliceOrSharedEmpty(peer.leaseProposals, settledCount);
   if (!isBlocked) peer.leaseSuspect = false;
 }
 
@@ -211,10 +211,10 @@ function sendRaftMessage(s: Store, peer: Peer, message: RaftMessage, ctx: ActorC
   }
   const { region } = peer;
   // A message that a follower forwards for the leader keeps the leader as its sender, so that the receiver replies to the leader.
-  const relayed = message.from !== peer.id;
-  const fromStore = relayed ? peer.storeOf(message.from) : s.storeId;
+  const isRelayed = message.from !== peer.id;
+  const fromStore = isRelayed ? peer.storeOf(message.from) : s.storeId;
   if (fromStore === 0) return;
-  if (relayed) peer.relayedUs = ctx.monotonicUs();
+  if (isRelayed) peer.relayedUs = ctx.monotonicUs();
   if (s.options.config.replication.mode !== 'leader') onSending(s, peer, message, fromStore, to, ctx);
   const item: RegionRaftMessage = {
     region: region.id,
@@ -264,10 +264,10 @@ function flushOutbox(s: Store, ctx: ActorContext): void {
 
 function batchOf(s: Store, to: StoreId, items: readonly RegionRaftMessage[]): RaftBatch {
   const traffic = s.meter.to(to);
-  const before = traffic.payload;
+  const payloadBefore = traffic.payload;
   let bytes = 0;
   for (const { message } of items) bytes += traffic.count(message);
-  return { kind: 'raft.batch', bytes, payloadBytes: traffic.payload - before, items };
+  return { kind: 'raft.batch', bytes, payloadBytes: traffic.payload - payloadBefore, items };
 }
 
 /* ---- the disk ---------------------------------------------------------------------------------------------- */

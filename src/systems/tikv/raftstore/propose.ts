@@ -35,7 +35,7 @@ export function onStorageWork(s: Store, work: ProposalWork, ctx: ActorContext): 
 export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
   const { writes } = peer;
   peer.writes = SHARED_EMPTY_LIST;
-  const accepted: PendingWrite[] = [];
+  const acceptedWrites: PendingWrite[] = [];
   for (const write of writes) {
     const error = refusal(s, peer, write);
     if (error !== null) {
@@ -43,21 +43,21 @@ export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
       failWrite(s, peer.region.id, write, error, ctx);
       continue;
     }
-    const stamped = s.stampsAtPropose ? stampAtPropose(s, peer, write, ctx) : write;
-    if (stamped !== null) accepted.push(stamped);
+    const stampedWrite = s.stampsAtPropose ? stampAtPropose(s, peer, write, ctx) : write;
+    if (stampedWrite !== null) acceptedWrites.push(stampedWrite);
   }
-  if (accepted.length === 0) return;
+  if (acceptedWrites.length === 0) return;
   const first = peer.raft.lastIndex + 1;
-  const result = peer.raft.proposeBatch(accepted.map((write) => write.command));
+  const result = peer.raft.proposeBatch(acceptedWrites.map((write) => write.command));
   if (result !== 'ok') {
     const error: RegionError =
       result === 'dropped-transferring' ? { type: 'ProposalDropped' } : notLeader(peer);
     ctx.sometimes('raft.proposal-during-transfer', result === 'dropped-transferring', peer.region.id);
-    for (const write of accepted) failWrite(s, peer.region.id, write, error, ctx);
+    for (const write of acceptedWrites) failWrite(s, peer.region.id, write, error, ctx);
     return;
   }
   const { term } = peer.raft;
-  accepted.forEach((write, i) => {
+  acceptedWrites.forEach((write, i) => {
     peer.proposals = appendedTo(peer.proposals, { index: first + i, term, write });
     traceProposed(s, peer, write, first + i, term, ctx);
     if (write.task !== undefined) s.txnServer?.onTaskProposed(write.task, peer, ctx);
@@ -66,7 +66,7 @@ export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
       s.preProposeUs += ctx.monotonicUs() - write.receivedUs;
     }
   });
-  markLease(peer, first + accepted.length - 1, ctx);
+  markLease(peer, first + acceptedWrites.length - 1, ctx);
 }
 
 /**
@@ -92,13 +92,13 @@ function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: ActorCon
   }
   if (s.lockFree) ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts, lockFree: true });
   else {
-    const below = (ts - 1) as Ts;
-    s.locks.lock(ts, { region, key: pairs[0]?.key ?? '', ts: below, sinceUs: ctx.monotonicUs() });
-    ctx.trace({ kind: 'raw.locked', store: s.storeId, region, request, ts: below });
+    const precedingTs = (ts - 1) as Ts;
+    s.locks.lock(ts, { region, key: pairs[0]?.key ?? '', ts: precedingTs, sinceUs: ctx.monotonicUs() });
+    ctx.trace({ kind: 'raw.locked', store: s.storeId, region, request, ts: precedingTs });
     ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts });
   }
-  const stamped = pairs.map((pair) => ({ ...pair, storageKey: pair.storageKey + encodeTsSuffix(ts) }));
-  return { ...write, command: writeCommand(version, request, ts, stamped) };
+  const stampedPairs = pairs.map((pair) => ({ ...pair, storageKey: pair.storageKey + encodeTsSuffix(ts) }));
+  return { ...write, command: writeCommand(version, request, ts, stampedPairs) };
 }
 
 /** Retries or fails a write that found the timestamp cache empty at its proposal, once the cache's renewal has ended. */

@@ -75,10 +75,11 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Act
 export function renewIdleLease(s: Store, peer: Peer, ctx: ActorContext): void {
   const { leaderLeaseUs } = s.options.config.raft;
   const nowUs = ctx.monotonicUs();
-  const neededUs = nowUs + Math.floor(leaderLeaseUs / 4);
-  if (neededUs < peer.leaseUntilUs || peer.mergeState !== null || !peer.raft.committedInTerm()) return;
+  const leaseNeededUntilUs = nowUs + Math.floor(leaderLeaseUs / 4);
+  if (leaseNeededUntilUs < peer.leaseUntilUs || peer.mergeState !== null || !peer.raft.committedInTerm())
+    return;
   const leaseCovers = (atUs: number | undefined): boolean =>
-    atUs !== undefined && atUs + leaderLeaseUs > neededUs;
+    atUs !== undefined && atUs + leaderLeaseUs > leaseNeededUntilUs;
   if (leaseCovers(peer.renewal?.startedUs) || leaseCovers(peer.reads.at(-1)?.startedUs)) return;
   if (leaseCovers(peer.leaseProposals.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
   if (unappliedRangeChanges(peer).length > 0) return;
@@ -88,10 +89,10 @@ export function renewIdleLease(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
-  const until = startedUs + s.options.config.raft.leaderLeaseUs;
+  const leaseUntilUs = startedUs + s.options.config.raft.leaderLeaseUs;
   // After a split or during a transfer, another peer may already be the leader without having waited for this lease to expire.
   if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
-  if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
+  if (peer.isLeader && leaseUntilUs > peer.leaseUntilUs) peer.leaseUntilUs = leaseUntilUs;
 }
 
 /** Handles read indexes that a quorum has confirmed. Each read is served once its index is applied here. */
@@ -115,16 +116,16 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
 /** Serves the confirmed reads whose index has been applied. */
 export function serveReads(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.confirmed.length === 0) return;
-  const ready = peer.confirmed.filter((c) => c.index <= peer.appliedIndex);
-  if (ready.length === 0) return;
+  const readyReads = peer.confirmed.filter((c) => c.index <= peer.appliedIndex);
+  if (readyReads.length === 0) return;
   peer.confirmed = peer.confirmed.filter((c) => c.index > peer.appliedIndex);
-  for (const { read } of ready) s.readServer?.onReadReady(peer, read.then, ctx);
+  for (const { read } of readyReads) s.readServer?.onReadReady(peer, read.then, ctx);
 }
 
 /** Fails all pending reads, after the peer has lost its leadership or was destroyed. */
 export function failReads(s: Store, peer: Peer, ctx: ActorContext, error = notLeader(peer)): void {
-  const waiting = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
+  const waitingReads = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
   peer.reads = SHARED_EMPTY_LIST;
   peer.confirmed = SHARED_EMPTY_LIST;
-  for (const read of waiting) s.readServer?.onReadFailed(read.then, error, ctx);
+  for (const read of waitingReads) s.readServer?.onReadFailed(read.then, error, ctx);
 }

@@ -13,13 +13,13 @@ const ASK_BYTES = 32;
 
 /** Asks PD for the stores' zones. Repeats at every tick while a zone is unknown, and periodically after that, because labels change. */
 export function askZones(s: Store, ctx: ActorContext): void {
-  const ask: GetStores = { kind: 'pd.get-stores', bytes: ASK_BYTES };
-  s.sendPd(ask, ctx);
+  const request: GetStores = { kind: 'pd.get-stores', bytes: ASK_BYTES };
+  s.sendPd(request, ctx);
   const { replication, raft } = s.options.config;
-  let complete = true;
+  let isComplete = true;
   for (const { region } of s.peers.values())
-    for (const { storeId } of region.peers) if (s.zones.zoneOf(storeId) === 0) complete = false;
-  ctx.setTimer(complete ? replication.zoneRefreshUs : raft.tickUs, { kind: 'zones' });
+    for (const { storeId } of region.peers) if (s.zones.zoneOf(storeId) === 0) isComplete = false;
+  ctx.setTimer(isComplete ? replication.zoneRefreshUs : raft.tickUs, { kind: 'zones' });
 }
 
 export function onZones(s: Store, { stores }: GetStoresResponse): void {
@@ -102,16 +102,16 @@ export function onSending(
 }
 
 function traceAgents(s: Store, peer: Peer, message: RaftMessage, to: StoreId, ctx: ActorContext): void {
-  const note = (target: StoreId, agent: StoreId) => {
+  const recordAgent = (target: StoreId, agent: StoreId) => {
     if ((peer.agents?.get(target) ?? 0) === agent) return;
     (peer.agents ??= new Map()).set(target, agent);
     ctx.trace({ kind: 'raft.agent-changed', region: peer.region.id, store: s.storeId, to: target, agent });
   };
-  if (message.type === 'MsgApp' && message.entries.length > 0) note(to, 0);
+  if (message.type === 'MsgApp' && message.entries.length > 0) recordAgent(to, 0);
   if (message.type !== 'MsgBroadcast') return;
   for (const each of message.responses) {
     const target = peer.storeOf(each.to);
-    note(target, target === to ? 0 : to);
+    recordAgent(target, target === to ? 0 : to);
   }
 }
 

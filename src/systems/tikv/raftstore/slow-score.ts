@@ -3,7 +3,7 @@
  */
 const ROUND_TICKS = 3;
 /** The share of slow disk samples since the last update at which the score doubles. A smaller share raises the score proportionally. */
-const TOLERATED = 0.1;
+const SLOW_SHARE_LIMIT = 0.1;
 /** The number of ticks without a slow write in which the score falls from 100 to 1 (5 min). */
 const RECOVERY_TICKS = 300;
 
@@ -43,7 +43,7 @@ export class SlowScore {
     if (Math.max(waitedUs, this.slowestUs) >= limitUs) this.slow++;
     this.slowestUs = 0;
     if (++this.ticks < ROUND_TICKS) return false;
-    const share = Math.min(TOLERATED, this.slow / this.total) / TOLERATED;
+    const share = Math.min(SLOW_SHARE_LIMIT, this.slow / this.total) / SLOW_SHARE_LIMIT;
     this.value =
       this.slow === 0
         ? Math.max(1, this.value - (100 * this.ticks) / RECOVERY_TICKS)

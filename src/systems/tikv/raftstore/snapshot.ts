@@ -42,21 +42,21 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
  * Region.
  */
 export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: ActorContext): boolean {
-  const incoming = (snapshot.data as RegionSnapshot | null)?.region;
-  if (incoming === undefined) return false;
-  const overlapping = [...s.peers.values()].filter(
-    (p) => p.region.id !== regionId && p.initialized && rangesOverlap(p.region, incoming),
+  const incomingRegion = (snapshot.data as RegionSnapshot | null)?.region;
+  if (incomingRegion === undefined) return false;
+  const overlappingPeers = [...s.peers.values()].filter(
+    (p) => p.region.id !== regionId && p.initialized && rangesOverlap(p.region, incomingRegion),
   );
   const isReplaceable = (p: Peer): boolean =>
-    isPastMerge(p, incoming) ||
-    (p.region.epoch.version < incoming.epoch.version && rangeCovers(incoming, p.region));
-  if (!overlapping.every(isReplaceable)) {
+    isPastMerge(p, incomingRegion) ||
+    (p.region.epoch.version < incomingRegion.epoch.version && rangeCovers(incomingRegion, p.region));
+  if (!overlappingPeers.every(isReplaceable)) {
     ctx.sometimes('raft.snapshot-overlaps-peer', true, regionId);
     return false;
   }
   // The overlapped peers are normally destroyed only once the snapshot is durable, so that a crash before then leaves them and the
   // receiving peer intact. With the rule R-MERGE-ATOMIC-DESTROY off, they are destroyed now.
-  if (!s.rules.mergeAtomicDestroy) destroyOverlapped(s, overlapping, ctx);
+  if (!s.rules.mergeAtomicDestroy) destroyOverlapped(s, overlappingPeers, ctx);
   return true;
 }
 
@@ -78,11 +78,11 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
   );
   ctx.sometimes('raft.snapshot-on-joint-peer', isInJointConsensus(peer.region), region.id);
   ctx.sometimes('raft.snapshot-on-merge-target', peer.awaitedSource !== 0, region.id);
-  const stale = [...s.peers.values()].filter(
+  const stalePeers = [...s.peers.values()].filter(
     (p) => p !== peer && p.initialized && rangesOverlap(p.region, region),
   );
-  ctx.sometimes('raft.snapshot-destroys-peer', stale.length > 0, region.id);
-  destroyOverlapped(s, stale, ctx);
+  ctx.sometimes('raft.snapshot-destroys-peer', stalePeers.length > 0, region.id);
+  destroyOverlapped(s, stalePeers, ctx);
   const { entries, bytes } = s.engine.replaceRange(region, data);
   clearOutside(s, peer.region, region);
   peer.region = region;

@@ -26,14 +26,14 @@ export function applySplit(
 ): void {
   const [parent, children] = splitRegion(peer.region, command);
   observeAdmin(s, peer, 'split', index, [...children, parent], ctx);
-  const parts = children.length + 1;
-  const keys = Math.floor(peer.keys / parts);
-  const bytes = Math.floor(peer.bytes / parts);
+  const regionCount = children.length + 1;
+  const keys = Math.floor(peer.keys / regionCount);
+  const bytes = Math.floor(peer.bytes / regionCount);
   peer.region = parent;
   peer.keys -= keys * children.length;
   peer.bytes -= bytes * children.length;
   announceRegion(s, peer, 'split', index, ctx);
-  const created: Peer[] = [];
+  const createdPeers: Peer[] = [];
   for (const region of children) {
     const child = createChild(s, region, ctx);
     ctx.sometimes('split.child-came-or-went-before', child === null, region.id);
@@ -42,22 +42,25 @@ export function applySplit(
     child.bytes = bytes;
     maxTsAfterSplit(s, peer, child);
     announceRegion(s, child, 'split-new', index, ctx);
-    created.push(child);
+    createdPeers.push(child);
   }
-  if (peer.memoryLocks !== null) splitLocks(s, peer, created, ctx);
+  if (peer.memoryLocks !== null) splitLocks(s, peer, createdPeers, ctx);
   if (peer.isLeader) {
     reportSplit(s, [...children, parent], ctx);
     heartbeatPd(s, peer, ctx);
   }
   if (!peer.isLeader)
-    peer.uncampaignedChildren = [...peer.uncampaignedChildren, ...created.map((child) => child.region.id)];
-  for (const child of created) {
+    peer.uncampaignedChildren = [
+      ...peer.uncampaignedChildren,
+      ...createdPeers.map((child) => child.region.id),
+    ];
+  for (const child of createdPeers) {
     if (peer.isLeader) child.raft.campaign();
     s.touch(child, ctx);
-    const early = s.pendingMessages.get(child.region.id);
+    const earlyMessage = s.pendingMessages.get(child.region.id);
     s.pendingMessages.delete(child.region.id);
-    ctx.sometimes('split.message-before-split', early !== undefined, child.region.id);
-    if (early !== undefined) onRaftMessage(s, early, ctx);
+    ctx.sometimes('split.message-before-split', earlyMessage !== undefined, child.region.id);
+    if (earlyMessage !== undefined) onRaftMessage(s, earlyMessage, ctx);
   }
 }
 
@@ -80,12 +83,16 @@ export function campaignForChildren(s: Store, parent: Peer, ctx: ActorContext): 
 function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
   const localPeer = region.peers.find((p) => p.storeId === s.storeId);
   const tombstone = s.tombstones.get(region.id);
-  const existing = s.peers.get(region.id);
-  if (existing?.initialized === true) return null;
+  const existingPeer = s.peers.get(region.id);
+  if (existingPeer?.initialized === true) return null;
   const isTombstoned =
     tombstone !== undefined && (tombstone.merged || tombstone.peer >= (localPeer?.id ?? 0));
   // The new Region removed this store's peer before the split was applied here.
-  if (localPeer === undefined || isTombstoned || (existing !== undefined && existing.id > localPeer.id)) {
+  if (
+    localPeer === undefined ||
+    isTombstoned ||
+    (existingPeer !== undefined && existingPeer.id > localPeer.id)
+  ) {
     clearUnowned(s, region);
     return null;
   }

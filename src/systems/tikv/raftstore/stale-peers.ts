@@ -30,13 +30,13 @@ export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.asleep) wake(peer);
   askOthers(s, peer, ctx);
   if (missingUs < maxLeaderMissingUs) return;
-  const question: ValidatePeer = {
+  const request: ValidatePeer = {
     kind: 'pd.validate-peer',
     bytes: 48,
     region: peer.region.id,
     peer: peer.id,
   };
-  s.sendPd(question satisfies PdMessage, ctx);
+  s.sendPd(request satisfies PdMessage, ctx);
 }
 
 /**
@@ -51,7 +51,7 @@ function askOthers(s: Store, peer: Peer, ctx: ActorContext): void {
   const target = peer.mergeState?.target.id ?? 0;
   for (const other of peer.region.peers) {
     if (other.storeId === s.storeId) continue;
-    const question: CheckStalePeer = {
+    const request: CheckStalePeer = {
       kind: 'raft.check-stale-peer',
       bytes: 48,
       region: peer.region.id,
@@ -61,7 +61,7 @@ function askOthers(s: Store, peer: Peer, ctx: ActorContext): void {
       // As long as the merge's target Region has a peer on this store, that peer will absorb this one, so no removal notice is needed.
       mergedElsewhere: target !== 0 && s.peers.get(target) === undefined,
     };
-    ctx.send(s.processOf(other.storeId), question);
+    ctx.send(s.processOf(other.storeId), request);
   }
 }
 
@@ -80,8 +80,8 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: ActorCo
   }
   // `removed` lists the asking peer only if this peer has applied its removal. Peer ids only increase, so a newer peer on the asker's store
   // proves the removal too.
-  const newer = peer.region.peers.some((p) => p.storeId === store && p.id > id);
-  if (newer || peer.removed.some((gone) => gone.id === id)) sendGc(s, region, id, store, ctx);
+  const hasNewerPeer = peer.region.peers.some((p) => p.storeId === store && p.id > id);
+  if (hasNewerPeer || peer.removed.some((gone) => gone.id === id)) sendGc(s, region, id, store, ctx);
 }
 
 /** Destroys the peer if PD's reply shows that it was removed. A Region unknown to PD proves nothing: it may be newer than PD's view. */

@@ -394,25 +394,32 @@ export class Store {
     // be lost in the crash.
     for (const [key, answer] of this.answers) if (answer.refusal !== null) next.answers.set(key, answer);
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
-    for (const old of this.peers.values()) {
-      if (!old.initialized) continue;
-      const { id } = old.region;
-      const { storage } = old;
+    for (const existingPeer of this.peers.values()) {
+      if (!existingPeer.initialized) continue;
+      const { id } = existingPeer.region;
+      const { storage } = existingPeer;
       const { term, vote, commit } = storage.hardState;
-      recoverApplied(old);
+      recoverApplied(existingPeer);
       // The applied index may be ahead of the durable commit index.
-      storage.setHardState({ term, vote, commit: Math.max(commit, old.appliedIndex) });
+      storage.setHardState({ term, vote, commit: Math.max(commit, existingPeer.appliedIndex) });
       storage.releaseSnapshot();
       storage.takeSnapshotWanted();
-      const raft = next.makeRaft(id, old.id, storage, old.appliedIndex);
-      const peer = new Peer(old.region, old.id, storage, raft, old.appliedIndex, old.appliedTerm);
+      const raft = next.makeRaft(id, existingPeer.id, storage, existingPeer.appliedIndex);
+      const peer = new Peer(
+        existingPeer.region,
+        existingPeer.id,
+        storage,
+        raft,
+        existingPeer.appliedIndex,
+        existingPeer.appliedTerm,
+      );
       // Without its merge state, the peer accepts proposals and compacts log entries that the merge still needs (tikv#5868).
-      peer.mergeState = this.rules.mergeFlagRestore ? old.mergeState : null;
-      peer.removed = old.removed;
-      peer.keys = old.keys;
-      peer.bytes = old.bytes;
-      peer.maxTs = old.maxTs;
-      peer.maxTsFrom = old.maxTsFrom;
+      peer.mergeState = this.rules.mergeFlagRestore ? existingPeer.mergeState : null;
+      peer.removed = existingPeer.removed;
+      peer.keys = existingPeer.keys;
+      peer.bytes = existingPeer.bytes;
+      peer.maxTs = existingPeer.maxTs;
+      peer.maxTsFrom = existingPeer.maxTsFrom;
       peer.term = term;
       peer.vote = vote;
       next.peers.set(id, peer);

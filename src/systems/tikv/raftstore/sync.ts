@@ -75,10 +75,10 @@ export function onCommitMergeApplied(s: Store, peer: Peer, ctx: ActorContext): v
 function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { term } = peer.raft;
   const { version } = peer.region.epoch;
-  const flush = rule && s.timestamps.clock === null;
-  const gated = flush && s.options.config.causalTs.flushOn === 'leader-gated';
-  peer.sync = { term, version, synced: !gated, refreshes: s.timestamps.refreshes };
-  if (flush) s.timestamps.requestFlush(peer.region.id, term, version, ctx);
+  const shouldFlush = rule && s.timestamps.clock === null;
+  const waitsForFlush = shouldFlush && s.options.config.causalTs.flushOn === 'leader-gated';
+  peer.sync = { term, version, synced: !waitsForFlush, refreshes: s.timestamps.refreshes };
+  if (shouldFlush) s.timestamps.requestFlush(peer.region.id, term, version, ctx);
 }
 
 /**
@@ -87,9 +87,9 @@ function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): v
  */
 export function syncMaxTs(s: Store, peer: Peer, ctx: ActorContext): boolean {
   if (s.timestamps.clock === null) return peer.sync.synced;
-  const granted = s.timestamps.grantedAfter(peer.sync.refreshes, ctx);
-  if (granted !== null) s.locks.updateMaxTs(granted);
-  return granted !== null;
+  const grantedTs = s.timestamps.grantedAfter(peer.sync.refreshes, ctx);
+  if (grantedTs !== null) s.locks.updateMaxTs(grantedTs);
+  return grantedTs !== null;
 }
 
 /** Handles the end of a peer's flush: marks the peer as synced, or schedules a retry. */

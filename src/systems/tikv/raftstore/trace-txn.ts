@@ -15,7 +15,7 @@ export function traceTxn(
   term: number,
   ctx: ActorContext,
 ): void {
-  const where = {
+  const traceFields = {
     store: s.storeId,
     cluster: s.options.cluster,
     region: peer.region.id,
@@ -29,13 +29,13 @@ export function traceTxn(
     if ('startTs' in change) {
       // The transaction scheduler has already traced the release of a pessimistic lock.
       if (change.type !== 'unlock')
-        ctx.trace({ kind: `txn.${change.type}-proposed`, ...where, key, startTs: change.startTs });
+        ctx.trace({ kind: `txn.${change.type}-proposed`, ...traceFields, key, startTs: change.startTs });
       continue;
     }
     const { lock } = change;
     if (change.type === 'heart-beat') {
       const { startTs, ttlMs } = change.lock;
-      ctx.trace({ kind: 'txn.heart-beat-proposed', ...where, key, startTs, ttlMs });
+      ctx.trace({ kind: 'txn.heart-beat-proposed', ...traceFields, key, startTs, ttlMs });
       continue;
     }
     const value = readableValue(key, change.value);
@@ -46,7 +46,7 @@ export function traceTxn(
       const op = type === 'pessimistic' ? 'lock' : type;
       ctx.trace({
         kind: 'txn.prewrite-proposed',
-        ...where,
+        ...traceFields,
         key,
         op,
         value,
@@ -61,15 +61,29 @@ export function traceTxn(
     // Committing a lock that only guards a read changes no visible data.
     if (lock.type === 'lock') continue;
     const { commitTs: ts, sourceTs } = change;
-    const marks = {
+    const optionalFields = {
       ...(lock.source !== undefined && { source: lock.source }),
       ...(change.onePc && { onePc: change.onePc }),
     };
-    ctx.trace({ kind: 'txn.commit-proposed', ...where, key, value, startTs, ts, sourceTs, ...marks });
+    ctx.trace({
+      kind: 'txn.commit-proposed',
+      ...traceFields,
+      key,
+      value,
+      startTs,
+      ts,
+      sourceTs,
+      ...optionalFields,
+    });
   }
   if (txnKindOf(command) !== 'rollback') return;
   for (const { key } of command.modifies.filter(({ cf }) => cf === 'write')) {
     const { encodedKey, ts } = splitVersion(key);
-    ctx.trace({ kind: 'txn.rollback-record-proposed', ...where, key: decodeRawKey(encodedKey), startTs: ts });
+    ctx.trace({
+      kind: 'txn.rollback-record-proposed',
+      ...traceFields,
+      key: decodeRawKey(encodedKey),
+      startTs: ts,
+    });
   }
 }

@@ -30,10 +30,14 @@ export function bestCandidate(
   stores: readonly StoreId[],
   ctx: ActorContext,
 ): StoreId | undefined {
-  const others = peer.region.peers.filter(({ id, storeId }) => id !== peer.id && stores.includes(storeId));
-  const minLag = Math.min(...others.map(({ id }) => lagOf(peer, id)));
-  const best = others.filter(({ id }) => lagOf(peer, id) === minLag);
-  return best[best.length > 1 ? ctx.rng('transfer').below(best.length) : 0]?.storeId;
+  const candidatePeers = peer.region.peers.filter(
+    ({ id, storeId }) => id !== peer.id && stores.includes(storeId),
+  );
+  const minLag = Math.min(...candidatePeers.map(({ id }) => lagOf(peer, id)));
+  const leastLaggingPeers = candidatePeers.filter(({ id }) => lagOf(peer, id) === minLag);
+  return leastLaggingPeers[
+    leastLaggingPeers.length > 1 ? ctx.rng('transfer').below(leastLaggingPeers.length) : 0
+  ]?.storeId;
 }
 
 export function requestTransfer(
@@ -55,8 +59,8 @@ export function requestTransfer(
     failOperator(s, operator, peer.region.id, ['cancel.store-behind', toStore, lag], ctx);
     return;
   }
-  const untilUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
-  peer.transfer = { toStore, operator, untilUs, askedUs: 0 };
+  const deadlineUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
+  peer.transfer = { toStore, operator, untilUs: deadlineUs, askedUs: 0 };
   tryTransfer(s, peer, ctx);
 }
 

@@ -70,9 +70,9 @@ export class AtomicCommands {
   }
 
   onCas(from: ProcessId, message: RawCas, ctx: ActorContext, attempts = 0): void {
-    const never = permanentFailureOf('raw_compare_and_swap', message.key, message.value);
-    if (never !== null) {
-      answerPermanentFailure('raw.cas-response', { from, ...message }, never, ctx);
+    const permanentFailure = permanentFailureOf('raw_compare_and_swap', message.key, message.value);
+    if (permanentFailure !== null) {
+      answerPermanentFailure('raw.cas-response', { from, ...message }, permanentFailure, ctx);
       return;
     }
     const peer = this.raw.check(message, [message.key]);
@@ -85,10 +85,10 @@ export class AtomicCommands {
       this.refuse(from, message, { type: 'ServerIsBusy', reason: ['busy.clock-not-set'] }, ctx);
       return;
     }
-    let early: Stamp | null = null;
+    let preLatchStamp: Stamp | null = null;
     if (!this.s.rules.tsInLatch) {
-      early = this.raw.takeStamp(peer, message.request, message.key, ctx);
-      if (early === null) {
+      preLatchStamp = this.raw.takeStamp(peer, message.request, message.key, ctx);
+      if (preLatchStamp === null) {
         if (timestamps.waitForBatch({ type: 'cas', from, message }, attempts, ctx)) return;
         this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: ['busy.timestamps-used-up'] }, ctx);
         return;
@@ -96,7 +96,14 @@ export class AtomicCommands {
     }
     const task = this.state.nextTask++;
     const receivedUs = ctx.monotonicUs();
-    this.state.tasks.set(task, { from, message, receivedUs, early, previous: null, dataTs: TS_ZERO });
+    this.state.tasks.set(task, {
+      from,
+      message,
+      receivedUs,
+      early: preLatchStamp,
+      previous: null,
+      dataTs: TS_ZERO,
+    });
     const timer: ScheduledTimer = { kind: 'raw.scheduled', task };
     ctx.setTimer(exponential(ctx.rng('storage'), this.s.options.config.store.scheduleUs), timer);
   }
@@ -139,9 +146,9 @@ export class AtomicCommands {
   onReadReady(peer: Peer, id: number, ctx: ActorContext): void {
     const task = this.task(id);
     const { message, from, early } = task;
-    const refused = this.raw.check(message, [message.key]);
-    if ('type' in refused) {
-      this.fail(id, refused, ctx);
+    const peerOrError = this.raw.check(message, [message.key]);
+    if ('type' in peerOrError) {
+      this.fail(id, peerOrError, ctx);
       return;
     }
     if (this.s.rules.syncGate && !peer.sync.synced) {

@@ -36,15 +36,15 @@ export class MultiKeyReads {
   on(from: ProcessId, message: MultiKeyRead, ctx: ActorContext): void {
     if (message.kind === 'raw.batch-get') {
       for (const key of message.keys) {
-        const never = permanentFailureOf('raw_batch_get', key, null);
-        if (never === null) continue;
+        const permanentFailure = permanentFailureOf('raw_batch_get', key, null);
+        if (permanentFailure === null) continue;
         const { request, call } = message;
         const answer = {
           kind: 'raw.batch-get-response',
           bytes: ANSWER_BYTES + PERMANENT_FAILURE_BYTES,
           found: [],
         };
-        ctx.send(from, { ...answer, ...{ request, call, error: null, never } });
+        ctx.send(from, { ...answer, ...{ request, call, error: null, never: permanentFailure } });
         return;
       }
     } else if (message.flushes === true && this.s.timestamps.clock === null) {
@@ -96,8 +96,8 @@ export class MultiKeyReads {
   refuse(from: ProcessId, message: MultiKeyRead, error: RegionError, ctx: ActorContext): void {
     const { request, call } = message;
     const kind = message.kind === 'raw.scan' ? 'raw.scan-response' : 'raw.batch-get-response';
-    const nothing: { rows: readonly ScannedRow[]; found: readonly RawFound[] } = { rows: [], found: [] };
-    ctx.send(from, { kind, bytes: ANSWER_BYTES, ...{ request, call, ...nothing, error } });
+    const emptyResult: { rows: readonly ScannedRow[]; found: readonly RawFound[] } = { rows: [], found: [] };
+    ctx.send(from, { kind, bytes: ANSWER_BYTES, ...{ request, call, ...emptyResult, error } });
   }
 
   /** Returns the live rows of a range. Each key's newest version counts, although a reverse scan visits the oldest first. */
@@ -107,29 +107,29 @@ export class MultiKeyReads {
     const nowMs = ctx.wallMs();
     const rows: ScannedRow[] = [];
     let key = '';
-    let newest = '';
+    let newestValue = '';
     let newestKey = '';
     const take = () => {
-      const value = key === '' ? null : decodeRawValue(newest);
-      if (value === null || expired(expiryOfRawValue(newest), nowMs)) return;
+      const value = key === '' ? null : decodeRawValue(newestValue);
+      if (value === null || expired(expiryOfRawValue(newestValue), nowMs)) return;
       const row = { key: decodeRawKey(key), value: keyOnly ? '' : value };
       rows.push(
         message.versions === true
-          ? { ...row, ts: decodeTsSuffix(newestKey), expireS: expiryOfRawValue(newest) }
+          ? { ...row, ts: decodeTsSuffix(newestKey), expireS: expiryOfRawValue(newestValue) }
           : row,
       );
     };
     const visit = (storageKey: string, storageValue: string) => {
-      const encoded = stripTs(storageKey);
-      if (encoded === key) {
-        if (reverse) [newestKey, newest] = [storageKey, storageValue];
+      const encodedKey = stripTs(storageKey);
+      if (encodedKey === key) {
+        if (reverse) [newestKey, newestValue] = [storageKey, storageValue];
         return true;
       }
       take();
       if (rows.length >= limit) return false;
-      key = encoded;
+      key = encodedKey;
       newestKey = storageKey;
-      newest = storageValue;
+      newestValue = storageValue;
       return true;
     };
     if (reverse) this.s.engine.scanReverse(range, visit);

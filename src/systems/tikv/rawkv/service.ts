@@ -52,9 +52,9 @@ export class RawService {
     const { request, call, region, epoch, pairs, fence } = incoming;
     const message: ReceivedWrite = { request, call, region, epoch, pairs, receivedUs: ctx.monotonicUs() };
     for (const { key, value } of pairs) {
-      const never = permanentFailureOf(commandOf(value, pairs.length), key, value);
-      if (never === null) continue;
-      answerPermanentFailure('raw.write-response', callerOf(from, message), never, ctx);
+      const permanentFailure = permanentFailureOf(commandOf(value, pairs.length), key, value);
+      if (permanentFailure === null) continue;
+      answerPermanentFailure('raw.write-response', callerOf(from, message), permanentFailure, ctx);
       return;
     }
     if (fence !== undefined && fence.token < (this.s.fences.get(fence.scope) ?? 0)) {
@@ -62,12 +62,12 @@ export class RawService {
       return;
     }
     if (fence !== undefined) this.s.fences.set(fence.scope, fence.token);
-    const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
-    if (!(checked instanceof Peer)) {
-      this.refuseWrite(from, message, checked, ctx);
+    const peerOrError = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
+    if (!(peerOrError instanceof Peer)) {
+      this.refuseWrite(from, message, peerOrError, ctx);
       return;
     }
-    const peer = checked;
+    const peer = peerOrError;
     if (!this.s.rules.syncGate || leaseAdmitsWrite(peer, ctx)) this.stamp(peer, from, message, 0, ctx);
     else readIndex(this.s, peer, { type: 'write', from, message }, ctx);
   }
@@ -84,14 +84,14 @@ export class RawService {
       this.refuseWrite(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
       return;
     }
-    const checked = this.checkRequest(
+    const peerOrError = this.checkRequest(
       message.region,
       message.epoch,
       message.pairs[0]?.key ?? '',
       message.pairs,
     );
-    if (checked instanceof Peer) this.stamp(checked, from, message, attempts, ctx);
-    else this.refuseWrite(from, message, checked, ctx);
+    if (peerOrError instanceof Peer) this.stamp(peerOrError, from, message, attempts, ctx);
+    else this.refuseWrite(from, message, peerOrError, ctx);
   }
 
   /**
@@ -156,13 +156,13 @@ export class RawService {
     const pairs = message.pairs.map((pair): StoredPair => {
       const { key, value, ttlS } = pair;
       const expireS = value === null ? 0 : expiryOf(ttlS, ctx.wallMs());
-      const stored = {
+      const storedPair = {
         key,
         value,
         storageKey: encodeRawKey(key) + suffix,
         storageValue: encodeRawValue(value, expireS),
       };
-      return expireS === 0 ? stored : { ...stored, expireS };
+      return expireS === 0 ? storedPair : { ...storedPair, expireS };
     });
     const write: PendingWrite = {
       from: message.from,
@@ -220,17 +220,17 @@ export class RawService {
   /* ---- reads ------------------------------------------------------------------------------------------------ */
 
   onGet(from: ProcessId, message: RawGet, ctx: ActorContext): void {
-    const never = permanentFailureOf('raw_get', message.key, null);
-    if (never !== null) {
-      answerPermanentFailure('raw.get-response', callerOf(from, message), never, ctx);
+    const permanentFailure = permanentFailureOf('raw_get', message.key, null);
+    if (permanentFailure !== null) {
+      answerPermanentFailure('raw.get-response', callerOf(from, message), permanentFailure, ctx);
       return;
     }
-    const checked = this.checkRequest(message.region, message.epoch, message.key, null);
-    if (!(checked instanceof Peer)) {
-      answerGet(callerOf(from, message), null, checked, ctx);
+    const peerOrError = this.checkRequest(message.region, message.epoch, message.key, null);
+    if (!(peerOrError instanceof Peer)) {
+      answerGet(callerOf(from, message), null, peerOrError, ctx);
       return;
     }
-    const peer = checked;
+    const peer = peerOrError;
     const { version } = peer.region.epoch;
     const continuation: RawContinuation = {
       type: 'get',
@@ -256,9 +256,9 @@ export class RawService {
     if (then.type === 'write') {
       // The Region may have split meanwhile. Under its new version, the write could land outside its range.
       const { region, epoch, pairs } = then.message;
-      const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
-      if (checked instanceof Peer) this.stamp(checked, then.from, then.message, 0, ctx);
-      else this.refuseWrite(then.from, then.message, checked, ctx);
+      const peerOrError = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
+      if (peerOrError instanceof Peer) this.stamp(peerOrError, then.from, then.message, 0, ctx);
+      else this.refuseWrite(then.from, then.message, peerOrError, ctx);
       return;
     }
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
@@ -273,9 +273,9 @@ export class RawService {
 
   /** Reads a key's newest version. A tombstone or an expired version has the value null. */
   read(peer: Peer, key: string, ctx: ActorContext): RawFound {
-    const encoded = encodeRawKey(key);
-    sampleRead(this.s, peer, encoded, ctx);
-    const newestVersion = this.s.engine.newest(encoded);
+    const encodedKey = encodeRawKey(key);
+    sampleRead(this.s, peer, encodedKey, ctx);
+    const newestVersion = this.s.engine.newest(encodedKey);
     if (newestVersion === null) return NOT_FOUND;
     const { ts } = newestVersion;
     return { ts, value: this.unexpired(key, newestVersion, ctx) };
@@ -327,8 +327,8 @@ export class RawService {
     // The source of a merge serves no reads. It rejects writes too, because a write begins with a read that determines the term.
     if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
     const keys = pairs ?? [{ key }];
-    const inside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));
-    if (!inside) return { type: 'KeyNotInRegion', region };
+    const areKeysInside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));
+    if (!areKeysInside) return { type: 'KeyNotInRegion', region };
     return peer;
   }
 }

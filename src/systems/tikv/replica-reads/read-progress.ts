@@ -51,24 +51,24 @@ export class ReadProgress {
    * get_min_resolved_ts).
    */
   lowest(): Ts {
-    let lowest = TS_ZERO;
+    let lowestTs = TS_ZERO;
     for (const peer of this.s.peers.values()) {
       const ts = this.safeTs(peer);
-      if (ts !== TS_ZERO && (lowest === TS_ZERO || ts < lowest)) lowest = ts;
+      if (ts !== TS_ZERO && (lowestTs === TS_ZERO || ts < lowestTs)) lowestTs = ts;
     }
-    return lowest;
+    return lowestTs;
   }
 
   offer(peer: Peer, pair: SafePair, ctx: ActorContext): void {
     const progress = this.of(peer);
     if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;
     const { id } = peer.region;
-    let waiting = progress.waiting.filter(({ index }) => index < pair.index);
+    let waitingPairs = progress.waiting.filter(({ index }) => index < pair.index);
     // When the list is full, drop every second safe ts from it, so that a replica that is far behind still advances while it catches up.
-    if (ctx.reaches('read.waiting-pairs', waiting.length, id))
-      waiting = waiting.filter((_, i) => i % 2 === 1);
+    if (ctx.reaches('read.waiting-pairs', waitingPairs.length, id))
+      waitingPairs = waitingPairs.filter((_, i) => i % 2 === 1);
     ctx.sometimes('read.safe-ts-waits-for-apply', pair.index > peer.appliedIndex, id);
-    this.replicas.set(id, { ...progress, waiting: [...waiting, pair] });
+    this.replicas.set(id, { ...progress, waiting: [...waitingPairs, pair] });
     this.advance(peer, ctx);
   }
 
@@ -83,8 +83,8 @@ export class ReadProgress {
     if (!progress.waiting.some(isDue)) return;
     const { id: region, epoch } = peer.region;
     const newSafePair = progress.waiting.findLast((pair) => isDue(pair) && pair.version >= epoch.version);
-    const waiting = progress.waiting.filter((pair) => !isDue(pair));
-    this.replicas.set(region, { ...progress, safe: newSafePair ?? progress.safe, waiting });
+    const waitingPairs = progress.waiting.filter((pair) => !isDue(pair));
+    this.replicas.set(region, { ...progress, safe: newSafePair ?? progress.safe, waiting: waitingPairs });
     if (newSafePair === undefined) return;
     ctx.trace({
       kind: 'safe-ts.advanced',

@@ -161,9 +161,9 @@ export class SafeTsResolver {
   /** Returns the peer's lock tracker, or null unless the peer is the leader and has scanned its current range in its current term. */
   private locksOf(peer: Peer | undefined): LockTracker | null {
     if (peer?.isLeader !== true) return null;
-    const tracked = this.tracked.get(peer.region.id);
-    return tracked?.term === peer.raft.term && tracked.version === peer.region.epoch.version
-      ? tracked.locks
+    const trackedRegion = this.tracked.get(peer.region.id);
+    return trackedRegion?.term === peer.raft.term && trackedRegion.version === peer.region.epoch.version
+      ? trackedRegion.locks
       : null;
   }
 

@@ -49,15 +49,15 @@ export class ReplicaReads implements ReplicaObserver {
 
   /** Handles a message for replica reads. Returns false if the rest of the store must handle it. */
   receive(from: ProcessId, message: Message, ctx: ActorContext): boolean {
-    const m = message as KvGet | TsoResponse | CheckLeaderResponse;
-    switch (m.kind) {
+    const typedMessage = message as KvGet | TsoResponse | CheckLeaderResponse;
+    switch (typedMessage.kind) {
       case 'kv.get':
-        if (m.mode === 'stale') return this.onStaleRead(from, m, ctx);
-        return m.mode === 'replica' && this.onReplicaRead(from, m, ctx);
+        if (typedMessage.mode === 'stale') return this.onStaleRead(from, typedMessage, ctx);
+        return typedMessage.mode === 'replica' && this.onReplicaRead(from, typedMessage, ctx);
       case 'pd.tso-response':
-        return this.resolver.onTso(m, ctx);
+        return this.resolver.onTso(typedMessage, ctx);
       case 'cdc.check-leader-response':
-        this.resolver.onCheckLeaderResponse(m, ctx);
+        this.resolver.onCheckLeaderResponse(typedMessage, ctx);
         return false;
       default:
         return false;
@@ -175,10 +175,10 @@ export class ReplicaReads implements ReplicaObserver {
 
   /** Starts a follower read. Returns false on a leader, which serves it as an ordinary read. */
   private onReplicaRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
-    const checked = checkRequest(this.s, message, [message.key], false);
-    if ('type' in checked) this.reads.refuse(from, message, checked, null, ctx);
-    else if (checked.isLeader) return false;
-    else this.followers.begin(checked, from, message, ctx);
+    const peerOrError = checkRequest(this.s, message, [message.key], false);
+    if ('type' in peerOrError) this.reads.refuse(from, message, peerOrError, null, ctx);
+    else if (peerOrError.isLeader) return false;
+    else this.followers.begin(peerOrError, from, message, ctx);
     return true;
   }
 }

@@ -58,11 +58,11 @@ export class LockTracker {
 
   /** Returns the lock with the smallest start ts, or null. Takes O(locks) time. */
   oldest(): TrackedLock | null {
-    let oldest: TrackedLock | null = null;
+    let oldestLock: TrackedLock | null = null;
     for (const lock of this.locks.values()) {
-      if (oldest === null || lock.startTs < oldest.startTs) oldest = lock;
+      if (oldestLock === null || lock.startTs < oldestLock.startTs) oldestLock = lock;
     }
-    return oldest;
+    return oldestLock;
   }
 
   /** Returns the bound that the locks put on the resolved ts, or TS_MAX without locks. */

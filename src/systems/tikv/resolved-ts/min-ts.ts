@@ -94,8 +94,8 @@ export function startRound(
   ctx: ActorContext,
 ): Round {
   const candidate = chooseCandidate(s, ts0, regions, rules);
-  const confirmed: RegionId[] = [];
-  const open = new Map<RegionId, readonly StoreId[]>();
+  const confirmedRegions: RegionId[] = [];
+  const votesByOpenRegion = new Map<RegionId, readonly StoreId[]>();
   const perStore = new Map<StoreId, LeaderInfo[]>();
   for (const region of regions) {
     const peer = s.peers.get(region);
@@ -104,15 +104,15 @@ export function startRound(
       ctx.sometimes('cdc.round-during-merge', true, region);
       continue;
     }
-    const isAlone = !rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId);
-    if (isAlone) confirmed.push(region);
-    else open.set(region, [s.storeId]);
+    const needsNoRemoteVotes = !rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId);
+    if (needsNoRemoteVotes) confirmedRegions.push(region);
+    else votesByOpenRegion.set(region, [s.storeId]);
     // CheckLeader also carries the safe ts, so a leader that has one sends it even to peers whose reply does not count.
     const safe = s.replicaReads?.safePairOf(peer);
     const { epoch } = peer.region;
     const info: LeaderInfo = { region, peer: peer.id, term: peer.raft.term, epoch, ...(safe && { safe }) };
     for (const other of peer.region.peers) {
-      if (other.storeId === s.storeId || (!safe && (isAlone || !isVoter(other)))) continue;
+      if (other.storeId === s.storeId || (!safe && (needsNoRemoteVotes || !isVoter(other)))) continue;
       const infos = perStore.get(other.storeId);
       if (infos === undefined) perStore.set(other.storeId, [info]);
       else infos.push(info);
@@ -128,34 +128,42 @@ export function startRound(
     };
     ctx.send(s.processOf(store), message);
   }
-  const asked = [...perStore.keys()];
-  return { id, startedUs: ctx.monotonicUs(), ...candidate, open, confirmed, silent: asked, awaited: asked };
+  const askedStores = [...perStore.keys()];
+  return {
+    id,
+    startedUs: ctx.monotonicUs(),
+    ...candidate,
+    open: votesByOpenRegion,
+    confirmed: confirmedRegions,
+    silent: askedStores,
+    awaited: askedStores,
+  };
 }
 
 /** Returns the round after another store has confirmed the leadership of these Regions. */
 export function acknowledge(s: Store, round: Round, store: StoreId, regions: readonly RegionId[]): Round {
-  const open = new Map(round.open);
-  const confirmed = round.confirmed.slice();
+  const votesByOpenRegion = new Map(round.open);
+  const confirmedRegions = round.confirmed.slice();
   for (const region of regions) {
-    const agreedStores = open.get(region);
+    const agreedStores = votesByOpenRegion.get(region);
     if (agreedStores === undefined || agreedStores.includes(store)) continue;
     const now = [...agreedStores, store];
     const peer = s.peers.get(region);
     // In a joint state, the quorum needs a majority of both the old and the new voters.
     if (peer !== undefined && hasQuorum(peer.region, (p) => now.includes(p.storeId))) {
-      open.delete(region);
-      confirmed.push(region);
+      votesByOpenRegion.delete(region);
+      confirmedRegions.push(region);
     } else {
-      open.set(region, now);
+      votesByOpenRegion.set(region, now);
     }
   }
-  const isOther = (each: StoreId) => each !== store;
+  const isOtherStore = (each: StoreId) => each !== store;
   return {
     ...round,
-    open,
-    confirmed,
-    silent: round.silent.filter(isOther),
-    awaited: round.awaited.filter(isOther),
+    open: votesByOpenRegion,
+    confirmed: confirmedRegions,
+    silent: round.silent.filter(isOtherStore),
+    awaited: round.awaited.filter(isOtherStore),
   };
 }
 

@@ -143,10 +143,10 @@ export class Rounds {
     const refusal = whyNotConfirm(s, info, this.rules.checkEpoch);
     if (refusal === null && s.answers.size === 0) return true;
     const { region, term } = info;
-    const other = refusal === 'term' ? s.peer(region).raft.term : 0;
+    const conflictingTerm = refusal === 'term' ? s.peer(region).raft.term : 0;
     for (const [asker, process] of s.options.storeProcesses)
       if (process === from)
-        noteRepeatedAnswer(s, { what: 'check-leader', region, asker, term }, refusal, other, ctx);
+        noteRepeatedAnswer(s, { what: 'check-leader', region, asker, term }, refusal, conflictingTerm, ctx);
     return refusal === null;
   }
 
@@ -156,12 +156,16 @@ export class Rounds {
    */
   missingQuorumOf(region: RegionId, nowUs: number): MissingQuorum | undefined {
     const { open } = this;
-    const before = this.missingQuorums.get(region);
-    if (open === null) return before;
+    const previousMissingQuorum = this.missingQuorums.get(region);
+    if (open === null) return previousMissingQuorum;
     const agreedStores = open.open.get(region);
     if (agreedStores === undefined) return undefined;
-    if (nowUs - open.startedUs < LONG_WAIT_US) return before;
-    return { sinceUs: before?.sinceUs ?? open.startedUs, agreed: agreedStores, silent: open.silent };
+    if (nowUs - open.startedUs < LONG_WAIT_US) return previousMissingQuorum;
+    return {
+      sinceUs: previousMissingQuorum?.sinceUs ?? open.startedUs,
+      agreed: agreedStores,
+      silent: open.silent,
+    };
   }
 
   /** Returns the stores whose reply to the open round is overdue. */
@@ -225,10 +229,10 @@ export class Rounds {
   }
 
   private armNext(ctx: ActorContext): void {
-    const elapsed = ctx.monotonicUs() - this.dueUs;
+    const elapsedUs = ctx.monotonicUs() - this.dueUs;
     const { cdc, reads } = this.s.options.config;
     const intervalUs = this.owner === 'cdc' ? cdc.minTsIntervalUs : reads.advanceTsIntervalUs;
-    this.arm(Math.max(0, intervalUs - elapsed), ctx);
+    this.arm(Math.max(0, intervalUs - elapsedUs), ctx);
   }
 
   clone(store: Store): Rounds {

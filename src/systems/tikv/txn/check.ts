@@ -21,8 +21,8 @@ export function checkRequest(
   if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
   if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
   if (peer.region.inFlashback === true && !isFlashback(message)) return { type: 'FlashbackInProgress' };
-  const inside = keys.every((key) => rangeContains(peer.region, encodeRawKey(key)));
-  return inside ? peer : { type: 'KeyNotInRegion', region };
+  const areKeysInside = keys.every((key) => rangeContains(peer.region, encodeRawKey(key)));
+  return areKeysInside ? peer : { type: 'KeyNotInRegion', region };
 }
 
 export function isFlashback(

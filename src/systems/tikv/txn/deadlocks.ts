@@ -7,7 +7,7 @@ import type { Store } from '../raftstore/state.ts';
 import { Detector } from './detector.ts';
 import type { KvDetect, KvDetectResponse, WaitFor } from './msg.ts';
 
-const BYTES = 48;
+const MESSAGE_BYTES = 48;
 
 /**
  * The time for which the deadlock detector keeps a wait, as a multiple of `lockWaitUs`. It must outlast the wait's timeout, because the
@@ -38,20 +38,20 @@ export class Deadlocks {
   ): KvDetectResponse | null {
     const { s } = this;
     if (!ruleOn(s.options.rules, 'R-TXN-DEADLOCK')) return null;
-    const message: KvDetect = { kind, bytes: BYTES, waiterTs, holderTs };
+    const message: KvDetect = { kind, bytes: MESSAGE_BYTES, waiterTs, holderTs };
     const store = this.firstRegion()?.leaderStore ?? this.detectorStore;
     if (store === s.storeId) return this.answer(message, ctx);
     if (store !== 0) ctx.send(s.processOf(store), message);
     else if (kind === 'kv.detect') {
-      const ask: ScanRegions = {
+      const request: ScanRegions = {
         kind: 'pd.scan-regions',
-        bytes: BYTES,
+        bytes: MESSAGE_BYTES,
         id: 0,
         startKey: '',
         endKey: '',
         limit: 1,
       };
-      s.sendPd(ask, ctx);
+      s.sendPd(request, ctx);
     }
     return null;
   }
@@ -76,7 +76,7 @@ export class Deadlocks {
       this.detector.cleanUp(message);
       return null;
     }
-    const response = { kind: 'kv.detect-response', bytes: BYTES, waiterTs, holderTs } as const;
+    const response = { kind: 'kv.detect-response', bytes: MESSAGE_BYTES, waiterTs, holderTs } as const;
     if (this.firstRegion()?.isLeader !== true) return { ...response, cycle: null };
     const nowUs = ctx.monotonicUs();
     const untilUs = nowUs + WAIT_TTL_FACTOR * s.options.config.txn.lockWaitUs;

@@ -11,7 +11,7 @@ export class Latches {
    * which only a single-key command may request, or two commands could deadlock.
    */
   acquire(task: number, keys: readonly string[], isNext = false): boolean {
-    let owned = true;
+    let ownsAllLatches = true;
     for (const key of keys) {
       const queue = this.queues.get(key);
       if (queue === undefined) {
@@ -19,9 +19,9 @@ export class Latches {
         continue;
       }
       queue.splice(isNext ? 1 : queue.length, 0, task);
-      owned = false;
+      ownsAllLatches = false;
     }
-    return owned;
+    return ownsAllLatches;
   }
 
   /** True if `task` holds the latches of all its keys. */

@@ -136,35 +136,36 @@ export class Actions {
   /* ---- prewrite ------------------------------------------------------------------------------------------- */
 
   private prewrite(message: KvPrewrite, maxReadTs: Ts): ResponseBody {
-    const refusal = (keyError: KeyError): ResponseBody => ({
+    const errorResponse = (keyError: KeyError): ResponseBody => ({
       kind: 'kv.prewrite-response',
       keyError,
       minCommitTs: TS_ZERO,
     });
     // A conflicting delete, or the transaction's own rollback record, may have been garbage-collected.
-    if (message.startTs <= this.safePoint) return refusal({ type: 'GCTooEarly', safePoint: this.safePoint });
+    if (message.startTs <= this.safePoint)
+      return errorResponse({ type: 'GCTooEarly', safePoint: this.safePoint });
     const blockingLocks: LockInfo[] = [];
-    const admitted: Admitted[] = [];
+    const admittedMutations: Admitted[] = [];
     let minCommitTs: Ts = TS_ZERO;
     let commitTs: Ts | null = null;
     for (const mutation of message.mutations) {
       const admission = this.admit(message, mutation, maxReadTs);
       if ('error' in admission) {
-        if (admission.error.type !== 'KeyIsLocked') return refusal(admission.error);
+        if (admission.error.type !== 'KeyIsLocked') return errorResponse(admission.error);
         blockingLocks.push(admission.error.lock);
         continue;
       }
       if ('commitTs' in admission) commitTs = admission.commitTs;
-      if ('key' in admission) admitted.push(admission);
+      if ('key' in admission) admittedMutations.push(admission);
       minCommitTs = maxTs(
         minCommitTs,
         'commitTs' in admission ? admission.commitTs : admission.lock.minCommitTs,
       );
     }
     const [lock, ...others] = blockingLocks;
-    if (lock !== undefined) return refusal({ type: 'KeyIsLocked', lock, others });
+    if (lock !== undefined) return errorResponse({ type: 'KeyIsLocked', lock, others });
     if (message.onePc === true) commitTs ??= minCommitTs;
-    for (const each of admitted) this.writeKey(message, each, minCommitTs);
+    for (const each of admittedMutations) this.writeKey(message, each, minCommitTs);
     return {
       kind: 'kv.prewrite-response',
       keyError: null,
@@ -191,18 +192,18 @@ export class Actions {
       // A repeated prewrite may find its transaction committed, in one phase or by a client that resolved its async commit. Check that
       // first, so that another transaction's newer lock does not make the prewrite fail.
       if (outcome.type === 'committed') return outcome;
-      const newest = seekWrite(this.engine, key, TS_MAX);
+      const newestCommit = seekWrite(this.engine, key, TS_MAX);
       const isRolledBack = outcome.type === 'rolled-back';
       if (forUpdateTs !== undefined) {
         // The pessimistic lock was lost, and the key's for-update ts with it. So only a key unchanged since the start ts is safe.
-        const hasNewerCommit = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
+        const hasNewerCommit = this.rules.lostLock && (newestCommit?.commitTs ?? TS_ZERO) >= startTs;
         if (heldLock !== null || isRolledBack || hasNewerCommit)
           return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
         this.isAmended = true;
       } else {
         const error =
           heldLock === null
-            ? this.conflict(mutation, startTs, newest, isRolledBack)
+            ? this.conflict(mutation, startTs, newestCommit, isRolledBack)
             : keyIsLocked(key, heldLock);
         if (error !== null) return { error };
       }
@@ -227,7 +228,8 @@ export class Actions {
     const { startTs, forUpdateTs } = message;
     const short = mutation.value !== null && mutation.value.length <= SHORT_VALUE_MAX_BYTES;
     // The commit ts must be above every read timestamp and every resolved ts of this store.
-    const pushed = picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
+    const pushedMinCommitTs =
+      picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
     // Only the primary lock lists the secondaries.
     const secondaries = mutation.key === message.primary ? message.secondaries : SHARED_EMPTY_LIST;
     return {
@@ -236,7 +238,7 @@ export class Actions {
       startTs,
       // Heartbeats and readers may have raised the TTL and the min commit ts of the pessimistic lock.
       ttlMs: Math.max(message.ttlMs, own?.ttlMs ?? 0),
-      minCommitTs: maxTs(maxTs(message.minCommitTs, pushed), own?.minCommitTs ?? TS_ZERO),
+      minCommitTs: maxTs(maxTs(message.minCommitTs, pushedMinCommitTs), own?.minCommitTs ?? TS_ZERO),
       shortValue: short ? mutation.value : null,
       secondaries: message.asyncCommit ? secondaries.map(encodeRawKey) : null,
       asyncCommit: message.asyncCommit,
@@ -410,8 +412,8 @@ export class Actions {
       return status({ rolledBack: true, action: 'TTLExpireRollback' });
     }
     if (callerStartTs === TS_ZERO || lock.minCommitTs > callerStartTs) {
-      const pushed = callerStartTs !== TS_ZERO;
-      return status({ lock: lockInfo(key, lock), action: pushed ? 'MinCommitTsPushed' : 'NoAction' });
+      const isPushed = callerStartTs !== TS_ZERO;
+      return status({ lock: lockInfo(key, lock), action: isPushed ? 'MinCommitTsPushed' : 'NoAction' });
     }
     const pushedLock: Lock = { ...lock, minCommitTs: (callerStartTs + 1) as Ts };
     this.put('lock', key, encodeLock(pushedLock));
@@ -420,7 +422,7 @@ export class Actions {
 
   private checkSecondaryLocks(message: KvCheckSecondaryLocks): ResponseBody {
     const { startTs } = message;
-    let locked = 0;
+    let lockedCount = 0;
     let minCommitTs: Ts = TS_ZERO;
     let commitTs: Ts = TS_ZERO;
     for (const userKey of message.keys) {
@@ -429,7 +431,7 @@ export class Actions {
       // A key with only a pessimistic lock is not prewritten. Drop that lock and roll the key back, so that it never can be.
       if (lock?.startTs === startTs && lock.type === 'pessimistic') this.dropLock(key, lock);
       else if (lock?.startTs === startTs) {
-        locked++;
+        lockedCount++;
         minCommitTs = maxTs(minCommitTs, lock.minCommitTs);
         continue;
       }
@@ -437,7 +439,13 @@ export class Actions {
       if (outcome.type === 'committed') commitTs = maxTs(commitTs, outcome.commitTs);
       else if (outcome.type === 'none') this.writeRollbackRecord(key, startTs);
     }
-    return { kind: 'kv.check-secondary-locks-response', keyError: null, locked, minCommitTs, commitTs };
+    return {
+      kind: 'kv.check-secondary-locks-response',
+      keyError: null,
+      locked: lockedCount,
+      minCommitTs,
+      commitTs,
+    };
   }
 
   private resolveLock({ keys, startTs, commitTs }: KvResolveLock): KeyError | null {
@@ -461,9 +469,9 @@ export class Actions {
     }
     const ttlMs = Math.max(lock.ttlMs, adviseTtlMs);
     if (ttlMs > lock.ttlMs) {
-      const longer = { ...lock, ttlMs };
-      this.put('lock', key, encodeLock(longer));
-      this.changes.push({ type: 'heart-beat', key, lock: longer });
+      const extendedLock = { ...lock, ttlMs };
+      this.put('lock', key, encodeLock(extendedLock));
+      this.changes.push({ type: 'heart-beat', key, lock: extendedLock });
     }
     return { kind: 'kv.txn-heart-beat-response', keyError: null, ttlMs };
   }

@@ -23,30 +23,30 @@ export function acquire(
 ): Result {
   const { startTs, isFair = false } = message;
   const kind = 'kv.pessimistic-lock-response';
-  const refusal = (keyError: KeyError) => answerOnly({ kind, keyError, values: [] });
-  if (startTs <= safePoint) return refusal({ type: 'GCTooEarly', safePoint });
-  const acquired: KeyLock[] = [];
+  const errorResponse = (keyError: KeyError) => answerOnly({ kind, keyError, values: [] });
+  if (startTs <= safePoint) return errorResponse({ type: 'GCTooEarly', safePoint });
+  const acquiredLocks: KeyLock[] = [];
   const values: (string | null)[] = [];
   let lockTs = message.forUpdateTs;
   for (const userKey of message.keys) {
     const key = encodeRawKey(userKey);
     const heldLock = lockOf(key);
     if (heldLock === null) {
-      const admitted = admit(message, userKey, engine, mustBeNewest);
-      if (typeof admitted !== 'number') return refusal(admitted);
-      lockTs = admitted;
-      acquired.push({ key, lock: pessimisticLock(message, lockTs) });
-    } else if (heldLock.startTs !== startTs) return refusal(keyIsLocked(key, heldLock));
+      const admission = admit(message, userKey, engine, mustBeNewest);
+      if (typeof admission !== 'number') return errorResponse(admission);
+      lockTs = admission;
+      acquiredLocks.push({ key, lock: pessimisticLock(message, lockTs) });
+    } else if (heldLock.startTs !== startTs) return errorResponse(keyIsLocked(key, heldLock));
     // A repeated request finds its own lock. Return that lock's ts again, since the response that reported a conflict may have been lost.
     else if (isFair) lockTs = heldLock.forUpdateTs ?? lockTs;
     values.push(readAt(engine, key, lockTs)?.value ?? null);
   }
   return {
-    modifies: acquired.map(({ key, lock }) => ({ cf: 'lock', key, value: encodeLock(lock) })),
-    changes: acquired.map(({ key }) => ({ type: 'lock', key, startTs })),
+    modifies: acquiredLocks.map(({ key, lock }) => ({ cf: 'lock', key, value: encodeLock(lock) })),
+    changes: acquiredLocks.map(({ key }) => ({ type: 'lock', key, startTs })),
     body: { kind, keyError: null, values, ...(isFair && { lockTs }) },
     memoryLocks: [],
-    acquired,
+    acquired: acquiredLocks,
   };
 }
 
@@ -57,16 +57,17 @@ function admit(
   engine: KvEngine,
   mustBeNewest: boolean,
 ): Ts | KeyError {
-  const encoded = encodeRawKey(key);
-  const newest = seekWrite(engine, encoded, TS_MAX);
-  if (newest === null) return forUpdateTs;
-  const hasConflict = mustBeNewest && newest.commitTs > forUpdateTs;
+  const encodedKey = encodeRawKey(key);
+  const newestCommit = seekWrite(engine, encodedKey, TS_MAX);
+  if (newestCommit === null) return forUpdateTs;
+  const hasConflict = mustBeNewest && newestCommit.commitTs > forUpdateTs;
   if (hasConflict && !isFair) {
-    const conflict = { conflictStartTs: newest.write.startTs, conflictCommitTs: newest.commitTs };
+    const conflict = { conflictStartTs: newestCommit.write.startTs, conflictCommitTs: newestCommit.commitTs };
     return { type: 'WriteConflict', key, startTs, ...conflict, reason: 'PessimisticRetry' };
   }
-  if (outcomeOf(engine, encoded, startTs).type !== 'none') return { type: 'PessimisticLockRolledBack', key };
-  return hasConflict ? newest.commitTs : forUpdateTs;
+  if (outcomeOf(engine, encodedKey, startTs).type !== 'none')
+    return { type: 'PessimisticLockRolledBack', key };
+  return hasConflict ? newestCommit.commitTs : forUpdateTs;
 }
 
 function pessimisticLock({ primary, startTs, ttlMs }: KvPessimisticLock, forUpdateTs: Ts): Lock {

@@ -58,12 +58,12 @@ export class TxnReads {
       this.refuse(from, message, null, { type: 'InvalidKeyMode', key: invalidKey }, ctx);
       return;
     }
-    const checked = checkRequest(this.s, message, keys);
-    if ('type' in checked) this.refuse(from, message, checked, null, ctx);
-    else if (leaseHolds(checked, ctx)) {
-      traceLeaseRead(this.s, checked, ctx);
+    const peerOrError = checkRequest(this.s, message, keys);
+    if ('type' in peerOrError) this.refuse(from, message, peerOrError, null, ctx);
+    else if (leaseHolds(peerOrError, ctx)) {
+      traceLeaseRead(this.s, peerOrError, ctx);
       this.read(from, message, 'lease', ctx);
-    } else readIndex(this.s, checked, { type: 'txn-read', from, message }, ctx);
+    } else readIndex(this.s, peerOrError, { type: 'txn-read', from, message }, ctx);
   }
 
   onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: ActorContext): void {
@@ -164,10 +164,10 @@ function keysOf(message: TxnReadMessage): readonly string[] {
 function answer(from: ProcessId, message: TxnReadMessage, found: ReadResult, ctx: ActorContext): void {
   const { bytes, error = null, keyError = null, value = null, commitTs = TS_ZERO, locks = [] } = found;
   const { request, call } = message;
-  const head = { bytes, request, call, error, keyError };
+  const responseHeader = { bytes, request, call, error, keyError };
   const response: TxnReadResponse =
     message.kind === 'kv.get'
-      ? { kind: 'kv.get-response', ...head, value, commitTs, ...(found.way && { way: found.way }) }
-      : { kind: 'kv.scan-lock-response', ...head, locks };
+      ? { kind: 'kv.get-response', ...responseHeader, value, commitTs, ...(found.way && { way: found.way }) }
+      : { kind: 'kv.scan-lock-response', ...responseHeader, locks };
   ctx.send(from, response);
 }

@@ -96,12 +96,12 @@ export class TxnService implements TxnServer, WaiterHost {
       this.refuse(from, message, null, keyError, ctx);
       return;
     }
-    const checked = checkRequest(this.s, message, userKeys);
-    if ('type' in checked) {
-      this.refuse(from, message, checked, null, ctx);
+    const peerOrError = checkRequest(this.s, message, userKeys);
+    if ('type' in peerOrError) {
+      this.refuse(from, message, peerOrError, null, ctx);
       return;
     }
-    const command = withKeysOfRegion(message, checked, this.s.engine);
+    const command = withKeysOfRegion(message, peerOrError, this.s.engine);
     const keys = [...new Set(keysOf(command).map(encodeRawKey))].sort((a, b) => (a < b ? -1 : 1));
     const id = this.nextTask++;
     const receivedUs = ctx.monotonicUs();
@@ -137,18 +137,18 @@ export class TxnService implements TxnServer, WaiterHost {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     const { message } = task;
-    const checked = checkRequest(this.s, message, keysOf(message));
-    if ('type' in checked) this.finish(id, checked, ctx);
-    else if (leaseHolds(checked, ctx)) this.process(id, checked, ctx);
-    else readIndex(this.s, checked, { type: 'txn', task: id }, ctx);
+    const peerOrError = checkRequest(this.s, message, keysOf(message));
+    if ('type' in peerOrError) this.finish(id, peerOrError, ctx);
+    else if (leaseHolds(peerOrError, ctx)) this.process(id, peerOrError, ctx);
+    else readIndex(this.s, peerOrError, { type: 'txn', task: id }, ctx);
   }
 
   onReadReady(peer: Peer, id: number, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     // The Region may have changed while the command waited for its read index.
-    const checked = checkRequest(this.s, task.message, keysOf(task.message));
-    if ('type' in checked) this.finish(id, checked, ctx);
+    const peerOrError = checkRequest(this.s, task.message, keysOf(task.message));
+    if ('type' in peerOrError) this.finish(id, peerOrError, ctx);
     else this.process(id, peer, ctx);
   }
 
@@ -254,14 +254,14 @@ export class TxnService implements TxnServer, WaiterHost {
       if (result === null) this.refuse(task.from, task.message, error, null, ctx);
       else this.answer(task, result, kept, ctx);
     }
-    const released = result === null || this.waiters.size === 0 ? [] : releasedBy(result);
+    const releasedKeys = result === null || this.waiters.size === 0 ? [] : releasedBy(result);
     // A waiter that uses fair locking takes over the key's latch too, so that no request queued for that latch gets the lock before it.
-    const freed = released.filter((key) => !this.waiters.handOver(key, ctx));
+    const freedKeys = releasedKeys.filter((key) => !this.waiters.handOver(key, ctx));
     // Find all new latch holders before running any. A task that ends at once starts its own successors, which must not start twice.
     const owners = this.latches
       .release(id, task.keys)
       .filter((next) => this.latches.owns(next, this.tasks.get(next)?.keys ?? []));
-    if (freed.length > 0) this.waiters.onReleased(new Set(freed), ctx);
+    if (freedKeys.length > 0) this.waiters.onReleased(new Set(freedKeys), ctx);
     if (this.s.options.config.txn.fairLocking && this.waiters.size > 0)
       for (const { key, lock } of result?.acquired ?? []) this.waiters.onLocked(lockInfo(key, lock), ctx);
     for (const next of owners) this.begin(next, ctx);
@@ -285,8 +285,8 @@ export class TxnService implements TxnServer, WaiterHost {
       }
       const { startTs } = message;
       // Trace the locks as granted only in the term that proposed them. A later leader may have removed them before they are applied here.
-      const granted = s.peers.get(region)?.raft.term === term ? result.acquired : [];
-      for (const { key, lock } of granted ?? []) {
+      const grantedLocks = s.peers.get(region)?.raft.term === term ? result.acquired : [];
+      for (const { key, lock } of grantedLocks ?? []) {
         const { forUpdateTs = message.forUpdateTs } = lock;
         ctx.trace({
           kind: 'txn.locked',
@@ -316,7 +316,7 @@ export class TxnService implements TxnServer, WaiterHost {
   ): void {
     traceRefused(this.s, message, error?.type ?? keyError?.type ?? '', ctx);
     const { request, call } = message;
-    const response = { ...EMPTY[message.kind], bytes: 48, request, call, error, keyError };
+    const response = { ...EMPTY_RESPONSES[message.kind], bytes: 48, request, call, error, keyError };
     ctx.send(from, response);
   }
 }
@@ -336,8 +336,8 @@ function countRarePaths(
   ctx: ActorContext,
 ): void {
   const { keyError } = result.body;
-  const isLate = keyError?.type === 'WriteConflict' && keyError.reason === 'SelfRolledBack';
-  ctx.sometimes('txn.prewrite-after-rollback', isLate, region);
+  const isAfterRollback = keyError?.type === 'WriteConflict' && keyError.reason === 'SelfRolledBack';
+  ctx.sometimes('txn.prewrite-after-rollback', isAfterRollback, region);
   ctx.sometimes('txn.write-below-safe-point', keyError?.type === 'GCTooEarly', region);
   const isRepeated = keyError === null && result.modifies.length === 0;
   ctx.sometimes(
@@ -352,7 +352,7 @@ function countRarePaths(
 const NO_TS: Ts = TS_ZERO;
 
 /** By request kind, the default fields of an error response. */
-const EMPTY: Readonly<Record<TxnCommandMessage['kind'], ResponseBody>> = {
+const EMPTY_RESPONSES: Readonly<Record<TxnCommandMessage['kind'], ResponseBody>> = {
   'kv.pessimistic-lock': { kind: 'kv.pessimistic-lock-response', keyError: null, values: [] },
   'kv.pessimistic-rollback': { kind: 'kv.pessimistic-rollback-response', keyError: null },
   'kv.prewrite': { kind: 'kv.prewrite-response', keyError: null, minCommitTs: NO_TS },

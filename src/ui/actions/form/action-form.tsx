@@ -47,10 +47,10 @@ interface Props {
 export function ActionForm({ question, at, onSubmit, onClose, children }: Props) {
   const { store, crashed } = usePage();
   const [frame] = useState(() => frameFor(question, store.getState()));
-  const moment = commandTimeField(say.timeline.edit.at, store.getState().untilUs);
+  const timeField = commandTimeField(say.timeline.edit.at, store.getState().untilUs);
   const [draft, setDraft] = useState(() => withUniqueFaultId(question.action, store.getState().commands));
   const [entries, setEntries] = useState(() => initialFieldTexts(draft, frame));
-  const [when, setWhen] = useState(formatFieldValue(moment, at ?? 0));
+  const [when, setWhen] = useState(formatFieldValue(timeField, at ?? 0));
   // The command text that the user typed; null while that text is generated from the fields.
   const [typed, setTyped] = useState<string | null>(null);
   const [problems, setProblems] = useState<FieldErrors>({});
@@ -58,44 +58,46 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const isBusy = useRef(false);
   usePausedRun();
 
-  const words = formStrings();
+  const strings = formStrings();
   const rows = formFieldsForAction(draft).map((field) => ({
     field,
     options: dropdownOptionsForField(actionOrFaultKind(draft), field, frame),
   }));
-  const asks = question.asks ?? (rows.find(({ options }) => options === null) ?? rows[0])?.field.name;
+  const focusedFieldName =
+    question.asks ?? (rows.find(({ options }) => options === null) ?? rows[0])?.field.name;
   const action = typed === null ? actionFromFieldTexts(draft, entries, frame) : typedAction(typed);
-  const forget = (name: string) => setProblems(({ [name]: _own, '': _whole, ...others }) => others);
+  const clearFieldError = (name: string) => setProblems(({ [name]: _own, '': _whole, ...others }) => others);
 
-  const type = (text: string) => {
+  const handleTyping = (text: string) => {
     setTyped(text);
     setProblems({});
-    const read = parseTypedAction(text);
-    if (!read.ok) return;
-    setDraft(read.value);
-    setEntries(initialFieldTexts(read.value, frame));
+    const parsedAction = parseTypedAction(text);
+    if (!parsedAction.ok) return;
+    setDraft(parsedAction.value);
+    setEntries(initialFieldTexts(parsedAction.value, frame));
   };
-  const attempt = async (): Promise<FieldErrors | null> => {
-    const us = parseFieldValue(moment, when);
-    if (!action.ok || !us.ok) return { ...(!action.ok && action.error), ...(!us.ok && { at: us.error }) };
-    const refusal = await onSubmit(action.value, Number(us.value));
+  const trySubmit = async (): Promise<FieldErrors | null> => {
+    const parsedTime = parseFieldValue(timeField, when);
+    if (!action.ok || !parsedTime.ok)
+      return { ...(!action.ok && action.error), ...(!parsedTime.ok && { at: parsedTime.error }) };
+    const refusal = await onSubmit(action.value, Number(parsedTime.value));
     return refusal === null ? null : fieldErrorsForRefusal(refusal, action.value, frame);
   };
   const submit = async (form: HTMLFormElement) => {
     if (isBusy.current) return;
     isBusy.current = true;
-    const found = await attempt().finally(() => {
+    const fieldErrors = await trySubmit().finally(() => {
       isBusy.current = false;
     });
-    if (found === null) return onClose();
-    setProblems(found);
-    form.querySelector<HTMLElement>(`[name="${Object.keys(found)[0]}"]`)?.focus();
+    if (fieldErrors === null) return onClose();
+    setProblems(fieldErrors);
+    form.querySelector<HTMLElement>(`[name="${Object.keys(fieldErrors)[0]}"]`)?.focus();
   };
 
   return (
     <ModalDialog
       title={actionKindStrings(draft)[0]}
-      intro={words.notes[actionOrFaultKind(draft)]}
+      intro={strings.notes[actionOrFaultKind(draft)]}
       width="form"
       focus={first}
       onClose={onClose}
@@ -111,25 +113,31 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
         {rows.map(({ field, options }) => (
           <FieldRow
             key={`${actionOrFaultKind(draft)}/${field.name}`}
-            ref={field.name === asks ? first : undefined}
+            ref={field.name === focusedFieldName ? first : undefined}
             {...{ field, options }}
             text={entries[field.name] ?? ''}
             problem={problems[field.name]}
             onChange={(text) => {
               setEntries({ ...entries, [field.name]: text });
               setTyped(null);
-              forget(field.name);
+              clearFieldError(field.name);
             }}
           />
         ))}
         {at !== undefined && (
-          <FieldRow field={moment} options={null} text={when} problem={problems['at']} onChange={setWhen} />
+          <FieldRow
+            field={timeField}
+            options={null}
+            text={when}
+            problem={problems['at']}
+            onChange={setWhen}
+          />
         )}
-        <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={type} />
+        <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={handleTyping} />
         <FieldErrorMessage words={problems['']} />
         <footer>
           <button type="submit" className="btn btn-ink">
-            {at === undefined ? words.submit : say.timeline.edit.save}
+            {at === undefined ? strings.submit : say.timeline.edit.save}
           </button>
           {children}
           <button type="button" className="btn btn-ghost" onClick={onClose}>
@@ -159,8 +167,8 @@ function CommandText({ text, onChange }: { text: string; onChange: (text: string
 }
 
 function typedAction(text: string): Result<Action, FieldErrors> {
-  const read = parseTypedAction(text);
-  return read.ok ? read : fail({ '': read.error });
+  const parsedAction = parseTypedAction(text);
+  return parsedAction.ok ? parsedAction : fail({ '': parsedAction.error });
 }
 
 /**

@@ -17,10 +17,10 @@ interface Props {
 /** One row of a form: a label, its input, and any validation error. */
 export function FieldRow({ field, options, text, problem, ref, onChange }: Props) {
   const id = useId();
-  const named = useRealIds();
+  const withRealIds = useRealIds();
   const [initial] = useState(text);
-  const words = formStrings();
-  const control = {
+  const strings = formStrings();
+  const controlProps = {
     id,
     ref,
     name: field.name,
@@ -31,7 +31,7 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
     onChange: ({ target }: { target: { value: string } }) => onChange(target.value),
   };
   // A command may name something that does not exist at this moment.
-  const absent = [...new Set([initial, text])].filter(
+  const unlistedValues = [...new Set([initial, text])].filter(
     (each) => each !== '' && options?.every(([value]) => String(value) !== each),
   );
   return (
@@ -40,7 +40,7 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
       <div>
         {options === null ? (
           <input
-            {...control}
+            {...controlProps}
             placeholder={field.ifEmpty}
             list={field.choices.length > 0 ? `${id}-list` : undefined}
             spellCheck={false}
@@ -49,16 +49,16 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
             onFocus={({ target }) => target.select()}
           />
         ) : (
-          <select {...control}>
+          <select {...controlProps}>
             {(field.optional || text === '') && (
-              <option value="">{field.optional ? words.byDefault(field.ifEmpty) : words.noChoice}</option>
+              <option value="">{field.optional ? strings.byDefault(field.ifEmpty) : strings.noChoice}</option>
             )}
-            {absent.map((value) => (
+            {unlistedValues.map((value) => (
               <option key={value}>{value}</option>
             ))}
             {options.map(([value, name]) => (
               <option key={value} value={value}>
-                {named(name)}
+                {withRealIds(name)}
               </option>
             ))}
           </select>
@@ -78,10 +78,10 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
 }
 
 export function FieldErrorMessage({ id, words }: { id?: string; words: string | undefined }) {
-  const named = useRealIds();
+  const withRealIds = useRealIds();
   return words === undefined ? null : (
     <p id={id} role="alert">
-      {named(words)}
+      {withRealIds(words)}
     </p>
   );
 }

@@ -31,17 +31,17 @@ export type FieldErrors = Readonly<Record<string, string>>;
  * or the first choice if its dropdown lacks the example.
  */
 export function initialFieldTexts(draft: DraftAction, frame: Frame): FieldTexts {
-  const given = valuesOf(draft);
+  const draftValues = valuesOf(draft);
   const parsed = parseAction(ACTION_DECLARATIONS[draft.do].example);
   const example = faultKindOfDraft(draft)?.example ?? (parsed.ok ? valuesOf(parsed.value) : {});
-  const suggested = (field: FormField) => {
+  const suggestValue = (field: FormField) => {
     const options = dropdownOptionsForField(actionOrFaultKind(draft), field, frame)?.map(([value]) => value);
     const value = example[field.name] ?? '';
     return options === undefined || options.includes(value) ? value : (options[0] ?? '');
   };
   return Object.fromEntries(
     formFieldsForAction(draft).map((field) => {
-      const value = given[field.name] ?? field.standard ?? (field.optional ? '' : suggested(field));
+      const value = draftValues[field.name] ?? field.standard ?? (field.optional ? '' : suggestValue(field));
       return [field.name, formatFieldValue(field, value)];
     }),
   );
@@ -53,21 +53,21 @@ export function actionFromFieldTexts(
   entries: FieldTexts,
   frame: Frame,
 ): Result<Action, FieldErrors> {
-  const given = valuesOf(draft);
+  const draftValues = valuesOf(draft);
   const fields = formFieldsForAction(draft);
   const values: Record<string, FormFieldValue> = {};
   const problems: Record<string, string> = {};
   for (const field of fields) {
     const { name } = field;
     const text = entries[name] ?? '';
-    if (text === '' && field.optional && given[name] !== '') continue;
+    if (text === '' && field.optional && draftValues[name] !== '') continue;
     const read = readField(draft, field, text, frame);
     if (!read.ok) problems[name] = read.error;
-    else if (name in given || read.value !== field.standard) values[name] = read.value;
+    else if (name in draftValues || read.value !== field.standard) values[name] = read.value;
   }
   if (Object.keys(problems).length > 0) return fail(problems);
-  const filled = draft.do === 'fault' ? { ...draft, with: values } : { do: draft.do, ...values };
-  const action = parseActionObject(fields.length === 0 ? draft : filled);
+  const filledDraft = draft.do === 'fault' ? { ...draft, with: values } : { do: draft.do, ...values };
+  const action = parseActionObject(fields.length === 0 ? draft : filledDraft);
   if (action.ok) return ok(action.value);
   const [, name = '', line = action.error] = /^\w+: (\w+): (.+)/.exec(action.error) ?? [];
   return fail(name in entries ? { [name]: line } : { '': action.error });
@@ -76,10 +76,10 @@ export function actionFromFieldTexts(
 function readField(draft: DraftAction, field: FormField, text: string, frame: Frame): Result<FormFieldValue> {
   if (text === '' && dropdownOptionsForField(actionOrFaultKind(draft), field, frame) !== null)
     return fail(formStrings().expected.choice);
-  const read = parseFieldValue(field, text);
-  return read.ok && isActionFieldInvalid(draft.do, field.name, read.value)
+  const parsedValue = parseFieldValue(field, text);
+  return parsedValue.ok && isActionFieldInvalid(draft.do, field.name, parsedValue.value)
     ? fail(expectedInputText(field))
-    : read;
+    : parsedValue;
 }
 
 /** Parses an action that the user typed. Unlike in a document, a fault must have the parameters that the catalogue declares. */
@@ -98,11 +98,12 @@ export function parseTypedAction(text: string): Result<Action> {
 export function fieldErrorsForRefusal(refusal: RefusalReason, action: Action, frame: Frame): FieldErrors {
   if (typeof refusal === 'string') return { '': refusal };
   const values = valuesOf(action);
-  const parts: readonly unknown[] = refusal;
-  const named = formFieldsForAction(action).filter(
-    ({ name }) => name in values && parts.includes(values[name]),
+  const refusalParts: readonly unknown[] = refusal;
+  const mentionedFields = formFieldsForAction(action).filter(
+    ({ name }) => name in values && refusalParts.includes(values[name]),
   );
-  const field = named.findLast(({ name }) => typeof values[name] === 'string') ?? named.at(-1);
+  const field =
+    mentionedFields.findLast(({ name }) => typeof values[name] === 'string') ?? mentionedFields.at(-1);
   return { [field?.name ?? '']: describeCause(refusal, frame) };
 }
 

@@ -14,8 +14,8 @@ export function NewActionForm({ question }: { question: ActionFormRequest }) {
     // Check with the engine first, so that a refusal shows in the form and not in a toast.
     const [refusal] = await fetchActionRefusals(page, [action]);
     if (refusal) return refusal;
-    const done = await applyClickedAction(controller, action, storyNeedsTestWrite(store.getState()));
-    return done.ok ? null : done.error;
+    const applyResult = await applyClickedAction(controller, action, storyNeedsTestWrite(store.getState()));
+    return applyResult.ok ? null : applyResult.error;
   };
   return (
     <ActionForm question={question} onSubmit={submit} onClose={() => store.setState({ asking: null })} />

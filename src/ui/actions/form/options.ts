@@ -11,14 +11,14 @@ export type DropdownOption = readonly [value: FormFieldValue, words: string];
 
 const isCapture = ({ kind }: ProcessRow) => kind === 'capture';
 const isStore = ({ kind }: ProcessRow) => kind === 'store';
-const isNode = ({ id }: ProcessRow) => computeNodeNumberOf(id) !== undefined;
+const isComputeNode = ({ id }: ProcessRow) => computeNodeNumberOf(id) !== undefined;
 
 /** For each action or fault that applies only to some processes, the test for those processes. */
 const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
   moveSpan: isCapture,
   drainCapture: isCapture,
-  failUpload: isNode,
-  unregisterNode: isNode,
+  failUpload: isComputeNode,
+  unregisterNode: isComputeNode,
   txnBegin: ({ kind }) => kind === 'client',
   'stall-lane': isStore,
   'lying-disk': isStore,

@@ -6,9 +6,9 @@ import { type FormField, UNIT_SCALES, type FormFieldValue, formStrings } from '.
 
 /** Converts a form field's value to text in human units, and back. */
 
-const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)$/;
-const WHOLE: ReadonlySet<FormField['type']> = new Set(['number', 'region', 'store']);
-const KEYS: ReadonlySet<FormField['type']> = new Set(['key', 'boundary', 'typedKey']);
+const NUMBER_PATTERN = /^[-+]?(\d+\.?\d*|\.\d+)$/;
+const INTEGER_FIELD_TYPES: ReadonlySet<FormField['type']> = new Set(['number', 'region', 'store']);
+const KEY_FIELD_TYPES: ReadonlySet<FormField['type']> = new Set(['key', 'boundary', 'typedKey']);
 const EXAMPLES: Partial<Record<FormField['type'], string>> = {
   name: 'my-name-1',
   sqlName: 'fee',
@@ -27,7 +27,7 @@ export function formatFieldValue({ type, unit }: FormField, value: FormFieldValu
 
 /** True if the text is a number without a unit, so that the field's own unit applies. */
 export function isBareNumber(text: string): boolean {
-  return NUMBER.test(tidied(text));
+  return NUMBER_PATTERN.test(tidied(text));
 }
 
 /** Parses a field's text, checking numbers and their ranges. The format of a text value is checked later, with the whole action. */
@@ -48,7 +48,8 @@ export function parseFieldValue(field: FormField, typed: string): Result<FormFie
         .map((key) => key.trim())
         .join(),
     );
-  if (unit === '' && !WHOLE.has(type)) return ok(type === 'text' || KEYS.has(type) ? typed : typed.trim());
+  if (unit === '' && !INTEGER_FIELD_TYPES.has(type))
+    return ok(type === 'text' || KEY_FIELD_TYPES.has(type) ? typed : typed.trim());
   const text = tidied(typed);
   if (field.choices.includes(text) || (field.tso === true && parseRealTso(text) !== null)) return ok(text);
   const value = numberOf(text, unit);
@@ -59,8 +60,9 @@ export function parseFieldValue(field: FormField, typed: string): Result<FormFie
 }
 
 function numberOf(text: string, unit: FormField['unit']): number | null {
-  const bare = unit === '%' ? text.replace(/ ?%$/, '') : text;
-  if (NUMBER.test(bare)) return unit === '' ? Number(bare) : Math.round(Number(bare) * UNIT_SCALES[unit]);
+  const numberText = unit === '%' ? text.replace(/ ?%$/, '') : text;
+  if (NUMBER_PATTERN.test(numberText))
+    return unit === '' ? Number(numberText) : Math.round(Number(numberText) * UNIT_SCALES[unit]);
   return unit === 'ms' || unit === 's' ? parseSignedDuration(text.replace(/^\+/, '')) : null;
 }
 
@@ -80,11 +82,12 @@ export function expectedInputText({ type, unit, min, max }: FormField): string {
   const { expected } = formStrings();
   const example = EXAMPLES[type];
   if (example !== undefined) return expected.like(example);
-  if (KEYS.has(type)) return expected.key(type === 'typedKey' ? LIMITS.typedKeyChars : LIMITS.nameChars);
+  if (KEY_FIELD_TYPES.has(type))
+    return expected.key(type === 'typedKey' ? LIMITS.typedKeyChars : LIMITS.nameChars);
   if (unit === '') return type === 'number' ? expected.whole(min, max) : expected.text(LIMITS.textChars);
-  const bound = (value: number) => {
-    const shown = unit === 'ms' && Math.abs(value) >= US_PER_S ? 's' : unit;
-    return `${value / UNIT_SCALES[shown]} ${shown}`;
+  const formatBound = (value: number) => {
+    const displayUnit = unit === 'ms' && Math.abs(value) >= US_PER_S ? 's' : unit;
+    return `${value / UNIT_SCALES[displayUnit]} ${displayUnit}`;
   };
-  return expected.range(bound(min), bound(max));
+  return expected.range(formatBound(min), formatBound(max));
 }

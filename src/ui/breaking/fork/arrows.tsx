@@ -8,8 +8,8 @@ interface Line {
   readonly label?: { readonly x: number; readonly y: number; readonly text: string };
 }
 
-const INSET = 20;
-const HEADS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
+const INSET_PX = 20;
+const ARROWHEAD_PATHS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
 
 /**
  * Draws the arrows for messages between an explanation's event cards, and from the cards to the outcomes with and without the rule. The
@@ -25,10 +25,10 @@ export function EventCardArrows({
   const svg = useRef<SVGSVGElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
   useLayoutEffect(() => {
-    const fork = svg.current?.parentElement;
-    if (!fork) return undefined;
-    const observer = new ResizeObserver(() => setLines(linesIn(fork, hasMessages ? arrows : [])));
-    for (const each of [fork, ...fork.querySelectorAll('button')]) observer.observe(each);
+    const forkElement = svg.current?.parentElement;
+    if (!forkElement) return undefined;
+    const observer = new ResizeObserver(() => setLines(linesIn(forkElement, hasMessages ? arrows : [])));
+    for (const each of [forkElement, ...forkElement.querySelectorAll('button')]) observer.observe(each);
     return () => observer.disconnect();
   }, [arrows, hasMessages]);
   return (
@@ -49,21 +49,21 @@ export function EventCardArrows({
 
 function linesIn(fork: HTMLElement, arrows: readonly ExplanationArrow[]): Line[] {
   const origin = fork.getBoundingClientRect();
-  const boxes = (selector: string) =>
+  const boxesOf = (selector: string) =>
     [...fork.querySelectorAll(selector)]
       .map((element) => element.getBoundingClientRect())
       .map(({ x, y, width, height }) => new DOMRect(x - origin.x, y - origin.y, width, height));
-  const cards = boxes('.fork-card');
+  const cards = boxesOf('.fork-card');
   const toEnding = (role: Line['role'], x: number | undefined, card: DOMRect | undefined): Line[] =>
-    boxes(`.fork-${role}`).flatMap(({ left, right, top }) => {
+    boxesOf(`.fork-${role}`).flatMap(({ left, right, top }) => {
       if (card === undefined || x === undefined) return [];
-      const end = Math.min(Math.max(x, left + INSET), right - INSET);
-      return { role, path: `M${x} ${card.bottom}V${top - 13}H${end}V${top - 2}${HEADS.down}` };
+      const end = Math.min(Math.max(x, left + INSET_PX), right - INSET_PX);
+      return { role, path: `M${x} ${card.bottom}V${top - 13}H${end}V${top - 2}${ARROWHEAD_PATHS.down}` };
     });
-  const [[step], last] = [boxes('.fork-card[data-role=step]'), cards.at(-1)];
+  const [[step], last] = [boxesOf('.fork-card[data-role=step]'), cards.at(-1)];
   return [
-    ...toEnding('saved', step && step.left + INSET, step),
-    ...toEnding('harm', last && last.right - INSET, last),
+    ...toEnding('saved', step && step.left + INSET_PX, step),
+    ...toEnding('harm', last && last.right - INSET_PX, last),
     ...arrows.flatMap((arrow) => {
       const [from, to] = [cards[arrow.from], cards[arrow.to]];
       if (from === undefined || to === undefined) return [];
@@ -80,12 +80,12 @@ function messageLine(from: DOMRect, to: DOMRect, between: readonly DOMRect[], te
   const y = to.top + to.height / 2;
   const isOnLane = ({ top, bottom }: DOMRect) => top < y && y < bottom;
   if (between.some(isOnLane) || (isOnLane(from) && between.length === 0)) return [];
-  const x = isOnLane(from) ? from.right : from.left + 2 * INSET;
+  const x = isOnLane(from) ? from.right : from.left + 2 * INSET_PX;
   const start = Math.min(Math.max(y, from.top), from.bottom);
   return [
     {
       role: 'message',
-      path: `M${x} ${start}V${y}H${to.left - 2}${HEADS.right}`,
+      path: `M${x} ${start}V${y}H${to.left - 2}${ARROWHEAD_PATHS.right}`,
       label: { x: x + 8, y: y - 7, text },
     },
   ];

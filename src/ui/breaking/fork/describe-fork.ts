@@ -46,8 +46,8 @@ export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed
 /** Returns the texts that explain a failure (a fork), in the page's language. */
 export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResult) {
   const rule = both.rule?.id ?? '';
-  const quotes = new KeyValueFormatter(both, fork);
-  const names = namesIn(fork, quotes);
+  const formatter = new KeyValueFormatter(both, fork);
+  const names = namesIn(fork, formatter);
   const tellCard = (card: ExplanationCard): DescribedEventCard => {
     const processId = card.process;
     const parts = [
@@ -62,15 +62,15 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
   };
   const cards = fork.cards.map(tellCard);
   const describeViolation = ({ says }: TimedViolation) =>
-    sentence(matchViolation(forkStrings().harms, says)?.(names) ?? quotes.tell(says));
+    sentence(matchViolation(forkStrings().harms, says)?.(names) ?? formatter.tell(says));
   const aftermathText = laterIn(both, fork.origin, describeViolation);
   return {
     cards,
-    needs: needsOf(fork, both.scenario, quotes),
+    needs: needsOf(fork, both.scenario, formatter),
     origin: describeViolation(fork.origin),
     later: aftermathText,
     instead: fork.instead.map(tellCard),
-    keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
+    keys: [...formatter.letters].map(([key, letter]) => forkStrings().fullKey(letter, formatter.spelt(key))),
     /** The formatters for keys, timestamps and transactions. Transactions keep the numbers (T1, T2) that the event cards gave them. */
     names,
   };
@@ -93,8 +93,8 @@ const isRequest = (command: ScenarioCommand): boolean =>
  * section, since the cards already show their results.
  */
 function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
-  const all = needs.commands.flatMap((place) => commands[place] ?? []);
-  const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
+  const neededCommands = needs.commands.flatMap((place) => commands[place] ?? []);
+  const first = neededCommands.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
   const describeOneCommand = (command: ScenarioCommand) => {
     const key = 'key' in command ? command.key : undefined;
     const text = commandLabel(
@@ -109,7 +109,7 @@ function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc,
   };
   return {
     named: first.map(describeOneCommand),
-    folded: all.filter((each) => !first.includes(each)).map(describeOneCommand),
+    folded: neededCommands.filter((each) => !first.includes(each)).map(describeOneCommand),
   };
 }
 
@@ -207,7 +207,7 @@ const sentence = (text: string): string =>
   stripQuoteMarks(forkStrings().sentence(capitalized(withProcessNames(text)).replace(/[.。]$/, '')));
 
 function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueFormatter): ForkFormatters {
-  const harmed = new Set<unknown>(says);
+  const violationArgs = new Set<unknown>(says);
   const transactions: Ts[] = [];
   return {
     who: '',
@@ -215,7 +215,7 @@ function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueF
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
     key: (key) => quotes.key(key),
     ts: shortTs,
-    granted: (last, count) => shortTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
+    granted: (last, count) => shortTs(violationArgs.has(last) ? last : ((last - count + 1) as Ts)),
     value: (value) => quotes.value(value),
     txn(startTs) {
       const index = transactions.indexOf(startTs);
@@ -223,10 +223,10 @@ function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueF
     },
     rows(keys, values) {
       const rows = keys.map((key, i) => `${quotes.bareKey(key)} = ${quotes.value(values[i] ?? null)}`);
-      return rows[keys.findIndex((key) => harmed.has(key))] ?? rows.slice(0, 2).join(', ');
+      return rows[keys.findIndex((key) => violationArgs.has(key))] ?? rows.slice(0, 2).join(', ');
     },
     change({ keys, tss }) {
-      const scores = keys.map((key, i) => Number(harmed.has(key)) + Number(harmed.has(tss[i])));
+      const scores = keys.map((key, i) => Number(violationArgs.has(key)) + Number(violationArgs.has(tss[i])));
       const index = scores.indexOf(Math.max(...scores));
       return [quotes.bareKey(keys[index] ?? ''), shortTs(tss[index] as Ts)];
     },

@@ -17,7 +17,7 @@ import { useShownStepCount } from './use-steps.ts';
 import './fork.css';
 
 /** The width from which cards are laid out on lanes, as in `fork.css`. A narrower screen has a list of cards. */
-const WIDE_PX = 900;
+const WIDE_LAYOUT_MIN_PX = 900;
 
 interface ForkProps {
   readonly fork: ForkExplanation;
@@ -32,19 +32,22 @@ interface ForkProps {
  */
 export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = forkStrings();
-  const isWide = useWindowSize().w >= WIDE_PX;
+  const isWide = useWindowSize().w >= WIDE_LAYOUT_MIN_PX;
   // On a large screen the diagram of the race grows with the text around it. It never shrinks, since its labels would be too small.
   const scale = Math.max(1, useDisplayMode().unit);
   const { description, race } = useMemo(() => {
-    const all = describeFailureFork(fork, both);
-    return { description: all, race: fork.history && labelRaceHistory(fork, fork.history, all.names) };
+    const forkDescription = describeFailureFork(fork, both);
+    return {
+      description: forkDescription,
+      race: fork.history && labelRaceHistory(fork, fork.history, forkDescription.names),
+    };
   }, [fork, both]);
   const { cards, needs, keys } = description;
   const [stepped, move] = useShownStepCount(cards.length);
   // A narrow screen always shows all cards, since it has no buttons to step through them.
   const shownCount = isWide ? stepped : cards.length;
   const without = both.rule === null ? forkStrings().asItRan : forkStrings().without;
-  const pair = misorderedValuesIn(fork);
+  const misorderedPair = misorderedValuesIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
   const from = Math.max(
     0,
@@ -96,7 +99,8 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
                   {card.isStep ? <em>{stepLabel}</em> : <span className="fork-who">{card.lane}</span>}
                 </small>{' '}
                 <span>
-                  <Marked text={card.text} pair={pair} /> {card.isStep && <strong>{card.lapse}</strong>}
+                  <Marked text={card.text} pair={misorderedPair} />{' '}
+                  {card.isStep && <strong>{card.lapse}</strong>}
                 </span>
               </button>
             </li>
@@ -106,7 +110,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
       {layout === 'race' && race !== null && (
         <RaceHistoryDiagram history={race} {...{ shown: shownCount, scale }} />
       )}
-      <Endings {...{ fork, both, description, without, pair, onOpen }} />
+      <Endings {...{ fork, both, description, without, pair: misorderedPair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
@@ -199,12 +203,12 @@ function Endings(
 
 function Needs({ named, folded, isProved }: ForkDescription['needs'] & { isProved: boolean }) {
   const { needs, moreCommands } = forkStrings();
-  const lead = needs(named, isProved);
-  if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{lead}</p>;
+  const introText = needs(named, isProved);
+  if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{introText}</p>;
   return (
     <details className="fork-needs">
       <summary>
-        {lead}
+        {introText}
         {moreCommands(folded.length, named.length > 0)}
       </summary>
       <ul>
@@ -225,14 +229,15 @@ function roleOf({ isStep, events }: DescribedEventCard): string {
 }
 
 /** Matches a timestamp, a time, a number, or a name such as `client-1`, none of which may be broken across lines. */
-const UNIT = /(\b[\d\u2009]+ · \d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
+const UNBREAKABLE_PATTERN =
+  /(\b[\d\u2009]+ · \d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
 
 function Marked({ text, pair }: { text: string; pair: readonly string[] | null }) {
-  return text.split(UNIT).map((part, i) => {
+  return text.split(UNBREAKABLE_PATTERN).map((part, i) => {
     if (i % 2 === 0) return part;
-    const mark = ['smaller', 'larger'][pair?.indexOf(part) ?? -1];
+    const orderLabel = ['smaller', 'larger'][pair?.indexOf(part) ?? -1];
     return (
-      <span key={i} className="fork-unit" data-mark={mark}>
+      <span key={i} className="fork-unit" data-mark={orderLabel}>
         {part}
       </span>
     );

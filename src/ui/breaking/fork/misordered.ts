@@ -9,7 +9,7 @@ import { shortTs } from '../../strings/format.ts';
 
 type Pair = readonly [number, number];
 
-const TIMESTAMPS: readonly ViolationMatchCase<Pair | null>[] = [
+const TIMESTAMP_CASES: readonly ViolationMatchCase<Pair | null>[] = [
   violationCase(
     ['tso-monotonic.granted-again', 'sink-order.beyond-resolved', 'safe-ts-sound.lacks'],
     (says) => [says[3], says[5]],
@@ -37,7 +37,7 @@ const TIMESTAMPS: readonly ViolationMatchCase<Pair | null>[] = [
   violationCase(['ddl-complete.lost'], (says) => [says[2], says[5]]),
 ];
 
-const EPOCHS: readonly ViolationMatchCase<Pair>[] = [
+const EPOCH_CASES: readonly ViolationMatchCase<Pair>[] = [
   violationCase(
     ['stream-one-epoch.differs', 'stream-upstream-first.ahead', 'stream-log-kept.truncated'],
     (says) => [says[3], says[5]],
@@ -51,12 +51,12 @@ const EPOCHS: readonly ViolationMatchCase<Pair>[] = [
  */
 export function misorderedValuesIn(fork: ForkExplanation): readonly [string, string] | null {
   const { says } = fork.origin;
-  const written = (pair: Pair | null | undefined, format: (value: number) => string) =>
+  const formatPair = (pair: Pair | null | undefined, format: (value: number) => string) =>
     pair ? ([format(Math.min(...pair)), format(Math.max(...pair))] as const) : null;
-  if (says[0] === 'tso-window.bound-fell') return written([says[2], says[4]], (ms) => `${ms} ms`);
+  if (says[0] === 'tso-window.bound-fell') return formatPair([says[2], says[4]], (ms) => `${ms} ms`);
   return (
-    written(matchViolation(EPOCHS, says), String) ??
-    written(goingBack(fork) ?? matchViolation(TIMESTAMPS, says), (ts) => shortTs(ts as Ts))
+    formatPair(matchViolation(EPOCH_CASES, says), String) ??
+    formatPair(goingBack(fork) ?? matchViolation(TIMESTAMP_CASES, says), (ts) => shortTs(ts as Ts))
   );
 }
 
@@ -71,8 +71,8 @@ function goingBack({ cards }: ForkExplanation): Pair | null {
         : [];
     });
   for (const [i, earlier] of versions.entries()) {
-    const later = versions.slice(i + 1).find(({ of, ts }) => of === earlier.of && ts < earlier.ts);
-    if (later !== undefined) return [later.ts, earlier.ts];
+    const laterVersion = versions.slice(i + 1).find(({ of, ts }) => of === earlier.of && ts < earlier.ts);
+    if (laterVersion !== undefined) return [laterVersion.ts, earlier.ts];
   }
   return null;
 }

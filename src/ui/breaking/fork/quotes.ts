@@ -8,7 +8,7 @@ import type { BrokenRuleResult } from '../run-both.ts';
 
 /** Keys at least this long are replaced by a letter. It is the length of a workload's keys, such as `vd-t003k0000`. */
 const LONG_KEY = 12;
-const LETTERS = ['k', 'j', 'm', 'n', 'p', 'q', 'r', 's'];
+const KEY_ALIAS_LETTERS = ['k', 'j', 'm', 'n', 'p', 'q', 'r', 's'];
 
 /** Marks a key or a value in a sentence, so that {@link rewriteOutsideQuotes} leaves it alone. */
 const verbatim = (text: string): string => MARKUP_BOUNDARY + text + MARKUP_BOUNDARY;
@@ -49,20 +49,22 @@ export class KeyValueFormatter {
     const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
     const events = [...(fork?.cards ?? []), ...(fork?.instead ?? [])].flatMap((card) => card.events);
     const keyOf = (each: object) => ('key' in each && typeof each.key === 'string' ? each.key : []);
-    const harmed = textsOf(fork?.origin.says ?? []);
+    const violationTexts = textsOf(fork?.origin.says ?? []);
     const rows = events.flatMap((event) =>
       'keys' in event && Array.isArray(event.keys) ? textsOf(event.keys) : [],
     );
     const onCards = events.flatMap(keyOf);
     this.keys = [...new Set([...onCards, ...rows, ...scenario.commands.flatMap(keyOf)])];
-    const long = new Set(
-      [...harmed.filter((text) => this.keys.includes(text)), ...onCards].filter(
+    const longKeys = new Set(
+      [...violationTexts.filter((text) => this.keys.includes(text)), ...onCards].filter(
         (key) => key.length >= LONG_KEY,
       ),
     );
-    const free = LETTERS.filter((letter) => !this.keys.includes(letter));
-    this.letters = new Map([...long].slice(0, free.length).map((key, i) => [key, free[i] ?? key]));
-    this.quoted = [...harmed, ...textsOf(violation.says)];
+    const unusedLetters = KEY_ALIAS_LETTERS.filter((letter) => !this.keys.includes(letter));
+    this.letters = new Map(
+      [...longKeys].slice(0, unusedLetters.length).map((key, i) => [key, unusedLetters[i] ?? key]),
+    );
+    this.quoted = [...violationTexts, ...textsOf(violation.says)];
     this.values = [...this.quoted, ...events.flatMap(valuesOf)];
   }
 
@@ -92,8 +94,8 @@ export class KeyValueFormatter {
   value(text: string | null): string {
     if (text === null) return say.breaking.nothing;
     // A bank row is normally shortened to its balance. But if a violation compares two rows with the same balance, show how they differ.
-    const compared = this.quoted.includes(text) ? this.quoted : [];
-    return balanceOfBankRow(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
+    const comparedTexts = this.quoted.includes(text) ? this.quoted : [];
+    return balanceOfBankRow(text, comparedTexts) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
   /**
@@ -103,8 +105,8 @@ export class KeyValueFormatter {
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
-    const quoted = about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part));
-    return shortenTimestampsInText(formatStatement([id, ...quoted], currentVocabulary()));
+    const quotedParts = about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part));
+    return shortenTimestampsInText(formatStatement([id, ...quotedParts], currentVocabulary()));
   }
 }
 

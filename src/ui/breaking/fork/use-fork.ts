@@ -3,7 +3,7 @@ import type { ForkExplanation } from '../../../model/fork.ts';
 import { usePage } from '../../state/context.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 
-const BUDGET_MS = 100;
+const SEARCH_BUDGET_MS = 100;
 
 /** Caches the explanations found, so that returning to the screen does not repeat the search. */
 const explanationCache = new WeakMap<BrokenRuleResult, ForkExplanation>();
@@ -14,20 +14,20 @@ export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplana
   const [state, setState] = useState<ForkExplanation | number>(0);
   useEffect(() => {
     if (both === null || explanationCache.has(both)) return undefined;
-    const work = new AbortController();
-    const engine = page.startSpareEngine(work.signal);
+    const abortController = new AbortController();
+    const engine = page.startSpareEngine(abortController.signal);
     const { scenario, violation, violations } = both;
     const rule = both.rule?.id ?? null;
     const search = async () => {
       while (!explanationCache.has(both)) {
-        const answer = await engine.findFork({ scenario, rule, violation, violations }, BUDGET_MS);
+        const answer = await engine.findFork({ scenario, rule, violation, violations }, SEARCH_BUDGET_MS);
         if (typeof answer !== 'number') explanationCache.set(both, answer);
         setState(answer);
       }
       engine.close();
     };
-    search().catch((error: unknown) => work.signal.aborted || page.crashed(error));
-    return () => work.abort();
+    search().catch((error: unknown) => abortController.signal.aborted || page.crashed(error));
+    return () => abortController.abort();
   }, [page, both]);
   return (both && explanationCache.get(both)) ?? state;
 }

@@ -5,7 +5,7 @@ import { clamp } from '../../base/geometry.ts';
 /** Returns how many of an explanation's steps are shown, at first all, and a function to change that. The arrow keys remove or add one. */
 export function useShownStepCount(count: number): readonly [shown: number, move: (by: number) => void] {
   const [hidden, setHidden] = useState(0);
-  const move = useCallback(
+  const moveStep = useCallback(
     (by: number) => setHidden((before) => clamp(before - by, 0, Math.max(0, count - 1))),
     [count],
   );
@@ -17,9 +17,9 @@ export function useShownStepCount(count: number): readonly [shown: number, move:
       )
         return;
       event.preventDefault();
-      move(by);
+      moveStep(by);
     };
     return tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) });
-  }, [move]);
-  return [count - hidden, move];
+  }, [moveStep]);
+  return [count - hidden, moveStep];
 }

@@ -97,8 +97,8 @@ function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   const { tone, curve, top, end } = props;
   const colour = top > 0 ? colours[tone] : colours.ink;
   const fill = tone === 'water' ? colours.waterBottom : colours.accentSoft;
-  const shown = curve.map(({ at, value }) => ({ at: Math.min(at, end), value }));
-  const samples = toStepLine([{ at: 0, value: 0 }, ...shown]);
+  const clampedSamples = curve.map(({ at, value }) => ({ at: Math.min(at, end), value }));
+  const samples = toStepLine([{ at: 0, value: 0 }, ...clampedSamples]);
   return [
     { is: 'area', samples, base: 0, colour: fill, data: { 'data-part': 'area' } },
     { is: 'level', value: 0, colour: colours.ink3 },
@@ -110,14 +110,14 @@ function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
 
 /** Returns the dashed lines for a planned cluster change: a level at the planned count, and a mark at the least time that the change takes. */
 function planLayers({ goal, mark = null, top, end }: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
-  const dashed = { colour: colours.ink2, width: 1.2, dashes: [4, 4], data: { 'data-part': 'plan' } };
-  const level: PlotLayer[] = goal === undefined ? [] : [{ is: 'level', value: goal, ...dashed }];
+  const planLineStyle = { colour: colours.ink2, width: 1.2, dashes: [4, 4], data: { 'data-part': 'plan' } };
+  const level: PlotLayer[] = goal === undefined ? [] : [{ is: 'level', value: goal, ...planLineStyle }];
   if (mark === null) return level;
   const at = Math.min(mark.at, end);
   const label = { is: 'label', words: mark.words, colour: colours.ink } as const;
   return [
     ...level,
-    { is: 'mark', at, ...dashed },
+    { is: 'mark', at, ...planLineStyle },
     xOfTime(axis, at) > MARK_WORDS_PX
       ? { ...label, sample: { at, value: 0 }, offset: { x: -6, y: -11 }, align: 'right' }
       : { ...label, sample: { at, value: top }, offset: { x: 6, y: 11 } },

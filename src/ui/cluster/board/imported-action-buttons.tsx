@@ -23,9 +23,9 @@ export function ImportedClusterActionButtons() {
   const page = usePage();
   const { controller } = page;
   const selection = useUi((state) => state.selection);
-  const shown = useImportedCluster();
-  if (shown === null) return <div />;
-  const { scenario, frame } = shown;
+  const importedCluster = useImportedCluster();
+  if (importedCluster === null) return <div />;
+  const { scenario, frame } = importedCluster;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
   // Without a selection, choose the store from the scenario and not by its current health, so that an action and its reverse act on the
   // same store.
@@ -37,11 +37,11 @@ export function ImportedClusterActionButtons() {
   if (store === undefined) return <div />;
   const { id, process, az: zone, health, service } = store;
   const name = realStoreName(scenario, id);
-  const isDark = stores.every((each) => each.az !== zone || each.health === 'down');
+  const isZoneDown = stores.every((each) => each.az !== zone || each.health === 'down');
   const verbs: readonly Verb[] = [
     [{ do: PROCESS_VERBS[health], process }, name],
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
-    [{ do: isDark ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
+    [{ do: isZoneDown ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
   ];
   const hasEnded = !acceptsActions(frame);
   return (

@@ -14,37 +14,37 @@ import { CountOverTimeChart } from './count-chart.tsx';
 import { useImportedCluster } from './use-imported.ts';
 
 /** This many unavailable Regions are listed, until a click shows them all. */
-const LISTED = 24;
+const LISTED_REGIONS_MAX = 24;
 
 /** Charts of the planned change's progress and of the number of unavailable Regions, over the same time range. */
 export function ImportedClusterCharts() {
-  const shown = useImportedCluster();
+  const importedCluster = useImportedCluster();
   const { points, at, newest } = useUi((state) => ({
     points: state.series?.census,
     at: state.shownAt,
     newest: state.shownNewest,
   }));
-  if (shown === null) return null;
-  const { scenario, frame, counts } = shown;
+  if (importedCluster === null) return null;
+  const { scenario, frame, counts } = importedCluster;
   const words = say.board;
   const { stopped, done, end, leastAt } = outageAndProgressCurves(scenario, counts, points ?? [], at, newest);
   const { rehearsal } = scenario;
-  const planned = plannedStepCount(scenario, counts);
-  const state = frame.rehearsal?.state ?? progressOf(counts, planned);
-  const peak = Math.max(...stopped.map(({ value }) => value));
+  const plannedSteps = plannedStepCount(scenario, counts);
+  const state = frame.rehearsal?.state ?? progressOf(counts, plannedSteps);
+  const peakStoppedCount = Math.max(...stopped.map(({ value }) => value));
   const now = realRegionCount(scenario, counts.stopped);
   return (
-    <div className="imported-charts" data-both={planned > 0 || undefined}>
-      {planned > 0 && (
+    <div className="imported-charts" data-both={plannedSteps > 0 || undefined}>
+      {plannedSteps > 0 && (
         <CountOverTimeChart
           title={titleOf(scenario)}
           tone="water"
           curve={done}
           // PD's balancing picks Regions at random and may move more replicas than planned, so the total shown can grow. The chart's goal
           // line stays at the planned number.
-          of={Math.max(planned, counts.done)}
-          top={Math.max(planned, ...done.map(({ value }) => value))}
-          goal={planned}
+          of={Math.max(plannedSteps, counts.done)}
+          top={Math.max(plannedSteps, ...done.map(({ value }) => value))}
+          goal={plannedSteps}
           note={state === 'moving' ? '' : words[state]}
           end={end}
           speedup={rehearsal?.speedup ?? null}
@@ -58,10 +58,10 @@ export function ImportedClusterCharts() {
         tone="accent"
         curve={stopped}
         of={counts.regions}
-        top={peak}
-        note={peakWords(peak, now)}
+        top={peakStoppedCount}
+        note={peakWords(peakStoppedCount, now)}
         end={end}
-        isFlat={peak === 0 && planned > 0}
+        isFlat={peakStoppedCount === 0 && plannedSteps > 0}
       />
       <StoppedRegions scenario={scenario} stopped={counts.stopped} />
     </div>
@@ -104,13 +104,13 @@ function StoppedRegions({
   const selection = useUi((state) => state.selection);
   const [isOpen, setOpen] = useState(false);
   const words = say.board;
-  const sorted = stopped.toSorted((a, b) => Number(a.hasMajority) - Number(b.hasMajority));
-  const listed = isOpen ? sorted : sorted.slice(0, LISTED);
+  const sortedRegions = stopped.toSorted((a, b) => Number(a.hasMajority) - Number(b.hasMajority));
+  const listedRegions = isOpen ? sortedRegions : sortedRegions.slice(0, LISTED_REGIONS_MAX);
   return (
     <fieldset className="imported-regions" aria-label={words.which}>
-      {listed.map(({ id, hasMajority }) => {
-        const others = realRegionCountOf(scenario, id) - 1;
-        const label = words.region(realRegionName(scenario, id), others, hasMajority);
+      {listedRegions.map(({ id, hasMajority }) => {
+        const otherRegionCount = realRegionCountOf(scenario, id) - 1;
+        const label = words.region(realRegionName(scenario, id), otherRegionCount, hasMajority);
         return (
           <button
             key={id}
@@ -128,13 +128,13 @@ function StoppedRegions({
             {stopped.length > 4
               ? (scenario.cluster.regions?.[id - 1]?.realId ?? realRegionName(scenario, id))
               : realRegionName(scenario, id)}
-            {others > 0 && <small>+{formatCount(others)}</small>}
+            {otherRegionCount > 0 && <small>+{formatCount(otherRegionCount)}</small>}
           </button>
         );
       })}
-      {listed.length < sorted.length && (
+      {listedRegions.length < sortedRegions.length && (
         <button type="button" data-more="" onClick={() => setOpen(true)}>
-          {words.more(realRegionCount(scenario, sorted.slice(LISTED)))}
+          {words.more(realRegionCount(scenario, sortedRegions.slice(LISTED_REGIONS_MAX)))}
         </button>
       )}
     </fieldset>

@@ -10,7 +10,7 @@ export type StepCurve = readonly Sample[];
 
 const SPAN_MIN_US = 5 * US_PER_S;
 /** The time axis grows in jumps of this factor, so that a growing curve is not rescaled on every frame. */
-const GROWTH = 1.5;
+const AXIS_GROWTH_FACTOR = 1.5;
 
 /**
  * Returns the curves of unavailable Regions and of finished work up to `now`, and an axis end that fits the plan and all computed time, but
@@ -25,15 +25,15 @@ export function outageAndProgressCurves(
 ): { stopped: StepCurve; done: StepCurve; end: SimTime; leastAt: SimTime | null } {
   const { rehearsal, untilUs } = scenario;
   const leastAt = rehearsal === undefined ? null : (rehearsal.leastS * US_PER_S) / rehearsal.speedup;
-  let end = Math.max(SPAN_MIN_US, GROWTH * (leastAt ?? 0));
-  while (end < Math.max(now, newest)) end *= GROWTH;
-  const past = points.filter(({ at }) => at < now);
+  let end = Math.max(SPAN_MIN_US, AXIS_GROWTH_FACTOR * (leastAt ?? 0));
+  while (end < Math.max(now, newest)) end *= AXIS_GROWTH_FACTOR;
+  const pastPoints = points.filter(({ at }) => at < now);
   return {
     stopped: [
-      ...past.map(({ at, stopped }) => ({ at, value: stopped })),
+      ...pastPoints.map(({ at, stopped }) => ({ at, value: stopped })),
       { at: now, value: realRegionCount(scenario, counts.stopped) },
     ],
-    done: [...past.map(({ at, done }) => ({ at, value: done })), { at: now, value: counts.done }],
+    done: [...pastPoints.map(({ at, done }) => ({ at, value: done })), { at: now, value: counts.done }],
     end: Math.min(end, untilUs),
     leastAt,
   };

@@ -41,12 +41,13 @@ export function StoreBars() {
   const maxColumns = Math.min(Math.floor(w / TILE_MIN), Math.max(...zones.map(({ bars }) => bars.length)));
   let columns = 1;
   while (columns < maxColumns && heightOf(columns) > h) columns++;
-  const holders = frame.regions.find(({ id }) => id === regionOfRef(selection))?.stores ?? [];
+  const replicaStores = frame.regions.find(({ id }) => id === regionOfRef(selection))?.stores ?? [];
   // As in the drawing of the cluster, the first click selects a store or zone, and a second click opens its menu of actions.
-  const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
+  const selectTarget = (target: EntityRef, { currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
-    const pointer = { bubbles: true, clientX: left + 40, clientY: bottom };
-    if (selection === target) currentTarget.dispatchEvent(new window.MouseEvent('contextmenu', pointer));
+    const pointerEventInit = { bubbles: true, clientX: left + 40, clientY: bottom };
+    if (selection === target)
+      currentTarget.dispatchEvent(new window.MouseEvent('contextmenu', pointerEventInit));
     controller.select(target);
   };
   return (
@@ -79,7 +80,7 @@ export function StoreBars() {
               data-spot=""
               tabIndex={index === 0 ? 0 : -1}
               aria-pressed={selection === refTo.zone(zone.id)}
-              onClick={(event) => choose(refTo.zone(zone.id), event)}
+              onClick={(event) => selectTarget(refTo.zone(zone.id), event)}
             >
               {zoneName(zone)}
             </button>
@@ -87,8 +88,8 @@ export function StoreBars() {
               {bars.map((bar) => (
                 <Bar
                   key={bar.row.id}
-                  {...{ bar, scenario, scale, selection, choose }}
-                  holdsChosen={holders.includes(bar.row.id)}
+                  {...{ bar, scenario, scale, selection, choose: selectTarget }}
+                  holdsChosen={replicaStores.includes(bar.row.id)}
                 />
               ))}
             </div>
@@ -124,7 +125,7 @@ function Bar({
   ];
   const label = words.store(name, states, replicas, began);
   const length = (amount: number) => ({ width: `${(100 * amount) / scale}%` });
-  const change = replicas - began;
+  const replicaChange = replicas - began;
   return (
     <button
       type="button"
@@ -153,7 +154,11 @@ function Bar({
       </span>
       <span className="imported-figure">
         <b>{formatCount(replicas)}</b>
-        <small>{change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatCount(Math.abs(change))}`}</small>
+        <small>
+          {replicaChange === 0
+            ? ''
+            : `${replicaChange > 0 ? '+' : '−'}${formatCount(Math.abs(replicaChange))}`}
+        </small>
       </span>
     </button>
   );

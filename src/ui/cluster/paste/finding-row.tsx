@@ -8,7 +8,7 @@ import { say } from '../../strings/index.ts';
 import { LocalizedSentences } from './sentences.tsx';
 import { RegionTable, ExpandableTable, StoreTable } from './tables.tsx';
 
-const LOOKS = {
+const SEVERITY_STYLES = {
   broken: [OctagonX, 'text-bad'],
   risk: [TriangleAlert, 'text-warn'],
   note: [Info, 'text-ink-3'],
@@ -27,10 +27,10 @@ interface Props {
 /** One finding about the imported cluster, with buttons that expand the Regions and stores that it concerns. */
 export function ClusterFindingRow({ fact, imported, regionsById, run }: Props) {
   const [open, setOpen] = useState<'regions' | 'stores' | 'pairs' | null>(null);
-  const [Icon, colour] = LOOKS[fact.state];
+  const [Icon, colour] = SEVERITY_STYLES[fact.state];
   const regions = fact.regions.flatMap((id) => regionsById.get(id) ?? []);
   const stores = fact.stores.flatMap((id) => imported.stores.get(id) ?? []);
-  const toggle = (what: typeof open, words: string) => (
+  const toggleButton = (what: typeof open, words: string) => (
     <button
       type="button"
       className="btn btn-ghost gap-1 px-[6px] font-normal text-ink-2"
@@ -64,10 +64,10 @@ export function ClusterFindingRow({ fact, imported, regionsById, run }: Props) {
           )}
         </div>
         <div className="flex flex-wrap gap-1">
-          {regions.length > 0 && toggle('regions', say.paste.regions(formatInteger(regions.length)))}
+          {regions.length > 0 && toggleButton('regions', say.paste.regions(formatInteger(regions.length)))}
           {fact.pairs === undefined
-            ? stores.length > 0 && toggle('stores', say.paste.stores(formatInteger(stores.length)))
-            : toggle('pairs', say.paste.pairs)}
+            ? stores.length > 0 && toggleButton('stores', say.paste.stores(formatInteger(stores.length)))
+            : toggleButton('pairs', say.paste.pairs)}
           {fact.outage !== undefined && whatIf(fact.outage)}
         </div>
       </div>

@@ -8,22 +8,22 @@ import {
 } from '../../state/pasted-cluster.ts';
 import { say } from '../../strings/index.ts';
 
-let pastes = 0;
+let pasteCount = 0;
 
 function addText(text: string): void {
-  if (text.trim() !== '') void addClusterDumpFiles([new File([text], say.paste.pasted(++pastes))]);
+  if (text.trim() !== '') void addClusterDumpFiles([new File([text], say.paste.pasted(++pasteCount))]);
 }
 
 /** The box that accepts every kind of text from a real cluster, with a list of the texts added so far. */
 export function PasteBox() {
   const { readings, waiting } = useStore(pastedClusterStore);
   const [typed, setTyped] = useState('');
-  const picker = useRef<HTMLInputElement>(null);
+  const fileInput = useRef<HTMLInputElement>(null);
   const isEmpty = readings.length === 0;
   useEffect(() => {
     // Handles a paste wherever the focus is, except in a field that takes text of its own. The text bypasses the textarea, which would be too slow with
     // megabytes.
-    const take = (event: ClipboardEvent) => {
+    const handlePaste = (event: ClipboardEvent) => {
       const isInField = event.target instanceof Element && event.target.matches('input:read-write');
       if (event.clipboardData === null || isInField) return;
       event.preventDefault();
@@ -32,8 +32,8 @@ export function PasteBox() {
       else addText(`${typed}${typed === '' ? '' : '\n'}${text}`);
       setTyped('');
     };
-    document.addEventListener('paste', take);
-    return () => document.removeEventListener('paste', take);
+    document.addEventListener('paste', handlePaste);
+    return () => document.removeEventListener('paste', handlePaste);
   }, [typed]);
   return (
     <div className="pt-1">
@@ -60,12 +60,12 @@ export function PasteBox() {
             {say.paste.read}
           </button>
         )}
-        <button type="button" className="btn" onClick={() => picker.current?.click()}>
+        <button type="button" className="btn" onClick={() => fileInput.current?.click()}>
           <FolderOpen size={13} aria-hidden="true" />
           {say.paste.files}
         </button>
         <input
-          ref={picker}
+          ref={fileInput}
           type="file"
           multiple
           hidden

@@ -25,7 +25,7 @@ import { StoryLinks, SymptomList } from './symptoms.tsx';
 export function PasteDialog() {
   const { store, controller } = usePage();
   const { readings, zoneLabel } = useStore(pastedClusterStore);
-  const imported = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
+  const importedCluster = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
   // Pause the run: the dialog hides it, and parsing a large text needs the CPU.
   useEffect(() => controller.pause(), [controller]);
   return (
@@ -36,8 +36,8 @@ export function PasteDialog() {
       onClose={() => store.setState({ dialog: null })}
     >
       <PasteBox />
-      {readings.length > 0 && <Facts imported={imported} />}
-      {imported.kinds.size === 0 && <SymptomList />}
+      {readings.length > 0 && <Facts imported={importedCluster} />}
+      {importedCluster.kinds.size === 0 && <SymptomList />}
     </ModalDialog>
   );
 }
@@ -48,7 +48,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
   const [price, setPrice] = useState(USD_PER_GB);
   const findings = useMemo(() => diagnoseCluster(imported), [imported]);
   const { summary, problems, sections } = findings;
-  const priced = useMemo(() => withoutFalse(trafficFacts(imported, price)), [imported, price]);
+  const trafficCostFacts = useMemo(() => withoutFalse(trafficFacts(imported, price)), [imported, price]);
   const regionsById = useMemo(
     () => new Map(imported.regions.map((region) => [region.id, region])),
     [imported],
@@ -58,14 +58,14 @@ function Facts({ imported }: { imported: ImportedCluster }) {
     () => scenarioOfImportedCluster(imported, { keepNames, words }),
     [imported, keepNames, words],
   );
-  const watch = (scenario: ScenarioDoc) => {
+  const openScenario = (scenario: ScenarioDoc) => {
     showTool(page.controller, null);
     void page.openDocument(scenario);
   };
-  const run = (outage?: Outage) => {
+  const runSimulation = (outage?: Outage) => {
     const { scenario } =
       outage === undefined ? simulation : scenarioOfImportedCluster(imported, { keepNames, words, outage });
-    watch(must(scenario, 'the scenario of a cluster that can run'));
+    openScenario(must(scenario, 'the scenario of a cluster that can run'));
   };
   return (
     <>
@@ -77,7 +77,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
           <ZoneLabelChoice imported={imported} />
         )}
         {simulation.scenario !== null && (
-          <button type="button" className="btn btn-ink" onClick={() => run()}>
+          <button type="button" className="btn btn-ink" onClick={() => runSimulation()}>
             <Play size={12} aria-hidden="true" />
             {say.paste.run}
           </button>
@@ -94,7 +94,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
           findings={findings}
           regionsById={regionsById}
           price={price}
-          watch={watch}
+          watch={openScenario}
         />
       )}
       {sections.map(({ topic, facts }) => (
@@ -118,13 +118,13 @@ function Facts({ imported }: { imported: ImportedCluster }) {
             )}
           </div>
           <ul>
-            {(topic === 'traffic' ? priced : facts).map((fact, i) => (
+            {(topic === 'traffic' ? trafficCostFacts : facts).map((fact, i) => (
               <ClusterFindingRow
                 key={`${fact.says[0]} ${i}`}
                 fact={fact}
                 imported={imported}
                 regionsById={regionsById}
-                run={simulation.scenario === null ? null : run}
+                run={simulation.scenario === null ? null : runSimulation}
               />
             ))}
           </ul>

@@ -31,22 +31,30 @@ interface Props {
  */
 export function ClusterChangePlanSection(props: Props) {
   const { imported } = props;
-  const asked = useStore(pastedClusterStore, (state) => state.plan);
-  const [text, setText] = useState(asked);
-  const plan = useMemo(() => (asked === '' ? null : planClusterChange(imported, asked)), [imported, asked]);
+  const planText = useStore(pastedClusterStore, (state) => state.plan);
+  const [text, setText] = useState(planText);
+  const plan = useMemo(
+    () => (planText === '' ? null : planClusterChange(imported, planText)),
+    [imported, planText],
+  );
   const words = say.paste.plan;
-  const ask = (next: string) => {
+  const setPlanText = (next: string) => {
     setText(next);
     pastedClusterStore.setState({ plan: next.trim() });
   };
   // Append a step to the planned change. Replace the plan instead if it cannot be parsed, or is a restart, which cannot be combined with
   // other steps.
-  const append = (step: string) =>
-    ask(plan?.ok === true && plan.value.restart === null ? `${asked}; ${step}` : step);
-  const removed = plan?.ok === true ? plan.value.change.remove : [];
+  const appendStep = (step: string) =>
+    setPlanText(plan?.ok === true && plan.value.restart === null ? `${planText}; ${step}` : step);
+  const removedStores = plan?.ok === true ? plan.value.change.remove : [];
   const zones = [...imported.zones.keys()].filter((zone) => LABEL_TEXT.test(zone));
-  const menu = (name: string, options: readonly (readonly [step: string, label: string])[]) => (
-    <select className="field w-36" aria-label={name} value="" onChange={({ target }) => append(target.value)}>
+  const stepMenu = (name: string, options: readonly (readonly [step: string, label: string])[]) => (
+    <select
+      className="field w-36"
+      aria-label={name}
+      value=""
+      onChange={({ target }) => appendStep(target.value)}
+    >
       <option value="" disabled>
         {name}
       </option>
@@ -63,23 +71,25 @@ export function ClusterChangePlanSection(props: Props) {
         {words.title}
       </h3>
       <div className="flex flex-wrap gap-2">
-        {menu(
+        {stepMenu(
           words.remove,
           [...imported.stores.values()]
-            .filter(({ id, state }) => state !== 'Tombstone' && state !== 'Offline' && !removed.includes(id))
+            .filter(
+              ({ id, state }) => state !== 'Tombstone' && state !== 'Offline' && !removedStores.includes(id),
+            )
             .map(({ id }) => [`remove ${id}`, words.store(id, zoneOfStore(id, imported))]),
         )}
-        {menu(words.add, [
+        {stepMenu(words.add, [
           ...zones.map((zone) => [`add 1 zone=${zone}`, words.addIn(zone)] as const),
           zones.length === 0 ? ['add 1', words.addOne] : [`add zone=zone-${zones.length + 1}`, words.addZone],
         ])}
-        {menu(
+        {stepMenu(
           words.replicas,
           [1, 3, 5, LIMITS.replicas]
             .filter((count) => count !== imported.settings.maxReplicas)
             .map((count) => [`replicas ${count}`, String(count)]),
         )}
-        <button type="button" className="btn" onClick={() => ask('restart')}>
+        <button type="button" className="btn" onClick={() => setPlanText('restart')}>
           {words.restart}
         </button>
       </div>
@@ -87,7 +97,7 @@ export function ClusterChangePlanSection(props: Props) {
         className="mt-2 flex gap-2"
         onSubmit={(event) => {
           event.preventDefault();
-          ask(text);
+          setPlanText(text);
         }}
       >
         <input
@@ -102,8 +112,8 @@ export function ClusterChangePlanSection(props: Props) {
         <button type="submit" className="btn">
           {words.submit}
         </button>
-        {asked !== '' && (
-          <button type="button" className="btn btn-ghost" onClick={() => ask('')}>
+        {planText !== '' && (
+          <button type="button" className="btn btn-ghost" onClick={() => setPlanText('')}>
             {words.clear}
           </button>
         )}

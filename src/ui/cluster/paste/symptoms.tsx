@@ -6,7 +6,7 @@ import { usePage } from '../../state/context.ts';
 import { say, translateStory } from '../../strings/index.ts';
 
 /** For each symptom, the commands to run or the log lines to look for. These are not translated. */
-const EVIDENCE: Readonly<Record<Symptom, string>> = {
+const SYMPTOM_EVIDENCE: Readonly<Record<Symptom, string>> = {
   unresolved: 'grep -E "slow (table|region)|ts lag" cdc.log',
   ddl: 'grep -E "ddl puller|ts slow|barrier" cdc.log',
   sink: 'cdc cli changefeed query',
@@ -28,11 +28,11 @@ export function SymptomList() {
     <section aria-label={say.paste.shelf} className="mt-6">
       <h3 className="chart-voice mb-2 text-[19px]">{say.paste.shelf}</h3>
       <ul className="grid grid-cols-1 gap-x-8 sm:grid-cols-2">
-        {(Object.keys(EVIDENCE) as Symptom[]).map((symptom) => (
+        {(Object.keys(SYMPTOM_EVIDENCE) as Symptom[]).map((symptom) => (
           <li key={symptom} className="border-t border-hairline py-2">
             <p className="text-sm font-semibold">{say.paste.symptoms[symptom]}</p>
             <p className="text-xs text-ink-2">
-              {say.paste.paste} <code className="num text-2xs">{EVIDENCE[symptom]}</code>
+              {say.paste.paste} <code className="num text-2xs">{SYMPTOM_EVIDENCE[symptom]}</code>
             </p>
             <StoryLinks symptoms={[symptom]} />
           </li>

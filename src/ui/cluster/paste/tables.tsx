@@ -57,7 +57,7 @@ export function RegionTable({
   regions: readonly Region[];
   imported: ImportedCluster;
 }) {
-  const placed = (stores: readonly number[]): string =>
+  const formatPlacement = (stores: readonly number[]): string =>
     stores
       .map((id) => (zoneOfStore(id, imported) === '' ? id : `${id} (${zoneOfStore(id, imported)})`))
       .join(', ') || '—';
@@ -67,8 +67,8 @@ export function RegionTable({
       columns={{
         region: ({ id }) => id,
         from: ({ start }) => (start === null ? '?' : describeKey(start) || '−∞'),
-        voters: ({ voters }) => placed(voters),
-        learners: ({ learners }) => placed(learners),
+        voters: ({ voters }) => formatPlacement(voters),
+        learners: ({ learners }) => formatPlacement(learners),
         leader: ({ leader, lacks }) => (lacks?.leader ? '?' : leader || '—'),
         size: ({ mib }) => (mib === 0 ? '?' : formatMib(mib)),
         written: ({ written }) => formatBytes(written),

@@ -63,7 +63,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
   const words = say.stories.designs[design];
   const [story] = PUBLISHED_DESIGNS[design].stories;
   const figures = RECORDED_RESULTS.cards[design];
-  const largest = Math.max(figures.own, figures.baseline);
+  const largestFigure = Math.max(figures.own, figures.baseline);
   return (
     <li data-design={design}>
       <button type="button" className="design-opener" onClick={() => onOpen(story)}>
@@ -76,7 +76,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
             {SIDES.map((side) => (
               <span key={side} data-side={side}>
                 <span>{words[side]}</span>
-                <i style={{ width: `${(100 * figures[side]) / largest}%` }} />
+                <i style={{ width: `${(100 * figures[side]) / largestFigure}%` }} />
                 <b>{formatMetric(HEADLINE_METRIC_BY_DESIGN[design], figures[side])}</b>
               </span>
             ))}
@@ -98,11 +98,11 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
 function Progress({ path, label }: { path: LearningPathId; label: string }) {
   const steps = stepsOfLearningPath(path);
   const [done, all] = [steps.filter(isLessonFinished).length, steps.length];
-  const look = firstUnfinishedLesson()?.design === path ? 'explain' : 'btn-ink';
-  const onward = done === all ? say.lesson.again : say.lesson.go;
+  const buttonClass = firstUnfinishedLesson()?.design === path ? 'explain' : 'btn-ink';
+  const buttonLabel = done === all ? say.lesson.again : say.lesson.go;
   return (
-    <LessonPathLink design={path} className={`btn design-path ${done === all ? '' : look}`}>
-      {done === 0 ? label : onward}
+    <LessonPathLink design={path} className={`btn design-path ${done === all ? '' : buttonClass}`}>
+      {done === 0 ? label : buttonLabel}
       <small aria-hidden="true">
         {done === all ? <Check size={15} className="text-ok" /> : `${done}/${all}`}
       </small>

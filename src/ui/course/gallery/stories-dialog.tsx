@@ -16,21 +16,21 @@ import { StoryList } from './story-list.tsx';
 import './gallery.css';
 
 /** The search field's placeholder has examples only from this width on, since a narrower field would cut them off. */
-const EXAMPLES_PX = 460;
+const EXAMPLES_MIN_WIDTH_PX = 460;
 
 /** The gallery of stories: a search field above its results, or above the overview while the field is empty. */
 export function StoriesDialog() {
   const page = usePage();
   const field = useRef<HTMLInputElement>(null);
-  const hasExamples = useSize(field).w >= EXAMPLES_PX;
+  const hasExamples = useSize(field).w >= EXAMPLES_MIN_WIDTH_PX;
   const body = useRef<HTMLDivElement>(null);
   const [search] = useState(localizedStorySearch);
   const [query, setQuery] = useState('');
-  const found = useMemo(() => search(query), [search, query]);
+  const matches = useMemo(() => search(query), [search, query]);
   const action = actionNamedBy(query);
   const isSearching = query.trim() !== '';
   const close = () => page.store.setState({ dialog: null });
-  const open = (story: string) => {
+  const openStory = (story: string) => {
     close();
     page.openStory(story);
   };
@@ -56,7 +56,7 @@ export function StoriesDialog() {
             // While an input method is composing text, such as Chinese, Enter belongs to the input method.
             if (event.key !== 'Enter' || event.nativeEvent.isComposing || !isSearching) return;
             event.preventDefault();
-            if (found[0] !== undefined) open(found[0].id);
+            if (matches[0] !== undefined) openStory(matches[0].id);
           }}
           className="field"
           spellCheck={false}
@@ -80,18 +80,18 @@ export function StoriesDialog() {
     <ModalDialog title={say.stories.title} width="gallery" tools={tools} focus={field} onClose={close}>
       <div ref={body} className="gallery">
         {/* This live region is always rendered, since a screen reader announces changes only in a region that already exists. */}
-        <output className="sr-only">{isSearching && say.stories.found(found.length)}</output>
+        <output className="sr-only">{isSearching && say.stories.found(matches.length)}</output>
         {isSearching ? (
           <section aria-labelledby="found-title" className="gallery-found">
             <div className="gallery-heading">
-              <h3 id="found-title">{say.stories.found(found.length)}</h3>
-              <p>{noteOn(found)}</p>
+              <h3 id="found-title">{say.stories.found(matches.length)}</h3>
+              <p>{noteOn(matches)}</p>
               {action !== undefined && <p>{say.stories.action(action.id)}</p>}
             </div>
-            <StoryList stories={found} onOpen={open} />
+            <StoryList stories={matches} onOpen={openStory} />
           </section>
         ) : (
-          <GalleryOverview all={found} onOpen={open} onOpenBug={openBug} />
+          <GalleryOverview all={matches} onOpen={openStory} onOpenBug={openBug} />
         )}
       </div>
     </ModalDialog>

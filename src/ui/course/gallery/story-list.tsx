@@ -12,7 +12,7 @@ export function StoryList({
   stories: readonly (StoryMatch & { readonly variations?: readonly StoryMatch[] })[];
   onOpen: (story: string) => void;
 }) {
-  const open = useUi((state) => state.scenario?.id);
+  const openStoryId = useUi((state) => state.scenario?.id);
   return (
     <ul className="story-list">
       {stories.map(({ id, level, story, by, variations = [] }) => {
@@ -23,7 +23,7 @@ export function StoryList({
             <button
               type="button"
               data-story={id}
-              aria-current={id === open}
+              aria-current={id === openStoryId}
               title={id}
               onClick={() => onOpen(id)}
             >
@@ -38,7 +38,7 @@ export function StoryList({
               <span className="story-list-shows">{translateStory(id, story.shows)}</span>
               <span className="story-list-facts">
                 {factsOf(id, level)}
-                {id === open && <b>{say.stories.current}</b>}
+                {id === openStoryId && <b>{say.stories.current}</b>}
               </span>
             </button>
             {variations.length > 0 && (
@@ -48,7 +48,7 @@ export function StoryList({
                     <button
                       type="button"
                       data-story={each.id}
-                      aria-current={each.id === open}
+                      aria-current={each.id === openStoryId}
                       title={translateStory(each.id, each.story.shows)}
                       onClick={() => onOpen(each.id)}
                     >

@@ -42,6 +42,6 @@ export function nestStoryVariations<Story extends { readonly id: string }>(stori
       stories.filter(({ id }) => id === variation),
     ),
   }));
-  const folded = new Set(rows.flatMap(({ variations }) => variations.map(({ id }) => id)));
-  return rows.filter(({ id }) => !folded.has(id));
+  const variationIds = new Set(rows.flatMap(({ variations }) => variations.map(({ id }) => id)));
+  return rows.filter(({ id }) => !variationIds.has(id));
 }

@@ -15,7 +15,7 @@ import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
 
 /** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
-const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
+const durationLabel = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
 /** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
 export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
@@ -25,8 +25,8 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
   const { showsElection = false, showsTimers = false } = lesson.panes;
   const scene = buildRaftBasicsScene(input, showsElection);
   const { now, stores, puts, exchange, staleRead } = scene;
-  const newest = puts.at(-1);
-  const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
+  const newestPut = puts.at(-1);
+  const lastCommittedIndex = puts.findLastIndex(({ isCommitted }) => isCommitted);
   return (
     <section
       className="write-scene"
@@ -38,19 +38,23 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
         {words.client}
       </h2>
       {puts.map((put, slot) => (
-        <Request key={slot} {...{ put, slot, now }} isNewest={put === newest} />
+        <Request key={slot} {...{ put, slot, now }} isNewest={put === newestPut} />
       ))}
       {stores.map((store, row) => (
         <Store key={store.id} {...{ scene, store, row }} panes={lesson.panes} />
       ))}
       {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
-      {committed >= 0 && (
-        <p className="write-commit" style={positionStyle({ slot: committed })}>
+      {lastCommittedIndex >= 0 && (
+        <p className="write-commit" style={positionStyle({ slot: lastCommittedIndex })}>
           <span>{say.causes.log.committed}</span>
         </p>
       )}
-      {newest !== undefined &&
-        (staleRead === null ? <Count scene={scene} put={newest} /> : <Loss put={newest} found={staleRead} />)}
+      {newestPut !== undefined &&
+        (staleRead === null ? (
+          <Count scene={scene} put={newestPut} />
+        ) : (
+          <Loss put={newestPut} found={staleRead} />
+        ))}
     </section>
   );
 }
@@ -75,7 +79,7 @@ function Request({ put, slot, now, isNewest }: RequestProps) {
       <b>put {formatWrite(put)}</b>{' '}
       <span data-ok={answeredUs !== null || undefined}>
         {answeredUs === null ? <Hourglass aria-hidden="true" /> : <CircleCheck aria-hidden="true" />}
-        {answeredUs === null ? words.waits(timeOf(now - put.at)) : words.ok(timeOf(answeredUs))}
+        {answeredUs === null ? words.waits(durationLabel(now - put.at)) : words.ok(durationLabel(answeredUs))}
       </span>
     </p>
   );
@@ -149,7 +153,7 @@ function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: W
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
   const yesCount = dots.filter((dot) => dot === 'yes').length;
-  const isEnough = 2 * yesCount > dots.length;
+  const hasMajority = 2 * yesCount > dots.length;
   return (
     <>
       <i className="write-bracket" />
@@ -163,9 +167,9 @@ function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: W
           <b>OK</b>
         </i>
       )}
-      <p className="write-count" data-parts="write:count" data-enough={isEnough || undefined}>
+      <p className="write-count" data-parts="write:count" data-enough={hasMajority || undefined}>
         <b>{words.tally(yesCount, dots.length)}</b> <VoteDots dots={dots} />
-        <span>{isEnough ? words.enough : words.tooFew}</span>
+        <span>{hasMajority ? words.enough : words.tooFew}</span>
       </p>
     </>
   );

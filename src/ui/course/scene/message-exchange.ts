@@ -61,8 +61,12 @@ function votes(frame: Frame, { what, asker, answers, ended }: QuorumRoundRow, no
     const request = flying(frame, what, asker, id, now);
     if (answer === undefined) return request ?? (isLost ? { ...arrived(asker, id), isLost } : []);
     const reply = flying(frame, `${what} reply`, id, asker, now);
-    const isBack = answer.isCounted || ended?.isWon === true;
-    return [arrived(asker, id), ...(reply ? [reply] : []), ...(!reply && isBack ? [arrived(id, asker)] : [])];
+    const hasReplyArrived = answer.isCounted || ended?.isWon === true;
+    return [
+      arrived(asker, id),
+      ...(reply ? [reply] : []),
+      ...(!reply && hasReplyArrived ? [arrived(id, asker)] : []),
+    ];
   });
   return { speaker: asker, says: 'vote', messages, answers };
 }
@@ -101,8 +105,8 @@ function flying(frame: Frame, label: string, from: StoreId, to: StoreId, now: Si
     (each) => each.label === label && storeIdOf(each.from) === from && storeIdOf(each.to) === to,
   );
   if (flight === undefined) return undefined;
-  const share = clamp((now - flight.sentAt) / (flight.dueAt - flight.sentAt), 0, 1);
-  return { from, to, share, isLost: !isUp(frame, to) };
+  const flightProgress = clamp((now - flight.sentAt) / (flight.dueAt - flight.sentAt), 0, 1);
+  return { from, to, share: flightProgress, isLost: !isUp(frame, to) };
 }
 
 function arrived(from: StoreId, to: StoreId): Message {

@@ -61,15 +61,17 @@ export function buildRaftBasicsScene(
   const puts = writeProgressAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
   const stores = frame.stores.map((store) => storeIn(frame, store));
   const exchange = showsElection ? messageExchangeAt(frame, puts, now) : null;
-  const newest = puts.at(-1);
-  const disks = ids.map((_, row) => (typeof newest?.copies[row]?.savedUs === 'number' ? 'yes' : 'none'));
-  const isSettled = showsElection && !disks.includes('none') && typeof exchange?.says !== 'object';
+  const newestPut = puts.at(-1);
+  const diskVotes = ids.map((_, row) =>
+    typeof newestPut?.copies[row]?.savedUs === 'number' ? 'yes' : 'none',
+  );
+  const isSettled = showsElection && !diskVotes.includes('none') && typeof exchange?.says !== 'object';
   const count =
     votesIn(exchange, ids) ??
     (isSettled
       ? { of: 'running', dots: stores.map(({ role }) => (role === 'down' ? 'none' : 'yes')) }
-      : { of: 'disks', dots: disks });
-  return { now, stores, puts, exchange, count, staleRead: staleReadOf(newest, records) };
+      : { of: 'disks', dots: diskVotes });
+  return { now, stores, puts, exchange, count, staleRead: staleReadOf(newestPut, records) };
 }
 
 function storeIn({ peers, timers, faults }: Frame, { id, process, health }: StoreRow): SceneStore {
@@ -78,15 +80,15 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
     term = 0,
     electionLeft = 1,
   } = peers.find(({ store }) => store === id) ?? {};
-  const working = own === 'pre-candidate' ? 'candidate' : own;
-  const role = health === 'up' ? working : 'down';
+  const roleIfUp = own === 'pre-candidate' ? 'candidate' : own;
+  const role = health === 'up' ? roleIfUp : 'down';
   // A new candidate's election timer restarts at once. Until its first tick, the timer is still drawn as expired.
-  const share = role === 'candidate' && electionLeft === 1 ? 0 : electionLeft;
-  const overdue = timers.find(({ what, owner }) => what === 'election' && owner === process);
+  const timerFraction = role === 'candidate' && electionLeft === 1 ? 0 : electionLeft;
+  const electionTimer = timers.find(({ what, owner }) => what === 'election' && owner === process);
   return {
     ...{ id, role, term },
     isStalled: faults.some(({ says }) => says[0] === 'fault.disk-stalled' && says[1] === process),
-    timer: role === 'leader' || role === 'down' ? null : { share, overdue },
+    timer: role === 'leader' || role === 'down' ? null : { share: timerFraction, overdue: electionTimer },
   };
 }
 
@@ -97,8 +99,8 @@ function votesIn(exchange: MessageExchange | null, stores: readonly StoreId[]): 
     const answer = exchange.answers.find((each) => each.store === store);
     if (answer === undefined) return 'none';
     if (answer.refusal !== null) return 'no';
-    const isBack = exchange.messages.some(({ from, share }) => from === store && share === 1);
-    return answer.isCounted || isBack ? 'yes' : 'none';
+    const hasReplyArrived = exchange.messages.some(({ from, share }) => from === store && share === 1);
+    return answer.isCounted || hasReplyArrived ? 'yes' : 'none';
   });
   return { of: 'votes', dots };
 }

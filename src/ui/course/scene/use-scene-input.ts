@@ -11,8 +11,8 @@ import { runToEndWithoutRule } from './without-rule.ts';
  */
 export function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
-  const broken = useBrokenEnd(lesson);
-  if (lessonStopForDrawing(lesson)?.without !== undefined) return broken;
+  const brokenRunInput = useBrokenEnd(lesson);
+  if (lessonStopForDrawing(lesson)?.without !== undefined) return brokenRunInput;
   // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
   return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
 }
@@ -31,13 +31,13 @@ function useBrokenEnd(lesson: Lesson): RaftBasicsSceneInput | null {
   useSignalRuleScreenReady(rule ?? '', moment !== null);
   useEffect(() => {
     if (rule === undefined) return undefined;
-    const work = new AbortController();
-    const engine = page.startSpareEngine(work.signal);
+    const abortController = new AbortController();
+    const engine = page.startSpareEngine(abortController.signal);
     void runToEndWithoutRule(engine, run, rule, at)
       .then((found) => setEnd({ rule, moment: found }))
-      .catch((error: unknown) => work.signal.aborted || page.crashed(error))
+      .catch((error: unknown) => abortController.signal.aborted || page.crashed(error))
       .finally(() => engine.close());
-    return () => work.abort();
+    return () => abortController.abort();
   }, [page, run, rule, at]);
   return moment;
 }

@@ -7,7 +7,7 @@ import { traceKindsFor } from '../../subjects/trace-kinds.ts';
 import { fetchRecordsForDiagram, type StoryDiagramSubject } from '../../subjects/subject.ts';
 import type { RaftBasicsSceneInput } from './scene.ts';
 
-const LOG: StoryDiagramSubject = { is: 'log', region: 1, line: null };
+const LOG_SUBJECT: StoryDiagramSubject = { is: 'log', region: 1, line: null };
 const BUDGET_MS = 200;
 
 /**
@@ -20,15 +20,15 @@ export async function runToEndWithoutRule(
   rule: string,
   stopAt: SimTime,
 ): Promise<RaftBasicsSceneInput> {
-  const broken = { ...run, rules: withRuleSwitched(run.rules, rule, false), stopOnViolation: false };
-  const loaded = await engine.load(broken, null, traceKindsFor(LOG));
-  if (!loaded.ok) throw new Error(loaded.error);
+  const runWithoutRule = { ...run, rules: withRuleSwitched(run.rules, rule, false), stopOnViolation: false };
+  const loadResult = await engine.load(runWithoutRule, null, traceKindsFor(LOG_SUBJECT));
+  if (!loadResult.ok) throw new Error(loadResult.error);
   const frameAt = async (at: SimTime): Promise<Frame> => {
     const { frame } = await engine.advance(at, BUDGET_MS);
     return frame.at >= at || frame.run !== 'running' ? frame : frameAt(at);
   };
   const { rounds } = await frameAt(stopAt);
   const frame = await frameAt(run.untilUs);
-  const records = await fetchRecordsForDiagram(LOG, frame.at, (filter) => engine.trace(filter));
+  const records = await fetchRecordsForDiagram(LOG_SUBJECT, frame.at, (filter) => engine.trace(filter));
   return { frame: { ...frame, rounds }, records, commands: run.commands, now: frame.at };
 }

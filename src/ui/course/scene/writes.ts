@@ -6,7 +6,7 @@ import { replicaLogsAt } from '../../subjects/replicas.ts';
 import type { ReplicaLogEntry, KeyWrite } from '../../subjects/replicas.ts';
 
 /** How long a follower's late copy of a write stays highlighted. The message itself takes only half a millisecond. */
-const FRESH_US = 300_000;
+const FRESH_ENTRY_US = 300_000;
 
 /** The state of one store's copy of a write. */
 export interface ReplicaWriteState {
@@ -50,25 +50,29 @@ export function writeProgressAt(
   const leader = logs.find((log) => log?.role === 'leader');
   const isIgnored = ({ index, term }: ReplicaLogEntry) =>
     index <= (leader?.commit ?? 0) && (leader?.entries.get(index)?.term ?? term) > term;
-  const follow = ({ at, key, value }: KeyWrite & { at: SimTime }): WriteProgress => {
-    const isSame = (write: KeyWrite | null) => write?.key === key && write.value === value;
-    const among = (entries?: ReadonlyMap<number, ReplicaLogEntry>) =>
-      [...(entries?.values() ?? [])].findLast(({ write, appendedAt }) => appendedAt >= at && isSame(write));
-    const held = logs.map((log) => among(log?.entries));
+  const progressOfWrite = ({ at, key, value }: KeyWrite & { at: SimTime }): WriteProgress => {
+    const isSameWrite = (write: KeyWrite | null) => write?.key === key && write.value === value;
+    const findEntryIn = (entries?: ReadonlyMap<number, ReplicaLogEntry>) =>
+      [...(entries?.values() ?? [])].findLast(
+        ({ write, appendedAt }) => appendedAt >= at && isSameWrite(write),
+      );
+    const replicaEntries = logs.map((log) => findEntryIn(log?.entries));
     // Only copies of the newest term count towards the majority: a copy from an earlier leader is a different log entry.
-    const term = Math.max(...held.map((entry) => entry?.term ?? 0));
-    const isCommitted = held.some((entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0));
-    const answer = acked.find((each) => each.at >= at && isSame(each));
-    const copies = held.map((entry, i): ReplicaWriteState | null => {
+    const term = Math.max(...replicaEntries.map((entry) => entry?.term ?? 0));
+    const isCommitted = replicaEntries.some(
+      (entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0),
+    );
+    const answer = acked.find((each) => each.at >= at && isSameWrite(each));
+    const copies = replicaEntries.map((entry, i): ReplicaWriteState | null => {
       if (entry === undefined) {
-        if (among(logs[i]?.lost) !== undefined) return { state: 'lost', savedUs: null };
+        if (findEntryIn(logs[i]?.lost) !== undefined) return { state: 'lost', savedUs: null };
         return isCommitted ? { state: 'missing', savedUs: null } : null;
       }
       const { appendedAt, onDiskAt } = entry;
-      const isFresh = appendedAt > (answer?.at ?? Infinity) && now < appendedAt + FRESH_US;
+      const isJustAppended = appendedAt > (answer?.at ?? Infinity) && now < appendedAt + FRESH_ENTRY_US;
       if (isIgnored(entry)) return { state: 'ignored', savedUs: null };
-      if (onDiskAt === null) return { state: 'memory', isFresh, savedUs: null };
-      return { state: 'disk', isFresh, savedUs: entry.term === term ? onDiskAt - at : null };
+      if (onDiskAt === null) return { state: 'memory', isFresh: isJustAppended, savedUs: null };
+      return { state: 'disk', isFresh: isJustAppended, savedUs: entry.term === term ? onDiskAt - at : null };
     });
     return {
       ...{ at, key, value, copies, isCommitted },
@@ -77,5 +81,5 @@ export function writeProgressAt(
   };
   return putsOf(commands)
     .filter(({ at }) => at <= now)
-    .map(follow);
+    .map(progressOfWrite);
 }

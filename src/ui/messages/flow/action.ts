@@ -13,7 +13,7 @@ import { followUserWrite } from '../../narration/write-steps.ts';
  * Limits for the sequence diagram of an action's messages. A finished action with fewer arrows would mislead, and a diagram with more
  * arrows or lanes is unreadable.
  */
-const ARROWS = { least: 3, most: 48 };
+const ARROW_COUNT_RANGE = { least: 3, most: 48 };
 const LANES_MAX = 10;
 
 /** The last command of a group that is narrated together, with its title and protocol steps from the narration. */
@@ -53,10 +53,10 @@ export function describeLastAction(
   const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later action, the narration keeps showing the steps of the user's earlier write. The sequence diagram must show the later
   // action instead.
-  const all = write?.stepsFrom === episode.lastAt ? write.steps : description.steps;
+  const allSteps = write?.stepsFrom === episode.lastAt ? write.steps : description.steps;
   const command = episode.commands.at(-1);
-  if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
-  const timedSteps = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
+  if (command === undefined || allSteps.length === 0 || isBeyondRule(command)) return null;
+  const timedSteps = allSteps.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
   const steps = timedSteps.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
   const test = experiment?.testWrite;
   const testWrite = test && {
@@ -65,9 +65,9 @@ export function describeLastAction(
   };
   return {
     title: stripMarkup(description.lastOpening).replace(/[.。]$/, ''),
-    steps: [...timedSteps, ...all.filter(({ at }) => at === null)],
+    steps: [...timedSteps, ...allSteps.filter(({ at }) => at === null)],
     spec: { action: command, from: command.at, steps, ...(testWrite && { testWrite }) },
-    isFinished: timedSteps.length === all.length,
+    isFinished: timedSteps.length === allSteps.length,
   };
 }
 
@@ -76,6 +76,7 @@ export function isFlowWorthDrawing(
   { isFinished }: DescribedAction,
   flow: MessageFlow | null,
 ): flow is MessageFlow {
-  if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
-  return flow.arrows.length >= ARROWS.least || !isFinished;
+  if (flow === null || flow.arrows.length > ARROW_COUNT_RANGE.most || flow.lanes.length > LANES_MAX)
+    return false;
+  return flow.arrows.length >= ARROW_COUNT_RANGE.least || !isFinished;
 }

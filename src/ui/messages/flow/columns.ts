@@ -8,9 +8,9 @@ import { messageContentLabel, timerName, messageStrings } from '../labels.ts';
 import type { DescribedAction } from './action.ts';
 
 /** A pause longer than this between two events of a sequence diagram is drawn as a wait column. */
-const WAIT_US = 20_000;
+const WAIT_COLUMN_MIN_US = 20_000;
 /** Messages with the same label, and the same sender or receiver, may share a line if they are sent within this time. */
-const TOGETHER_US = 700;
+const MERGE_WINDOW_US = 700;
 
 interface Timed {
   /** The column's simulated time; Infinity for a step that is still expected. */
@@ -87,14 +87,14 @@ export function buildFlowDiagram(
     if (event.is !== 'step') return event.is === 'role' ? 1 : 3;
     return event.at < Infinity && flow.marks[event.number - 2]?.at === event.at ? 2 : 0;
   };
-  const ordered = events.toSorted((a, b) => (a.at === b.at ? rankOf(a) - rankOf(b) : a.at - b.at));
+  const orderedEvents = events.toSorted((a, b) => (a.at === b.at ? rankOf(a) - rankOf(b) : a.at - b.at));
   const lanes = flow.lanes.map((lane) => ({ id: lane.id, name: nameOf(lane) }));
-  return { title, from, lanes, columns: withWaits(joined(ordered).map(withCount), from) };
+  return { title, from, lanes, columns: withWaits(joined(orderedEvents).map(withCount), from) };
 }
 
 function nameOf({ id }: MessageFlowLane): string {
-  const shared: Readonly<Record<string, string>> = messageStrings().lanes;
-  return shared[id] ?? (id.startsWith('r-') ? id : serverName(id));
+  const laneLabels: Readonly<Record<string, string>> = messageStrings().lanes;
+  return laneLabels[id] ?? (id.startsWith('r-') ? id : serverName(id));
 }
 
 function tellRole({ health, leads, campaigns, isOwner, spans }: MessageFlowRole): {
@@ -104,13 +104,13 @@ function tellRole({ health, leads, campaigns, isOwner, spans }: MessageFlowRole)
   const { roles, comma } = messageStrings();
   if (health !== 'up') return { words: roles[health], look: 'down' };
   const isMoving = spans.some((state) => state !== 'Replicating');
-  const ends = spans.includes('Removing') ? roles.stops : roles.takesOver;
-  const moves = spans.includes('Prepare') ? roles.prepares : ends;
+  const handoverRole = spans.includes('Removing') ? roles.stops : roles.takesOver;
+  const spanMoveRole = spans.includes('Prepare') ? roles.prepares : handoverRole;
   const parts = [
     leads.length > 0 && roles.leads(leads),
     campaigns.length > 0 && roles.campaigns(campaigns),
     isOwner && roles.owner,
-    spans.length > 0 && (isMoving ? moves : roles.runs)(spans.length),
+    spans.length > 0 && (isMoving ? spanMoveRole : roles.runs)(spans.length),
   ];
   return {
     words: parts.filter(Boolean).join(comma),
@@ -126,21 +126,21 @@ function joined(events: readonly FlowColumn[]): FlowColumn[] {
   const columns: FlowColumn[] = [];
   for (const event of events) {
     const [own] = event.is === 'arrows' ? event.arrows : [];
-    const isBefore = (column: FlowColumn) =>
+    const mustPrecede = (column: FlowColumn) =>
       column.is !== 'arrows' ||
       column.arrows.some(({ to, message }) => to === own?.from && message.dueAt <= event.at);
-    const isLike = (column: FlowColumn) =>
+    const canMergeInto = (column: FlowColumn) =>
       column.is === 'arrows' &&
       event.is === 'arrows' &&
       column.words === event.words &&
       column.arrows.every(({ message }) => message.content.name === own?.message.content.name) &&
-      event.at - column.at < TOGETHER_US &&
+      event.at - column.at < MERGE_WINDOW_US &&
       (column.arrows.every(({ from }) => from === own?.from) ||
         column.arrows.every(({ to }) => to === own?.to));
-    const place = columns.findLastIndex(isLike);
-    const host = columns[place];
-    if (own !== undefined && host?.is === 'arrows' && place > columns.findLastIndex(isBefore))
-      columns[place] = { ...host, arrows: [...host.arrows, own] };
+    const mergeIndex = columns.findLastIndex(canMergeInto);
+    const mergeColumn = columns[mergeIndex];
+    if (own !== undefined && mergeColumn?.is === 'arrows' && mergeIndex > columns.findLastIndex(mustPrecede))
+      columns[mergeIndex] = { ...mergeColumn, arrows: [...mergeColumn.arrows, own] };
     else columns.push(event);
   }
   return columns;
@@ -150,17 +150,17 @@ function joined(events: readonly FlowColumn[]): FlowColumn[] {
 function withCount(column: FlowColumn): FlowColumn {
   if (column.is !== 'arrows') return column;
   const count = column.arrows.reduce((sum, { message }) => sum + message.count, 0);
-  const ways = new Set(column.arrows.map(({ from, to }) => `${from} ${to}`));
-  return count > ways.size ? { ...column, words: `${column.words} ×${count}` } : column;
+  const lanePairs = new Set(column.arrows.map(({ from, to }) => `${from} ${to}`));
+  return count > lanePairs.size ? { ...column, words: `${column.words} ×${count}` } : column;
 }
 
 function withWaits(columns: readonly FlowColumn[], from: SimTime): FlowColumn[] {
   return columns.flatMap((column, i): FlowColumn[] => {
     const { at, timer } = column;
-    const us = at - Math.max(from, columns[i - 1]?.at ?? from);
-    if (at === Infinity || us <= WAIT_US) return [column];
+    const gapUs = at - Math.max(from, columns[i - 1]?.at ?? from);
+    if (at === Infinity || gapUs <= WAIT_COLUMN_MIN_US) return [column];
     return [
-      { is: 'wait', at, timer, lines: [briefDuration(us), ...(timer === '' ? [] : [timerName(timer)])] },
+      { is: 'wait', at, timer, lines: [briefDuration(gapUs), ...(timer === '' ? [] : [timerName(timer)])] },
       column,
     ];
   });

@@ -54,7 +54,7 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
   const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
   useRoom(pane, minFlowHeight(diagram.lanes.length), size.h);
   usePlayheadInView(pane, playhead < layout.w ? playhead : null);
-  const drawn = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
+  const drawnMessageCount = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
   return (
     <section
       aria-label={messageStrings().flow.label}
@@ -65,7 +65,7 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
       <header className="tool-head flow-head @container">
         {children}
         <span className="min-w-0 flex-1 truncate text-xs text-ink-2 @max-[640px]:invisible">
-          {messageStrings().flow.count(drawn, formatCount(flow.sent))}
+          {messageStrings().flow.count(drawnMessageCount, formatCount(flow.sent))}
         </span>
         <Exports diagram={diagram} figure={figure} />
       </header>
@@ -162,12 +162,12 @@ function Exports({ diagram, figure }: { diagram: FlowDiagram; figure: RefObject<
     if (!isCopied) saveFile('raftide-flow.mmd', flowToMermaid(diagram), 'text/plain');
     controller.toast('info', isCopied ? strings.copied : strings.notCopied);
   };
-  const save = async (pane: HTMLElement) => {
-    const source = imageAttributionFor(store.getState(), pane);
+  const saveImage = async (pane: HTMLElement) => {
+    const attribution = imageAttributionFor(store.getState(), pane);
     try {
       saveFile(
         'raftide-flow.svg',
-        await exportImage(pane, 'svg', { ...source, words: `${diagram.title} · ${source.words}` }),
+        await exportImage(pane, 'svg', { ...attribution, words: `${diagram.title} · ${attribution.words}` }),
       );
     } catch (error) {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
@@ -181,7 +181,7 @@ function Exports({ diagram, figure }: { diagram: FlowDiagram; figure: RefObject<
       <button
         type="button"
         className="btn min-h-[25px]"
-        onClick={() => figure.current && void save(figure.current)}
+        onClick={() => figure.current && void saveImage(figure.current)}
       >
         {strings.save}
       </button>

@@ -7,32 +7,32 @@ import type { FlowDiagram } from './columns.ts';
 import { DOT_PX, laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
 import type { PlacedColumn } from './place.ts';
 
-const HEAD_PX = 22;
-const BAR_PX = 14;
-const TEXT_PX = 12;
+const HEADER_HEIGHT_PX = 22;
+const BAR_HEIGHT_PX = 14;
+const TEXT_SIZE_PX = 12;
 /** The vertical distance between lanes, in pixels. The minimum has room for a label between two bars. */
-const PITCH_PX = { least: 30, most: 48 };
+const LANE_PITCH_PX = { least: 30, most: 48 };
 const MARGIN_PX = 11;
 /** The gap between consecutive bars of a lane, which may have the same colour. */
-const SEAM_PX = 2;
-const TARGET_PX = 24;
+const BAR_GAP_PX = 2;
+const CLICK_TARGET_PX = 24;
 
 export interface FlowDiagramLayout extends Size {
   readonly drawing: LaneDiagramLayout;
   readonly placed: readonly PlacedColumn[];
-  /** Returns the clickable areas of a column of arrows: its label, at least `TARGET_PX` wide and high, and its line. */
+  /** Returns the clickable areas of a column of arrows: its label, at least `CLICK_TARGET_PX` wide and high, and its line. */
   targetsOf(placed: PlacedColumn): { readonly label: Rect; readonly line: Rect };
   /** Returns the x coordinate that separates what has happened by `at` from what comes later. */
   edgeAt(at: SimTime): number;
 }
 
 export function minFlowHeight(lanes: number): number {
-  return HEAD_PX + 2 * MARGIN_PX + Math.max(0, lanes - 1) * PITCH_PX.least;
+  return HEADER_HEIGHT_PX + 2 * MARGIN_PX + Math.max(0, lanes - 1) * LANE_PITCH_PX.least;
 }
 
 const labelAt = (words: string, x: number, y: number): PlacedLabel => ({
   words,
-  box: rect(x, y - TEXT_PX / 2, labelWidth(words), TEXT_PX),
+  box: rect(x, y - TEXT_SIZE_PX / 2, labelWidth(words), TEXT_SIZE_PX),
 });
 
 /**
@@ -45,30 +45,36 @@ export function layoutFlow(
   colourOf: (family: MessageFamily) => string,
 ): FlowDiagramLayout {
   const { placed, width } = placeColumns(diagram, room.w);
-  const gaps = Math.max(1, diagram.lanes.length - 1);
-  const pitch = clamp((room.h - HEAD_PX - 2 * MARGIN_PX) / gaps, PITCH_PX.least, PITCH_PX.most);
-  const yOf = (lane: number) => HEAD_PX + MARGIN_PX + lane * pitch;
-  const height = yOf(gaps) + MARGIN_PX;
+  const laneGapCount = Math.max(1, diagram.lanes.length - 1);
+  const pitch = clamp(
+    (room.h - HEADER_HEIGHT_PX - 2 * MARGIN_PX) / laneGapCount,
+    LANE_PITCH_PX.least,
+    LANE_PITCH_PX.most,
+  );
+  const yOf = (lane: number) => HEADER_HEIGHT_PX + MARGIN_PX + lane * pitch;
+  const height = yOf(laneGapCount) + MARGIN_PX;
   const bars = barsOf(placed, yOf, width - 14);
   // Returns an arrow's end point: on the lane's line, or at the edge of the lane's bar if there is one.
-  const endOf = (x: number, lane: number, other: number) => {
+  const arrowEndOf = (x: number, lane: number, other: number) => {
     const y = yOf(lane);
     const isOnBar = bars.some(
       ({ box }) => box.y < y && y < box.y + box.h && box.x <= x && x <= box.x + box.w,
     );
-    return { x, y: y + (isOnBar ? (Math.sign(other - lane) * BAR_PX) / 2 : 0) };
+    return { x, y: y + (isOnBar ? (Math.sign(other - lane) * BAR_HEIGHT_PX) / 2 : 0) };
   };
   // Centres a label vertically in the space between the bars above and below it.
   const labelIn = (gap: number, words: string, x: number) => {
-    const takenOf = (lane: number) =>
-      bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, labelWidth(words), 2))) ? BAR_PX / 2 : 0;
-    return labelAt(words, x, yOf(gap + 0.5) + (takenOf(gap) - takenOf(gap + 1)) / 2);
+    const barOverlapPx = (lane: number) =>
+      bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, labelWidth(words), 2)))
+        ? BAR_HEIGHT_PX / 2
+        : 0;
+    return labelAt(words, x, yOf(gap + 0.5) + (barOverlapPx(gap) - barOverlapPx(gap + 1)) / 2);
   };
   const arrows = placed.flatMap(({ column, x, gap }) =>
     column.is === 'arrows'
       ? column.arrows.map(({ from, to, message }, i) => ({
-          from: endOf(x, from, to),
-          to: endOf(x, to, from),
+          from: arrowEndOf(x, from, to),
+          to: arrowEndOf(x, to, from),
           text: i === 0 ? labelIn(gap, column.words, x + INSET_PX.label) : null,
           look: message.outcome,
           colour: colourOf(message.family),
@@ -78,9 +84,9 @@ export function layoutFlow(
   const shades = placed.flatMap(({ column, x, w }) => {
     if (column.is !== 'wait') return [];
     const texts = column.lines
-      .slice(0, gaps)
+      .slice(0, laneGapCount)
       .map((line, i) => labelIn(i, line, x + (w - labelWidth(line)) / 2));
-    return { box: rect(x, HEAD_PX + 1, w, height - HEAD_PX - 2), look: 'wait', texts };
+    return { box: rect(x, HEADER_HEIGHT_PX + 1, w, height - HEADER_HEIGHT_PX - 2), look: 'wait', texts };
   });
   const lanes = diagram.lanes.map(({ name }, i) => ({
     name,
@@ -105,9 +111,9 @@ export function layoutFlow(
     },
     targetsOf({ column, x, gap }) {
       const [top = 0, ...rest] = laneGapsCrossed(column);
-      const w = Math.max(TARGET_PX, labelWidth(column.is === 'arrows' ? column.words : '') + 12);
+      const w = Math.max(CLICK_TARGET_PX, labelWidth(column.is === 'arrows' ? column.words : '') + 12);
       return {
-        label: rect(x - 5, yOf(gap + 0.5) - TARGET_PX / 2, w, TARGET_PX),
+        label: rect(x - 5, yOf(gap + 0.5) - CLICK_TARGET_PX / 2, w, CLICK_TARGET_PX),
         line: rect(x - 5, yOf(top), 10, (1 + rest.length) * pitch),
       };
     },
@@ -126,17 +132,21 @@ function stepsOf(
       const text = labelAt(labelText, x + INSET_PX.bar, y);
       return { box: text.box, dot: { x, y }, text, number, look: at === Infinity ? 'expected' : 'reached' };
     };
-    return [markAt(HEAD_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
+    return [markAt(HEADER_HEIGHT_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
   });
   // A step's vertical guide line is interrupted wherever it would cross a label.
   const guides = steps.flatMap(({ lane, x }) => {
     if (lane === null) return [];
-    const passed = labels
+    const crossedLabelBoxes = labels
       .map(({ box }) => box)
       .filter((box) => overlaps(box, rect(x - 2, 0, 4, yOf(lane))))
       .sort((a, b) => a.y - b.y);
-    const tops = [HEAD_PX / 2, ...passed.map(({ y, h }) => y + h)];
-    return tops.map((top, i) => ({ x, ys: [top, passed[i]?.y ?? yOf(lane)] as const, isStep: true }));
+    const tops = [HEADER_HEIGHT_PX / 2, ...crossedLabelBoxes.map(({ y, h }) => y + h)];
+    return tops.map((top, i) => ({
+      x,
+      ys: [top, crossedLabelBoxes[i]?.y ?? yOf(lane)] as const,
+      isStep: true,
+    }));
   });
   return { guides, marks };
 }
@@ -151,20 +161,22 @@ function barsOf(
     const { lane, words, look } = column;
     const laterColumns = placed.slice(i + 1);
     const next = laterColumns.find((each) => each.column.is === 'role' && each.column.lane === lane);
-    const end = next === undefined ? right : next.x - SEAM_PX;
-    const crosses = ({ column: other }: PlacedColumn) =>
+    const end = next === undefined ? right : next.x - BAR_GAP_PX;
+    const crossesBar = ({ column: other }: PlacedColumn) =>
       other.is === 'step'
         ? other.lane === lane
         : [lane - 1, lane].every((gap) => laneGapsCrossed(other).includes(gap));
     // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses, or else at the bar's start.
-    const cuts = [
+    const segmentEdges = [
       x,
-      ...laterColumns.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),
+      ...laterColumns.filter((each) => each.x > x && each.x < end && crossesBar(each)).map((each) => each.x),
       end,
     ];
     const start =
-      cuts.find((cut, j) => (cuts[j + 1] ?? 0) - cut > labelWidth(words) + INSET_PX.bar + DOT_PX) ?? x;
-    const box = rect(x, yOf(lane) - BAR_PX / 2, end - x, BAR_PX);
+      segmentEdges.find(
+        (cut, j) => (segmentEdges[j + 1] ?? 0) - cut > labelWidth(words) + INSET_PX.bar + DOT_PX,
+      ) ?? x;
+    const box = rect(x, yOf(lane) - BAR_HEIGHT_PX / 2, end - x, BAR_HEIGHT_PX);
     return {
       box,
       look,

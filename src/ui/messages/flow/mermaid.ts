@@ -22,12 +22,12 @@ export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
       return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
     return column.arrows.map(({ from, to, message: { content, count, outcome } }) => {
       const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[outcome];
-      const words = [
+      const labelParts = [
         messageContentLabel(content),
         count > 1 && `×${count}`,
         content.name && `(${content.name})`,
       ];
-      return `${ids[from]}${arrow}${ids[to]}: ${escaped(words.filter(Boolean).join(' '))}`;
+      return `${ids[from]}${arrow}${ids[to]}: ${escaped(labelParts.filter(Boolean).join(' '))}`;
     });
   };
   const lines = [

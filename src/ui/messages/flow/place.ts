@@ -7,7 +7,7 @@ export const DOT_PX = 8;
 /** The distance in pixels from an arrow to its label, and from the start of a bar to its text. */
 export const INSET_PX = { label: 7, bar: 12 };
 /** The most extra space, in pixels, that is put between columns to fill the width. */
-const AIR_PX = 48;
+const EXTRA_GAP_MAX_PX = 48;
 
 export const labelWidth = (words: string) => textWidth(words, LABEL_FONT);
 
@@ -25,7 +25,7 @@ interface Placement {
 }
 
 /**
- * Places the columns from left to right, as far apart as `width` and `AIR_PX` allow. The returned width is larger if the labels need more
+ * Places the columns from left to right, as far apart as `width` and `EXTRA_GAP_MAX_PX` allow. The returned width is larger if the labels need more
  * room. Waits lose the names of their timers if that brings the last arrow into view.
  */
 export function placeColumns(diagram: FlowDiagram, width: number): Placement {
@@ -34,16 +34,16 @@ export function placeColumns(diagram: FlowDiagram, width: number): Placement {
   const columns = diagram.columns.map((column) =>
     column.is === 'wait' ? { ...column, lines: column.lines.slice(0, 1) } : column,
   );
-  const short = placeWithAir({ ...diagram, columns }, width);
-  const isCut = ({ placed }: Placement) =>
+  const shortPlacement = placeWithAir({ ...diagram, columns }, width);
+  const overflowsWidth = ({ placed }: Placement) =>
     placed.some(({ column, x }) => column.is === 'arrows' && x > width);
-  return isCut(short) ? fullPlacement : short;
+  return overflowsWidth(shortPlacement) ? fullPlacement : shortPlacement;
 }
 
 function placeWithAir(diagram: FlowDiagram, width: number): Placement {
-  for (let air = AIR_PX; ; air--) {
-    const row = new Row(diagram, air);
-    if (row.right <= width || air === 0)
+  for (let extraGapPx = EXTRA_GAP_MAX_PX; ; extraGapPx--) {
+    const row = new Row(diagram, extraGapPx);
+    if (row.right <= width || extraGapPx === 0)
       return { placed: row.placed, width: Math.max(width, Math.ceil(row.right)) };
   }
 }

@@ -19,7 +19,7 @@ const BUDGET_MS = 12;
  * When the sequence diagram has to request the runs with and without a command itself, it asks for this much simulated time beyond the time
  * shown.
  */
-const AHEAD_US = 400_000;
+const LOOKAHEAD_US = 400_000;
 
 /**
  * The state of the sequence diagram of the last action. `none`: no action has protocol steps. `too-little`: the diagram is not worth
@@ -58,14 +58,14 @@ export function useLastActionFlow(): FlowState {
           isDurable: areCommitsDurable(scenario),
         });
   const { answer, isDue } = useAnswer(action && experiment && flowQuestion(action), commands);
-  const isBehind = isAsking || isDue;
-  if (episode === null) return { is: 'none', isBehind };
-  if (action === null) return experiment === null ? PENDING : { is: 'too-little', isBehind };
+  const isOutdated = isAsking || isDue;
+  if (episode === null) return { is: 'none', isBehind: isOutdated };
+  if (action === null) return experiment === null ? PENDING : { is: 'too-little', isBehind: isOutdated };
   if (answer?.action.spec.from !== action.spec.from) return PENDING;
-  const narrated = isDue || experiment === null ? answer.action : action;
-  return isFlowWorthDrawing(narrated, answer.flow)
-    ? { is: 'drawn', action: narrated, flow: answer.flow, isBehind }
-    : { is: 'too-little', isBehind };
+  const describedAction = isDue || experiment === null ? answer.action : action;
+  return isFlowWorthDrawing(describedAction, answer.flow)
+    ? { is: 'drawn', action: describedAction, flow: answer.flow, isBehind: isOutdated }
+    : { is: 'too-little', isBehind: isOutdated };
 }
 
 function flowQuestion(
@@ -87,8 +87,8 @@ function experimentQuestion(
   return {
     key: `${spec.commands.join()} ${now}`,
     async ask(engine) {
-      const state = await engine.experiment(spec, now, now + AHEAD_US, BUDGET_MS);
-      const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + AHEAD_US;
+      const state = await engine.experiment(spec, now, now + LOOKAHEAD_US, BUDGET_MS);
+      const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + LOOKAHEAD_US;
       return isBusy ? 'pending' : { lastAt, state };
     },
   };
@@ -107,14 +107,14 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
     [original, scenario, commands],
   );
   const now = Math.floor(cursor);
-  const scripted = episode === null ? commandEpisodeAt(episodes, now) : null;
-  const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
+  const scriptedEpisode = episode === null ? commandEpisodeAt(episodes, now) : null;
+  const { answer, isDue } = useAnswer(scriptedEpisode && experimentQuestion(scriptedEpisode, now), commands);
   // Actions on an imported cluster have no narrated steps, and so no sequence diagram.
   if (isImportedScenario(scenario)) return { episode: null, experiment: null, isAsking: false };
-  if (scripted === null) return { episode, experiment, isAsking: false };
+  if (scriptedEpisode === null) return { episode, experiment, isAsking: false };
   return {
-    episode: scripted,
-    experiment: answer?.lastAt === scripted.lastAt ? answer.state : null,
+    episode: scriptedEpisode,
+    experiment: answer?.lastAt === scriptedEpisode.lastAt ? answer.state : null,
     isAsking: isDue,
   };
 }
@@ -128,9 +128,9 @@ function useAnswer<T>(question: Question<T> | null, commands: UiState['commands'
   const [cached, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
   const [turn, setTurn] = useState(0);
   const isAsking = useRef(false);
-  const isDue = question !== null && (cached?.key !== question.key || cached.commands !== commands);
+  const needsFetch = question !== null && (cached?.key !== question.key || cached.commands !== commands);
   useEffect(() => {
-    if (!isDue || isAsking.current) return;
+    if (!needsFetch || isAsking.current) return;
     isAsking.current = true;
     controller.ask(question.ask).then((answer) => {
       isAsking.current = false;
@@ -139,5 +139,5 @@ function useAnswer<T>(question: Question<T> | null, commands: UiState['commands'
       else setKnown({ key: question.key, commands, answer });
     }, crashed);
   });
-  return { answer: cached?.commands === commands ? cached.answer : null, isDue };
+  return { answer: cached?.commands === commands ? cached.answer : null, isDue: needsFetch };
 }

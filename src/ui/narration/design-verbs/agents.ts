@@ -30,12 +30,12 @@ export function replicationAgentActionVerbs({
  */
 function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId | null): StoreRow[] {
   const members = stores.filter(({ id, health }) => region.stores.includes(id) && health !== 'down');
-  const home = stores.find(({ id }) => id === region.leader)?.az;
+  const leaderZone = stores.find(({ id }) => id === region.leader)?.az;
   const peerOn = ({ id }: StoreRow) => peers.find((peer) => peer.region === region.id && peer.store === id);
   const relays = (store: StoreRow) => peerOn(store)?.note === 'relaying';
   const rank = (store: StoreRow) => [store.id === selected, relays(store), true].indexOf(true);
   return members
-    .filter((store) => store.az !== home && peerOn(store)?.learner !== true)
+    .filter((store) => store.az !== leaderZone && peerOn(store)?.learner !== true)
     .filter((store) => {
       const neighbours = members.filter((other) => other !== store && other.az === store.az);
       return neighbours.length > 0 && (relays(store) || !neighbours.some(relays));
@@ -48,16 +48,16 @@ function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId
  * store was a replication agent or the leader.
  */
 function restartVerb({ stores }: Frame, region: RegionRow | undefined): ActionButtonVerb | null {
-  const down = stores.find(
+  const downStore = stores.find(
     ({ id, health, diskLost }) => region?.stores.includes(id) === true && health === 'down' && !diskLost,
   );
-  if (down === undefined) return null;
+  if (downStore === undefined) return null;
   return {
     id: 'kill-agent',
     name: 'restart-store',
-    action: { do: 'restart', process: down.process },
-    target: String(down.id),
-    about: [refTo.store(down.id)],
+    action: { do: 'restart', process: downStore.process },
+    target: String(downStore.id),
+    about: [refTo.store(downStore.id)],
   };
 }
 

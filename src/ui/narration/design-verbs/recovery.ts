@@ -19,7 +19,7 @@ const RECOVERIES = [
 
 /** A changefeed that works writes its first recovery point within two of its periods and this much more. */
 const STARTS_WITHIN_US = 3 * US_PER_S;
-const STRIDES = 40;
+const SEARCH_STEP_COUNT = 40;
 /** A recovery starts at least this long after its disaster, so that there are moments between them from which to try other methods. */
 export const RECOVERY_DELAY_US = US_PER_MS;
 /** A recovery tool has protected its syncpoint from GC this long after it was started. */
@@ -33,26 +33,30 @@ export function recoveryActionVerbs(context: ActionButtonVerbInput): ActionButto
 function disasterVerb({ scenario, frame }: ActionButtonVerbInput): ActionButtonVerb {
   const { recovery } = frame;
   const { why } = say.story.verbs;
-  const awaited = awaitedRecoveryPoint(scenario, frame);
+  const awaitedPoint = awaitedRecoveryPoint(scenario, frame);
   if (recovery !== null) {
     const disasterAt = Math.round(recovery.disasterAtMs * US_PER_MS);
-    const isEarly = awaited !== null && disasterAt < awaited.dueAt;
-    const earliest = Math.max(rewindBeforeDisaster(recovery).to, frame.recoverability?.readyAt ?? 0);
+    const isEarly = awaitedPoint !== null && disasterAt < awaitedPoint.dueAt;
+    const earliestAt = Math.max(rewindBeforeDisaster(recovery).to, frame.recoverability?.readyAt ?? 0);
     const verb = actionVerbNeedingRewind('disaster', {
       why: 'disaster',
-      to: Math.max(0, Math.min(earliest, disasterAt - 1)),
+      to: Math.max(0, Math.min(earliestAt, disasterAt - 1)),
     });
-    return isEarly ? { ...verb, action: null, why: why.after[awaited.way] } : verb;
+    return isEarly ? { ...verb, action: null, why: why.after[awaitedPoint.way] } : verb;
   }
   const verb = { id: 'disaster', action: { do: 'disaster' }, target: '', about: [] } as const;
-  return awaited === null || frame.at >= awaited.dueAt || frame.run !== 'running'
+  return awaitedPoint === null || frame.at >= awaitedPoint.dueAt || frame.run !== 'running'
     ? verb
-    : { ...verb, target: why.after[awaited.way], strideUs: Math.ceil(awaited.dueAt / STRIDES) };
+    : {
+        ...verb,
+        target: why.after[awaitedPoint.way],
+        strideUs: Math.ceil(awaitedPoint.dueAt / SEARCH_STEP_COUNT),
+      };
 }
 
 /** Returns the method whose first recovery point is still to come within the run, and by when it is due; null if there is none. */
 function awaitedRecoveryPoint({ cluster, untilUs }: ScenarioDoc, { recoverability }: Frame) {
-  const awaited = cluster.changefeeds.flatMap(({ atUs, syncpointIntervalUs, redo }) =>
+  const awaitedPoints = cluster.changefeeds.flatMap(({ atUs, syncpointIntervalUs, redo }) =>
     (
       [
         ['undo', syncpointIntervalUs],
@@ -64,7 +68,7 @@ function awaitedRecoveryPoint({ cluster, untilUs }: ScenarioDoc, { recoverabilit
         : { way, dueAt: atUs + 2 * periodUs + STARTS_WITHIN_US },
     ),
   );
-  return awaited.find(({ dueAt }) => dueAt < untilUs) ?? null;
+  return awaitedPoints.find(({ dueAt }) => dueAt < untilUs) ?? null;
 }
 
 function recoverVerb(

@@ -25,9 +25,9 @@ export function spanActionVerbs({
 
 /** Returns the button that adds a capture, in the zone with the fewest live captures among the zones that have a store. */
 function addVerb(frame: Frame): ActionButtonVerb {
-  const running = (zone: string) =>
+  const runningCapturesIn = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
-  const [zone] = zonesWithStores(frame).toSorted((a, b) => running(a.id) - running(b.id));
+  const [zone] = zonesWithStores(frame).toSorted((a, b) => runningCapturesIn(a.id) - runningCapturesIn(b.id));
   if (zone === undefined || frame.captures.length >= LIMITS.captures)
     return disabledActionVerb('add-capture', say.story.verbs.why.captureLimit);
   return {
@@ -43,33 +43,37 @@ function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | nu
   const { why, target } = say.story.verbs;
   const { changefeed, columns } = spansPictureAt(frame, chosen);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
-  const refused = (reason: string) => ({ ...disabledActionVerb('move-span', reason), ...name });
+  const disabledVerb = (reason: string) => ({ ...disabledActionVerb('move-span', reason), ...name });
   const state = changefeedDeliveryOf(frame, changefeed)?.state ?? 'removed';
-  if (state === 'stopped') return refused(why.changefeedPaused);
-  if (state === 'failed') return refused(why.changefeedFailed);
-  if (state !== 'following' && state !== 'behind') return refused(why.noChangefeed);
-  if (ownerOf(frame) === undefined) return refused(why.noOwner);
+  if (state === 'stopped') return disabledVerb(why.changefeedPaused);
+  if (state === 'failed') return disabledVerb(why.changefeedFailed);
+  if (state !== 'following' && state !== 'behind') return disabledVerb(why.noChangefeed);
+  if (ownerOf(frame) === undefined) return disabledVerb(why.noOwner);
   const byLoad = frame.captures
     .filter(({ health }) => health === 'up')
     .sort((a, b) => a.spans.length - b.spans.length);
-  if (byLoad.length < 2) return refused(why.oneCapture);
-  const open = byLoad.filter(({ drained }) => !drained);
-  const selected = open.filter(({ process }) => process === processOfRef(selection, frame));
-  const settled = columns.filter(({ holdings }) =>
+  if (byLoad.length < 2) return disabledVerb(why.oneCapture);
+  const undrainedCaptures = byLoad.filter(({ drained }) => !drained);
+  const selectedCaptures = undrainedCaptures.filter(
+    ({ process }) => process === processOfRef(selection, frame),
+  );
+  const settledColumns = columns.filter(({ holdings }) =>
     holdings.every((each) => each === null || each === 'writes'),
   );
-  const moves = [...selected, ...open].flatMap((to) =>
+  const moves = [...selectedCaptures, ...undrainedCaptures].flatMap((to) =>
     byLoad.toReversed().flatMap((from) => {
-      const column = settled.findLast(({ holdings }) => holdings[frame.captures.indexOf(from)] === 'writes');
+      const column = settledColumns.findLast(
+        ({ holdings }) => holdings[frame.captures.indexOf(from)] === 'writes',
+      );
       return from === to || column === undefined ? [] : { to: to.process, column };
     }),
   );
   const [move] = moves;
   if (move === undefined) {
-    const isAnyRunning = settled.some(({ holdings }) =>
+    const isAnyRunning = settledColumns.some(({ holdings }) =>
       byLoad.some((capture) => holdings[frame.captures.indexOf(capture)] === 'writes'),
     );
-    return refused(isAnyRunning ? why.drained : why.noneRuns);
+    return disabledVerb(isAnyRunning ? why.drained : why.noneRuns);
   }
   const { to, column } = move;
   return {

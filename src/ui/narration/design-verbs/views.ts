@@ -39,39 +39,41 @@ export function materializedViewActionVerbs({
   frame,
   selection,
 }: Pick<ActionButtonVerbInput, 'frame' | 'selection'>): ActionButtonVerb[] {
-  const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
-  const chosen =
-    materializedViewOfRef(selection, frame) ?? all.find(({ view }) => isSlowView(view)) ?? all.at(-1);
+  const allViews = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
+  const chosenView =
+    materializedViewOfRef(selection, frame) ??
+    allViews.find(({ view }) => isSlowView(view)) ??
+    allViews.at(-1);
   const { why } = say.story.verbs;
-  if (chosen === undefined)
+  if (chosenView === undefined)
     return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) =>
       disabledActionVerb(id, why.noView),
     );
-  const { name } = chosen.view;
-  const copies = all.filter(({ view }) => view.name === name);
-  const about = copies.map(({ stream }) => refTo.view(stream.id, name));
-  const where = copies.length === frame.streams.length ? {} : { stream: chosen.stream.id };
+  const { name } = chosenView.view;
+  const copies = allViews.filter(({ view }) => view.name === name);
+  const viewRefs = copies.map(({ stream }) => refTo.view(stream.id, name));
+  const streamField = copies.length === frame.streams.length ? {} : { stream: chosenView.stream.id };
   const verb = (id: ActionButtonVerb['id'], action: Action): ActionButtonVerb => ({
     id,
     action,
     target: name,
-    about,
+    about: viewRefs,
   });
-  const stopped = copies.find(({ view }) => !isUp(view.process, frame));
-  const obstacle = stopped && why.nodeDown(computeNodeNumberOf(stopped.view.process) ?? '');
+  const stoppedCopy = copies.find(({ view }) => !isUp(view.process, frame));
+  const obstacle = stoppedCopy && why.nodeDown(computeNodeNumberOf(stoppedCopy.view.process) ?? '');
   const isRestarting = copies.some(({ view }) => view.state === 'restarting' || view.lacksActor === true);
-  const rowUs = isSlowView(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US;
-  const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...where });
+  const rowUs = isSlowView(chosenView.view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US;
+  const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...streamField });
   return [
     obstacle === undefined
-      ? { ...slow, ...(isSlowView(chosen.view) && { name: 'restore-speed' }) }
+      ? { ...slow, ...(isSlowView(chosenView.view) && { name: 'restore-speed' }) }
       : disabledActionVerb('slow-view', obstacle),
     obstacle === undefined && !isRestarting
-      ? verb('fail-view', { do: 'failActor', view: name, ...where })
+      ? verb('fail-view', { do: 'failActor', view: name, ...streamField })
       : disabledActionVerb('fail-view', obstacle ?? why.restarting(name)),
-    nodeVerb(stopped ?? chosen, copies, frame),
+    nodeVerb(stoppedCopy ?? chosenView, copies, frame),
     copies.every(({ stream }) => isUp(frontendProcessOf(stream.id), frame))
-      ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where })
+      ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...streamField })
       : disabledActionVerb('query', why.noFrontend),
   ];
 }
@@ -84,17 +86,17 @@ function nodeVerb(placed: Placed, copies: readonly Placed[], { processes }: Fram
   const healthOf = (id: string) => processes.find((row) => row.id === id)?.health ?? 'up';
   // If the view has moved off a failed compute node, the button still targets that node, so that it can be restarted.
   const nodeFor = ({ stream, view: { process: own, movedFrom } }: Placed) => {
-    const former = movedFrom === undefined ? own : computeProcessOf(stream.id, movedFrom);
-    return healthOf(own) === 'up' && healthOf(former) !== 'up' ? former : own;
+    const formerProcess = movedFrom === undefined ? own : computeProcessOf(stream.id, movedFrom);
+    return healthOf(own) === 'up' && healthOf(formerProcess) !== 'up' ? formerProcess : own;
   };
   const process = nodeFor(placed);
   const health = healthOf(process);
   const signal = ({ up: 'kill', down: 'restart', paused: 'resume' } as const)[health];
-  const others = copies.map(nodeFor).filter((id) => id !== process && healthOf(id) === health);
+  const otherNodes = copies.map(nodeFor).filter((id) => id !== process && healthOf(id) === health);
   return {
     id: 'kill-node',
     action: { do: signal, process },
-    also: others.map((id) => ({ do: signal, process: id })),
+    also: otherNodes.map((id) => ({ do: signal, process: id })),
     target: computeNodeNumberOf(process) ?? process,
     about: [],
     ...(health !== 'up' && { name: 'restart-node' }),

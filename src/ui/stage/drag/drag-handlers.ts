@@ -13,7 +13,12 @@ import type { DragState } from './drag-state.ts';
 import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeAtPoint } from './drag-state.ts';
 import { say } from '../../strings/index.ts';
 
-const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+const ARROW_KEY_STEPS: Readonly<Record<string, 1 | -1>> = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
 
 /** Returns the handlers that begin, move and end a drag on the cluster diagram. `choose` asks the user which of several actions is meant. */
 export function dragHandlers(
@@ -26,12 +31,12 @@ export function dragHandlers(
     const { frame } = store.getState();
     return frame === null ? [] : dropTargetsFor(frame, ref);
   };
-  const begin = (ref: EntityRef | null, point: Point): DragState | null => {
+  const beginDrag = (ref: EntityRef | null, point: Point): DragState | null => {
     if (ref === null) return { what: 'stroke', from: point, point };
     if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
     return drops(ref).length > 0 ? { what: 'replica', ref, point, over: null } : null;
   };
-  const move = (grab: DragState, point: Point, from: Point): DragState => {
+  const moveDrag = (grab: DragState, point: Point, from: Point): DragState => {
     switch (grab.what) {
       case 'replica':
         return { ...grab, point, over: storeAtPoint(layout, point) };
@@ -64,8 +69,8 @@ export function dragHandlers(
         return;
       }
       case 'zone': {
-        const pulled = zoneDragAction(grab.pulled);
-        if (pulled !== null) carryOut(oneClickActionsOfKind(frame, refTo.zone(grab.zone), pulled));
+        const zoneAction = zoneDragAction(grab.pulled);
+        if (zoneAction !== null) carryOut(oneClickActionsOfKind(frame, refTo.zone(grab.zone), zoneAction));
       }
     }
   };
@@ -78,8 +83,8 @@ export function dragHandlers(
     hold({ what: 'replica', ref, point: null, over: first.store });
     return true;
   };
-  const carry = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
-    const step = STEPS[event.key];
+  const handleDragKey = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
+    const step = ARROW_KEY_STEPS[event.key];
     if (event.key === 'Escape' || event.key === 'Tab') cancel();
     else if (event.key === 'Enter' || event.key === ' ') letGo(grab);
     else if (grab.what === 'replica' && step !== undefined) {
@@ -90,5 +95,5 @@ export function dragHandlers(
     // During a drag every key except Tab is consumed.
     return event.key !== 'Tab';
   };
-  return { begin, move, letGo, pickUp, carry };
+  return { begin: beginDrag, move: moveDrag, letGo, pickUp, carry: handleDragKey };
 }

@@ -44,7 +44,7 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
       {drops.map((drop) => {
         const box = storeRowRect(layout, drop.store);
         if (box === null) return null;
-        const isOver = drop === hoveredDrop;
+        const isHovered = drop === hoveredDrop;
         const possible = drop.impossible === '';
         return (
           <div
@@ -52,11 +52,11 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
             data-drop={drop.store}
             data-possible={possible}
             className={`absolute flex items-center justify-center rounded-[9px] border-2 ${
-              possible ? outlineOf(isOver) : 'border-dashed border-line bg-paper/60'
+              possible ? outlineOf(isHovered) : 'border-dashed border-line bg-paper/60'
             }`}
             style={positionOf(box)}
           >
-            {(isOver || !possible) && <Words text={wordsOf(drop)} />}
+            {(isHovered || !possible) && <Words text={wordsOf(drop)} />}
           </div>
         );
       })}
@@ -116,20 +116,21 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
 
 function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
   const offers = useMemo(() => (link === null ? [] : offeredCutLinkActions(frame, link)), [frame, link]);
-  const cut = useCheckedOfferedActions(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
-  if (cut === undefined) return <Words text={say.drag.strokeHint} />;
-  return <Words text={cut.impossible === '' ? cut.words : offerWords(cut)} />;
+  const cutLinkOffer =
+    useCheckedOfferedActions(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
+  if (cutLinkOffer === undefined) return <Words text={say.drag.strokeHint} />;
+  return <Words text={cutLinkOffer.impossible === '' ? cutLinkOffer.words : offerWords(cutLinkOffer)} />;
 }
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.bands.find((band) => band.zone.id === grab.zone);
   const name = zoneInSentence(frame, grab.zone);
-  const pulled = zoneDragAction(grab.pulled);
+  const zoneAction = zoneDragAction(grab.pulled);
   const offers = useMemo(
-    () => (pulled === null ? [] : oneClickActionsOfKind(frame, refTo.zone(grab.zone), pulled)),
-    [frame, grab.zone, pulled],
+    () => (zoneAction === null ? [] : oneClickActionsOfKind(frame, refTo.zone(grab.zone), zoneAction)),
+    [frame, grab.zone, zoneAction],
   );
-  const offer = useCheckedOfferedActions(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
+  const offer = useCheckedOfferedActions(offers)?.find(({ action }) => action.do === zoneAction) ?? offers[0];
   if (zone === undefined) return null;
   const possible = offer !== undefined && offer.impossible === '';
   return (

@@ -33,7 +33,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
   const { begin, move, letGo, pickUp, carry } = dragHandlers(page, layout, hold, setDrop);
   const press = useRef<Press | null>(null);
   /** The current pointer drag, in a ref because the next pointer event needs it before React has rendered. */
-  const dragged = useRef<DragState | null>(null);
+  const dragStateRef = useRef<DragState | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = scene.current?.getBoundingClientRect();
@@ -46,12 +46,12 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
 
   useListeners(scene, {
     pointerdown: (event) => {
-      dragged.current = null;
+      dragStateRef.current = null;
       const { target, button, isPrimary, pointerType } = event;
       if (button !== 0 || !isPrimary || !(target instanceof Element)) return;
       // Dragging from a zone's background draws a line that cuts a link, but not by touch: a touch there scrolls the page.
-      const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
-      if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
+      const startsLinkCut = target.matches('.stage-band') && pointerType !== 'touch';
+      if (startsLinkCut || target.closest('.stage-cell, .stage-zone') !== null)
         press.current = { point: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
     },
     pointermove: (event) => {
@@ -59,18 +59,18 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       if (activePress === null || event.pointerId !== activePress.pointer || event.buttons === 0) return;
       const point = pointOf(event);
       if (
-        dragged.current === null &&
+        dragStateRef.current === null &&
         Math.hypot(point.x - activePress.point.x, point.y - activePress.point.y) < DRAG_MIN_PX
       )
         return;
-      const dragState = dragged.current ?? begin(activePress.ref, activePress.point);
+      const dragState = dragStateRef.current ?? begin(activePress.ref, activePress.point);
       if (dragState === null) return;
       scene.current?.setPointerCapture(activePress.pointer);
-      dragged.current = move(dragState, point, activePress.point);
-      hold(dragged.current);
+      dragStateRef.current = move(dragState, point, activePress.point);
+      hold(dragStateRef.current);
     },
     pointerup: () => {
-      if (press.current !== null && dragged.current !== null) letGo(dragged.current);
+      if (press.current !== null && dragStateRef.current !== null) letGo(dragStateRef.current);
       press.current = null;
     },
     pointercancel: cancel,
@@ -80,8 +80,8 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
     {
       // Suppress the click at the end of a drag, which would select the element where the drag began.
       click: (event) => {
-        if (dragged.current !== null) event.stopPropagation();
-        dragged.current = null;
+        if (dragStateRef.current !== null) event.stopPropagation();
+        dragStateRef.current = null;
       },
       keydown: (event) => {
         if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -94,18 +94,18 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
   );
 
   // Listen for Escape on the window, since the focus may be outside the cluster diagram during a pointer drag.
-  const isHeld = grab !== null;
+  const isDragging = grab !== null;
   useEffect(() => {
-    if (!isHeld) return undefined;
-    const escape = (event: KeyboardEvent) => {
+    if (!isDragging) return undefined;
+    const handleEscape = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.stopPropagation();
       press.current = null;
       hold(null);
     };
-    window.addEventListener('keydown', escape, { capture: true });
-    return () => window.removeEventListener('keydown', escape, { capture: true });
-  }, [isHeld]);
+    window.addEventListener('keydown', handleEscape, { capture: true });
+    return () => window.removeEventListener('keydown', handleEscape, { capture: true });
+  }, [isDragging]);
 
   return (
     <>

@@ -1,7 +1,7 @@
 import type { SeriesId } from '../../../model/series.ts';
 
 /** Formats counts with their noun, such as `25 and 31 writes`. Returns an empty list if there are no counts. */
-const counted = (counts: readonly number[], noun: string) =>
+const formatCounts = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' and ')} ${noun}${counts.join() === '1' ? '' : 's'}`];
 
 /** English strings for the latency chart and its series. */
@@ -34,7 +34,7 @@ export const chartStringsEn = {
       viewAge: (cluster: string | null) => `${cluster ?? 'Views'}: middle · oldest`,
     },
     few: (writes: readonly number[], changes: readonly number[]) =>
-      `The slowest of only ${[...counted(writes, 'write'), ...counted(changes, 'change')].join(', ')}`,
+      `The slowest of only ${[...formatCounts(writes, 'write'), ...formatCounts(changes, 'change')].join(', ')}`,
     approximate: 'Approximate: so far back, writes are kept only in blocks of 1,024',
     reading: (name: string, value: string) => `${value} · ${name}`,
     otherRun: (name: string) => `${name}, in the other run`,

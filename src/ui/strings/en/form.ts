@@ -3,22 +3,22 @@ import type { FormStrings } from '../form-strings.ts';
 const region = 'Region';
 const store = 'Store';
 const process = 'Process';
-const az = 'Zone';
+const zoneLabel = 'Zone';
 const key = 'Key';
 const keys = 'Keys';
 const value = 'Value';
 const changefeed = 'Changefeed';
 const message = 'Message';
-const storage = 'Folder';
+const storageLabel = 'Folder';
 const view = 'View';
 const reader = 'Reader';
 const txn = 'Transaction';
-const io = 'Affected writes';
-const ttl = ['Time to live', 'forever'] as const;
-const asked = ['Ask', 'the leader'] as const;
+const ioLabel = 'Affected writes';
+const ttlLabels = ['Time to live', 'forever'] as const;
+const readTargetLabels = ['Ask', 'the leader'] as const;
 const startKey = ['From key', 'the start'] as const;
 const endKey = ['Up to key', 'the end'] as const;
-const ratelimit = ['Rate limit (MiB per second)', 'unlimited'] as const;
+const rateLimitLabels = ['Rate limit (MiB per second)', 'unlimited'] as const;
 const checksum = ['Verify checksums', 'no'] as const;
 const stream = ['Streaming cluster', 'all'] as const;
 const link = { from: 'From', to: 'To', ways: 'Direction' };
@@ -40,7 +40,7 @@ export const formEn: FormStrings = {
     addStore: [
       'Add a store',
       {
-        az,
+        az: zoneLabel,
         addressOf: ['On the machine of', 'a new machine'],
         labels: ['Labels', 'none, or host=h7'],
         capacityGib: ['Disk size (GiB)', 'unlimited'],
@@ -55,13 +55,19 @@ export const formEn: FormStrings = {
     restart: ['Restart a process', { process }],
     pause: ['Freeze a process', { process }, 'hang'],
     resume: ['Resume a process', { process }],
-    killAz: ['Power off a zone', { az }, 'outage'],
-    restartAz: ['Power on a zone', { az }],
-    put: ['Write a key', { key, value, bytes: ['Pad to (bytes)', 'no padding'], ttl, store: asked }],
-    delete: ['Delete a key', { key, store: asked }],
-    get: ['Read a key', { key, store: asked }],
-    cas: ['Compare and swap', { key, expected: ['Expected value', 'no value'], value, store: asked }],
-    batchPut: ['Write several keys', { pairs: 'Keys and values', ttl }],
+    killAz: ['Power off a zone', { az: zoneLabel }, 'outage'],
+    restartAz: ['Power on a zone', { az: zoneLabel }],
+    put: [
+      'Write a key',
+      { key, value, bytes: ['Pad to (bytes)', 'no padding'], ttl: ttlLabels, store: readTargetLabels },
+    ],
+    delete: ['Delete a key', { key, store: readTargetLabels }],
+    get: ['Read a key', { key, store: readTargetLabels }],
+    cas: [
+      'Compare and swap',
+      { key, expected: ['Expected value', 'no value'], value, store: readTargetLabels },
+    ],
+    batchPut: ['Write several keys', { pairs: 'Keys and values', ttl: ttlLabels }],
     batchGet: ['Read several keys', { keys }],
     batchDelete: ['Delete several keys', { keys }],
     scan: [
@@ -105,7 +111,7 @@ export const formEn: FormStrings = {
     splitSpans: ['Split spans', { changefeed, by: ['Balance by', 'Regions'], key: ['At key', 'automatic'] }],
     moveSpan: ['Move span', { changefeed, key: 'A key of the span', to: 'To' }, 'table'],
     drainCapture: ['Drain a capture', { process: 'Capture' }],
-    addCapture: ['Add capture', { az }],
+    addCapture: ['Add capture', { az: zoneLabel }],
     resignOwner: ['Make the owner resign', {}],
     resignPd: ['Make the leader of PD resign', {}],
     fault: ['Begin a fault', {}],
@@ -127,21 +133,24 @@ export const formEn: FormStrings = {
       },
       'roll back, roll forward, flashback',
     ],
-    redoMeta: ['Read how far a redo log reaches', { storage }],
+    redoMeta: ['Read how far a redo log reaches', { storage: storageLabel }],
     switchover: ['Switch over to the downstream', {}],
     backup: [
       'Make a backup',
       {
-        storage,
+        storage: storageLabel,
         startKey,
         endKey,
-        ratelimit,
+        ratelimit: rateLimitLabels,
         checksum,
         safeInterval: ['Safe interval', '60'],
         gcttl: ['GC TTL', '300'],
       },
     ],
-    restore: ['Restore a backup', { storage, startKey, endKey, ratelimit, checksum }],
+    restore: [
+      'Restore a backup',
+      { storage: storageLabel, startKey, endKey, ratelimit: rateLimitLabels, checksum },
+    ],
     sql: ['Send SQL', { text: 'Statement', stream }, 'query'],
     slowView: ['Slow view', { view, rowUs: 'Time per row', stream }, 'restore speed'],
     failActor: ['Fail view', { view, stream }],
@@ -195,12 +204,16 @@ export const formEn: FormStrings = {
     ],
     txnCommit: ['Commit a transaction', { txn }],
     txnRollback: ['Roll back a transaction', { txn }],
-    'partition-az': ['Cut off a zone', { az }, 'network isolate'],
+    'partition-az': ['Cut off a zone', { az: zoneLabel }, 'network isolate'],
     'cut-link': ['Cut a link', { ...link }],
     'slow-link': ['Slow down a link', { ...link, addUs: 'Extra latency' }, 'network delay latency'],
     'lossy-link': ['Lose messages on a link', { ...link, lossPpm: 'Messages lost' }, 'network packet loss'],
-    'slow-disk': ['Slow down a disk', { process, addUs: 'Extra time per write', io }, 'delay latency'],
-    'stall-disk': ['Stall a disk', { process, io }],
+    'slow-disk': [
+      'Slow down a disk',
+      { process, addUs: 'Extra time per write', io: ioLabel },
+      'delay latency',
+    ],
+    'stall-disk': ['Stall a disk', { process, io: ioLabel }],
     'clock-skew': [
       'Skew a clock',
       { process: 'Clock of', offsetUs: 'Ahead by (negative: behind)', driftPpm: 'Drift (ppm)' },

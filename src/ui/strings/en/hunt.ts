@@ -1,9 +1,9 @@
 import { marked } from '../marked.ts';
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 export const countWithNoun = (count: number, noun: string): string =>
-  `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
-const runs = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
+  `${NUMBER_WORDS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
+const formatRunCount = (count: number): string => `${count} ${count === 1 ? 'run' : 'runs'}`;
 
 export const failureHuntStringsEn = {
   hunt: {
@@ -19,10 +19,11 @@ export const failureHuntStringsEn = {
       hunting: marked`Trying random faults [[|until a run fails]].`,
       huntingDrawn: marked`Trying random clusters, loads and faults [[|until a run fails]].`,
       huntingWithout: marked`The rule is off. Trying one run after another [[|until a run fails]].`,
-      nothing: (count: number) => marked`Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
+      nothing: (count: number) =>
+        marked`Nothing found in ${formatRunCount(count)}. [[|That proves nothing.]]`,
       stoppedAtOnce: 'Stopped before a run had finished.',
       stoppedAgain: 'Stopped before another run had finished.',
-      nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
+      nothingMore: (count: number) => `No further failure in ${formatRunCount(count)}.`,
       shrinking: (run: number, steps: number) =>
         marked`Run ${run} fails after ${countWithNoun(steps, 'step')}. [[|How few will do?]]`,
       failsUnchanged: marked`The scenario fails as it is. [[|How few steps will do?]]`,
@@ -38,7 +39,8 @@ export const failureHuntStringsEn = {
     },
     dots: {
       name: 'Hunt',
-      note: (failed: number, all: number) => `${failed} of ${runs(all)} ${failed === 1 ? 'fails' : 'fail'}`,
+      note: (failed: number, all: number) =>
+        `${failed} of ${formatRunCount(all)} ${failed === 1 ? 'fails' : 'fail'}`,
       run: (run: number, base: string, outcome: string) => `Run ${run}, based on ${base}: ${outcome}`,
       outcomes: {
         clean: 'clean',
@@ -56,7 +58,7 @@ export const failureHuntStringsEn = {
       name: 'Shrink',
       waiting: 'no failing run yet',
       note: (run: number, all: number, left: number) =>
-        `run ${run}: ${countWithNoun(all, 'step')}, ${left === 0 ? 'none' : (NUMBERS[left] ?? left)} left`,
+        `run ${run}: ${countWithNoun(all, 'step')}, ${left === 0 ? 'none' : (NUMBER_WORDS[left] ?? left)} left`,
       steps: 'Steps of the failing run',
       folded: (count: number) => `${count} more steps`,
       loadAlone: 'This run fails without any fault or action.',
@@ -75,10 +77,10 @@ export const failureHuntStringsEn = {
     harm: {
       name: 'Can it do harm?',
       hunting: (count: number) =>
-        `Looking for a run in which a client or target could notice: ${runs(count)} so far.`,
-      stopped: (count: number) => `The hunt for the harm was stopped after ${runs(count)}.`,
+        `Looking for a run in which a client or target could notice: ${formatRunCount(count)} so far.`,
+      stopped: (count: number) => `The hunt for the harm was stopped after ${formatRunCount(count)}.`,
       none: (count: number) =>
-        `No harm that a client or target could notice was found in ${runs(count)}. That proves nothing.`,
+        `No harm that a client or target could notice was found in ${formatRunCount(count)}. That proves nothing.`,
       found: (steps: number, moment: string) =>
         `Yes. In another run, with ${countWithNoun(steps, 'step')}, a client or target could notice at ${moment}.`,
       watch: 'Watch the harm',
@@ -101,10 +103,10 @@ export const failureHuntStringsEn = {
     marks: {
       name: 'How far did the hunt get?',
       note: (judged: number, all: number, reached: number, marks: number) =>
-        `${judged} of ${runs(all)} judged to the end, ${reached} of ${marks} coverage points reached.`,
+        `${judged} of ${formatRunCount(all)} judged to the end, ${reached} of ${marks} coverage points reached.`,
       hint: 'A coverage point is a rare case or a limit in the code. Its square is filled once a run has reached it.',
       mark: (id: string, count: number) =>
-        `${id}: ${count === 0 ? 'not reached' : `reached in ${runs(count)}`}`,
+        `${id}: ${count === 0 ? 'not reached' : `reached in ${formatRunCount(count)}`}`,
       missed: 'Not reached',
       show: 'Show coverage points',
       hide: 'Hide coverage points',

@@ -3,46 +3,47 @@ import { formatCount, formatLongDuration, sentenceCase, secondsWithTenths } from
 import { marked } from '../marked.ts';
 import { list } from './list.ts';
 
-const some = (amount: number, noun: string) => `${formatCount(amount)} ${noun}${amount === 1 ? '' : 's'}`;
-const are = (amount: number) => (amount === 1 ? 'is' : 'are');
-const after = (cause: string | null, link: string, rest: string) =>
+const countWithNoun = (amount: number, noun: string) =>
+  `${formatCount(amount)} ${noun}${amount === 1 ? '' : 's'}`;
+const isOrAre = (amount: number) => (amount === 1 ? 'is' : 'are');
+const prefixWithCause = (cause: string | null, link: string, rest: string) =>
   cause === null ? sentenceCase(rest) : `${cause}${link}${rest}`;
-const steps = (done: number, planned: number, isRestart: boolean) =>
-  `${formatCount(done)} of ${some(planned, isRestart ? 'store' : 'replica')}`;
-const MIB = 1_048_576;
+const formatProgress = (done: number, planned: number, isRestart: boolean) =>
+  `${formatCount(done)} of ${countWithNoun(planned, isRestart ? 'store' : 'replica')}`;
+const BYTES_PER_MIB = 1_048_576;
 
 /** English sentences that narrate an imported cluster's run. */
 export const importedClusterStringsEn = {
   imported: {
     newStore: (number: number) => `new store ${number}`,
     newRegion: (id: number) => `new Region ${id}`,
-    stores: (stores: number) => some(stores, 'store'),
+    stores: (stores: number) => countWithNoun(stores, 'store'),
     list,
 
     away: (who: string, many: number, isDown: boolean) =>
-      `${sentenceCase(who)} ${are(many)} ${isDown ? 'down' : 'not answering'}`,
+      `${sentenceCase(who)} ${isOrAre(many)} ${isDown ? 'down' : 'not answering'}`,
     standStill: (cause: string | null, stopped: number, all: number, lost: number) =>
-      after(
+      prefixWithCause(
         cause,
         ': ',
-        marked`[[|${formatCount(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${formatCount(lost)} of them `}without a majority`}.`,
+        marked`[[|${formatCount(stopped)} of ${countWithNoun(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${formatCount(lost)} of them `}without a majority`}.`,
       ),
     unharmed: (cause: string) => `${cause}, but every Region is available.`,
     recovered: (cause: string | null, peak: number, us: number) =>
-      after(
+      prefixWithCause(
         cause,
         ', but ',
         `every Region works again. Up to ${formatCount(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
       ),
 
     emptying: (who: string, many: number, percent: number, replicas: number) =>
-      marked`[[|${sentenceCase(who)} ${are(many)} leaving]]: PD has ${percent === 0 ? `${some(replicas, 'replica')} to move` : `moved over ${percent} % of ${some(replicas, 'replica')}`}.`,
+      marked`[[|${sentenceCase(who)} ${isOrAre(many)} leaving]]: PD has ${percent === 0 ? `${countWithNoun(replicas, 'replica')} to move` : `moved over ${percent} % of ${countWithNoun(replicas, 'replica')}`}.`,
     emptied: (who: string, many: number, replicas: number, us: number) =>
-      marked`[[|${sentenceCase(who)} ${are(many)} empty]] at ${secondsWithTenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
+      marked`[[|${sentenceCase(who)} ${isOrAre(many)} empty]] at ${secondsWithTenths(us)} of the run, which is not your clock: PD moved ${countWithNoun(replicas, 'replica')}.`,
     notEmptied: (who: string, left: number, all: number) =>
-      marked`The run ends with [[|${formatCount(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
+      marked`The run ends with [[|${formatCount(left)} of ${countWithNoun(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
     stalledEmptying: (who: string, left: number) =>
-      marked`[[|Stalled]] with ${some(left, 'replica')} on ${who}.`,
+      marked`[[|Stalled]] with ${countWithNoun(left, 'replica')} on ${who}.`,
     because: (reason: string) => `${sentenceCase(reason)}.`,
 
     clock: (speedup: number) =>
@@ -52,28 +53,28 @@ export const importedClusterStringsEn = {
     moving: (percent: number, replicas: number, onlyRemoves: boolean) => {
       if (replicas === 0) return 'The plan moves no replica.';
       return percent === 0
-        ? `PD has ${some(replicas, 'replica')} to ${onlyRemoves ? 'remove' : 'move'}.`
-        : marked`PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${some(replicas, 'replica')}.`;
+        ? `PD has ${countWithNoun(replicas, 'replica')} to ${onlyRemoves ? 'remove' : 'move'}.`
+        : marked`PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${countWithNoun(replicas, 'replica')}.`;
     },
     restarting: (done: number, stores: number) =>
-      marked`The stores restart in turn: [[|${done} of ${stores}]] ${are(done)} back.`,
+      marked`The stores restart in turn: [[|${done} of ${stores}]] ${isOrAre(done)} back.`,
     kept: (who: string, many: number) =>
       marked`[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
     done: (us: number, work: readonly string[], isAsPlanned: boolean) =>
       `${isAsPlanned ? marked`[[|Done after ${formatLongDuration(us)}]]` : `PD stopped after ${formatLongDuration(us)}`} on your clock: ${list(work)}.`,
-    restarted: (stores: number) => `restarted ${some(stores, 'store')}`,
-    dropped: (replicas: number) => `removed ${some(replicas, 'replica')}`,
+    restarted: (stores: number) => `restarted ${countWithNoun(stores, 'store')}`,
+    dropped: (replicas: number) => `removed ${countWithNoun(replicas, 'replica')}`,
     moved: (replicas: number, bytes: number, across: number) => {
-      const part = across === bytes ? 'all' : formatMib(across / MIB);
-      return `moved ${some(replicas, 'replica')} (${formatMib(bytes / MIB)}), ${across === 0 ? 'none' : part} of them between zones`;
+      const crossZoneAmount = across === bytes ? 'all' : formatMib(across / BYTES_PER_MIB);
+      return `moved ${countWithNoun(replicas, 'replica')} (${formatMib(bytes / BYTES_PER_MIB)}), ${across === 0 ? 'none' : crossZoneAmount} of them between zones`;
     },
     nothingDone: 'PD found nothing to move.',
     planHad: (planned: number) => `The plan had ${formatCount(planned)}.`,
     noneStopped: 'No Region was unavailable.',
     stalled: (done: number, planned: number, isRestart: boolean) =>
-      marked`[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
+      marked`[[|Stalled]] after ${formatProgress(done, planned, isRestart)}.`,
     waits: 'PD is waiting.',
     unfinished: (us: number, done: number, planned: number, isRestart: boolean) =>
-      marked`[[|Not done]] when the run ends, after ${formatLongDuration(us)} on your clock and ${steps(done, planned, isRestart)}.`,
+      marked`[[|Not done]] when the run ends, after ${formatLongDuration(us)} on your clock and ${formatProgress(done, planned, isRestart)}.`,
   },
 } as const;

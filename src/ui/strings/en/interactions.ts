@@ -6,12 +6,12 @@ import { marked } from '../marked.ts';
 const entriesOf = ({ index, entries }: RaftMessageContent) =>
   entries === 1 ? `entry ${index + 1}` : `entries ${index + 1} to ${index + entries}`;
 
-const append = (message: RaftMessageContent) =>
+const describeAppend = (message: RaftMessageContent) =>
   message.entries === 0
     ? `No new entries. My log is committed up to entry ${message.commit}.`
     : `Add ${entriesOf(message)} to your log. It is committed up to entry ${message.commit}.`;
 
-const NOUNS: Readonly<Record<string, string>> = {
+const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   vote: 'vote request',
   'vote reply': 'vote',
   'pre-vote': 'pre-vote request',
@@ -22,8 +22,8 @@ const NOUNS: Readonly<Record<string, string>> = {
 
 /** Sentences that explain each kind of Raft message, written as if its sender were speaking. */
 const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>> = {
-  append,
-  broadcast: (message) => `${append(message)} Pass this on in your zone.`,
+  append: describeAppend,
+  broadcast: (message) => `${describeAppend(message)} Pass this on in your zone.`,
   'broadcast reply': () => 'I cannot serve some replicas of my zone. Send to them yourself.',
   'append reply': (message) =>
     message.reject
@@ -48,7 +48,8 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
 /** English strings for a message that the user has selected, the user's own write, and an added store. */
 export const interactionStringsEn = {
   arrow: {
-    name: (label: string, from: string, to: string) => `${NOUNS[label] ?? label} from ${from} to ${to}`,
+    name: (label: string, from: string, to: string) =>
+      `${MESSAGE_NOUNS[label] ?? label} from ${from} to ${to}`,
     content: (label: string, message: RaftMessageContent) =>
       `“${CONTENTS[label]?.(message) ?? `I am in term ${message.term}.`}”`,
     batch: (others: number) => `It travels in one batch with ${others} more, and they share its fate.`,

@@ -1,4 +1,5 @@
-const some = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
+const countWithNoun = (count: number, one: string, many = `${one}s`) =>
+  `${count} ${count === 1 ? one : many}`;
 
 /** English labels for the pictures that illustrate a story's topic, such as clocks, spans or sinks. */
 export const pictureStringsEn = {
@@ -20,7 +21,7 @@ export const pictureStringsEn = {
       read: (key: string, value: string) => `get ${key} → ${value}`,
     },
     sink: {
-      name: (twice: number) => `What the sink has written; ${some(twice, 'row')} arrived twice`,
+      name: (twice: number) => `What the sink has written; ${countWithNoun(twice, 'row')} arrived twice`,
       kinds: { broker: 'Kafka', 'object-store': 'S3', 'sql-server': 'MySQL' },
       lag: (time: string) => [`lag ${time}`, time],
       partition: (number: number, isWide: boolean) => (isWide ? `Partition ${number}` : `P${number}`),
@@ -84,7 +85,7 @@ export const pictureStringsEn = {
       drained: 'drained',
       load: (rows: string) => [`${rows} rows/s`, `${rows}/s`],
       fenced: (rows: number) => [
-        `✕ Fenced: the target refused ${some(rows, 'stale row', 'stale rows')}`,
+        `✕ Fenced: the target refused ${countWithNoun(rows, 'stale row', 'stale rows')}`,
         `✕ ${rows} fenced`,
       ],
       twoWriters: 'two writers',
@@ -92,7 +93,8 @@ export const pictureStringsEn = {
       to: (capture: string) => `Move it to ${capture}`,
     },
     relay: {
-      name: (paid: number, usd: string) => `${some(paid, 'paid copy', 'paid copies')}, $${usd} a month`,
+      name: (paid: number, usd: string) =>
+        `${countWithNoun(paid, 'paid copy', 'paid copies')}, $${usd} a month`,
       direct: 'The leader sends every copy',
       relayed: 'Relayed within each zone',
       against: (title: string, usd: string) => `${title} (otherwise $${usd})`,
@@ -103,7 +105,7 @@ export const pictureStringsEn = {
         learner: 'learner',
         empty: 'no replica',
       },
-      paid: (copies: number) => some(copies, 'paid copy', 'paid copies'),
+      paid: (copies: number) => countWithNoun(copies, 'paid copy', 'paid copies'),
       noLeader: 'no leader',
       noMajority: 'no majority',
       table: 'The leader’s table of zones',

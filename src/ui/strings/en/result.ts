@@ -4,16 +4,16 @@ import { briefDuration, formatCount as grouped, sentenceCase, secondsWithTenths 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;
 
-const every = (count: number) => (count === 2 ? 'both' : `all ${count}`);
+const bothOrAll = (count: number) => (count === 2 ? 'both' : `all ${count}`);
 
 type Range = readonly [least: number, most: number];
 
-const between = ([least, most]: Range, word: string) =>
+const formatRange = ([least, most]: Range, word: string) =>
   least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
 
 const merges = (count: number) => `${spellCount(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
 
-const listed = (parts: readonly string[]) =>
+const formatList = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** The most leaders that a story's result names. If there are more, it gives only their number. */
@@ -59,7 +59,7 @@ export const storyResultStringsEn = {
     schemaChanges: (arrived: number, all: number) =>
       all === 1
         ? `the schema change ${arrived === 1 ? 'reached' : 'did not reach'} the target`
-        : `${arrived === all ? every(all) : `${arrived} of ${all}`} schema changes reached the target`,
+        : `${arrived === all ? bothOrAll(all) : `${arrived} of ${all}`} schema changes reached the target`,
     tableRows: (there: string, upstream: string) =>
       `its tables have ${there} rows where upstream has ${upstream}`,
     backwards: (times: string) =>
@@ -69,11 +69,11 @@ export const storyResultStringsEn = {
     lost: (lost: number, torn: number) =>
       `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} arrived in part`}`,
     placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }: Placement) =>
-      `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${between(replicas, 'replica')} and ${between(leaders, 'leader')}` : ''}.`,
+      `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${formatRange(replicas, 'replica')} and ${formatRange(leaders, 'leader')}` : ''}.`,
     lagPeak: (worstUs: number, recoveredInUs: number | null) =>
       `The lag reached ${secondsWithTenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${secondsWithTenths(recoveredInUs)}`}.`,
     log: (stores: number, entry: number) =>
-      `${stores === 1 ? 'the only running replica knows' : `${every(stores)} running replicas know`} that the log is committed up to entry ${entry}`,
+      `${stores === 1 ? 'the only running replica knows' : `${bothOrAll(stores)} running replicas know`} that the log is committed up to entry ${entry}`,
     lagWithoutPeak: (worstUs: number, usualUs: number) =>
       `The lag was ${secondsWithTenths(worstUs)} at most${secondsWithTenths(usualUs) === secondsWithTenths(worstUs) ? '' : `, with a median of ${secondsWithTenths(usualUs)}`}.`,
     read: (key: string, value: string | null, isNewest: boolean) =>
@@ -85,24 +85,24 @@ export const storyResultStringsEn = {
           : `${merges(committed)} committed, and ${rolledBack === 0 ? 'none' : spellCount(rolledBack)} rolled back.`,
       ),
     leaders: (region: number, wins: readonly Win[], failed: number) => {
-      const led = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
-      const only = `Region ${region} had only one leader, ${led}`;
-      const several = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${led}`}`;
-      const unwon = `; ${spellCount(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
-      return `${wins.length === 1 ? only : several}${failed === 0 ? '' : unwon}.`;
+      const leadersText = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
+      const only = `Region ${region} had only one leader, ${leadersText}`;
+      const manyLeadersText = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${leadersText}`}`;
+      const failedElectionsText = `; ${spellCount(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
+      return `${wins.length === 1 ? only : manyLeadersText}${failed === 0 ? '' : failedElectionsText}.`;
     },
     lock: (taken: number, shared: number) =>
       `The lock was taken ${plural(grouped(taken), 'time')}, ${shared === 0 ? 'never' : plural(grouped(shared), 'time')} while another thread held it.`,
     batch: (key: string, values: readonly string[], read: string | null) =>
       `One batch wrote ${values.map((value) => `“${value}”`).join(', then ')} to key ${key}, and a read returned ${read === null ? 'nothing' : `“${read}”`}.`,
     readers: (readers: readonly { readonly id: string; readonly medianUs: number }[]) =>
-      `The median read took ${listed(readers.map(({ id, medianUs }) => `${briefDuration(medianUs)} for “${id}”`))}.`,
+      `The median read took ${formatList(readers.map(({ id, medianUs }) => `${briefDuration(medianUs)} for “${id}”`))}.`,
     alerts: (fired: readonly { readonly alert: string; readonly at: number }[], rules: number) =>
       fired.length === 0
         ? `None of the ${rules} alert rules fired.`
-        : `Of ${rules} alert rules, ${spellCount(fired.length)} fired: ${listed(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
+        : `Of ${rules} alert rules, ${spellCount(fired.length)} fired: ${formatList(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
     joins: (joins: readonly { readonly policy: string; readonly epochs: readonly number[] }[]) =>
-      `The join read ${listed(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
+      `The join read ${formatList(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
     pdLeaders: (members: readonly string[]) =>
       members.length > NAMED_LEADERS_MAX
         ? `PD elected a leader ${members.length} times.`

@@ -1,7 +1,7 @@
 import { briefDuration, formatCount as grouped, secondsWithTenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
-const MESSAGES: Readonly<Record<string, string>> = {
+const MESSAGE_LABELS: Readonly<Record<string, string>> = {
   'append reply': 'reply',
   vote: 'vote request',
   'vote reply': 'vote',
@@ -19,7 +19,7 @@ export const stageStringsEn = {
   rate: (perSecond: number) => `${perSecond}/s`,
   reconnect: (zone: string) => `Reconnect ${zone}`,
   mend: (verb: string, name: string) => `${verb} ${name}`,
-  messageName: (label: string) => MESSAGES[label] ?? label,
+  messageName: (label: string) => MESSAGE_LABELS[label] ?? label,
   stage: {
     faults: (faults: number) => (faults === 1 ? '1 fault' : `${faults} faults`),
     shows: 'What the stage shows',
@@ -270,9 +270,9 @@ export const stageStringsEn = {
     speed: 'Speed',
     at: (rate: number) => {
       if (rate >= 1) return rate === 1 ? 'real time' : `${Math.round(rate * 10) / 10}× speed`;
-      const parts = Number((1 / rate).toPrecision(2));
-      if (!Number.isInteger(parts)) return `${Number(rate.toPrecision(2))}× speed`;
-      return `${FRACTIONS[parts] ?? `1/${parts}`} speed`;
+      const slowdownFactor = Number((1 / rate).toPrecision(2));
+      if (!Number.isInteger(slowdownFactor)) return `${Number(rate.toPrecision(2))}× speed`;
+      return `${FRACTIONS[slowdownFactor] ?? `1/${slowdownFactor}`} speed`;
     },
     skip: 'Skip',
     next: 'Next',

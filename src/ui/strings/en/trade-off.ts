@@ -11,10 +11,10 @@ export interface MetricComparison {
   readonly sign: number;
 }
 
-const against = ({ own, other }: MetricComparison) =>
+const formatComparison = ({ own, other }: MetricComparison) =>
   own === other ? `${own} either way` : `${own} against ${other}`;
 
-const dial = (
+const describeSetting = (
   setting: string,
   opening: (value: string) => string,
   says: (opened: string, upper: MetricComparison, lower: MetricComparison) => string,
@@ -22,11 +22,11 @@ const dial = (
 
 function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison): string {
   const subject = `the ${name.charAt(0).toLowerCase()}${name.slice(1)} is`;
-  const on = (line: string) => (/^(with|by)/.test(line) ? line : `(${line})`);
-  if (other === '') return `${subject} ${own}${ownLine && ` ${on(ownLine)}`}`;
+  const asQualifier = (line: string) => (/^(with|by)/.test(line) ? line : `(${line})`);
+  if (other === '') return `${subject} ${own}${ownLine && ` ${asQualifier(ownLine)}`}`;
   return sign === 0
     ? `${subject} ${own === other ? '' : 'about '}${own} either way`
-    : `${subject} ${own} ${on(ownLine)} and ${other} ${on(otherLine)}`;
+    : `${subject} ${own} ${asQualifier(ownLine)} and ${other} ${asQualifier(otherLine)}`;
 }
 
 export const tradeOffStringsEn = {
@@ -122,32 +122,34 @@ export const tradeOffStringsEn = {
       csv: 'Save CSV',
     },
     dials: {
-      'ycsb-a': dial(
+      'ycsb-a': describeSetting(
         'round trip to PD',
         (value) => `With PD ${value} away`,
         (opening, write, lag) =>
           `${opening}, a write takes ${write.sign === 0 ? `about ${write.own} with or without cached timestamps` : `${write.own} with cached timestamps and ${write.other} without`}. ` +
-          (lag.sign > 0 ? `The price is lag: ${lag.own}, not ${lag.other}.` : `The lag is ${against(lag)}.`),
+          (lag.sign > 0
+            ? `The price is lag: ${lag.own}, not ${lag.other}.`
+            : `The lag is ${formatComparison(lag)}.`),
       ),
-      'capture-joins': dial(
+      'capture-joins': describeSetting(
         'a capture’s lease',
         (value) => `With a lease of ${value}`,
         (opening, lag, sessions) =>
           `${opening}, a capture’s death takes the lag to ${lag.own}. ${sessions.sign === 0 ? 'In return, healthy captures survive a short pause of etcd' : `The price: a short pause of etcd restarts ${sessions.other} of the healthy captures`}.`,
       ),
-      'dr-undo': dial(
+      'dr-undo': describeSetting(
         'syncpoint interval',
         (value) => `With a syncpoint every ${value}`,
         (opening, risk, lag) =>
-          `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other === risk.own ? 'the same' : risk.other}. ${lag.sign < 0 ? `In return it lags ${lag.own}, not ${lag.other}` : `Nor does it clearly lag less: ${against(lag)}`}.`,
+          `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other === risk.own ? 'the same' : risk.other}. ${lag.sign < 0 ? `In return it lags ${lag.own}, not ${lag.other}` : `Nor does it clearly lag less: ${formatComparison(lag)}`}.`,
       ),
-      'ckpt-global-vs-partial': dial(
+      'ckpt-global-vs-partial': describeSetting(
         'time per row',
         (value) => `When one view takes ${value} a row`,
         (opening, age, log) =>
-          `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own}, not ${age.other}` : `gain nothing: ${against(age)}`}. The price is ${log.own} of log.`,
+          `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own}, not ${age.other}` : `gain nothing: ${formatComparison(age)}`}. The price is ${log.own} of log.`,
       ),
-      'fr-vs-leader': dial(
+      'fr-vs-leader': describeSetting(
         'replicas per zone',
         (value) => `With ${value} ${value.includes('1') ? 'replica' : 'replicas'} per zone`,
         (opening, traffic, lag) =>
@@ -156,7 +158,7 @@ export const tradeOffStringsEn = {
             ? `The price is replica lag: ${lag.own}, not ${lag.other}.`
             : `Replicas lag by ${lag.own}.`),
       ),
-      'a-store-dies': dial(
+      'a-store-dies': describeSetting(
         'election timeout',
         (value) => `With an election timeout of ${value}`,
         (opening, outage, traffic) =>

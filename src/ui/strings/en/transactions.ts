@@ -1,15 +1,15 @@
 import { briefDuration, bytes, formatCount } from '../format.ts';
 import { marked } from '../marked.ts';
 
-const counted = (n: number, what: string) => `${formatCount(n)} ${what}${n === 1 ? '' : 's'}`;
+const countWithNoun = (n: number, what: string) => `${formatCount(n)} ${what}${n === 1 ? '' : 's'}`;
 const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
-const accounts = (first: number, rows: number) =>
+const formatAccounts = (first: number, rows: number) =>
   rows === 1 ? `account ${first}` : `accounts ${first} to ${first + rows - 1}`;
-const some = (n: number, all: number) => {
+const formatRowShare = (n: number, all: number) => {
   if (n < all) return `${n} of ${all} rows`;
   return ['the row', 'both rows'][n - 1] ?? `all ${n} rows`;
 };
-const named = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
+const formatRowList = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
 const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${formatCount(n)} locks in memory`);
 
 export const transactionStringsEn = {
@@ -17,8 +17,8 @@ export const transactionStringsEn = {
     spoken: (name: string) => `Transaction ${name}`,
     quoted: (name: string) => `“${name}”`,
     account: (account: number | string) => `account ${account}`,
-    rows: (rows: number) => counted(rows, 'row'),
-    size: (rows: number, size: number) => `${counted(rows, 'row')}, ${bytes(size)}`,
+    rows: (rows: number) => countWithNoun(rows, 'row'),
+    size: (rows: number, size: number) => `${countWithNoun(rows, 'row')}, ${bytes(size)}`,
     transfer: (from: number, to: number) => `transfer ${from}→${to}`,
     commit: (txn: string) => `Commit “${txn}”`,
     rollBack: (txn: string) => `Roll “${txn}” back`,
@@ -42,7 +42,7 @@ export const transactionStringsEn = {
       prewritten: (done: number, rows: number) =>
         `${formatCount(done)} of ${formatCount(rows)} rows prewritten`,
       committed: 'committed',
-      locksLeft: (locks: number) => `committed, ${counted(locks, 'lock')} left`,
+      locksLeft: (locks: number) => `committed, ${countWithNoun(locks, 'lock')} left`,
       rollsBack: 'rolls back',
       gone: 'its client is gone',
     },
@@ -70,7 +70,7 @@ export const transactionStringsEn = {
     tide: {
       cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
       heldFor: (us: number) => `held for ${briefDuration(us)}`,
-      by: (locks: number, owner: string) => `by ${counted(locks, 'prewritten lock')} of ${owner}`,
+      by: (locks: number, owner: string) => `by ${countWithNoun(locks, 'prewritten lock')} of ${owner}`,
       byShort: (owner: string) => `by ${owner}`,
       passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
       holds: (owner: string) => `“${owner}” holds`,
@@ -78,11 +78,15 @@ export const transactionStringsEn = {
     },
     /** Notes on how far a transaction's rows have been replicated. A note for a capture is a list of alternatives, the longest first. */
     way: {
-      prewritten: (n: number, all: number) => [`has ${some(n, all)}, but no commit yet`, 'no commit yet'],
-      committed: (n: number, all: number) => [`has ${some(n, all)}, committed`, 'committed'],
+      prewritten: (n: number, all: number) => [
+        `has ${formatRowShare(n, all)}, but no commit yet`,
+        'no commit yet',
+      ],
+      committed: (n: number, all: number) => [`has ${formatRowShare(n, all)}, committed`, 'committed'],
       lacks: (owner: string, rows: readonly string[]) =>
-        `: ${named(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
-      arrived: (owner: string, rows: readonly string[]) => `: it has what ${owner} wrote to ${named(rows)}`,
+        `: ${formatRowList(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
+      arrived: (owner: string, rows: readonly string[]) =>
+        `: it has what ${owner} wrote to ${formatRowList(rows)}`,
     },
     ledger: {
       title: 'Balances',
@@ -155,13 +159,13 @@ export const transactionStringsEn = {
       txnCommit: (txn: string) => `asked ${txnLink(txn)} to commit`,
       txnRollback: (txn: string) => `asked ${txnLink(txn)} to roll back`,
       update: (txn: string, first: number, rows: number) =>
-        `updated ${accounts(first, rows)} in ${txnLink(txn)}`,
+        `updated ${formatAccounts(first, rows)} in ${txnLink(txn)}`,
       transfer: (txn: string, amount: number, from: number, to: number) =>
         `asked ${txnLink(txn)} to move ${amount} from account ${from} to ${to}`,
       hold: (txn: string, first: number, rows: number) =>
-        `opened ${txnLink(txn)} to lock ${accounts(first, rows)}`,
+        `opened ${txnLink(txn)} to lock ${formatAccounts(first, rows)}`,
       large: (txn: string, rows: number, size: number) =>
-        `sent ${counted(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${txnLink(txn)}`,
+        `sent ${countWithNoun(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${txnLink(txn)}`,
     },
     steps: {
       txnBegin: 'start ts from PD',
@@ -193,16 +197,16 @@ export const transactionStringsEn = {
       delivered: (txn: string, tookUs: number, laterUs: number) =>
         `“${txn}” committed in ${briefDuration(tookUs)}, and MySQL had it ${briefDuration(laterUs)} later.`,
       held: (txn: string, rows: number, openUs: number, heldUs: number) =>
-        `“${txn}”, of ${counted(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
+        `“${txn}”, of ${countWithNoun(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
       victim: (txn: string, us: number) =>
         `“${txn}” closed the cycle, and was rolled back within ${briefDuration(us)}.`,
       survivor: (txn: string, us: number) => `“${txn}” waited ${briefDuration(us)}, and committed.`,
       kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
-        `“${txn}” kept ${kept} of its ${counted(locks, 'lock')}, and ${counted(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
+        `“${txn}” kept ${kept} of its ${countWithNoun(locks, 'lock')}, and ${countWithNoun(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
       lost: (txn: string, locks: number, error: string | null) =>
-        `“${txn}” lost ${counted(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
+        `“${txn}” lost ${countWithNoun(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
       pieces: (database: string, rows: number, pieces: number, us: number) =>
-        `${database} got the ${counted(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
+        `${database} got the ${countWithNoun(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
     },
   },
 };

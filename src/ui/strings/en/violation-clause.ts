@@ -31,7 +31,7 @@ const ofKeys = (key: (key: string) => string): readonly ViolationMatchCase<strin
   ),
 ];
 
-const DAMAGE: readonly ViolationMatchCase<string>[] = [
+const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   violationCase(
     ['read-your-writes.older'],
     (says) =>
@@ -261,6 +261,7 @@ export function violationClause(
   key: (key: string) => string,
 ): string {
   return (
-    matchViolation([...ofKeys(key), ...DAMAGE], says) ?? marked`this no longer holds: [[|${guarantee}]].`
+    matchViolation([...ofKeys(key), ...VIOLATION_CLAUSES], says) ??
+    marked`this no longer holds: [[|${guarantee}]].`
   );
 }

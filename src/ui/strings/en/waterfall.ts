@@ -2,7 +2,7 @@ import type { WriteResultKind, WriteOp } from '../../../model/request.ts';
 import type { TxnPhase } from '../../../model/txn.ts';
 import type { WaitKind } from '../../../model/waterfall.ts';
 
-const OPS: Readonly<Record<WriteOp, string>> = {
+const OPERATION_LABELS: Readonly<Record<WriteOp, string>> = {
   put: 'put',
   delete: 'delete',
   cas: 'compare-and-swap',
@@ -13,7 +13,7 @@ const OPS: Readonly<Record<WriteOp, string>> = {
 export const waterfall = {
   missing: 'The run has not made this write. It comes later, or an action has changed the run.',
   subject: (op: WriteOp, key: string | null) =>
-    `The ${OPS[op]}${key === null ? '' : ` ${op === 'txn' ? 'on' : 'of'} ${key}`}`,
+    `The ${OPERATION_LABELS[op]}${key === null ? '' : ` ${op === 'txn' ? 'on' : 'of'} ${key}`}`,
   took: {
     acked: (time: string) => `takes ${time}`,
     aborted: (time: string) => `is aborted after ${time}`,

@@ -3,24 +3,24 @@ import type { FormStrings } from '../form-strings.ts';
 const region = 'Region';
 const store = 'Store';
 const process = '进程';
-const az = '可用区';
+const zoneLabel = '可用区';
 const key = 'Key';
 const keys = 'Key 列表';
 const value = '值';
 const changefeed = 'Changefeed';
 const message = '消息';
-const storage = '目录';
+const storageLabel = '目录';
 const view = '视图';
 const reader = '读客户端';
 const txn = '事务';
-const io = '受影响的写入';
-const ttl = ['存活时间', '永久'] as const;
-const asked = ['发往', 'leader'] as const;
+const ioLabel = '受影响的写入';
+const ttlLabels = ['存活时间', '永久'] as const;
+const readTargetLabels = ['发往', 'leader'] as const;
 const startKey = ['起始 key', '从头开始'] as const;
 const endKey = ['结束 key', '直到末尾'] as const;
-const ratelimit = ['限速（MiB 每秒）', '不限'] as const;
+const rateLimitLabels = ['限速（MiB 每秒）', '不限'] as const;
 const checksum = ['校验 checksum', '否'] as const;
-const stream = ['流计算集群', '全部'] as const;
+const streamLabels = ['流计算集群', '全部'] as const;
 const link = { from: '从', to: '到', ways: '方向' };
 
 export const formZh: FormStrings = {
@@ -40,7 +40,7 @@ export const formZh: FormStrings = {
     addStore: [
       '增加 store',
       {
-        az,
+        az: zoneLabel,
         addressOf: ['复用其机器', '新机器'],
         labels: ['标签', '无，或如 host=h7'],
         capacityGib: ['磁盘容量（GiB）', '不限'],
@@ -55,13 +55,16 @@ export const formZh: FormStrings = {
     restart: ['重启进程', { process }],
     pause: ['冻结进程', { process }, '暂停'],
     resume: ['恢复进程', { process }],
-    killAz: ['可用区断电', { az }, '停电'],
-    restartAz: ['可用区通电', { az }],
-    put: ['写入一个 key', { key, value, bytes: ['填充到（字节）', '不填充'], ttl, store: asked }],
-    delete: ['删除 key', { key, store: asked }],
-    get: ['读取 key', { key, store: asked }],
-    cas: ['比较并交换', { key, expected: ['期望值', '不存在'], value, store: asked }],
-    batchPut: ['批量写入', { pairs: 'key 与值', ttl }],
+    killAz: ['可用区断电', { az: zoneLabel }, '停电'],
+    restartAz: ['可用区通电', { az: zoneLabel }],
+    put: [
+      '写入一个 key',
+      { key, value, bytes: ['填充到（字节）', '不填充'], ttl: ttlLabels, store: readTargetLabels },
+    ],
+    delete: ['删除 key', { key, store: readTargetLabels }],
+    get: ['读取 key', { key, store: readTargetLabels }],
+    cas: ['比较并交换', { key, expected: ['期望值', '不存在'], value, store: readTargetLabels }],
+    batchPut: ['批量写入', { pairs: 'key 与值', ttl: ttlLabels }],
     batchGet: ['批量读取', { keys }],
     batchDelete: ['批量删除', { keys }],
     scan: [
@@ -105,7 +108,7 @@ export const formZh: FormStrings = {
     splitSpans: ['拆分 span', { changefeed, by: ['均分依据', 'Region 数'], key: ['拆分点 key', '自动'] }],
     moveSpan: ['迁移 span', { changefeed, key: 'span 内的 key', to: '迁移到' }, '迁移表'],
     drainCapture: ['排空 capture', { process: 'Capture' }],
-    addCapture: ['添加 capture', { az }],
+    addCapture: ['添加 capture', { az: zoneLabel }],
     resignOwner: ['让 owner 退位', {}],
     resignPd: ['让 PD leader 退位', {}],
     fault: ['注入故障', {}],
@@ -127,27 +130,30 @@ export const formZh: FormStrings = {
       },
       '回滚 前滚 闪回',
     ],
-    redoMeta: ['查看 redo log 进度', { storage }],
+    redoMeta: ['查看 redo log 进度', { storage: storageLabel }],
     switchover: ['计划内切换到下游', {}],
     backup: [
       '备份',
       {
-        storage,
+        storage: storageLabel,
         startKey,
         endKey,
-        ratelimit,
+        ratelimit: rateLimitLabels,
         checksum,
         safeInterval: ['安全间隔', '60'],
         gcttl: ['GC TTL', '300'],
       },
     ],
-    restore: ['从备份恢复', { storage, startKey, endKey, ratelimit, checksum }],
-    sql: ['发送 SQL', { text: '语句', stream }, '查询'],
-    slowView: ['拖慢视图', { view, rowUs: '每行耗时', stream }, '恢复速度'],
-    failActor: ['视图故障', { view, stream }],
+    restore: [
+      '从备份恢复',
+      { storage: storageLabel, startKey, endKey, ratelimit: rateLimitLabels, checksum },
+    ],
+    sql: ['发送 SQL', { text: '语句', stream: streamLabels }, '查询'],
+    slowView: ['拖慢视图', { view, rowUs: '每行耗时', stream: streamLabels }, '恢复速度'],
+    failActor: ['视图故障', { view, stream: streamLabels }],
     failUpload: ['让下一次上传失败', { process: '节点' }],
     unregisterNode: ['注销节点', { process: '节点' }],
-    failCommit: ['让流计算的下一次提交失败', { stream }],
+    failCommit: ['让流计算的下一次提交失败', { stream: streamLabels }],
     ddl: [
       '变更表结构',
       { op: '变更', table: '表', column: ['列', '无'], default: ['默认值', 'NULL'], to: ['新表名', '无'] },
@@ -182,12 +188,12 @@ export const formZh: FormStrings = {
     ],
     txnCommit: ['提交事务', { txn }],
     txnRollback: ['回滚事务', { txn }],
-    'partition-az': ['隔离可用区', { az }, '网络分区'],
+    'partition-az': ['隔离可用区', { az: zoneLabel }, '网络分区'],
     'cut-link': ['断开链路', { ...link }],
     'slow-link': ['拖慢链路', { ...link, addUs: '增加的延迟' }, '网络延迟'],
     'lossy-link': ['链路丢包', { ...link, lossPpm: '丢包率' }, '网络'],
-    'slow-disk': ['拖慢磁盘', { process, addUs: '每次写入增加的耗时', io }, '延迟 慢盘'],
-    'stall-disk': ['让磁盘卡住', { process, io }],
+    'slow-disk': ['拖慢磁盘', { process, addUs: '每次写入增加的耗时', io: ioLabel }, '延迟 慢盘'],
+    'stall-disk': ['让磁盘卡住', { process, io: ioLabel }],
     'clock-skew': [
       '时钟偏移',
       { process: '进程', offsetUs: '拨快（负数为拨慢）', driftPpm: '漂移（ppm）' },

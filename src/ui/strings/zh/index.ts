@@ -29,9 +29,12 @@ export const translationsZh: Translations = {
   story(id, text) {
     const scenario = libraryDoc(id);
     if (scenario === null || !isStoryId(id) || !(id in STORIES_ZH)) return LESSONS_ZH.get(text);
-    const zh = STORIES_ZH[id];
-    if (text === scenario.title) return zh.title;
-    if (text === scenario.shows) return zh.shows;
-    return zh.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''] ?? LESSONS_ZH.get(text);
+    const translation = STORIES_ZH[id];
+    if (text === scenario.title) return translation.title;
+    if (text === scenario.shows) return translation.shows;
+    return (
+      translation.beats[scenario.beats.find(({ caption }) => caption === text)?.id ?? ''] ??
+      LESSONS_ZH.get(text)
+    );
   },
 };

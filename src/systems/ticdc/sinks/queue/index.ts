@@ -106,9 +106,9 @@ export class QueueSink extends ServerSink {
       const { dispatcher, partitions } = this.target;
       const partition =
         change === null ? rawPartitionOf(row.key, partitions) : partitionOf(change, dispatcher, partitions);
-      const others = byPartition.get(partition);
-      if (others === undefined) byPartition.set(partition, [{ row, change }]);
-      else others.push({ row, change });
+      const partitionRows = byPartition.get(partition);
+      if (partitionRows === undefined) byPartition.set(partition, [{ row, change }]);
+      else partitionRows.push({ row, change });
     }
     return [...byPartition]
       .toSorted(([a], [b]) => a - b)

@@ -45,12 +45,12 @@ export class Dispatch {
   take(lookAhead: number): readonly { readonly txn: RowTxn; readonly lane: number }[] {
     const assignments: { readonly txn: RowTxn; readonly lane: number }[] = [];
     if (this.waiting.length === 0) return assignments;
-    const blocked = new Set<string>();
+    const blockedKeys = new Set<string>();
     const stillWaiting: RowTxn[] = [];
     for (const txn of this.waiting.slice(0, lookAhead)) {
-      const lane = this.laneFor(txn, blocked);
+      const lane = this.laneFor(txn, blockedKeys);
       if (lane === null) {
-        for (const { key } of txn.rows) blocked.add(key);
+        for (const { key } of txn.rows) blockedKeys.add(key);
         stillWaiting.push(txn);
         continue;
       }

@@ -92,8 +92,8 @@ export class SqlSink implements SpanSink {
   }
 
   get queued(): number {
-    const waiting = rowsOf(this.open) + rowsOf(this.dispatch.queued);
-    return this.lanes.reduce((sum, { queue }) => sum + rowsOf(queue), waiting);
+    const waitingRowCount = rowsOf(this.open) + rowsOf(this.dispatch.queued);
+    return this.lanes.reduce((sum, { queue }) => sum + rowsOf(queue), waitingRowCount);
   }
 
   get bytes(): number {
@@ -126,17 +126,17 @@ export class SqlSink implements SpanSink {
     // Skip rows that arrive again after a Region was resubscribed, and raw KV writes, which belong to no table.
     if (row.ts <= this.markedTs || row.startTs === undefined) return;
     const { ts, startTs } = row;
-    const isPiece = (each: OpenTxn) => each.ts === ts && each.startTs === startTs;
-    const txn = this.open.findLast(isPiece);
-    const holdsRow = (each: OpenTxn) => isPiece(each) && each.rows.some(({ key }) => key === row.key);
+    const isSameTxn = (each: OpenTxn) => each.ts === ts && each.startTs === startTs;
+    const txn = this.open.findLast(isSameTxn);
+    const holdsRow = (each: OpenTxn) => isSameTxn(each) && each.rows.some(({ key }) => key === row.key);
     if (txn !== undefined && this.open.some(holdsRow)) return;
-    const full =
+    const isFull =
       this.target.atomicity === 'none' &&
       (ctx.reaches('sink.sql-txn-bytes', txn?.bytes ?? 0) ||
         ctx.reaches('sink.sql-txn-rows', txn?.rows.length ?? 0));
     const bytes = rowBytes(row);
     this.bufferedBytes += bytes;
-    if (txn === undefined || full) this.open.push({ ts, startTs, rows: [row], bytes });
+    if (txn === undefined || isFull) this.open.push({ ts, startTs, rows: [row], bytes });
     else {
       txn.rows.push(row);
       txn.bytes += bytes;
@@ -212,16 +212,16 @@ export class SqlSink implements SpanSink {
       return;
     }
     const { ctx } = context;
-    const waiting = this.dispatch.queued.length;
-    const considered = ctx.reaches('sink.sql-look-ahead', waiting)
+    const queuedTxnCount = this.dispatch.queued.length;
+    const lookAheadCount = ctx.reaches('sink.sql-look-ahead', queuedTxnCount)
       ? ctx.limit('sink.sql-look-ahead')
-      : waiting;
-    const assignments = this.dispatch.take(considered);
+      : queuedTxnCount;
+    const assignments = this.dispatch.take(lookAheadCount);
     for (const { txn, lane } of assignments) {
       const targetLane = must(this.lanes[lane], 'lane');
       targetLane.queue = [...targetLane.queue, txn];
     }
-    ctx.sometimes('sink.sql-conflict-with-two-connections', assignments.length < considered);
+    ctx.sometimes('sink.sql-conflict-with-two-connections', assignments.length < lookAheadCount);
     for (const lane of this.lanes)
       if (lane.queue.length > 0 && !lane.request.pending) this.send(lane, this.replicatingTs, context);
   }
@@ -264,8 +264,8 @@ export class SqlSink implements SpanSink {
     if (this.lastPdRequest.id !== 0 && nowUs - this.lastPdRequest.atUs < pdTimeoutUs(env.config.client))
       return;
     this.lastPdRequest = { id: context.ids.next(), atUs: nowUs };
-    const ask: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.lastPdRequest.id, count: 1 };
-    ctx.send(env.upstreamPd, ask);
+    const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.lastPdRequest.id, count: 1 };
+    ctx.send(env.upstreamPd, request);
   }
 
   private onTso({ id, last, error }: TsoResponse, context: CaptureContext): boolean {

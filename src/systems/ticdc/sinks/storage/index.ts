@@ -23,7 +23,7 @@ import { ServerSink } from '../server-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 
 /** The line terminator after each change in a file (TiCDC: `sink.terminator`). */
-const TERMINATOR = '\r\n';
+const LINE_TERMINATOR = '\r\n';
 const REQUEST_BYTES = 200;
 
 /** The changes of one table that go into one data file. */
@@ -131,7 +131,7 @@ export class StorageSink extends ServerSink {
       if (change === null) continue;
       const folder = dataFolder(change, this.target.root, sentMs);
       const table = tables.get(folder) ?? { change, lines: '', changes: [] };
-      table.lines += this.lineOf(change, sentMs) + TERMINATOR;
+      table.lines += this.lineOf(change, sentMs) + LINE_TERMINATOR;
       table.changes.push({ key: row.key, ts: row.ts });
       tables.set(folder, table);
     }

@@ -223,13 +223,13 @@ class RawHost extends SinkHost {
   }
 
   onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void {
-    const inside: CdcRow[] = [];
-    const others: CdcRow[] = [];
+    const rowsInRange: CdcRow[] = [];
+    const rowsOutOfRange: CdcRow[] = [];
     for (const row of this.rowsOf(call))
-      (rangeContains(range, encodeRawKey(row.key)) ? inside : others).push(row);
+      (rangeContains(range, encodeRawKey(row.key)) ? rowsInRange : rowsOutOfRange).push(row);
     const batch = this.callerOf(call.caller);
-    this.sink.write(batch, inside, this, ctx);
-    this.sink.write(batch, others, this, ctx);
+    this.sink.write(batch, rowsInRange, this, ctx);
+    this.sink.write(batch, rowsOutOfRange, this, ctx);
   }
 
   onTs(): void {}

@@ -72,20 +72,20 @@ export class SinkWorker {
     if (!keepOpOrder) this.putsFirst(config.sinkBatchEntries);
     const { rows, head } = this;
     const end = Math.min(rows.length, head + config.sinkBatchEntries);
-    const deletes = rows[head]?.value === null;
+    const isDeleteBatch = rows[head]?.value === null;
     let bytes = 0;
     let index = head;
-    let full = end - head === config.sinkBatchEntries;
+    let isBatchFull = end - head === config.sinkBatchEntries;
     for (; index < end; index++) {
       const row = rows[index] as CdcRow;
       bytes += rowBytes(row);
-      const overflows = bytes > config.sinkBatchBytes && index > head;
-      if ((row.value === null) !== deletes || overflows) {
-        full = true;
+      const exceedsByteLimit = bytes > config.sinkBatchBytes && index > head;
+      if ((row.value === null) !== isDeleteBatch || exceedsByteLimit) {
+        isBatchFull = true;
         break;
       }
     }
-    if (!full && this.batchedRowCount >= this.dueTo) return null;
+    if (!isBatchFull && this.batchedRowCount >= this.dueTo) return null;
     const batch = rows.slice(head, index);
     this.head = index;
     this.batchedRowCount += batch.length;
@@ -124,12 +124,12 @@ export class SinkWorker {
 
   private putsFirst(window: number): void {
     const end = Math.min(this.rows.length, this.head + window);
-    const part = this.rows.slice(this.head, end);
-    const ordered = [
-      ...part.filter((row) => row.value !== null),
-      ...part.filter((row) => row.value === null),
+    const batchRows = this.rows.slice(this.head, end);
+    const orderedRows = [
+      ...batchRows.filter((row) => row.value !== null),
+      ...batchRows.filter((row) => row.value === null),
     ];
-    for (let i = 0; i < ordered.length; i++) this.rows[this.head + i] = ordered[i] as CdcRow;
+    for (let i = 0; i < orderedRows.length; i++) this.rows[this.head + i] = orderedRows[i] as CdcRow;
   }
 
   /** Drops the rows already taken once they are half of the array, so that each row costs O(1). */

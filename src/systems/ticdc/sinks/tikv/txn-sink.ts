@@ -167,8 +167,8 @@ export class TxnSink implements SpanSink, TxnWriter {
   }
 
   private takeRows(count: number): readonly CdcRow[] {
-    const taken = this.rows.slice(0, count);
+    const takenRows = this.rows.slice(0, count);
     this.rows = this.rows.slice(count);
-    return taken;
+    return takenRows;
   }
 }

@@ -9,8 +9,8 @@ import type { LaneRowsLayout } from './rows.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
 /** A mark or bar within this time of an arrow's end counts as having sent or received the message. */
-const NEAR_US = 5_000;
-const NOWHERE = rect(0, 0, 0, 0);
+const ATTACH_TOLERANCE_US = 5_000;
+const EMPTY_RECT = rect(0, 0, 0, 0);
 
 /**
  * The connectors between the lanes of a race diagram: message arrows, and shading where two states overlap. A label that finds no free
@@ -49,16 +49,21 @@ export function layoutLaneConnectors(
   }));
   const isCrossed = ({ x, y }: Point, w: number) =>
     lines.some(({ from, to }) => {
-      const share = (y - from.y) / (to.y - from.y);
-      const crossing = from.x + (to.x - from.x) * share;
-      return share > 0 && share < 1 && crossing > x - PADDING_PX && crossing < x + w + PADDING_PX;
+      const heightFraction = (y - from.y) / (to.y - from.y);
+      const crossingX = from.x + (to.x - from.x) * heightFraction;
+      return (
+        heightFraction > 0 &&
+        heightFraction < 1 &&
+        crossingX > x - PADDING_PX &&
+        crossingX < x + w + PADDING_PX
+      );
     });
-  const shaded = history.overlaps.map(({ bars: places, from, to, label: words }) => {
-    const boxes = places.map((i) => bars[i]?.box ?? NOWHERE);
+  const overlapShades = history.overlaps.map(({ bars: places, from, to, label: words }) => {
+    const boxes = places.map((i) => bars[i]?.box ?? EMPTY_RECT);
     const [top = 0, bottom = 0] = boxes.map((each) => centre(each).y).sort((a, b) => a - b);
     const right = to === null ? Math.max(...boxes.map(({ x, w }) => x + w)) : xOf(to);
     const box = rect(xOf(from), top, right - xOf(from), bottom - top);
-    const heights = gaps.filter((each) => top < each && each < bottom);
+    const gapYs = gaps.filter((each) => top < each && each < bottom);
     const w = labelWidth(words);
     const xs = [
       box.x + OPEN_BAR_OVERHANG_PX,
@@ -67,7 +72,7 @@ export function layoutLaneConnectors(
       box.x - w - PADDING_PX,
       right + PADDING_PX,
     ];
-    const candidatePoints = xs.flatMap((x) => heights.map((each) => ({ x, y: each })));
+    const candidatePoints = xs.flatMap((x) => gapYs.map((each) => ({ x, y: each })));
     return {
       box,
       text: label(words, [...candidatePoints.filter((each) => !isCrossed(each, w)), ...candidatePoints]),
@@ -78,15 +83,15 @@ export function layoutLaneConnectors(
     // The label goes beside the arrow, on the side that the arrow slopes away from.
     const candidatePoints = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
       const [x, along] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];
-      const side = Math.sign(to.y - from.y) * 9;
+      const offsetY = Math.sign(to.y - from.y) * 9;
       return [
-        { x: x + 6, y: along - side },
-        { x: x - w - 6, y: along + side },
+        { x: x + 6, y: along - offsetY },
+        { x: x - w - 6, y: along + offsetY },
       ];
     });
     return { from, to, isSlow: isSlowMessage(flight), text: label(flight.label, candidatePoints) };
   });
-  return { flights, overlaps: shaded };
+  return { flights, overlaps: overlapShades };
 }
 
 /**
@@ -99,18 +104,18 @@ function anchorOf(
   at: SimTime,
   other: ProcessId,
 ): Point {
-  const middleOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? NOWHERE).y;
+  const laneCentreYOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? EMPTY_RECT).y;
   const x = xOf(at, lane);
-  const nearbyMarks = marks.filter((mark) => Math.abs(mark.at - at) < NEAR_US);
-  const on = bars.filter(({ look }) => look !== 'owed');
+  const nearbyMarks = marks.filter((mark) => Math.abs(mark.at - at) < ATTACH_TOLERANCE_US);
+  const nonOwedBars = bars.filter(({ look }) => look !== 'owed');
   const box = [
     ...nearbyMarks.sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)),
-    ...on.filter(({ from }) => Math.abs(from - at) < NEAR_US),
-    ...on.filter(({ look }) => look !== 'fault'),
-    ...on,
+    ...nonOwedBars.filter(({ from }) => Math.abs(from - at) < ATTACH_TOLERANCE_US),
+    ...nonOwedBars.filter(({ look }) => look !== 'fault'),
+    ...nonOwedBars,
   ].find(
     (each) => each.lane === lane && each.box.x - DOT_PX < x && x < each.box.x + each.box.w + DOT_PX,
   )?.box;
-  if (box === undefined) return { x, y: middleOf(lane) };
-  return { x, y: middleOf(other) > box.y ? box.y + box.h : box.y };
+  if (box === undefined) return { x, y: laneCentreYOf(lane) };
+  return { x, y: laneCentreYOf(other) > box.y ? box.y + box.h : box.y };
 }

@@ -26,41 +26,41 @@ export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words
 export function layoutHorizontalExtents(history: LabelledRaceHistory, width: number) {
   const columnPx =
     (width - LANE_NAMES_WIDTH_PX - EARLIER_BARS_MARGIN_PX) / Math.max(1, history.moments.length);
-  const steps = history.moments.map(
+  const stepXs = history.moments.map(
     (_, i) => LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX + i * columnPx + STEP_PX,
   );
-  const xOf = columnTimeScale(history, LANE_NAMES_WIDTH_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
-  const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
+  const xOf = columnTimeScale(history, LANE_NAMES_WIDTH_PX, stepXs, width - OPEN_BAR_OVERHANG_PX - 8);
+  const dotX = ({ card, at }: LabelledMark) => stepXs[card ?? -1] ?? xOf(at);
   const barExtents = history.bars.map((bar, i) => {
     const barMarks = history.marks.filter((mark) => mark.bar === i);
-    const x0 = steps[barMarks.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
+    const x0 = stepXs[barMarks.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
     const x1 =
       bar.to === null
-        ? Math.max(xOf(history.end), steps.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
+        ? Math.max(xOf(history.end), stepXs.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
     return barExtent([x0, x1], barMarks.map(dotX), labelWidth(bar.label), width);
   });
   // A dot without a label needs no row of its own if a bar of its lane has room for it.
-  const hostOf = (mark: LabelledMark) => {
+  const containingBarOf = (mark: LabelledMark) => {
     const x = dotX(mark);
     const hasRoom = ({ shape, text }: HorizontalExtent) =>
       shape[0] < x && x <= shape[1] && (x + DOT_PX < text[0] || x - DOT_PX > text[1]);
-    const host = barExtents.findIndex(
+    const containingBarIndex = barExtents.findIndex(
       (extent, i) =>
         history.bars[i]?.lane === mark.lane && history.bars[i].look !== 'fault' && hasRoom(extent),
     );
-    return mark.bar ?? (mark.label === '' && host >= 0 ? host : null);
+    return mark.bar ?? (mark.label === '' && containingBarIndex >= 0 ? containingBarIndex : null);
   };
-  const hosted = history.marks.map((mark) => ({ ...mark, bar: hostOf(mark) }));
+  const marksWithBar = history.marks.map((mark) => ({ ...mark, bar: containingBarOf(mark) }));
   const markExtents = history.marks.map((mark) => markExtent(dotX(mark), labelWidth(mark.label), width));
   const savedExtents = history.saved.map((mark) =>
     markExtent(
-      Math.max(dotX(mark), steps[history.moments.findIndex(({ isStep }) => isStep)] ?? 0),
+      Math.max(dotX(mark), stepXs[history.moments.findIndex(({ isStep }) => isStep)] ?? 0),
       labelWidth(mark.label),
       width,
     ),
   );
-  return { steps, xOf, hosted, barExtents, markExtents, savedExtents };
+  return { steps: stepXs, xOf, hosted: marksWithBar, barExtents, markExtents, savedExtents };
 }
 
 /** Returns a bar's extent. Its label goes inside the bar, clear of the dots; or else after the bar, or before it. */
@@ -73,10 +73,10 @@ function barExtent(
   const [x0, x1] = shape;
   const hasDotAt = (x: number) => dots.some((dot) => Math.abs(dot - x) < DOT_PX);
   const [lead, trail] = [hasDotAt(x0) ? DOT_PX : 0, hasDotAt(x1) ? DOT_PX : 0];
-  const inside = x0 + lead + PADDING_PX;
-  const after = Math.max(x1 + trail, x0 + lead) + PADDING_PX + 3;
-  const outsideX = after + w <= width - 4 ? after : x0 - lead - PADDING_PX - w;
-  const left = inside + w + PADDING_PX + trail <= x1 ? inside : outsideX;
+  const insideX = x0 + lead + PADDING_PX;
+  const afterBarX = Math.max(x1 + trail, x0 + lead) + PADDING_PX + 3;
+  const outsideX = afterBarX + w <= width - 4 ? afterBarX : x0 - lead - PADDING_PX - w;
+  const left = insideX + w + PADDING_PX + trail <= x1 ? insideX : outsideX;
   // Bars may follow each other without a gap, but labels need a margin.
   return {
     shape,
@@ -99,15 +99,17 @@ function markExtent(x: number, w: number, width: number): HorizontalExtent {
 
 /** Assigns each extent the first row that has room for it, and returns the number of rows. */
 export function packRows(rows: Map<HorizontalExtent, number>, extents: readonly HorizontalExtent[]): number {
-  const placed: HorizontalExtent[] = [];
+  const placedExtents: HorizontalExtent[] = [];
   for (const extent of extents) {
-    const clashing = placed.filter(({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1]);
+    const overlappingExtents = placedExtents.filter(
+      ({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1],
+    );
     // A bar that starts where another ends stays in that bar's row or below, so that it does not seem to continue a different bar.
-    const before = placed.findLast(({ shape }) => shape[1] === extent.shape[0]);
-    let row = before === undefined ? 0 : (rows.get(before) ?? 0);
-    while (clashing.some((other) => rows.get(other) === row)) row++;
+    const adjoiningExtent = placedExtents.findLast(({ shape }) => shape[1] === extent.shape[0]);
+    let row = adjoiningExtent === undefined ? 0 : (rows.get(adjoiningExtent) ?? 0);
+    while (overlappingExtents.some((other) => rows.get(other) === row)) row++;
     rows.set(extent, row);
-    placed.push(extent);
+    placedExtents.push(extent);
   }
   return Math.max(0, ...extents.map((extent) => rows.get(extent) ?? 0)) + 1;
 }

@@ -19,7 +19,7 @@ import { toDisplayText, processLaneName, forkStrings } from '../describe-fork.ts
 /** The style of a state bar in the diagram of a race. `owed` marks something that should have happened by now. */
 export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
-const LOOKS: Readonly<Record<RaceStateId, BarStyle>> = {
+const BAR_STYLE_BY_STATE: Readonly<Record<RaceStateId, BarStyle>> = {
   ...{ leads: 'role', 'leads-pd': 'role', owner: 'role', replicates: 'role' },
   ...{ asks: 'halfway', splitting: 'halfway', merging: 'halfway', merged: 'halfway', scans: 'halfway' },
   ...{
@@ -98,12 +98,14 @@ export function labelRaceHistory(
 ): LabelledRaceHistory {
   const { cards, origin } = fork;
   const markOf = (event: RaceDiagramEvent | undefined) => {
-    const tell =
+    const describeEvent =
       event &&
       (forkStrings().history.marks[event.kind] as
         | ((own: RaceDiagramEvent, n: ForkFormatters) => string)
         | undefined);
-    return event === undefined || tell === undefined ? '' : toDisplayText(tell(event, names));
+    return event === undefined || describeEvent === undefined
+      ? ''
+      : toDisplayText(describeEvent(event, names));
   };
   const labels = history.bars.map((bar) => toDisplayText(labelOf(bar, history, names)));
   const bars = joined(history.bars, labels);
@@ -116,13 +118,16 @@ export function labelRaceHistory(
       barIndex >= 0 && history.bars[barIndex]?.state !== 'closed'
         ? ''
         : markOf(events.find((event) => markOf(event) !== ''));
-    const ended = history.bars.findIndex(
+    const endedBarIndex = history.bars.findIndex(
       (bar) =>
         bar.lane === process && bar.to === at && events.some(({ kind }) => ENDED_BY[kind] === bar.state),
     );
-    const place = barIndex >= 0 ? barIndex : ended;
+    const relatedBarIndex = barIndex >= 0 ? barIndex : endedBarIndex;
     const isViolation = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
-    const bar = label === '' && place >= 0 ? bars.findIndex(({ places }) => places.includes(place)) : null;
+    const bar =
+      label === '' && relatedBarIndex >= 0
+        ? bars.findIndex(({ places }) => places.includes(relatedBarIndex))
+        : null;
     const markStyle = isViolation ? 'harm' : 'event';
     return { lane: process, at, card, label, bar, look: isStep ? 'step' : markStyle };
   });
@@ -190,10 +195,17 @@ function joined(bars: readonly RaceDiagramBar[], labels: readonly string[]): Lab
     a === b ||
     (a.state === 'fault' && b.state === 'fault' && a.lane === b.lane && a.from === b.from && a.to === b.to);
   return bars.flatMap((bar, i) => {
-    const places = bars.flatMap((each, j) => (isTwin(each, bar) ? j : []));
-    const label = [...new Set(places.map((place) => labels[place]))].join(forkStrings().and);
-    return places[0] === i
-      ? { lane: bar.lane, from: bar.from, to: bar.to, look: LOOKS[bar.state], label, places }
+    const twinIndexes = bars.flatMap((each, j) => (isTwin(each, bar) ? j : []));
+    const label = [...new Set(twinIndexes.map((place) => labels[place]))].join(forkStrings().and);
+    return twinIndexes[0] === i
+      ? {
+          lane: bar.lane,
+          from: bar.from,
+          to: bar.to,
+          look: BAR_STYLE_BY_STATE[bar.state],
+          label,
+          places: twinIndexes,
+        }
       : [];
   });
 }

@@ -14,19 +14,24 @@ export function orderedLanes({
 }: LabelledRaceHistory): LabelledRaceHistory['lanes'] {
   type Lanes = LabelledRaceHistory['lanes'];
   const rankOf = (id: string) => USUAL_ORDER.findIndex((start) => id.startsWith(start)) >>> 0;
-  const usual = lanes.toSorted((a, b) => rankOf(a.id) - rankOf(b.id) || (a.id < b.id ? -1 : 1));
-  const ties = [
+  const defaultOrder = lanes.toSorted((a, b) => rankOf(a.id) - rankOf(b.id) || (a.id < b.id ? -1 : 1));
+  const connectedLanes = [
     ...flights.map(({ from, to }) => [from, to]),
     ...clashes.map((each) => each.bars.map((i) => bars[i]?.lane)),
   ];
   const costOf = (order: Lanes) => {
-    const placeOf = (lane: string | undefined) => order.findIndex(({ id }) => id === lane);
-    const moved = order.reduce((sum, lane, i) => sum + Math.abs(usual.indexOf(lane) - i), 0);
-    return ties.reduce((sum, [a, b]) => sum + Math.abs(placeOf(a) - placeOf(b)), 0.3 * moved);
+    const laneIndexOf = (lane: string | undefined) => order.findIndex(({ id }) => id === lane);
+    const displacement = order.reduce((sum, lane, i) => sum + Math.abs(defaultOrder.indexOf(lane) - i), 0);
+    return connectedLanes.reduce(
+      (sum, [a, b]) => sum + Math.abs(laneIndexOf(a) - laneIndexOf(b)),
+      0.3 * displacement,
+    );
   };
-  const ordersOf = (rest: Lanes): Lanes[] =>
+  const permutationsOf = (rest: Lanes): Lanes[] =>
     rest.length < 2
       ? [rest]
-      : rest.flatMap((lane) => ordersOf(rest.filter((each) => each !== lane)).map((more) => [lane, ...more]));
-  return ordersOf(usual).reduce((best, each) => (costOf(each) < costOf(best) ? each : best));
+      : rest.flatMap((lane) =>
+          permutationsOf(rest.filter((each) => each !== lane)).map((more) => [lane, ...more]),
+        );
+  return permutationsOf(defaultOrder).reduce((best, each) => (costOf(each) < costOf(best) ? each : best));
 }

@@ -9,7 +9,7 @@ import { forkStrings } from '../describe-fork.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
 /** The height of a lane in pixels until the picture has been measured and can be laid out. */
-const LANE_PX = 32;
+const LANE_HEIGHT_PX = 32;
 
 /**
  * Draws the diagram of a race: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps
@@ -29,7 +29,7 @@ export function RaceHistoryDiagram({
   const [w, h] = [size.w / scale, size.h / scale];
   const layout = useMemo(() => (w === 0 ? null : layoutHistory(history, w, h)), [history, w, h]);
   const minHeightPx = useMemo(
-    () => (w === 0 ? LANE_PX * history.lanes.length : layoutHistory(history, w, 0).height),
+    () => (w === 0 ? LANE_HEIGHT_PX * history.lanes.length : layoutHistory(history, w, 0).height),
     [history, w],
   );
   const name = history.lanes
@@ -68,8 +68,8 @@ function Race({
   shown: number;
 }) {
   const { lanes, steps, bars, marks, flights, overlaps } = layout;
-  const isWhole = shown >= steps.length;
-  const saved = isWhole ? layout.saved : null;
+  const showsAllSteps = shown >= steps.length;
+  const savedBand = showsAllSteps ? layout.saved : null;
   const bottom = lanes.reduce((y, { box }) => Math.max(y, box.y + box.h), 0);
   const drawing: LaneDiagramLayout = {
     dotPx: DOT_PX,
@@ -80,22 +80,22 @@ function Race({
     })),
     guides: steps.slice(0, shown).map((x, i) => {
       const isStep = history.moments[i]?.isStep === true;
-      return { x, ys: [0, isStep && isWhole ? layout.height : bottom], isStep };
+      return { x, ys: [0, isStep && showsAllSteps ? layout.height : bottom], isStep };
     }),
     shades: overlaps.map(({ box, text }) => ({ box, look: 'note', texts: text === null ? [] : [text] })),
     bars: bars.map((bar) => ({ ...bar, goesOn: bar.to === null })),
     arrows: flights.map((flight) => ({ ...flight, look: flight.isSlow ? 'slow' : 'arrives' })),
-    marks: [...marks.slice(0, shown), ...(saved?.marks ?? [])].map((mark) => ({
+    marks: [...marks.slice(0, shown), ...(savedBand?.marks ?? [])].map((mark) => ({
       ...mark,
       number: mark.card === null ? null : mark.card + 1,
     })),
   };
   return (
-    <LaneDiagram drawing={drawing} edge={isWhole ? Infinity : (steps[shown - 1] ?? 0) + DOT_PX + 4}>
-      {saved !== null && (
+    <LaneDiagram drawing={drawing} edge={showsAllSteps ? Infinity : (steps[shown - 1] ?? 0) + DOT_PX + 4}>
+      {savedBand !== null && (
         <g className="lanes-saved">
-          <rect {...rectAttributes(saved.box)} rx={9} />
-          <text x={10} y={saved.box.y + saved.box.h / 2}>
+          <rect {...rectAttributes(savedBand.box)} rx={9} />
+          <text x={10} y={savedBand.box.y + savedBand.box.h / 2}>
             {forkStrings().history.withRule}
           </text>
         </g>

@@ -4,7 +4,7 @@ import type { SimTime } from '../../../../model/time.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 
 /** The scale of the logarithmic time axis: a gap's weight grows about linearly below this length, and logarithmically above it. */
-const SHORT_US = 2_000;
+const LOG_SCALE_UNIT_US = 2_000;
 
 export type TimeToX = (at: SimTime, lane?: ProcessId) => number;
 
@@ -19,35 +19,39 @@ export function columnTimeScale(
   steps: readonly number[],
   right: number,
 ): TimeToX {
-  const ends = [
+  const boundaryTimes = [
     ...new Set([
       end,
       ...bars.flatMap(({ from, to }) => [from, to ?? end]),
       ...flights.flatMap(({ sentAt, at }) => [sentAt, at]),
     ]),
   ].sort((a, b) => a - b);
-  const earliest = Math.min(moments[0]?.at ?? 0, ...flights.map(({ sentAt }) => sentAt));
-  const fixed = [
-    { at: earliest - Math.max(SHORT_US, (end - earliest) / 20), x: left },
+  const earliestAt = Math.min(moments[0]?.at ?? 0, ...flights.map(({ sentAt }) => sentAt));
+  const anchorPoints = [
+    { at: earliestAt - Math.max(LOG_SCALE_UNIT_US, (end - earliestAt) / 20), x: left },
     ...moments.map(({ at }, i) => ({ at, x: steps[i] ?? left })),
     { at: end + US_PER_S, x: right },
   ];
-  const knots = fixed.flatMap((from, i) => {
-    const to = fixed[i + 1];
+  const knots = anchorPoints.flatMap((from, i) => {
+    const to = anchorPoints[i + 1];
     if (to === undefined || to.at === from.at) return from;
-    const cuts = [from.at, ...ends.filter((at) => at > from.at && at < to.at)];
-    const weights = cuts.map((at, j) => {
-      const us = (cuts[j + 1] ?? to.at) - at;
-      return Math.log1p(us / SHORT_US) + (3 * us) / (to.at - from.at);
+    const segmentStarts = [from.at, ...boundaryTimes.filter((at) => at > from.at && at < to.at)];
+    const weights = segmentStarts.map((at, j) => {
+      const gapUs = (segmentStarts[j + 1] ?? to.at) - at;
+      return Math.log1p(gapUs / LOG_SCALE_UNIT_US) + (3 * gapUs) / (to.at - from.at);
     });
-    const before = (j: number) => weights.slice(0, j).reduce((sum, weight) => sum + weight, 0);
-    return cuts.map((at, j) => ({ at, x: from.x + ((to.x - from.x) * before(j)) / before(cuts.length) }));
+    const weightBefore = (j: number) => weights.slice(0, j).reduce((sum, weight) => sum + weight, 0);
+    return segmentStarts.map((at, j) => ({
+      at,
+      x: from.x + ((to.x - from.x) * weightBefore(j)) / weightBefore(segmentStarts.length),
+    }));
   });
   return (at, lane) => {
-    const own = steps[moments.findIndex((moment) => moment.at === at && moment.process === lane)];
+    const exactStepX = steps[moments.findIndex((moment) => moment.at === at && moment.process === lane)];
     const i = knots.findIndex((knot) => knot.at >= at);
     const [a, b] = [knots[i - 1], knots[i]];
-    if (own !== undefined || a === undefined || b === undefined) return own ?? (i === 0 ? left : right);
+    if (exactStepX !== undefined || a === undefined || b === undefined)
+      return exactStepX ?? (i === 0 ? left : right);
     return a.x + ((b.x - a.x) * (at - a.at)) / (b.at - a.at);
   };
 }

@@ -22,7 +22,7 @@ function linkFault(says: FaultStatement): string | null {
   return `messages ${isOneWay ? `from ${from} to` : `between ${from} and`} ${to} take ${formatDuration(says[4])} longer`;
 }
 
-const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
+const describeArrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   const [key, ts] = n.change(event);
   return `${n.who} receives ${key} of ${ts}`;
 };
@@ -140,9 +140,9 @@ export const eventCardStringsEn: EventCardStrings = {
   'ddl.postponed': ({ verb }, n) => `${n.who} holds ${verb} back`,
   'ddl.queued': ({ verb }, n) => `${n.who} queues ${verb} behind the index`,
   'ddl.applied': ({ verb, table }, n) => `${n.who} runs ${verb} on ${table}`,
-  'sql.committed': arrival,
-  'queue.appended': arrival,
-  'storage.put': arrival,
+  'sql.committed': describeArrival,
+  'queue.appended': describeArrival,
+  'storage.put': describeArrival,
   'syncpoint.written': ({ primaryTs, secondaryTs }, n) =>
     `a syncpoint says that downstream at ${n.ts(secondaryTs)} equals upstream at ${n.ts(primaryTs)}`,
   'syncpoint.repeated': ({ primaryTs }, n) => `${n.who} keeps the existing syncpoint of ${n.ts(primaryTs)}`,

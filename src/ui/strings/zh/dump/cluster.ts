@@ -10,7 +10,7 @@ import {
 import type { clusterSentences } from '../../../../dump/words/cluster.ts';
 import { formatRegionIdsZh } from './grammar.ts';
 
-const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
+const formatHoldings = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
     replicas !== null && `${formatInteger(replicas)} 个副本${mib === null ? '' : `（${formatMib(mib)}）`}`,
     leaders !== null && `${formatInteger(leaders)} 个 leader`,
@@ -41,7 +41,7 @@ export const clusterZh: typeof clusterSentences = {
   'region.check-late': '副本失联 10 分钟后 leader 才会上报。没有 leader 的 Region 不会上报。',
   'store.up': (count) => `所有 store 均为 Up（已检查 ${count} 个）。`,
   'store.state': (id, state, replicas, leaders) =>
-    `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `据 PD 统计，该 store 上有 ${held(replicas, null, leaders)}。`}`,
+    `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `据 PD 统计，该 store 上有 ${formatHoldings(replicas, null, leaders)}。`}`,
   'store.no-heartbeat': 'PD 中没有该 store 的心跳记录，而其他 store 都有。',
   'store.silent': (ms) => `已失联 ${formatDurationMs(ms)}。`,
   'store.replaced': (ms) =>
@@ -62,7 +62,7 @@ export const clusterZh: typeof clusterSentences = {
   'offline.uncounted': (id) =>
     `store ${id} 处于 Offline。文本中没有剩余副本数，请粘贴完整的 \`pd-ctl store\`。`,
   'offline.left': (id, replicas, mib, leaders) =>
-    `store ${id} 正在迁出数据，还剩 ${held(replicas, mib, leaders)}。`,
+    `store ${id} 正在迁出数据，还剩 ${formatHoldings(replicas, mib, leaders)}。`,
   'offline.keep-running': '变为 Tombstone 之前请勿关闭。',
   'offline.target': (region, store) => `Region ${region} 可以迁往 store ${store}。`,
   'offline.sending': (count) => `该 store 正在发送 ${count} 个快照。`,

@@ -2,10 +2,10 @@ import type { CellFormat, CellLocationKind } from '../../../../dump/read/parsed-
 import { formatNames, formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { inputSentences } from '../../../../dump/words/inputs.ts';
 
-const unread = (what: string, instead: string) => (name: string, line: number) =>
+const unreadLineMessage = (what: string, instead: string) => (name: string, line: number) =>
   `${name}：第 ${line} 行：${what}，不予读取；${instead}。`;
 
-const EXPECTED: Readonly<Record<CellFormat, string>> = {
+const EXPECTED_FORMATS: Readonly<Record<CellFormat, string>> = {
   id: '一个 id',
   count: '整数',
   number: '数字',
@@ -33,25 +33,34 @@ const PLACES: Readonly<Record<CellLocationKind, (place: string) => string>> = {
 export const inputsZh: typeof inputSentences = {
   'topic.layout': '部署拓扑',
   'topic.listed': '文本中的 Region',
-  'unread.toml': unread(
+  'unread.toml': unreadLineMessage(
     '这是 TOML 配置',
     'PD 的配置请用 `pd-ctl config show`，changefeed 请用 `cdc cli changefeed query`',
   ),
-  'unread.metrics': unread('这是 `/metrics` 的输出', '请改用 `pd-ctl store`'),
+  'unread.metrics': unreadLineMessage('这是 `/metrics` 的输出', '请改用 `pd-ctl store`'),
   'unread.sql-error': (name, line) =>
     `${name}：第 ${line} 行：这是 SQL 错误而不是结果；请以 PROCESS 权限执行 \`SELECT * FROM information_schema.TIKV_STORE_STATUS\`。`,
-  'unread.table': unread(
+  'unread.table': unreadLineMessage(
     '该表格缺少可识别的表头',
     '请执行 `SELECT * FROM information_schema.TIKV_STORE_STATUS` 并连同表头一起复制',
   ),
-  'unread.kubectl': unread('这是 kubectl 的列表', '请改用 `kubectl get tidbcluster NAME -o yaml`'),
-  'unread.captures': unread('这是 TiCDC 的 capture 列表', '请改用 `cdc cli changefeed list`'),
-  'unread.json': unread('这是无法识别的 JSON', 'store 请用 `pd-ctl store`，Region 请用 `pd-ctl region`'),
-  'unread.yaml': unread('这份 YAML 没有列出 PD 或 TiKV 节点', '请改用 `tiup cluster show-config NAME`'),
-  'unread.excerpt': unread('这是 jq 或 grep 的输出，缺少所需的字段名或 id', '请去掉过滤后重新执行命令'),
-  'unread.inventory': unread('这是 Ansible 的 inventory', '请改用 `pd-ctl store`'),
-  'unread.html': unread('这是网页', '请改用 `pd-ctl store`'),
-  'unread.scenario': unread('这是场景文档', '请用 `raftide run` 打开，或将它单独拖入页面'),
+  'unread.kubectl': unreadLineMessage('这是 kubectl 的列表', '请改用 `kubectl get tidbcluster NAME -o yaml`'),
+  'unread.captures': unreadLineMessage('这是 TiCDC 的 capture 列表', '请改用 `cdc cli changefeed list`'),
+  'unread.json': unreadLineMessage(
+    '这是无法识别的 JSON',
+    'store 请用 `pd-ctl store`，Region 请用 `pd-ctl region`',
+  ),
+  'unread.yaml': unreadLineMessage(
+    '这份 YAML 没有列出 PD 或 TiKV 节点',
+    '请改用 `tiup cluster show-config NAME`',
+  ),
+  'unread.excerpt': unreadLineMessage(
+    '这是 jq 或 grep 的输出，缺少所需的字段名或 id',
+    '请去掉过滤后重新执行命令',
+  ),
+  'unread.inventory': unreadLineMessage('这是 Ansible 的 inventory', '请改用 `pd-ctl store`'),
+  'unread.html': unreadLineMessage('这是网页', '请改用 `pd-ctl store`'),
+  'unread.scenario': unreadLineMessage('这是场景文档', '请用 `raftide run` 打开，或将它单独拖入页面'),
   'read.packed': (name, packing) =>
     packing === 'binary'
       ? `${name}：二进制文件；请改为粘贴 \`pd-ctl store\` 的文本。`
@@ -62,7 +71,7 @@ export const inputsZh: typeof inputSentences = {
     `${name}：每个 Region 只有部分副本；要判断多数派，请执行 \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`。`,
   'read.last-region': (name, id) => `${name}：内容在 Region ${id} 处被截断，该 Region 不计入。`,
   'read.cell': (name, unit, places, field, form, got) =>
-    `${name}：${places.length === 0 ? '' : PLACES[unit](formatIds(places))}\`${field}\`：应为${EXPECTED[form]}，${places.length > 1 ? `共 ${formatInteger(places.length)} 处，第一处` : ''}实为 ${got}。`,
+    `${name}：${places.length === 0 ? '' : PLACES[unit](formatIds(places))}\`${field}\`：应为${EXPECTED_FORMATS[form]}，${places.length > 1 ? `共 ${formatInteger(places.length)} 处，第一处` : ''}实为 ${got}。`,
   'read.some-rows': (name, read, count) =>
     `${name}：tiup 统计有 ${formatInteger(count)} 行，文本中只有 ${formatInteger(read)} 行。`,
   'read.no-anchor': (name, line, alias) =>

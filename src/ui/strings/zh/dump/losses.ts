@@ -6,23 +6,23 @@ function outcome(least: number, most: number): string {
   return most > 0 ? '可能有 Region 停止服务' : '各 Region 仍保有多数派';
 }
 
-const anyOf = (count: number): string => `若${count === 1 ? '一' : '两'}个 store 宕机`;
+const ifStoresFail = (count: number): string => `若${count === 1 ? '一' : '两'}个 store 宕机`;
 
 export const lossesZh: typeof lossSentences = {
   'all.any-machine': '有 store 共用机器，但任意一台机器宕机都不会让 Region 停止服务。',
   'loss.machine': (machine, ids, stop, isAll) =>
     `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '' : '至少 '}${formatInteger(stop)} 个 Region 停止服务。`,
   'loss.machine-bounds': (machine, ids, isSure, isAll) => {
-    const part = isSure ? '部分' : '可能有';
-    return `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '所有' : part} Region 停止服务。`;
+    const quantifier = isSure ? '部分' : '可能有';
+    return `机器 ${machine} 上有 store ${formatIds(ids)}。若该机器宕机，${isAll ? '所有' : quantifier} Region 停止服务。`;
   },
   'loss.host-label':
     '缺少标签，PD 无法识别这些 store 位于同一台机器。请设置相同的 `host` 标签，并将其加入 `location-labels`。',
   'loss.any-bounds': (count, least, most, all) =>
     most === 0
-      ? `${anyOf(count)}，各 Region 仍保有多数派。`
-      : `${anyOf(count)}，约 ${formatInteger(all)} 个 Region 中有 ${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个停止服务${least === all ? '' : '（按副本最多的 store 计算）'}。`,
-  'loss.any-uncounted': (count, least, most) => `${anyOf(count)}，${outcome(least, most)}。`,
+      ? `${ifStoresFail(count)}，各 Region 仍保有多数派。`
+      : `${ifStoresFail(count)}，约 ${formatInteger(all)} 个 Region 中有 ${least === most ? '' : `${formatInteger(least)} 到 `}${formatInteger(most)} 个停止服务${least === all ? '' : '（按副本最多的 store 计算）'}。`,
+  'loss.any-uncounted': (count, least, most) => `${ifStoresFail(count)}，${outcome(least, most)}。`,
   'loss.zone-uncounted': (zone, least, most) => `若 ${zone} 宕机，${outcome(least, most)}。`,
   'loss.stores-uncounted': (ids, least, most) =>
     `若 store ${formatIds(ids)} 也宕机，${outcome(least, most)}。`,

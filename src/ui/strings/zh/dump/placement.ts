@@ -7,7 +7,7 @@ import {
 import type { placementSentences } from '../../../../dump/words/placement.ts';
 import { formatRegionIdsZh } from './grammar.ts';
 
-const PASTE = '请粘贴 `pd-ctl config placement-rules show`。';
+const PASTE_RULES_HINT = '请粘贴 `pd-ctl config placement-rules show`。';
 const andOthers = (target: string, others: number): string =>
   `\`${target}\`${others === 0 ? '' : ` 及另外 ${formatInteger(others)} 项`}`;
 
@@ -16,17 +16,18 @@ export const placementZh: typeof placementSentences = {
   'rules.withheld': '从文本看，集群配置了放置规则，但缺少规则内容。依赖这些规则的结论暂不给出。',
   'doubt.groups': (names) =>
     `仅凭规则列表无法判断分组（${names}）是否覆盖其他分组。请粘贴 \`pd-ctl config placement-rules rule-group show\`。`,
-  'doubt.part': `只读到了部分规则。${PASTE}`,
-  'doubt.policies': `放置策略中只有表名，没有 key 范围。${PASTE}`,
-  'doubt.dr': `DR auto-sync 按规则放置副本。${PASTE}`,
-  'doubt.voters': (ids, wanted) => `${formatRegionIdsZh(ids)} 的 voter 数不是 ${wanted}。${PASTE}`,
-  'doubt.learners': (ids) => `${formatRegionIdsZh(ids)} 在 TiKV store 上有 learner。${PASTE}`,
+  'doubt.part': `只读到了部分规则。${PASTE_RULES_HINT}`,
+  'doubt.policies': `放置策略中只有表名，没有 key 范围。${PASTE_RULES_HINT}`,
+  'doubt.dr': `DR auto-sync 按规则放置副本。${PASTE_RULES_HINT}`,
+  'doubt.voters': (ids, wanted) => `${formatRegionIdsZh(ids)} 的 voter 数不是 ${wanted}。${PASTE_RULES_HINT}`,
+  'doubt.learners': (ids) => `${formatRegionIdsZh(ids)} 在 TiKV store 上有 learner。${PASTE_RULES_HINT}`,
   'doubt.counts': (each, wanted) =>
-    `按各 store 的计数，每个 leader 对应 ${formatOneDecimal(each)} 个副本，而不是 ${wanted} 个。${PASTE}`,
-  'doubt.reserved': (ids) => `store ${formatIds(ids)} 带有专用标签，只供指明该标签的规则使用。${PASTE}`,
+    `按各 store 的计数，每个 leader 对应 ${formatOneDecimal(each)} 个副本，而不是 ${wanted} 个。${PASTE_RULES_HINT}`,
+  'doubt.reserved': (ids) =>
+    `store ${formatIds(ids)} 带有专用标签，只供指明该标签的规则使用。${PASTE_RULES_HINT}`,
   'doubt.leaders': (zone) =>
-    `${zone} 的 store 都没有 leader，可能有规则限定该可用区只放置 follower。${PASTE}`,
-  'doubt.tiflash': `这取决于各表的 TiFlash 副本数。${PASTE}`,
+    `${zone} 的 store 都没有 leader，可能有规则限定该可用区只放置 follower。${PASTE_RULES_HINT}`,
+  'doubt.tiflash': `这取决于各表的 TiFlash 副本数。${PASTE_RULES_HINT}`,
   'rules.off': '`enable-placement-rules` 已关闭，所粘贴的规则不会生效。',
   'rules.read': (count, overridden, isAll) =>
     `${isAll ? '生效的' : '读到的'}放置规则有 ${formatInteger(count)} 条${overridden === 0 ? '' : `，另有 ${formatInteger(overridden)} 条被覆盖`}。`,

@@ -9,7 +9,7 @@ import {
 import type { planSentences } from '../../../../dump/words/plan.ts';
 import { formatRegionIdsZh } from './grammar.ts';
 
-const grows = (before: number, after: number, isBound: boolean): string =>
+const describeGrowth = (before: number, after: number, isBound: boolean): string =>
   `从 ${formatPercent(before)} ${isBound ? '最多' : ''}升到 ${formatPercent(after)}`;
 
 function demanded(key: string, op: string, values: string): string {
@@ -104,11 +104,11 @@ export const planZh: typeof planSentences = {
     `结果取决于副本占用的磁盘空间，而文本中缺少 store ${formatIds(ids)} 的 \`used_size\`。请粘贴 \`pd-ctl store\`。`,
   'plan.may-fill': (ids) => `如果磁盘上的文件都属于 store 本身，store ${formatIds(ids)} 将没有剩余空间。`,
   'plan.fits': (id, before, after, isBound) =>
-    `空间足够。用量增加的 store 中，store ${id} 的磁盘使用率最高，${grows(before, after, isBound)}。`,
+    `空间足够。用量增加的 store 中，store ${id} 的磁盘使用率最高，${describeGrowth(before, after, isBound)}。`,
   'plan.fullest': (id, before, after, isBound) =>
-    `用量增加的 store 中，store ${id} 的磁盘使用率最高，${grows(before, after, isBound)}。`,
+    `用量增加的 store 中，store ${id} 的磁盘使用率最高，${describeGrowth(before, after, isBound)}。`,
   'plan.fills': (id, before, after, isBound) =>
-    `store ${id} 会被写满：磁盘使用率${grows(before, after, isBound)}。`,
+    `store ${id} 会被写满：磁盘使用率${describeGrowth(before, after, isBound)}。`,
   'plan.fill-too': (ids) => `store ${formatIds(ids)} 也是如此。`,
   'plan.few-replicas': (count) => `副本少于 ${count} 个且剩余空间超过 8 GiB 时，PD 不认为 store 已满。`,
   'plan.low-space': (ratio) =>

@@ -15,7 +15,7 @@ function linkFault(says: FaultStatement): string | null {
   return says[0] === 'fault.link-cut' ? `${link}链路中断` : `${link}消息延迟 ${formatDuration(says[4])}`;
 }
 
-const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
+const describeArrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   const [key, ts] = n.change(event);
   return `${n.who} 收到 ${key} 在 ${ts} 的变更`;
 };
@@ -130,9 +130,9 @@ export const eventCardStringsZh: EventCardStrings = {
   'ddl.postponed': ({ verb }, n) => `${n.who} 暂缓发送 ${verb}`,
   'ddl.queued': ({ verb }, n) => `${n.who} 把 ${verb} 排在索引之后`,
   'ddl.applied': ({ verb, table }, n) => `${n.who} 在 ${table} 上执行 ${verb}`,
-  'sql.committed': arrival,
-  'queue.appended': arrival,
-  'storage.put': arrival,
+  'sql.committed': describeArrival,
+  'queue.appended': describeArrival,
+  'storage.put': describeArrival,
   'syncpoint.written': ({ primaryTs, secondaryTs }, n) =>
     `syncpoint 表示下游在 ${n.ts(secondaryTs)} 等于上游在 ${n.ts(primaryTs)}`,
   'syncpoint.repeated': ({ primaryTs }, n) => `${n.who} 保留了 ${n.ts(primaryTs)} 已有的 syncpoint`,

@@ -20,7 +20,7 @@ import { undoLessonsZh } from './undo.ts';
  */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
-const STOPS: Readonly<Record<LearningPathId, Translated>> = {
+const LESSON_TEXTS: Readonly<Record<LearningPathId, Translated>> = {
   basics: basicsLessonsZh,
   'rawkv-cdc': rawkvCdcLessonsZh,
   ticdc: { ...ticdcLessonsZh, ...ticdcReplayLessonsZh },
@@ -45,10 +45,10 @@ function pairsOf(stops: readonly LessonStop[], chinese: Translated) {
 /** Maps each English text of the built-in lessons to its Chinese translation. */
 export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
   ...LEARNING_PATH_IDS.flatMap((path) =>
-    LEARNING_PATHS[path].flatMap(({ stops }) => pairsOf(stops, STOPS[path])),
+    LEARNING_PATHS[path].flatMap(({ stops }) => pairsOf(stops, LESSON_TEXTS[path])),
   ),
   ...LEARNING_PATHS.basics.flatMap((step) =>
-    'run' in step ? paired([step.run.title, step.run.shows], STOPS.basics[step.run.id]) : [],
+    'run' in step ? paired([step.run.title, step.run.shows], LESSON_TEXTS.basics[step.run.id]) : [],
   ),
   ...(Object.keys(QUIZ_QUESTIONS) as QuizQuestionId[]).flatMap((id) => [
     [QUIZ_QUESTIONS[id].asks, lessonQuestionsZh[id].asks] as const,

@@ -34,17 +34,17 @@ export const rawLines: LogLinesFor<RawEvent['kind']> = {
     `Region ${region}：store ${store} 拒绝请求 ${request}：${error}`,
 };
 
-const NOTHING = '空';
+const EMPTY_VALUE_TEXT = '空';
 
 function operation({ op, key, value, expected }: EventOf<'client.invoked'>): string {
-  const written = shortValue(value, NOTHING);
-  if (op === 'cas') return `cas ${key}: ${shortValue(expected ?? null, NOTHING)} → ${written}`;
-  return op === 'put' ? `put ${key} = ${written}` : `${op} ${key}`;
+  const writtenValue = shortValue(value, EMPTY_VALUE_TEXT);
+  if (op === 'cas') return `cas ${key}: ${shortValue(expected ?? null, EMPTY_VALUE_TEXT)} → ${writtenValue}`;
+  return op === 'put' ? `put ${key} = ${writtenValue}` : `${op} ${key}`;
 }
 
 function outcome({ op, key, value, ts }: EventOf<'client.acked'>): string {
-  const read = shortValue(value, NOTHING);
-  if (op === 'get') return `读到 ${key} = ${read}`;
-  if (op === 'cas' && ts === 0) return `${key} 的 cas 没有写入，当前值为 ${read}`;
+  const readValue = shortValue(value, EMPTY_VALUE_TEXT);
+  if (op === 'get') return `读到 ${key} = ${readValue}`;
+  if (op === 'cas' && ts === 0) return `${key} 的 cas 没有写入，当前值为 ${readValue}`;
   return `${key} 的 ${op} 得到确认`;
 }

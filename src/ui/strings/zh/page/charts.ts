@@ -1,7 +1,7 @@
 import type { chartStringsEn as english } from '../../en/charts.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-const counted = (counts: readonly number[], noun: string) =>
+const formatCounts = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' 和 ')} ${noun}`];
 
 export const chartStringsZh: TranslationOf<typeof english> = {
@@ -33,7 +33,7 @@ export const chartStringsZh: TranslationOf<typeof english> = {
       viewAge: (cluster) => `${cluster ?? '视图'}：居中 · 最旧`,
     },
     few: (writes, changes) =>
-      `样本不足，取最大值：${[...counted(writes, '次写入'), ...counted(changes, '条变更')].join('，')}`,
+      `样本不足，取最大值：${[...formatCounts(writes, '次写入'), ...formatCounts(changes, '条变更')].join('，')}`,
     approximate: '近似值：较早的写入仅按每 1,024 次一组保留',
     reading: (name, value) => `${value} · ${name}`,
     otherRun: (name) => `${name}（对照运行）`,

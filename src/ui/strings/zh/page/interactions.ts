@@ -4,10 +4,10 @@ import { briefDuration, shortTs } from '../../format.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
-const append = ({ index, entries, commit }: RaftMessageContent) =>
+const describeAppend = ({ index, entries, commit }: RaftMessageContent) =>
   `${entries === 0 ? '没有新日志' : `请追加日志 ${index + 1}${entries === 1 ? '' : ` 至 ${index + entries}`}`}。日志已提交到 ${commit}。`;
 
-const NOUNS: Readonly<Record<string, string>> = {
+const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   append: '追加请求',
   'append reply': '追加响应',
   broadcast: '广播',
@@ -24,8 +24,8 @@ const NOUNS: Readonly<Record<string, string>> = {
 };
 
 const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>> = {
-  append,
-  broadcast: (message) => `${append(message)}请转发给同可用区的副本。`,
+  append: describeAppend,
+  broadcast: (message) => `${describeAppend(message)}请转发给同可用区的副本。`,
   'broadcast reply': () => '本可用区有些副本我无法转发，请直接发送。',
   'append reply': (message) =>
     message.reject
@@ -47,7 +47,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
 
 export const interactionStringsZh: TranslationOf<typeof english> = {
   arrow: {
-    name: (label, from, to) => `${from} 发给 ${to} 的${NOUNS[label] ?? ` ${label}`}`,
+    name: (label, from, to) => `${from} 发给 ${to} 的${MESSAGE_NOUNS[label] ?? ` ${label}`}`,
     content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
     batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
     doomed: '这条消息不会送达。',

@@ -37,10 +37,12 @@ export const storyResultStringsZh: TranslationOf<typeof english> = {
       `对 ${key} 的最后一次读取${value === null ? '没有读到值' : `返回“${value}”`}${isNewest ? '，即最新的已确认值' : ''}。`,
     merges: (committed, rolledBack) => `${committed} 次合并已提交，${rolledBack} 次已回滚。`,
     leaders: (region, wins, failed) => {
-      const led = wins.map(({ store, term }) => `store ${store}（任期 ${term}）`).join('、');
-      const several =
-        wins.length > NAMED_LEADERS_MAX ? `选出了 ${wins.length} 次 leader` : `的 leader 依次是 ${led}`;
-      return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${led}` : several}${failed === 0 ? '' : `；${failed} 次选举没有选出 leader`}。`;
+      const leadersText = wins.map(({ store, term }) => `store ${store}（任期 ${term}）`).join('、');
+      const manyLeadersText =
+        wins.length > NAMED_LEADERS_MAX
+          ? `选出了 ${wins.length} 次 leader`
+          : `的 leader 依次是 ${leadersText}`;
+      return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${leadersText}` : manyLeadersText}${failed === 0 ? '' : `；${failed} 次选举没有选出 leader`}。`;
     },
     lock: (taken, shared) =>
       `共加锁 ${formatCount(taken)} 次，${shared === 0 ? '从未同时有两个持有者' : `其中 ${formatCount(shared)} 次锁仍被其他线程持有`}。`,

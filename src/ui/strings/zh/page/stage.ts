@@ -2,7 +2,7 @@ import { briefDuration, formatCount as grouped, secondsWithTenths } from '../../
 import type { stageStringsEn as english } from '../../en/stage.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
-const MESSAGES: Readonly<Record<string, string>> = {
+const MESSAGE_LABELS: Readonly<Record<string, string>> = {
   append: '追加',
   'append reply': '确认',
   vote: '请投票',
@@ -25,7 +25,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
   rate: (perSecond) => `${perSecond}/秒`,
   reconnect: (zone) => `重新连接${zone}`,
   mend: (verb, name) => `${verb} ${name}`,
-  messageName: (label) => MESSAGES[label] ?? label,
+  messageName: (label) => MESSAGE_LABELS[label] ?? label,
   stage: {
     faults: (faults) => `${faults} 个故障`,
     shows: '画面显示的内容',
@@ -259,8 +259,10 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     at: (rate) => {
       if (rate === 1) return '实时';
       if (rate > 1) return `${Math.round(rate * 10) / 10} 倍速`;
-      const parts = Number((1 / rate).toPrecision(2));
-      return Number.isInteger(parts) ? `1/${parts} 速度` : `${Number(rate.toPrecision(2))} 倍速`;
+      const slowdownFactor = Number((1 / rate).toPrecision(2));
+      return Number.isInteger(slowdownFactor)
+        ? `1/${slowdownFactor} 速度`
+        : `${Number(rate.toPrecision(2))} 倍速`;
     },
     skip: '跳过',
     next: '下一步',

@@ -10,7 +10,7 @@ function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison
 
 const progressOf = (id: string) => (id === '' ? '恢复点' : `${id} 的 checkpoint `);
 
-const against = ({ own, other }: MetricComparison) =>
+const formatComparison = ({ own, other }: MetricComparison) =>
   own === other ? `均为 ${own}` : `分别为 ${own} 和 ${other}`;
 
 export const tradeOffStringsZh: TranslationOf<typeof english> = {
@@ -126,7 +126,9 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
         opening: (value) => `到 PD 往返 ${value} 时`,
         says: (opening, write, lag) =>
           `${opening}，${write.sign === 0 ? `无论是否缓存时间戳，写入都约需 ${write.own}` : `缓存时间戳的写入需 ${write.own}，不缓存需 ${write.other}`}。` +
-          (lag.sign > 0 ? `代价是同步延迟从 ${lag.other} 增至 ${lag.own}。` : `同步延迟${against(lag)}。`),
+          (lag.sign > 0
+            ? `代价是同步延迟从 ${lag.other} 增至 ${lag.own}。`
+            : `同步延迟${formatComparison(lag)}。`),
       },
       'capture-joins': {
         setting: 'capture 租约',
@@ -138,13 +140,13 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
         setting: 'Syncpoint 间隔',
         opening: (value) => `Syncpoint 间隔为 ${value} 时`,
         says: (opening, risk, lag) =>
-          `${opening}，undo 可能丢失 ${risk.own} 的数据，redo log ${risk.other === risk.own ? '也一样' : `为 ${risk.other}`}。${lag.sign < 0 ? `换来的是同步延迟从 ${lag.other} 降至 ${lag.own}` : `同步延迟也没有明显优势：${against(lag)}`}。`,
+          `${opening}，undo 可能丢失 ${risk.own} 的数据，redo log ${risk.other === risk.own ? '也一样' : `为 ${risk.other}`}。${lag.sign < 0 ? `换来的是同步延迟从 ${lag.other} 降至 ${lag.own}` : `同步延迟也没有明显优势：${formatComparison(lag)}`}。`,
       },
       'ckpt-global-vs-partial': {
         setting: '每行耗时',
         opening: (value) => `一个视图每行耗时 ${value} 时`,
         says: (opening, age, log) =>
-          `${opening}，部分 checkpoint ${age.sign < 0 ? `把其余视图的延迟从 ${age.other} 降至 ${age.own}` : `没有收益：${against(age)}`}。代价是 ${log.own} 日志。`,
+          `${opening}，部分 checkpoint ${age.sign < 0 ? `把其余视图的延迟从 ${age.other} 降至 ${age.own}` : `没有收益：${formatComparison(age)}`}。代价是 ${log.own} 日志。`,
       },
       'fr-vs-leader': {
         setting: '每个可用区的副本数',

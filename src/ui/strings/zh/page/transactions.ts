@@ -4,7 +4,7 @@ import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
-const accounts = (first: number, rows: number) =>
+const formatAccounts = (first: number, rows: number) =>
   rows === 1 ? `账户 ${first}` : `账户 ${first} 至 ${first + rows - 1}`;
 
 export const transactionStringsZh: TranslationOf<typeof english> = {
@@ -128,9 +128,9 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
       txnBegin: (txn) => `开始了${txnLink(txn)}`,
       txnCommit: (txn) => `要求${txnLink(txn)}提交`,
       txnRollback: (txn) => `要求${txnLink(txn)}回滚`,
-      update: (txn, first, rows) => `在${txnLink(txn)}中更新了${accounts(first, rows)}`,
+      update: (txn, first, rows) => `在${txnLink(txn)}中更新了${formatAccounts(first, rows)}`,
       transfer: (txn, amount, from, to) => `让${txnLink(txn)}从账户 ${from} 向 ${to} 转 ${amount}`,
-      hold: (txn, first, rows) => `用${txnLink(txn)}去锁${accounts(first, rows)}`,
+      hold: (txn, first, rows) => `用${txnLink(txn)}去锁${formatAccounts(first, rows)}`,
       large: (txn, rows, size) =>
         `用${txnLink(txn)}写入 ${formatCount(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
     },

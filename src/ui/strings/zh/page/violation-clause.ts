@@ -28,7 +28,7 @@ const ofKeys = (key: (key: string) => string): readonly ViolationMatchCase<strin
   violationCase(['old-value.wrong'], (says) => marked`${key(says[2])} 的变更带有[[|错误的旧值]]。`),
 ];
 
-const DAMAGE: readonly ViolationMatchCase<string>[] = [
+const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   violationCase(
     ['read-your-writes.older'],
     (says) =>
@@ -207,5 +207,8 @@ export function violationClause(
   guarantee: string,
   key: (key: string) => string,
 ): string {
-  return matchViolation([...ofKeys(key), ...DAMAGE], says) ?? marked`这项保证不再成立：[[|${guarantee}]]。`;
+  return (
+    matchViolation([...ofKeys(key), ...VIOLATION_CLAUSES], says) ??
+    marked`这项保证不再成立：[[|${guarantee}]]。`
+  );
 }

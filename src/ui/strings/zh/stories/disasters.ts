@@ -1,9 +1,9 @@
 import type { StoryTranslations } from './words.ts';
 
-const START = '10 个账户互相转账，2 个 capture 各把 5 个账户同步到下游集群。';
+const OPENING_CAPTION = '10 个账户互相转账，2 个 capture 各把 5 个账户同步到下游集群。';
 const POINT = '到达 syncpoint：changefeed 暂缓后续变更，等之前的全部写完，再把上下游的时间戳记录到下游。';
-const LOST = '上游集群已损毁。下游可以回到最后一个 syncpoint 对应的一致状态。';
-const LOGGED = 'meta 文件记录了 redo log 已完整写到哪个时间戳，只有此前的变更才能发往下游。';
+const UPSTREAM_LOST_CAPTION = '上游集群已损毁。下游可以回到最后一个 syncpoint 对应的一致状态。';
+const REDO_META_CAPTION = 'meta 文件记录了 redo log 已完整写到哪个时间戳，只有此前的变更才能发往下游。';
 
 export const DISASTER_STORIES_ZH = {
   'dr-nothing': {
@@ -12,7 +12,7 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '上游集群永久丢失。下游有大部分已确认的事务，但缺少最新的，还有一些只同步了一半，也没有记录表明数据在哪个时刻是一致的。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       lost: '上游集群连同磁盘和 capture 全部损毁，尚未同步的数据丢失。',
       left: '两个 capture 进度不同，部分转账只更新了一个账户，而下游无法分辨是哪些。',
     },
@@ -23,9 +23,9 @@ export const DISASTER_STORIES_ZH = {
     shows:
       'changefeed 每 2 秒暂缓较新的事务，等之前的全部写完，再向下游写入一对时间戳。上下游在这两个时间戳的快照完全一致。灾难发生后，只有这些状态能确定是一致的。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       point: POINT,
-      lost: LOST,
+      lost: UPSTREAM_LOST_CAPTION,
       try: '最后一个 syncpoint 之后的事务只同步了一部分。回滚这些事务，下游即可恢复到一致状态。',
     },
   },
@@ -35,7 +35,7 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '上游丢失后，恢复工具读取下游自最后一个 syncpoint 以来的变更，并写回旧值。这是 TiCDC 的一项提案（tiflow#2352），最终没有实现。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       point: POINT,
       lost: '上游集群已损毁。最后一个 syncpoint 之后的事务，下游只有一部分。',
       reads: '恢复工具找到最后一个 syncpoint，像 capture 一样订阅下游此后的变更。',
@@ -49,8 +49,8 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '上游丢失，但异地对象存储中的 redo log 还在，其中有尚未同步到下游的变更。恢复工具按提交顺序重放，只丢失最后一次刷盘之后的数据，这里是半秒。',
     beats: {
-      start: START,
-      logged: LOGGED,
+      start: OPENING_CAPTION,
+      logged: REDO_META_CAPTION,
       lost: '上游集群已损毁。下游已有的变更都在 redo log 中，因此可以前滚恢复。',
       reads: '恢复工具从 meta 文件读取 checkpoint 和 resolved ts，再读取两者之间的日志文件。',
       writes: '恢复工具按提交顺序覆盖写入每一行，已同步过的行重写一遍也没有影响。',
@@ -63,7 +63,7 @@ export const DISASTER_STORIES_ZH = {
     shows:
       'owner 写入 syncpoint 并放行后续变更，还没保存新的 checkpoint 就宕机了。新 owner 会再次到达同一个 syncpoint，但此时下游已有更新的数据，必须保留第一次的记录。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       point: POINT,
       dies: 'owner 宕机。barrier 已解除，另一个 capture 在写后续变更，但 etcd 中的 checkpoint 还停在 syncpoint。',
       again: '新 owner 到达同一个 syncpoint。重新取下游时间戳会包含后续变更，因此保留原记录。',
@@ -75,9 +75,9 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '上游丢失后，下游仍保留着最后一个 syncpoint 的 MVCC 版本，FLASHBACK CLUSTER 可将其恢复为最新版本。结果与 undo 相同，但数据无需离开 store。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       point: POINT,
-      lost: LOST,
+      lost: UPSTREAM_LOST_CAPTION,
       closes: 'GC 尚未越过 syncpoint。各 Region 暂停读写，由 store 把旧值重写为新版本。',
       done: '数据已回到 syncpoint。客户端成功读取所有账户并提交，服务恢复。',
     },
@@ -88,7 +88,7 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '下游的旧版本保留 2 秒，与 syncpoint 间隔相同（默认都是 10 分钟）。运维人员还在决策，最后一个 syncpoint 的版本就被清理了，flashback 和 undo 都无法恢复。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       point: POINT,
       lost: '上游集群已损毁。下游的 GC 不会停在最后一个 syncpoint，仍在继续推进。',
       refused: '快照早于 GC safe point，flashback 被拒绝。数据没有改动，不完整的转账也无法修复。',
@@ -114,7 +114,7 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '两个集群都正常时的切换演练：停写、等待 checkpoint 追平、建立反向同步、切换应用。不丢数据，代价是短暂停服。',
     beats: {
-      start: START,
+      start: OPENING_CAPTION,
       stops: '应用停止写入，等待 checkpoint 越过最后一个事务。',
       equal: '上下游已一致。删除原 changefeed，创建反向的 changefeed。',
       serves: '业务在原下游集群恢复，并同步回原上游，没有丢失事务。',
@@ -139,8 +139,8 @@ export const DISASTER_STORIES_ZH = {
     shows:
       '变更先写入对象存储中的 redo log，再发往下游。对象存储不可用时，即使上下游和 capture 都正常，同步也会停止。恢复后会追上进度，不丢数据。',
     beats: {
-      start: START,
-      logged: LOGGED,
+      start: OPENING_CAPTION,
+      logged: REDO_META_CAPTION,
       away: '对象存储故障。变更必须先写 redo log，因此上游继续写入，checkpoint 却停止推进。',
       back: '对象存储恢复，capture 写出之前缓存的数据。',
       equal: '上下游恢复一致。',

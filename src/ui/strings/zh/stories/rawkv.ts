@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-const COMPARED = '逐个 key 比对上下游，每个值都必须是 v + 1。';
+const COMPARISON_CAPTION = '逐个 key 比对上下游，每个值都必须是 v + 1。';
 
 export const RAWKV_STORIES_ZH = {
   'rawkv-case-1': {
@@ -23,7 +23,7 @@ export const RAWKV_STORIES_ZH = {
       start: '各线程向自己的每个 key 写入 v，此时还没有 changefeed。',
       created: 'capture 发起订阅并扫描所有 key，此时各线程仍在写入 v + 1。',
       initialized: '扫描完成后，store 才能发布 resolved ts。',
-      drained: COMPARED,
+      drained: COMPARISON_CAPTION,
     },
   },
   'rawkv-case-2-after': {
@@ -34,7 +34,7 @@ export const RAWKV_STORIES_ZH = {
     beats: {
       start: '各线程先写 v，再写 v + 1，此时还没有 changefeed。',
       created: '写入全部完成。changefeed 启动，数据只能来自扫描。',
-      drained: COMPARED,
+      drained: COMPARISON_CAPTION,
     },
   },
   'rawkv-case-3-1-split': {
@@ -45,7 +45,7 @@ export const RAWKV_STORIES_ZH = {
       start: '3 个 store 上目前只有一个 Region，即将多次分裂。',
       'first-split': '第一次分裂。store 拒绝带有旧 epoch 的写入。',
       ended: '又一次分裂中断了订阅，capture 从同一时间戳重新订阅两个 Region。',
-      drained: COMPARED,
+      drained: COMPARISON_CAPTION,
     },
   },
   'rawkv-case-3-2-merge': {
@@ -56,7 +56,7 @@ export const RAWKV_STORIES_ZH = {
       start: '3 个 store 上有许多小 Region，即将开始合并。',
       prepared: '源 Region 停止写入，并把日志的末尾位置告知目标 Region。',
       committed: '目标 Region 已接管这段范围。源 Region 可能用过更大的时间戳，因此 leader 要刷新时间戳缓存。',
-      drained: COMPARED,
+      drained: COMPARISON_CAPTION,
     },
   },
   'rawkv-case-3-3-transfer': {
@@ -68,7 +68,7 @@ export const RAWKV_STORIES_ZH = {
       start: '3 个 store 上有若干 Region，leader 即将依次迁移。',
       'first-transfer': '旧 leader 通知目标 follower 立即发起选举。期间写入会被拒绝，由客户端重试。',
       synced: '新 leader 获取新时间戳后才接受写入，否则同一个 key 后写的值可能时间戳更小。',
-      drained: COMPARED,
+      drained: COMPARISON_CAPTION,
     },
   },
 } satisfies StoryTranslations;

@@ -1,6 +1,6 @@
 import type { StoryTranslations } from './words.ts';
 
-const ROLES = 'capture-a 是 owner，负责执行 DDL；capture-b 负责写入数据。';
+const ROLES_CAPTION = 'capture-a 是 owner，负责执行 DDL；capture-b 负责写入数据。';
 
 export const SCHEMA_STORIES_ZH = {
   'ddl-every-kind': {
@@ -76,7 +76,7 @@ export const SCHEMA_STORIES_ZH = {
     shows:
       'owner 把 checkpoint 推进到一条 DDL，还没发给 MySQL 就宕机了。新 owner 无法确定是否执行过，必须再次执行；若从 checkpoint 之后开始，这条 DDL 就永远丢了。',
     beats: {
-      start: ROLES,
+      start: ROLES_CAPTION,
       sent: 'checkpoint 已到达 ADD COLUMN 并存入 etcd。owner 发出 DDL 时，与 MySQL 的链路断开。',
       dies: 'owner 宕机。checkpoint 只能说明 DDL 之前的数据已同步，无法说明 DDL 是否执行。',
       again: '新 owner 发现保存的 barrier 等于 checkpoint，于是重发这条 DDL。',
@@ -89,7 +89,7 @@ export const SCHEMA_STORIES_ZH = {
     shows:
       'owner 正在处理 TRUNCATE 时 changefeed 被暂停。恢复后必须按 etcd 中的状态重新初始化，若沿用旧的表清单，就永远不会同步 TRUNCATE 生成的新表。',
     beats: {
-      start: ROLES,
+      start: ROLES_CAPTION,
       sent: 'TRUNCATE 更换了流水表的 table ID。owner 发出 DDL 时，与 MySQL 的链路断开。',
       paused: '暂停 changefeed，1 秒后恢复。',
       again: 'owner 重新拉取并执行 TRUNCATE，为新表分配 span。',

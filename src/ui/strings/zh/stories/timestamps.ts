@@ -1,8 +1,10 @@
 import type { StoryTranslations } from './words.ts';
 
-const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 开场不久便与 PD 断连，缓存的时间戳会逐渐过时。';
+const CACHED_TS_CAPTION =
+  'Region 1 的 leader 在 store 1 上。store 2 开场不久便与 PD 断连，缓存的时间戳会逐渐过时。';
 const FIRST_WRITE = 'store 1 为 key a 的第一次写入分配时间戳，并返回成功。';
-const APART = '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 开场不久便与 PD 断连，时钟会停止推进。';
+const HLC_CUT_OFF_CAPTION =
+  '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 开场不久便与 PD 断连，时钟会停止推进。';
 
 export const TIMESTAMP_STORIES_ZH = {
   'h1-transfer-without-flush': {
@@ -11,7 +13,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'store 2 接任 Region 1 的 leader 时，缓存的时间戳比 store 1 用过的更小，必须先丢弃（R-FLUSH-LEADER）。否则 key a 第二次写入的时间戳反而更小，读到的仍是第一次的值。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'Region 1 的 leader 迁移到 store 2。',
       flushed: 'store 2 已把缓存的时间戳换成新的，此后才接受写入。',
@@ -24,7 +26,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'store 2 成为 Region 1 的 leader，正通过慢链路向 PD 获取时间戳，拿到之前必须拒绝写入（R-SYNC-GATE）。关闭该规则或设置 config.causalTs.flushOn=leader 后，期间的写入会用到旧缓存。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 2 已是 leader，但缓存尚未刷新，因此返回 MaxTimestampNotSynced，客户端重试。',
       'beat-4': '新时间戳已到达，store 2 开始接受写入。',
@@ -48,7 +50,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'store 2 成为 leader 之前收到写请求，必须拒绝（R-SYNC-GATE）。在 TiKV 6.3 中，存储层不检查 leader 身份就从旧缓存分配时间戳，raftstore 又在当选后接受了该请求。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'key a 的第二次写入到达 store 2。该节点还不是 leader，因此返回 NotLeader，不分配时间戳。',
       'beat-4': 'store 2 当选。提前到达的写入已被拒绝，因此不会 propose 带有旧时间戳的数据。',
@@ -73,7 +75,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'Region 1（leader 在 store 1）并入 Region 2（leader 在 store 2），而 store 2 缓存的时间戳更小。合并不涉及 leader 切换，所以合并本身必须触发刷新（R-FLUSH-MERGE）。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'Region 1 停止写入，key 范围将由相邻 Region 接管。',
       'beat-4': 'store 2 接管了 store 1 写过的 key，因此先刷新时间戳缓存，再接受写入。',
@@ -85,7 +87,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       '这是“合并时不刷新缓存”的对照实验。Region 1 的 leader 先迁到 store 2，此时已刷新过缓存，因此即使关闭 R-FLUSH-MERGE 也不会出错。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': 'store 2 成为 Region 1 的 leader，并刷新时间戳缓存。',
       'beat-3': '两个 Region 的 leader 在同一 store 上，刷新之后没有其他节点写过这些 key。',
     },
@@ -96,7 +98,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'store 2 成为 Region 1 的 leader 时，混合逻辑时钟落后很多，必须先推进到该 Region 的最大时间戳之后（R-RMT-LEADER）。为此，每个副本都会记录这个值。',
     beats: {
-      'beat-1': APART,
+      'beat-1': HLC_CUT_OFF_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 2 成为 leader，把时钟推进到该 Region 的最大时间戳之后。',
     },
@@ -107,7 +109,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'Region 1 分裂，新 Region 还没有写入，时钟落后的 store 2 就成了 leader。因此新 Region 必须继承原 Region 的最大时间戳（R-RMT-SPLIT）。',
     beats: {
-      'beat-1': APART,
+      'beat-1': HLC_CUT_OFF_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': '分裂出 Region 3。其日志是全新的，不包含之前的写入。',
       'beat-4': 'Region 3 的 leader 迁移到 store 2。',
@@ -192,7 +194,7 @@ export const TIMESTAMP_STORIES_ZH = {
     shows:
       'store 2 刷新缓存时，如果先放入新时间戳、稍后才丢弃旧的，期间的写入就会用到旧时间戳。丢弃和放入必须一步完成（R-CLEAR-INSERT-ATOMIC）。',
     beats: {
-      'beat-1': CACHED,
+      'beat-1': CACHED_TS_CAPTION,
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 2 一步替换了整个缓存，因此每次写入拿到的都是新时间戳。',
     },

@@ -3,7 +3,12 @@ import type { FaultSentences, LinkDirections } from '../../../../model/words/fau
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
 /** The Chinese names of the kinds of write that a fault can affect. */
-const WRITES = { all: '写入', rows: '行的写入', 'schema-changes': '表结构变更', metadata: '元数据的写入' };
+const WRITE_KIND_LABELS = {
+  all: '写入',
+  rows: '行的写入',
+  'schema-changes': '表结构变更',
+  metadata: '元数据的写入',
+};
 
 export const faultsZh: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `可用区 ${zone} 被网络隔离`,
@@ -14,7 +19,7 @@ export const faultsZh: TranslationsFor<FaultSentences> = {
   'fault.disk-slow': (process, addUs, io) =>
     `${process} 的每次${io === 'all' ? '写盘' : ' fsync '}耗时增加 ${formatDuration(addUs)}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>
-    `${process} 对${aboveBytes === 0 ? '' : `超过 ${aboveBytes} 字节的`}${WRITES[on]}${percent === 100 ? '' : `中的 ${percent}% `}返回错误“${error}”`,
+    `${process} 对${aboveBytes === 0 ? '' : `超过 ${aboveBytes} 字节的`}${WRITE_KIND_LABELS[on]}${percent === 100 ? '' : `中的 ${percent}% `}返回错误“${error}”`,
   'fault.disk-lies': (process) => `${process} 的磁盘确认了尚未写入的数据`,
   'fault.disk-stalled': (process, io) => `${process} 的${io === 'all' ? '整块' : ''}磁盘卡住`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {

@@ -244,8 +244,8 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.label': (id) => LABELS[id],
   'inspect.verbatim': (text) => text,
   'inspect.process': (kind, cluster, health) => {
-    const inside = cluster === 'upstream' ? '上游集群' : '下游集群';
-    return `${SERVERS[kind]}，${serverTraitsOf(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
+    const clusterName = cluster === 'upstream' ? '上游集群' : '下游集群';
+    return `${SERVERS[kind]}，${serverTraitsOf(kind).apart === true ? '在 TiKV 集群之外' : clusterName}，${health}`;
   },
   'inspect.txn-state': (state) =>
     ({
