@@ -36,10 +36,10 @@ const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
 function usualVoters(
   regions: readonly Region[],
   tikv: readonly Store[],
-  whole: ReadonlySet<PastedContentKind>,
+  completeLists: ReadonlySet<PastedContentKind>,
 ) {
-  if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
-  return whole.has('store') ? countedVoters(tikv) : undefined;
+  if (completeLists.has('region')) return commonest(regions.map(({ voters }) => voters.length));
+  return completeLists.has('store') ? countedVoters(tikv) : undefined;
 }
 
 /** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */

@@ -30,10 +30,10 @@ export function checkedVaryPlan(
 
 export function varyReportInEnglish(
   plan: VaryPlan,
-  answers: TradeOffRunResults,
+  results: TradeOffRunResults,
   base: string | null,
 ): Promise<VaryReport> {
-  return varyReport(plan, answers, linkBaseUrl(base), (why) =>
+  return varyReport(plan, results, linkBaseUrl(base), (why) =>
     'is' in why ? tradeOffRemarkWords[why.is](why.about) : formatStatement(why, english),
   );
 }

@@ -147,14 +147,15 @@ export class TrialPlanner {
 
   private job(
     base: Exclude<TrialSource, { use: 'leads' }>,
-    turn: number,
+    trialIndex: number,
     rng: Rng,
   ): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
-    const baseScenario = scenario ?? this.prepared(this.varied(base, turn, rng));
+    const baseScenario = scenario ?? this.prepared(this.varied(base, trialIndex, rng));
     // Use extreme settings only if a protocol rule is off. Only then is there a control run, with the rule on, to distinguish a real
     // failure from one that the settings cause.
-    const usesStressedSettings = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
+    const usesStressedSettings =
+      scenario === null && this.rules.length > 0 && trialIndex > 0 && rng.chance(1, 3);
     const trialScenario = usesStressedSettings ? withStressedSettings(baseScenario, rng) : baseScenario;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
     const job: HuntJob = {
@@ -183,24 +184,24 @@ export class TrialPlanner {
    * Returns the scenario for the next trial from a source. The first trial that varies an example scenario keeps its commands, and only
    * caps its length.
    */
-  private varied(base: Exclude<TrialSource, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
-    if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
+  private varied(base: Exclude<TrialSource, { use: 'leads' }>, trialIndex: number, rng: Rng): ScenarioDoc {
+    if (base.use === 'drawn') return this.drawn(base.plots, trialIndex, rng);
     if (base.use === 'races') return drawRegionRaceScenario(rng);
     if (base.use === 'incidents') return withOneIncident(pick(base.scenarios, rng), rng);
     const { scenario, use } = base;
     if (use === 'steady') return scenario;
     if (use === 'nemesis') return prepareForFaultInjection(shortened(scenario), rng);
     const others = this.accounts.flatMap(({ base: other }) => (other.use === 'script' ? other.scenario : []));
-    return turn === 0 ? shortened(scenario) : varyScenarioRandomly(shortened(scenario), others, rng);
+    return trialIndex === 0 ? shortened(scenario) : varyScenarioRandomly(shortened(scenario), others, rng);
   }
 
   /**
    * Generates a random scenario. If it lacks a feature that the disabled protocol rules need, retries with the next scenario template, at
    * most `REDRAWS_MAX` times.
    */
-  private drawn(plots: readonly RandomScenarioOutline[], turn: number, rng: Rng): ScenarioDoc {
+  private drawn(plots: readonly RandomScenarioOutline[], trialIndex: number, rng: Rng): ScenarioDoc {
     // The seed decides which template of random scenarios comes first, since a short search does not use all templates equally often.
-    const first = this.plan.seed + this.plan.from + turn;
+    const first = this.plan.seed + this.plan.from + trialIndex;
     for (let again = 0; ; again++) {
       const plot = must(plots[(first + again) % plots.length], 'a plot');
       const scenario = drawScenario(plot, rng.fork(again === 0 ? 'draw' : `draw/${again}`));

@@ -9,17 +9,17 @@ import type { World } from './world.ts';
 
 /** Drops a message in flight. `lost` also breaks its connection, as loss on a TCP stream does; `discarded` has no other effect. */
 export function dropMessage(world: World, seq: number, outcome: 'lost' | 'discarded'): void {
-  world.changeFlights((flight) => (flight.seq === seq ? { ...flight, outcome } : flight));
+  world.changeFlights((delivery) => (delivery.seq === seq ? { ...delivery, outcome } : delivery));
 }
 
 /** Delays a message in flight by `byUs`. Later messages on its connection wait for it. */
 export function delayMessage(world: World, seq: number, byUs: number): void {
   const { from, to, epoch, dueAt } = flightOf(world, seq);
   const delayedDueAt = Math.max(dueAt, world.now) + byUs;
-  const isAffected = (flight: Delivery): boolean =>
-    flight.seq >= seq && flight.from === from && flight.to === to && flight.epoch === epoch;
-  world.changeFlights((flight) =>
-    isAffected(flight) && flight.dueAt < delayedDueAt ? { ...flight, dueAt: delayedDueAt } : flight,
+  const isAffected = (delivery: Delivery): boolean =>
+    delivery.seq >= seq && delivery.from === from && delivery.to === to && delivery.epoch === epoch;
+  world.changeFlights((delivery) =>
+    isAffected(delivery) && delivery.dueAt < delayedDueAt ? { ...delivery, dueAt: delayedDueAt } : delivery,
   );
   const direction = must(world.process(from).out.get(to), 'connection of a message in flight');
   direction.lastDueAt = Math.max(direction.lastDueAt, delayedDueAt);
@@ -27,8 +27,8 @@ export function delayMessage(world: World, seq: number, byUs: number): void {
 
 /** Delivers a message a second time, `byUs` after the first, even if later messages arrive in between. */
 export function duplicateMessage(world: World, seq: number, byUs: number): void {
-  const flight = flightOf(world, seq);
-  world.sendCopy(flight, Math.max(flight.dueAt, world.now) + byUs);
+  const delivery = flightOf(world, seq);
+  world.sendCopy(delivery, Math.max(delivery.dueAt, world.now) + byUs);
 }
 
 function flightOf(world: World, seq: number): Delivery {

@@ -171,7 +171,7 @@ class CheckpointSoundness extends CheckBase {
     );
     for (const { cause, wrong } of groups) {
       const [{ key, id, ts }] = wrong;
-      const says = [
+      const statement = [
         'checkpoint-soundness.lacks',
         changefeed,
         checkpoint,
@@ -180,7 +180,7 @@ class CheckpointSoundness extends CheckBase {
         this.insteadOf(id),
         wrong.length - 1,
       ] as const;
-      report(this.violation(record, 0, 0, says, cause));
+      report(this.violation(record, 0, 0, statement, cause));
     }
   }
 

@@ -415,8 +415,8 @@ export class DownstreamEquality extends CheckBase {
       if (!rangeContains(event, encodeRawKey(name))) continue;
       this.evaluations++;
       if (this.status(key) === 'equal') continue;
-      const says = ['downstream-equality.not-restored', event.backupTs, name, ts] as const;
-      report(this.violation(record, 0, 0, says, this.tooLate.get(key)));
+      const statement = ['downstream-equality.not-restored', event.backupTs, name, ts] as const;
+      report(this.violation(record, 0, 0, statement, this.tooLate.get(key)));
     }
   }
 
@@ -445,8 +445,8 @@ export class DownstreamEquality extends CheckBase {
         count('stale'),
         count('extra'),
       ] as const;
-      const says = ['downstream-equality.differs', ...counts, this.differenceOf(wrong[0].id)] as const;
-      report(this.violation(record, 0, 0, says, cause));
+      const statement = ['downstream-equality.differs', ...counts, this.differenceOf(wrong[0].id)] as const;
+      report(this.violation(record, 0, 0, statement, cause));
     }
   }
 

@@ -131,8 +131,8 @@ class GcSafePoint extends CheckBase {
     const { store, region, changefeed, checkpointTs } = event;
     if (maxTs(checkpointTs, this.delivered.get(changefeed) ?? TS_ZERO) >= safePoint) return;
     const timestamps = [checkpointTs, safePoint] as const;
-    const says = ['gc-safe-point.collected', region, changefeed, store, ...timestamps] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['gc-safe-point.collected', region, changefeed, store, ...timestamps] as const;
+    report(this.violation(record, region, store, statement));
   }
 }
 

@@ -67,16 +67,22 @@ class OwnerWrites extends CheckBase {
     const revision = this.elected.get(process) ?? -1;
     if (revision < this.newest[cluster].revision) {
       const { process: owner } = this.newest[cluster];
-      const says = ['owner-writes.former-owner', process, checkpoint, changefeed, owner] as const;
-      report(this.violation(record, 0, 0, says));
+      const statement = ['owner-writes.former-owner', process, checkpoint, changefeed, owner] as const;
+      report(this.violation(record, 0, 0, statement));
     } else {
       this.newest[cluster] = { revision, process };
     }
     const previousCheckpoint = this.checkpoints.get(changefeed);
     this.checkpoints.set(changefeed, checkpoint);
     if (fresh || previousCheckpoint === undefined || checkpoint >= previousCheckpoint) return;
-    const says = ['owner-writes.went-back', changefeed, previousCheckpoint, checkpoint, process] as const;
-    report(this.violation(record, 0, 0, says));
+    const statement = [
+      'owner-writes.went-back',
+      changefeed,
+      previousCheckpoint,
+      checkpoint,
+      process,
+    ] as const;
+    report(this.violation(record, 0, 0, statement));
   }
 }
 

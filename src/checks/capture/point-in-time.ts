@@ -209,9 +209,9 @@ class PointInTime extends CheckBase {
       if (!isAfterClaim && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
       if (this.executed.includes(name) !== isAfterClaim) continue;
-      const says = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
+      const statement = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
       const table = (job.after ?? job.before)?.id ?? 0;
-      report(this.violation(record, 0, 0, says, this.forfeited.secondWriterOf(recordKey(table, 0))));
+      report(this.violation(record, 0, 0, statement, this.forfeited.secondWriterOf(recordKey(table, 0))));
     }
   }
 
@@ -279,8 +279,8 @@ class PointInTime extends CheckBase {
       ({ key }) => overtakingCause ?? this.forfeited.secondWriterOf(key),
     );
     for (const { cause, wrong } of groups) {
-      const says = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;
-      report(this.violation(where, 0, 0, says, cause));
+      const statement = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;
+      report(this.violation(where, 0, 0, statement, cause));
     }
   }
 }

@@ -145,9 +145,9 @@ class RedoCoverage extends CheckBase {
   ): void {
     this.evaluations++;
     if (ts <= resolved) return;
-    const says = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
+    const statement = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
     const cause = write === undefined ? null : this.forfeited.secondWriterOf(key);
-    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says, cause));
+    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, statement, cause));
   }
 
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: ReportViolation): void {

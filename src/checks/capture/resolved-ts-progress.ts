@@ -285,8 +285,14 @@ class ResolvedTsProgress extends CheckBase {
       if (subscription === undefined || !this.isCalm(subscription.store, since, record.at)) continue;
       this.orphans.delete(name);
       const { region, store, requestId } = subscription;
-      const says = ['resolved-ts-progress.never-told', region, store, record.at - since, requestId] as const;
-      report(this.violation(record, region, store, says));
+      const statement = [
+        'resolved-ts-progress.never-told',
+        region,
+        store,
+        record.at - since,
+        requestId,
+      ] as const;
+      report(this.violation(record, region, store, statement));
     }
   }
 
@@ -318,8 +324,8 @@ class ResolvedTsProgress extends CheckBase {
       // Excuse the stall if a CheckLeader round may be waiting for its timeout. Such a round may have begun just before the last resolved
       // ts was published.
       if (this.silent.delayRoundOf(store, each.since - BLOCKER_AGE_MIN_US, this.newestRegion)) continue;
-      const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
-      report(this.violation(record, region, store, says));
+      const statement = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
+      report(this.violation(record, region, store, statement));
     }
   }
 

@@ -132,8 +132,8 @@ class ResolvedTsQuorum extends CheckBase {
       const agreedAt = this.lastQuorumAt.get(region)?.get(store) ?? -1;
       if (agreedAt >= grantedAt) continue;
       const grantAndAgreeTimes = [grantedAt, agreedAt] as const;
-      const says = ['resolved-ts-quorum.no-majority', region, store, ts, ...grantAndAgreeTimes] as const;
-      report(this.violation(record, region, store, says));
+      const statement = ['resolved-ts-quorum.no-majority', region, store, ts, ...grantAndAgreeTimes] as const;
+      report(this.violation(record, region, store, statement));
     }
   }
 

@@ -183,8 +183,8 @@ class ResolvedTsSafety extends CheckBase {
     if (write.ts > claim.ts) return;
     const lateWriteDetails = [write.region, write.key, write.ts, store] as const;
     const claimDetails = [claim.store, claim.ts, claim.region, claim.at] as const;
-    const says = ['resolved-ts-safety.late-write', ...lateWriteDetails, ...claimDetails] as const;
-    report(this.violation(where, write.region, claim.store, says));
+    const statement = ['resolved-ts-safety.late-write', ...lateWriteDetails, ...claimDetails] as const;
+    report(this.violation(where, write.region, claim.store, statement));
   }
 
   /** Stops waiting for a store to apply its own proposals up to index `upTo`, after a snapshot, a restart or the peer's removal. */
@@ -226,8 +226,8 @@ class ResolvedTsSafety extends CheckBase {
     const { region, store, requestId } = event;
     const pastEventKind = subscription?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
     const state: SubscriptionState = [subscription === undefined ? 'subscription.unknown' : pastEventKind];
-    const says = ['resolved-ts-safety.initialized', region, store, requestId, state] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['resolved-ts-safety.initialized', region, store, requestId, state] as const;
+    report(this.violation(record, region, store, statement));
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
@@ -270,8 +270,8 @@ class ResolvedTsSafety extends CheckBase {
       subscription.state === 'ended'
         ? ['subscription.ended']
         : ['subscription.resolved', subscription.resolved];
-    const says = ['resolved-ts-safety.sent', region, store, key, ts, requestId, state] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['resolved-ts-safety.sent', region, store, key, ts, requestId, state] as const;
+    report(this.violation(record, region, store, statement));
   }
 }
 

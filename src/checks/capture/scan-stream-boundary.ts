@@ -184,11 +184,11 @@ class SnapshotCut extends CheckBase {
       const { region, requestId, store, key, ts } = event;
       const sentDetails = [region, requestId, store, key, ts] as const;
       const violationId = subscription.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
-      const says: ViolationStatement =
+      const statement: ViolationStatement =
         index > 0 && skippedWrite !== undefined
           ? ['snapshot-cut.out-of-order', ...sentDetails, skippedWrite.key, skippedWrite.ts]
           : [violationId, ...sentDetails];
-      if (index > 0 || !subscription.partial) report(this.violation(record, region, store, says));
+      if (index > 0 || !subscription.partial) report(this.violation(record, region, store, statement));
     }
     subscription.expected.splice(0, index + 1);
   }
@@ -204,7 +204,7 @@ class SnapshotCut extends CheckBase {
       const lateWrite = knownSubscription.expected.find((write) => write.ts <= ts);
       if (lateWrite === undefined) continue;
       const { region, requestId } = subscription;
-      const says = [
+      const statement = [
         'snapshot-cut.not-sent',
         region,
         requestId,
@@ -213,7 +213,7 @@ class SnapshotCut extends CheckBase {
         lateWrite.key,
         lateWrite.ts,
       ] as const;
-      report(this.violation(record, region, store, says));
+      report(this.violation(record, region, store, statement));
       this.subscriptions.set(name, {
         ...knownSubscription,
         expected: knownSubscription.expected.filter((write) => write.ts > ts),

@@ -16,19 +16,19 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /**
- * A write request that a capture's sink sent downstream. `turn` counts the assignments of the key span to captures, and identifies the one
+ * A write request that a capture's sink sent downstream. `generation` counts the assignments of the key span to captures, and identifies the one
  * under which it was sent.
  */
 interface Sent {
   readonly capture: CaptureId;
   readonly span: string;
-  readonly turn: number;
+  readonly generation: number;
 }
 
 /** The most recent capture whose write to a key span took effect downstream, and when its first such write did. */
 interface Writer {
   readonly capture: CaptureId;
-  readonly turn: number;
+  readonly generation: number;
   readonly since: SimTime;
 }
 
@@ -38,9 +38,9 @@ const KEPT_MAX = 20_000;
 class SingleWriter extends CheckBase {
   private readonly writes: AppliedWriteTracker;
   private sent = new Map<number, Sent>();
-  /** For each key span, how many times it was assigned to a capture. `turns` has, for each capture, the count at which it last got the span. */
+  /** For each key span, how many times it was assigned to a capture. `holderGenerations` has, for each capture, the count at which it last got the span. */
   private holders = new Map<string, number>();
-  private turns = new Map<string, number>();
+  private holderGenerations = new Map<string, number>();
   private writers = new Map<string, Writer>();
 
   constructor({ writes }: SharedCheckState) {
@@ -54,13 +54,17 @@ class SingleWriter extends CheckBase {
     if (event.kind === 'sink.sent') {
       const { capture, request } = event;
       const span = `${event.changefeed} ${event.span}`;
-      this.sent.set(request, { capture, span, turn: this.turns.get(`${span} ${capture}`) ?? 0 });
+      this.sent.set(request, {
+        capture,
+        span,
+        generation: this.holderGenerations.get(`${span} ${capture}`) ?? 0,
+      });
       if (this.sent.size > KEPT_MAX) this.forgetOldest();
     } else if (event.kind === 'span.table-state' && event.state === 'Replicating') {
       const span = `${event.changefeed} ${event.span}`;
       const holderGeneration = (this.holders.get(span) ?? 0) + 1;
       this.holders.set(span, holderGeneration);
-      this.turns.set(`${span} ${event.capture}`, holderGeneration);
+      this.holderGenerations.set(`${span} ${event.capture}`, holderGeneration);
     }
   }
 
@@ -69,7 +73,7 @@ class SingleWriter extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.sent = new Map(this.sent);
     copy.holders = new Map(this.holders);
-    copy.turns = new Map(this.turns);
+    copy.holderGenerations = new Map(this.holderGenerations);
     copy.writers = new Map(this.writers);
     return copy;
   }
@@ -82,17 +86,22 @@ class SingleWriter extends CheckBase {
     if (write.cluster !== 'recovery') return;
     const sent = this.sent.get(write.request);
     if (sent === undefined) return;
-    const { capture, span, turn } = sent;
+    const { capture, span, generation } = sent;
     const writer = this.writers.get(span);
-    if (writer === undefined || turn > writer.turn) {
-      this.writers.set(span, { capture, turn, since: applied.at });
+    if (writer === undefined || generation > writer.generation) {
+      this.writers.set(span, { capture, generation, since: applied.at });
       return;
     }
     this.evaluations++;
-    if (turn === writer.turn) return;
+    if (generation === writer.generation) return;
     const lateWriteDetails = [capture, write.key, write.sourceTs, span] as const;
-    const says = ['single-writer.former-holder', ...lateWriteDetails, writer.capture, writer.since] as const;
-    report(this.violation(applied, write.region, write.store, says));
+    const statement = [
+      'single-writer.former-holder',
+      ...lateWriteDetails,
+      writer.capture,
+      writer.since,
+    ] as const;
+    report(this.violation(applied, write.region, write.store, statement));
   }
 
   private forgetOldest(): void {

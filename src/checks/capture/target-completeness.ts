@@ -411,8 +411,15 @@ class TargetCompleteness extends CheckBase {
     }
     for (const { cause, wrong } of this.forfeited.splitByCause(this.id, missingChanges)) {
       const [{ key, ts }] = wrong;
-      const says = ['target-completeness.lacks', changefeed, checkpoint, key, ts, wrong.length - 1] as const;
-      report(this.violation(record, 0, 0, says, cause));
+      const statement = [
+        'target-completeness.lacks',
+        changefeed,
+        checkpoint,
+        key,
+        ts,
+        wrong.length - 1,
+      ] as const;
+      report(this.violation(record, 0, 0, statement, cause));
     }
   }
 }

@@ -50,8 +50,14 @@ class CommitOrder extends CheckBase {
       case 'raft.committed':
         this.evaluations++;
         if (event.index < position.committed) {
-          const says = ['commit-order.commit-fell', region, store, position.committed, event.index] as const;
-          report(this.violation(record, region, store, says));
+          const statement = [
+            'commit-order.commit-fell',
+            region,
+            store,
+            position.committed,
+            event.index,
+          ] as const;
+          report(this.violation(record, region, store, statement));
         }
         position.committed = event.index;
         if (position.leads) position.ledTo = event.index;
@@ -65,8 +71,8 @@ class CommitOrder extends CheckBase {
       case 'raft.applied': {
         const last = event.from + event.terms.length - 1;
         this.evaluations++;
-        const says = complaintAbout(event, last, position);
-        if (says !== null) report(this.violation(record, region, store, says));
+        const statement = complaintAbout(event, last, position);
+        if (statement !== null) report(this.violation(record, region, store, statement));
         position.applied = last;
         return;
       }

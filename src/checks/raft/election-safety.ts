@@ -54,8 +54,8 @@ class ElectionSafety extends CheckBase {
     } else if (otherLeader.peer !== event.peer || otherLeader.store !== event.store) {
       const { region, store, term } = event;
       const stores = [Math.min(otherLeader.store, store), Math.max(otherLeader.store, store)] as const;
-      const says = ['election-safety.two-leaders', region, ...stores, term] as const;
-      report(this.violation(record, region, store, says));
+      const statement = ['election-safety.two-leaders', region, ...stores, term] as const;
+      report(this.violation(record, region, store, statement));
     }
   }
 
@@ -70,8 +70,8 @@ class ElectionSafety extends CheckBase {
     if (leader.peer === event.lead) return;
     const { region, store, lead, term } = event;
     const leaderDetails = [leader.peer, leader.store] as const;
-    const says = ['election-safety.other-leader', region, store, lead, term, ...leaderDetails] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['election-safety.other-leader', region, store, lead, term, ...leaderDetails] as const;
+    report(this.violation(record, region, store, statement));
   }
 }
 

@@ -124,8 +124,8 @@ class LeaderCompleteness extends CheckBase {
       this.evaluations++;
       const entry = [missingIndex, run.term, run.committedIn] as const;
       const leader = [event.region, event.store, event.term] as const;
-      const says = ['leader-completeness.leader-lacks', ...leader, ...entry] as const;
-      report(this.violation(record, event.region, event.store, says));
+      const statement = ['leader-completeness.leader-lacks', ...leader, ...entry] as const;
+      report(this.violation(record, event.region, event.store, statement));
       return;
     }
     if (hasCompared) this.evaluations++;
@@ -142,15 +142,15 @@ class LeaderCompleteness extends CheckBase {
 
     this.evaluations++;
     if (log.last < index) {
-      const says = ['leader-completeness.log-too-short', event.region, store, index, log.last] as const;
-      report(this.violation(record, event.region, store, says));
+      const statement = ['leader-completeness.log-too-short', event.region, store, index, log.last] as const;
+      report(this.violation(record, event.region, store, statement));
       return;
     }
     const differs = this.firstDifference(region, log, previousCommit + 1, Math.min(index, region.last));
     if (differs !== null) {
       const entry = [differs.index, log.termAt(differs.index), differs.term] as const;
-      const says = ['leader-completeness.other-entry', event.region, store, ...entry] as const;
-      report(this.violation(record, event.region, store, says));
+      const statement = ['leader-completeness.other-entry', event.region, store, ...entry] as const;
+      report(this.violation(record, event.region, store, statement));
       return;
     }
     if (index <= region.last) return;
@@ -167,14 +167,14 @@ class LeaderCompleteness extends CheckBase {
       if (missingIndex === 0) continue;
       const entry = [missingIndex, run.term, committedIn] as const;
       const leaderAndTerm = [leader.store, leader.term] as const;
-      const says = [
+      const statement = [
         'leader-completeness.leader-misses',
         event.region,
         store,
         ...entry,
         ...leaderAndTerm,
       ] as const;
-      report(this.violation(record, event.region, leader.store, says));
+      report(this.violation(record, event.region, leader.store, statement));
     }
   }
 

@@ -174,8 +174,8 @@ class LeaderCalm extends CheckBase {
       this.replaced.delete(region);
       if (this.stopped.has(`store-${old.store}`)) continue;
       this.evaluations++;
-      const says = ['leader-calm.still-leads', region, old.store, old.by] as const;
-      report(this.violation(record, region, old.store, says));
+      const statement = ['leader-calm.still-leads', region, old.store, old.by] as const;
+      report(this.violation(record, region, old.store, statement));
     }
   }
 }

@@ -83,14 +83,20 @@ class LeaseDisjoint extends CheckBase {
     const { region, store, term } = event;
     const mergeRecord = this.merged.get(region);
     if (mergeRecord !== undefined) {
-      const says = ['lease-disjoint.merged', region, store, mergeRecord.store, mergeRecord.into] as const;
-      report(this.violation(record, region, store, says));
+      const statement = [
+        'lease-disjoint.merged',
+        region,
+        store,
+        mergeRecord.store,
+        mergeRecord.into,
+      ] as const;
+      report(this.violation(record, region, store, statement));
       return;
     }
     const newest = this.newest.get(region);
     if (newest === undefined || newest.term <= term) return;
-    const says = ['lease-disjoint.later-term', region, store, term, newest.store, newest.term] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['lease-disjoint.later-term', region, store, term, newest.store, newest.term] as const;
+    report(this.violation(record, region, store, statement));
   }
 }
 

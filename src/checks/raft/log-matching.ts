@@ -99,10 +99,10 @@ class LogMatching extends CheckBase {
     const next = log.formerLast === 0 ? first : log.formerLast + 1;
     this.evaluations++;
     if (from > next) {
-      const says = ['log-matching.gap', event.region, store, from, next - 1] as const;
+      const statement = ['log-matching.gap', event.region, store, from, next - 1] as const;
       this.gaps.set(`${event.region}@${store}`, {
         from,
-        violation: this.violation(record, event.region, store, says),
+        violation: this.violation(record, event.region, store, statement),
       });
     }
     if (from <= first) this.first.set(event.region, from);
@@ -114,11 +114,11 @@ class LogMatching extends CheckBase {
       const knownEntry = this.compare(event.region, from + i, entry);
       if (knownEntry !== null) {
         const entryDetails = [event.region, store, from + i, term] as const;
-        const says: ViolationStatement =
+        const statement: ViolationStatement =
           knownEntry.digest === entry.digest
             ? ['log-matching.other-past', ...entryDetails, previousTerm, knownEntry.before]
             : ['log-matching.other-command', ...entryDetails];
-        report(this.violation(record, event.region, store, says));
+        report(this.violation(record, event.region, store, statement));
       }
       previousTerm = term;
     }

@@ -48,12 +48,12 @@ class StateMachineSafety extends CheckBase {
           if (event.applied > previousApplied) {
             const appliedIndexes = [event.applied, previousApplied] as const;
             const regionAndStore = [event.region, event.store] as const;
-            const says = [
+            const statement = [
               'state-machine-safety.restarted-ahead',
               ...regionAndStore,
               ...appliedIndexes,
             ] as const;
-            report(this.violation(record, ...regionAndStore, says));
+            report(this.violation(record, ...regionAndStore, statement));
           }
           this.applied.set(event.region, event.store, event.applied);
         }
@@ -84,11 +84,11 @@ class StateMachineSafety extends CheckBase {
     const expectedIndex = previousApplied === undefined ? first : previousApplied + 1;
     this.evaluations++;
     if (from !== expectedIndex) {
-      const says: ViolationStatement =
+      const statement: ViolationStatement =
         from > expectedIndex
           ? ['state-machine-safety.skipped', event.region, store, expectedIndex, from - 1, from]
           : ['state-machine-safety.out-of-order', event.region, store, from, expectedIndex];
-      report(this.violation(record, event.region, store, says));
+      report(this.violation(record, event.region, store, statement));
     }
     for (let i = 0; i < terms.length; i++) {
       const term = terms[i] as number;
@@ -103,11 +103,11 @@ class StateMachineSafety extends CheckBase {
       if (knownTerm === term && entries.get(index, 1) === digest) continue;
       const other = entries.get(index, 2);
       const entry = [event.region, store, index] as const;
-      const says: ViolationStatement =
+      const statement: ViolationStatement =
         other === store
           ? ['state-machine-safety.other-than-before', ...entry]
           : ['state-machine-safety.other-command', ...entry, term, other, knownTerm];
-      report(this.violation(record, event.region, store, says));
+      report(this.violation(record, event.region, store, statement));
     }
     this.applied.set(event.region, store, from + terms.length - 1);
   }
@@ -124,14 +124,14 @@ class StateMachineSafety extends CheckBase {
     if (previousApplied !== undefined) {
       this.evaluations++;
       if (index < previousApplied) {
-        const says = [
+        const statement = [
           'state-machine-safety.snapshot-goes-back',
           event.region,
           store,
           previousApplied,
           index,
         ] as const;
-        report(this.violation(record, event.region, store, says));
+        report(this.violation(record, event.region, store, statement));
       }
     }
     const knownTerm = entries.get(index, 0);

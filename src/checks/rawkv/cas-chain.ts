@@ -89,13 +89,13 @@ class CasChain extends CheckBase {
     this.evaluations++;
     if (write.ts <= link.ts) {
       const values = shortValuePair(swap.value, link.value);
-      const says = ['cas-chain.earlier', write.key, ...values, write.ts, link.ts as Ts] as const;
-      report(this.violation(applied, write.region, applied.store, says));
+      const statement = ['cas-chain.earlier', write.key, ...values, write.ts, link.ts as Ts] as const;
+      report(this.violation(applied, write.region, applied.store, statement));
     } else if (link.ts > 0 && swap.expected !== link.value) {
       const { key: name, ts } = write;
       const values = shortValuePair(swap.expected, link.value);
-      const says = ['cas-chain.broken', name, shortValue(swap.value), ts, ...values] as const;
-      report(this.violation(applied, write.region, applied.store, says));
+      const statement = ['cas-chain.broken', name, shortValue(swap.value), ts, ...values] as const;
+      report(this.violation(applied, write.region, applied.store, statement));
     }
   }
 }

@@ -103,11 +103,11 @@ class ReadYourWrites extends CheckBase {
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;
     const readDetails = [event.key, event.client, shortValue(event.value, value)] as const;
-    const says: ViolationStatement =
+    const statement: ViolationStatement =
       ts === 0
         ? ['read-your-writes.never-written', ...readDetails]
         : ['read-your-writes.older', ...readDetails, shortValue(value, event.value), ts as Ts];
-    report(this.violation(record, 0, 0, says));
+    report(this.violation(record, 0, 0, statement));
   }
 
   private endRead(request: number): void {

@@ -95,12 +95,12 @@ class ScanSeesWrites extends CheckBase {
   ): void {
     this.evaluations++;
     const wrongKey = event.keys.find((key, i) => this.neverHeld(scan, key, event.values[i]));
-    const says =
+    const statement =
       this.disorder(scan, event) ??
       (wrongKey === undefined
         ? this.leftOut(scan, event)
         : (['scan-sees-writes.never-held', event.client, wrongKey] as const));
-    if (says !== null) report(this.violation(record, 0, 0, says));
+    if (statement !== null) report(this.violation(record, 0, 0, statement));
   }
 
   private disorder(

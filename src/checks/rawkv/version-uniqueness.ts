@@ -68,8 +68,14 @@ class VersionUniqueness extends CheckBase {
       if (!oneBatch) {
         const entryPositions = [index, region, otherIndex, otherRegion] as const;
         const sameValueFlag = otherValue === value ? 1 : 0;
-        const says = ['version-uniqueness.twice', write.key, ts, ...entryPositions, sameValueFlag] as const;
-        report(this.violation(applied, region, applied.store, says));
+        const statement = [
+          'version-uniqueness.twice',
+          write.key,
+          ts,
+          ...entryPositions,
+          sameValueFlag,
+        ] as const;
+        report(this.violation(applied, region, applied.store, statement));
       }
     }
     const kept =

@@ -64,11 +64,11 @@ class EpochArithmetic extends CheckBase {
     if (rule === null) return;
     const { region, store, reason, index } = event;
     const changeDetails = [region, store, reason, index] as const;
-    const says: ViolationStatement =
+    const statement: ViolationStatement =
       previousEpoch === null
         ? ['epoch-arithmetic.first', ...changeDetails, shown(event), rule]
         : ['epoch-arithmetic.step', ...changeDetails, shown(previousEpoch), shown(event), rule];
-    report(this.violation(record, region, store, says));
+    report(this.violation(record, region, store, statement));
   }
 
   private brokenStep(before: Epoch, event: Updated): EpochRule | null {

@@ -106,8 +106,8 @@ class MergeCompleteness extends CheckBase {
       if (write.term !== event.terms[i]) continue;
       const entries = [event.from + i, this.prepared.get(event.region)?.index ?? 0] as const;
       const lostWriteDetails = [event.region, write.key, write.store] as const;
-      const says = ['merge-completeness.late-write', ...lostWriteDetails, ...entries] as const;
-      report(this.violation(record, event.region, event.store, says));
+      const statement = ['merge-completeness.late-write', ...lostWriteDetails, ...entries] as const;
+      report(this.violation(record, event.region, event.store, statement));
       // Report only the first late write: those that follow are lost in the same way.
       this.lateWritesByRegion.delete(event.region);
       this.prepared.delete(event.region);
@@ -137,11 +137,11 @@ class MergeCompleteness extends CheckBase {
     const sourceAppliedIndex = this.applied.get(event.source, event.store);
     if (sourceAppliedIndex !== undefined && sourceAppliedIndex >= event.sourceIndex) return;
     const mergeDetails = [event.store, event.region, event.source, event.sourceIndex] as const;
-    const says: ViolationStatement =
+    const statement: ViolationStatement =
       sourceAppliedIndex === undefined
         ? ['merge-completeness.source-gone', ...mergeDetails]
         : ['merge-completeness.source-behind', ...mergeDetails, sourceAppliedIndex];
-    report(this.violation(record, event.region, event.store, says));
+    report(this.violation(record, event.region, event.store, statement));
   }
 }
 

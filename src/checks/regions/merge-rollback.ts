@@ -75,8 +75,8 @@ class MergeRollback extends CheckBase {
     }
     if (knownOutcome.how === end.how) return;
     const [committed, rolledBack] = end.how === 'committed' ? [end, knownOutcome] : [knownOutcome, end];
-    const says = ['merge-rollback.both', source, index, committed.store, rolledBack.store] as const;
-    report(this.violation(record, source, end.store, says));
+    const statement = ['merge-rollback.both', source, index, committed.store, rolledBack.store] as const;
+    report(this.violation(record, source, end.store, statement));
   }
 }
 

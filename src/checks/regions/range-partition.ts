@@ -186,8 +186,8 @@ class RangePartition extends CheckBase {
           formatKeyRange(knownRegion),
           knownRegion.store,
         ] as const;
-        const says = ['range-partition.two-ranges', region, version, ...ranges] as const;
-        report(this.violation(record, region, store, says));
+        const statement = ['range-partition.two-ranges', region, version, ...ranges] as const;
+        report(this.violation(record, region, store, statement));
       }
     }
   }

@@ -26,8 +26,8 @@ class SplitKeys extends CheckBase {
       this.evaluations++;
       if (isWhole(boundary)) continue;
       const { region, store } = event;
-      const says = ['split-keys.no-user-key', region, store, boundary.length] as const;
-      report(this.violation(record, region, store, says));
+      const statement = ['split-keys.no-user-key', region, store, boundary.length] as const;
+      report(this.violation(record, region, store, statement));
     }
   }
 

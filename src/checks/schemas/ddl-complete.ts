@@ -39,7 +39,7 @@ class DdlComplete extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     if (event.kind === 'ddl.applied') raiseHighWaterMark(changefeed, `judged ${event.version}`, 1);
     if (event.kind === 'ddl.finished' && !event.waited)
@@ -56,7 +56,13 @@ class DdlComplete extends SchemaCheck {
       if (changefeed.marks.has(`judged ${job.version}`) || changefeed.marks.has(`building ${job.version}`))
         continue;
       raiseHighWaterMark(changefeed, `judged ${job.version}`, 1);
-      say(['ddl-complete.lost', changefeed.id, event.checkpoint, ...ddlVerbAndTable(job), job.ts]);
+      reportViolation([
+        'ddl-complete.lost',
+        changefeed.id,
+        event.checkpoint,
+        ...ddlVerbAndTable(job),
+        job.ts,
+      ]);
     }
   }
 

@@ -28,7 +28,7 @@ class DdlOnce extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     // `cdc redo apply` repeats a DDL job at its checkpoint and then writes all later rows again, so forget what was written before.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
@@ -40,7 +40,7 @@ class DdlOnce extends SchemaCheck {
       raiseHighWaterMark(changefeed, `queued ${event.version}`, queuedCount);
       this.evaluations++;
       if (queuedCount > 1)
-        say([
+        reportViolation([
           'ddl-once.piled-up',
           changefeed.id,
           event.verb,
@@ -60,7 +60,14 @@ class DdlOnce extends SchemaCheck {
       ...tableIdsOfJob(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
     ) as Ts;
     if (isRepeat && event.error === null && newestTs > job.ts)
-      say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newestTs]);
+      reportViolation([
+        'ddl-once.again',
+        changefeed.id,
+        ...ddlVerbAndTable(job),
+        job.ts,
+        event.process,
+        newestTs,
+      ]);
   }
 
   clone(shared: SharedCheckState): DdlOnce {

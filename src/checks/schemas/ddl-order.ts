@@ -28,7 +28,7 @@ class DdlOrder extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     // A DDL job also counts as applied downstream once the changefeed stops waiting for it, because rows keep flowing while TiDB builds an
     // index.
@@ -50,7 +50,7 @@ class DdlOrder extends SchemaCheck {
       this.evaluations++;
       const hasJobArrived = changefeed.marks.has(`job ${job.version}`);
       if (hasJobArrived === ts > job.ts) continue;
-      say([
+      reportViolation([
         hasJobArrived ? 'ddl-order.row-late' : 'ddl-order.row-early',
         changefeed.id,
         key,

@@ -18,7 +18,7 @@ export const CHANGEFEED_EVENT_KINDS = [
 
 export const SCHEMA_CHECK_PRECONDITION = 'changefeeds of a scenario with tables';
 
-export type ReportViolationMessage = (says: ViolationStatement) => void;
+export type ReportViolationMessage = (statement: ViolationStatement) => void;
 
 /** What a schema check knows of a changefeed since its start, or since an operator last set its checkpoint. */
 export interface WatchedChangefeed {
@@ -54,7 +54,7 @@ export abstract class SchemaCheck extends CheckBase {
   protected abstract judge(
     event: TraceRecord['event'],
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void;
 
   observe(record: TraceRecord, report: ReportViolation): void {
@@ -78,8 +78,8 @@ export abstract class SchemaCheck extends CheckBase {
     )
       this.changefeeds.set(id, { ...changefeed, startTs: event.checkpoint, marks: new Map() });
     else if (changefeed.startTs !== null)
-      this.judge(event, { ...changefeed, startTs: changefeed.startTs }, (says) =>
-        report(this.violation(record, 0, 0, says)),
+      this.judge(event, { ...changefeed, startTs: changefeed.startTs }, (statement) =>
+        report(this.violation(record, 0, 0, statement)),
       );
   }
 

@@ -70,18 +70,24 @@ class TablesCovered extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     if (event.kind === 'sink.flushed' || event.kind === 'puller.resolved')
       raiseHighWaterMark(changefeed, `${event.kind} ${/^\[t(\d+)_r/.exec(event.span)?.[1]}`, event.ts);
     else if (event.kind === 'changefeed.persisted')
-      this.compare(changefeed, 'sink.flushed', event.checkpoint, say);
-    else if (event.kind === 'redo.durable') this.compare(changefeed, 'puller.resolved', event.resolved, say);
+      this.compare(changefeed, 'sink.flushed', event.checkpoint, reportViolation);
+    else if (event.kind === 'redo.durable')
+      this.compare(changefeed, 'puller.resolved', event.resolved, reportViolation);
     else if (event.kind === 'ddl.applied' && event.error !== null)
       raiseHighWaterMark(changefeed, `ignored ${event.version}`, 1);
-    else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, say);
+    else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, reportViolation);
     else if (event.kind === 'sink.wrote' && this.replicated.hasFilter(changefeed.id))
-      this.judgeChosen(changefeed, this.replicated.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
+      this.judgeChosen(
+        changefeed,
+        this.replicated.nameAt(tableOfKey(event.key), event.ts),
+        event.ts,
+        reportViolation,
+      );
   }
 
   caveats(): readonly Caveat[] {
@@ -104,7 +110,7 @@ class TablesCovered extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     kind: 'sink.flushed' | 'puller.resolved',
     claimed: Ts,
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     for (const { table, fromTs, untilTs } of this.tenures()) {
       const { id, name } = table;
@@ -118,7 +124,7 @@ class TablesCovered extends SchemaCheck {
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= requiredTs) continue;
       // Pretend that the table is fully replicated from now on, so that this violation is reported only once.
       raiseHighWaterMark(changefeed, `${kind} ${id}`, Infinity);
-      say([
+      reportViolation([
         kind === 'sink.flushed' ? 'tables-covered.checkpoint' : 'tables-covered.redo',
         changefeed.id,
         claimed,
@@ -149,7 +155,7 @@ class TablesCovered extends SchemaCheck {
     changefeed: WatchedChangefeed,
     name: string,
     ts: Ts,
-    say: ReportViolationMessage,
+    reportViolation: ReportViolationMessage,
   ): void {
     if (
       name === '' ||
@@ -158,7 +164,7 @@ class TablesCovered extends SchemaCheck {
     )
       return;
     raiseHighWaterMark(changefeed, `unchosen ${name}`, 1);
-    say(['tables-covered.unchosen', changefeed.id, name, ts]);
+    reportViolation(['tables-covered.unchosen', changefeed.id, name, ts]);
   }
 
   clone(shared: SharedCheckState): TablesCovered {

@@ -17,25 +17,25 @@ const CASES = [
         'linearizability.acknowledged',
       ] as const),
     ],
-    (says) => says[1],
+    (statement) => statement[1],
   ),
   violationCase(
     [
       ...(['scan-sees-writes.never-held', 'scan-sees-writes.left-out', 'point-in-time.differs'] as const),
       ...(['downstream-equality.not-restored', 'redo-coverage.outrun', 'redo-coverage.lacks'] as const),
     ],
-    (says) => says[2],
+    (statement) => statement[2],
   ),
   violationCase(
     ['checkpoint-soundness.lacks', 'target-completeness.lacks', 'target-contents.untrue'],
-    (says) => says[3],
+    (statement) => statement[3],
   ),
-  violationCase(['target-contents.lacks'], (says) => says[5]),
-  violationCase(['target-contents.differs'], (says) => says[7]),
-  violationCase(['downstream-equality.differs'], (says) => says[6][1]),
+  violationCase(['target-contents.lacks'], (statement) => statement[5]),
+  violationCase(['target-contents.differs'], (statement) => statement[7]),
+  violationCase(['downstream-equality.differs'], (statement) => statement[6][1]),
 ];
 
 /** Returns the key that a violation is about, or the first of several. Null if it names a Region instead, or no single key. */
-export function violatedKey(says: ViolationStatement): string | null {
-  return matchViolation(CASES, says) ?? null;
+export function violatedKey(statement: ViolationStatement): string | null {
+  return matchViolation(CASES, statement) ?? null;
 }

@@ -11,7 +11,7 @@ export const CHECKPOINT_DESIGN_CITATION = 'risingwave: docs/dev/src/design/check
 export const PARTIAL_CHECKPOINT_CITATION = 'risingwave#14041';
 
 /** Counts one evaluation of a check, and reports the violation `says` if `holds` is false. */
-export type CheckAssertion = (holds: boolean, says: ViolationStatement) => void;
+export type CheckAssertion = (holds: boolean, statement: ViolationStatement) => void;
 export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
 
 /** The state and logic of a streaming check. It must be data that `deepCopyState` can copy. */
@@ -40,9 +40,9 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
       upstream.catalogue = this.writes.catalogue;
     }
     if (!this.info.kinds.includes(record.event.kind)) return;
-    const assertHolds: CheckAssertion = (holds, says) => {
+    const assertHolds: CheckAssertion = (holds, statement) => {
       this.evaluations++;
-      if (!holds) report(this.violation(record, 0, 0, says));
+      if (!holds) report(this.violation(record, 0, 0, statement));
     };
     this.fold.observe(record.event as EventOf<K>, assertHolds, record.at);
   }

@@ -66,7 +66,7 @@ interface Wrong {
 
 type LastRow = LastTargetWrite & { readonly value: string | null };
 
-type Say = (says: ViolationStatement, cause?: CausingCommand | null) => void;
+type Say = (statement: ViolationStatement, cause?: CausingCommand | null) => void;
 
 class TargetContents extends CheckBase {
   private history: VersionHistory;
@@ -87,7 +87,8 @@ class TargetContents extends CheckBase {
         if (mustReplicate(changefeed, write.key, write.ts, this.shared.replicated)) changefeed.ahead++;
     });
     const { event } = record;
-    const reportViolation: Say = (says, cause = null) => report(this.violation(record, 0, 0, says, cause));
+    const reportViolation: Say = (statement, cause = null) =>
+      report(this.violation(record, 0, 0, statement, cause));
     const changefeed = 'changefeed' in event ? this.changefeeds.get(event.changefeed) : undefined;
     switch (event.kind) {
       case 'changefeed.writes-to':
@@ -135,7 +136,9 @@ class TargetContents extends CheckBase {
     const changefeed = this.changefeeds.get(id);
     if (changefeed === undefined) return;
     changefeed.isComplete = true;
-    this.judge(changefeed, false, (says, cause = null) => report(this.violation(record, 0, 0, says, cause)));
+    this.judge(changefeed, false, (statement, cause = null) =>
+      report(this.violation(record, 0, 0, statement, cause)),
+    );
   }
 
   arrivals(): readonly TargetBacklog[] {
@@ -191,7 +194,7 @@ class TargetContents extends CheckBase {
   private onWritten(
     event: EventOf<'queue.appended' | 'storage.put' | 'sql.committed'>,
     { at }: TraceRecord,
-    say: Say,
+    reportViolation: Say,
   ): void {
     const { changefeed, process } = event;
     const tableLookup = tableLookupFor(this.shared.writes.catalogue, event);
@@ -199,14 +202,14 @@ class TargetContents extends CheckBase {
       try {
         return read();
       } catch {
-        say(['target-contents.unreadable', changefeed, process]);
+        reportViolation(['target-contents.unreadable', changefeed, process]);
         return [];
       }
     };
     const versionsOf = (holdings: TargetState, read: () => readonly DecodedChange[]) =>
       readOrEmpty(read).map((change) =>
         this.take(change, this.changefeeds.get(changefeed), holdings, (mistake) =>
-          say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
+          reportViolation(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
         ),
       );
     if (event.kind === 'queue.appended') {
@@ -291,7 +294,7 @@ class TargetContents extends CheckBase {
   }
 
   /** Judges the versions that the changefeed's checkpoint has passed. `finished` means that later ones will never arrive. */
-  private judge(changefeed: WatchedChangefeed, finished: boolean, say: Say): void {
+  private judge(changefeed: WatchedChangefeed, finished: boolean, reportViolation: Say): void {
     const { id, server, checkpoint } = changefeed;
     const scope = changefeed.scopes.get(id);
     if (scope === null) return;
@@ -302,11 +305,11 @@ class TargetContents extends CheckBase {
     ])) {
       const [{ key, last }] = wrong;
       const culprit = last?.culprit ?? ['culprit.none'];
-      const says: ViolationStatement =
+      const statement: ViolationStatement =
         changefeed.isDatabase && culprit[0] !== 'culprit.format'
           ? ['target-contents.differs', id, server, ...this.compareRows(changefeed), key, culprit]
           : ['target-contents.lacks', id, server, wrong.length, checkpoint, key, culprit];
-      say(says, cause);
+      reportViolation(statement, cause);
     }
   }
 

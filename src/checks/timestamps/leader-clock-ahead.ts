@@ -117,8 +117,8 @@ class RegionMaxTs extends CheckBase {
     this.evaluations++;
     if (event.clock > newestTs) return;
     const { region, store, clock } = event;
-    const says = ['region-max-ts.clock-behind', region, store, clock, key, newestTs as Ts] as const;
-    report(this.violation(record, region, store, says));
+    const statement = ['region-max-ts.clock-behind', region, store, clock, key, newestTs as Ts] as const;
+    report(this.violation(record, region, store, statement));
   }
 }
 

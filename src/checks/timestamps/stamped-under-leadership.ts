@@ -142,8 +142,8 @@ class StampedUnderLeadership extends CheckBase {
     else this.stamps.set(event.request, otherStamps);
     this.lastProposal = event;
     this.evaluations++;
-    const says = fault(newestStamp, event);
-    if (says !== null) report(this.violation(record, event.region, event.store, says));
+    const statement = fault(newestStamp, event);
+    if (statement !== null) report(this.violation(record, event.region, event.store, statement));
   }
 
   private leadershipOf(region: RegionId, store: StoreId): Leadership {

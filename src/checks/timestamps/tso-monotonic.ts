@@ -46,8 +46,8 @@ class TsoMonotonic extends CheckBase {
     this.evaluations++;
     if (first <= newest.last) {
       const previousGrant = [newest.pd, newest.last] as const;
-      const says = ['tso-monotonic.granted-again', event.pd, event.to, first, ...previousGrant] as const;
-      report(this.violation(record, 0, 0, says));
+      const statement = ['tso-monotonic.granted-again', event.pd, event.to, first, ...previousGrant] as const;
+      report(this.violation(record, 0, 0, statement));
     }
     if (event.last > newest.last) this.newest.set(event.cluster, { last: event.last, pd: event.pd });
   }

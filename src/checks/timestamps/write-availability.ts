@@ -95,8 +95,8 @@ class WriteAvailability extends CheckBase {
         const outageSince = event.error === 'TsoBatchUsedUp' ? this.outageOf(event.store, at) : null;
         if (outageSince === null) return;
         this.evaluations++;
-        const says = ['write-availability.refused', event.store, at - outageSince] as const;
-        report(this.violation(record, event.region, event.store, says));
+        const statement = ['write-availability.refused', event.store, at - outageSince] as const;
+        report(this.violation(record, event.region, event.store, statement));
         return;
       }
     }

@@ -65,8 +65,8 @@ class BankSum extends CheckBase {
     this.evaluations++;
     if (first.sum === sum) return;
     const firstReadDetails = [first.client, first.startTs, first.sum] as const;
-    const says = ['bank-sum.other-sum', client, startTs, this.most, sum, ...firstReadDetails] as const;
-    report(this.violation(record, 0, 0, says));
+    const statement = ['bank-sum.other-sum', client, startTs, this.most, sum, ...firstReadDetails] as const;
+    report(this.violation(record, 0, 0, statement));
   }
 }
 

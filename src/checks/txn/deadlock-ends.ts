@@ -148,8 +148,15 @@ class DeadlockEnds extends CheckBase {
     const cycle = this.cycleFrom([wait], startTs);
     if (cycle === null) return;
     for (const each of cycle) this.waitsOf.delete(each.holderTs);
-    const says = ['deadlock-ends.lasts', startTs, key, holderTs, cycle.length, overlapOf(cycle)] as const;
-    report(this.violation(record, 0, 0, says));
+    const statement = [
+      'deadlock-ends.lasts',
+      startTs,
+      key,
+      holderTs,
+      cycle.length,
+      overlapOf(cycle),
+    ] as const;
+    report(this.violation(record, 0, 0, statement));
   }
 
   /**

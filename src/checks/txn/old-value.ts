@@ -114,7 +114,7 @@ class OldValue extends CheckBase {
     if (before === undefined || ownVersion.ts <= this.collectedTo) return true;
     this.evaluations++;
     if (before.value !== oldValue) {
-      const says = [
+      const statement = [
         'old-value.wrong',
         store,
         key,
@@ -122,7 +122,7 @@ class OldValue extends CheckBase {
         ...shortValuePair(oldValue, before.value),
         before.ts,
       ] as const;
-      report(this.violation(where, region, store, says));
+      report(this.violation(where, region, store, statement));
     }
     return true;
   }

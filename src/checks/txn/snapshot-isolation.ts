@@ -118,13 +118,19 @@ class SnapshotIsolation extends CheckBase {
       // It is a lost update if both transactions wrote the key, and each read it at a timestamp before the other's commit.
       if (other.ts <= seenTs || ts <= other.seenTs) continue;
       const timestamps = [startTs, ts, other.startTs, other.ts] as const;
-      const says = ['snapshot-isolation.lost-update', key, ...timestamps] as const;
-      report(this.violation(applied, step.region, step.store, says));
+      const statement = ['snapshot-isolation.lost-update', key, ...timestamps] as const;
+      report(this.violation(applied, step.region, step.store, statement));
     }
     this.evaluations++;
     if (ts <= keyState.readTs && startTs !== keyState.readTs) {
-      const says = ['snapshot-isolation.past-changed', key, ts, keyState.reader, keyState.readTs] as const;
-      report(this.violation(applied, step.region, step.store, says));
+      const statement = [
+        'snapshot-isolation.past-changed',
+        key,
+        ts,
+        keyState.reader,
+        keyState.readTs,
+      ] as const;
+      report(this.violation(applied, step.region, step.store, statement));
     }
     const versions = [
       ...keyState.versions.filter((other) => other.ts !== ts),
@@ -162,8 +168,8 @@ class SnapshotIsolation extends CheckBase {
             ...shortValuePair(actualValue, expectedValue),
             visibleVersion?.ts ?? TS_ZERO,
           ] as const;
-          const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
-          report(this.violation(record, 0, 0, says));
+          const statement = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
+          report(this.violation(record, 0, 0, statement));
         }
       } else if (isReadClient(event.client)) this.skipped++;
       const read = readTs > keyState.readTs ? { ...keyState, readTs, reader: event.client } : keyState;

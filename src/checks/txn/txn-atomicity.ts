@@ -125,15 +125,15 @@ class TxnAtomicity extends CheckBase {
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
       // The transaction may have no committed key yet: with async commit, the client learns the commit ts first.
       const [first] = before.committed;
-      const says: ViolationStatement =
+      const statement: ViolationStatement =
         first === undefined
           ? ['txn-atomicity.told-other-ts', before.ackedTo ?? '', step.startTs, before.commitTs, step.ts]
           : ['txn-atomicity.two-commits', step.startTs, step.key, step.ts, first, before.commitTs];
-      report(this.violation(applied, step.region, step.store, says));
+      report(this.violation(applied, step.region, step.store, statement));
     }
     if (before.refused !== null && before.committed.length === 0) {
-      const says = ['txn-atomicity.told-too-little', before.refused, step.startTs, step.ts] as const;
-      report(this.violation(applied, step.region, step.store, says));
+      const statement = ['txn-atomicity.told-too-little', before.refused, step.startTs, step.ts] as const;
+      report(this.violation(applied, step.region, step.store, statement));
     }
     const committedKeys = before.committed.includes(step.key)
       ? before.committed
@@ -153,7 +153,7 @@ class TxnAtomicity extends CheckBase {
     if (committedKey === undefined || rolledBackKey === undefined) return;
     // Report the violation only once, at the commit or rollback that broke atomicity.
     if (before.committed.length > 0 && before.rolledBack.length > 0) return;
-    const says = [
+    const statement = [
       'txn-atomicity.half',
       txn.cluster,
       txn.startTs,
@@ -161,7 +161,7 @@ class TxnAtomicity extends CheckBase {
       txn.commitTs,
       rolledBackKey,
     ] as const;
-    report(this.violation(applied, step.region, step.store, says));
+    report(this.violation(applied, step.region, step.store, statement));
   }
 
   /** Checks that a downstream transaction that copies one key of an upstream transaction also locks all its other keys in the same span. */
@@ -181,8 +181,14 @@ class TxnAtomicity extends CheckBase {
       (key) => !keys.includes(key) && spanOf(key) === spanOf(step.key),
     );
     if (missingKey === undefined) return;
-    const says = ['txn-atomicity.carried-in-part', step.ts, step.key, step.sourceTs, missingKey] as const;
-    report(this.violation(applied, step.region, step.store, says));
+    const statement = [
+      'txn-atomicity.carried-in-part',
+      step.ts,
+      step.key,
+      step.sourceTs,
+      missingKey,
+    ] as const;
+    report(this.violation(applied, step.region, step.store, statement));
   }
 
   private onCommitAcked(event: EventOf<'txn.committed'>, record: TraceRecord, report: ReportViolation): void {
@@ -193,11 +199,11 @@ class TxnAtomicity extends CheckBase {
     const hasOtherCommitTs = txn.commitTs > 0 && txn.commitTs !== event.commitTs;
     if (rolledBackKey === undefined && !hasOtherCommitTs) return;
     const ack = [event.client, event.startTs, event.commitTs] as const;
-    const says: ViolationStatement =
+    const statement: ViolationStatement =
       rolledBackKey === undefined
         ? ['txn-atomicity.told-other-ts', ...ack, txn.commitTs]
         : ['txn-atomicity.told-too-much', ...ack, rolledBackKey];
-    report(this.violation(record, 0, 0, says));
+    report(this.violation(record, 0, 0, statement));
   }
 
   private onAborted(
@@ -227,8 +233,8 @@ class TxnAtomicity extends CheckBase {
           (txn.rolledBack.includes(key) || !this.replicated.nobodyOwes(key, txn.commitTs)),
       );
       if (missingKey === undefined) continue;
-      const says = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missingKey] as const;
-      report(this.violation(record, 0, 0, says));
+      const statement = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missingKey] as const;
+      report(this.violation(record, 0, 0, statement));
     }
   }
 

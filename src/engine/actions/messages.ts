@@ -15,8 +15,8 @@ export const MESSAGE_HANDLERS = {
   dropMessage: {
     whyNot: ({ message }, { world }) => whyNoFlight(message, world),
     perform: ({ message }, { world }) => {
-      const flight = world.flight(message);
-      dropMessage(world, message, flight !== null && isRaft(flight) ? 'discarded' : 'lost');
+      const delivery = world.flight(message);
+      dropMessage(world, message, delivery !== null && isRaft(delivery) ? 'discarded' : 'lost');
     },
     says: ({ message }, world) => ['do.drop-message', nameOf(message, world)],
   },
@@ -30,8 +30,8 @@ export const MESSAGE_HANDLERS = {
   },
   duplicateMessage: {
     whyNot: ({ message }, { world }) =>
-      whyNoFlight(message, world, (flight) =>
-        isRaft(flight) ? null : ['no.message-twice', messageLabelOf(flight.message)],
+      whyNoFlight(message, world, (delivery) =>
+        isRaft(delivery) ? null : ['no.message-twice', messageLabelOf(delivery.message)],
       ),
     perform: ({ message, byUs = 0 }, { world }) => duplicateMessage(world, message, byUs),
     says: ({ message, byUs = 0 }, world) => ['do.duplicate-message', nameOf(message, world), byUs],
@@ -45,20 +45,22 @@ export const MESSAGE_HANDLERS = {
 function whyNoFlight(
   message: number,
   world: World,
-  judge?: (flight: Delivery) => RefusalStatement | null,
+  judge?: (delivery: Delivery) => RefusalStatement | null,
 ): RefusalStatement | null {
-  const flight = world.flight(message);
-  if (flight === null) return ['no.message', message];
-  return isLossForecast(world.forecast(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
+  const delivery = world.flight(message);
+  if (delivery === null) return ['no.message', message];
+  return isLossForecast(world.forecast(delivery))
+    ? ['no.message-arrives', message]
+    : (judge?.(delivery) ?? null);
 }
 
-function isRaft(flight: Delivery): boolean {
-  return flight.message.kind === 'raft.batch';
+function isRaft(delivery: Delivery): boolean {
+  return delivery.message.kind === 'raft.batch';
 }
 
 function nameOf(message: number, world: World): MessageStatement {
-  const flight = world.flight(message);
-  return flight === null
+  const delivery = world.flight(message);
+  return delivery === null
     ? ['message.number', message]
-    : ['message.on-its-way', messageLabelOf(flight.message), flight.from, flight.to];
+    : ['message.on-its-way', messageLabelOf(delivery.message), delivery.from, delivery.to];
 }

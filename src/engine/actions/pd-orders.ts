@@ -101,7 +101,7 @@ function operator(before: Region, step: Step | Order): AdminOrderPlan {
       return event.kind === 'pd.operator-finished' ? 'done' : { fails: event.reason };
     },
     look({ scenario, world }, ageUs) {
-      const isSameRequest = (says: readonly unknown[]) => says.join() === requestKey;
+      const isSameRequest = (statement: readonly unknown[]) => statement.join() === requestKey;
       const unavailableReason = whyPdIsUnavailable(world);
       if (hasHappened(before, step, world)) return 'done';
       if (unavailableReason === null && pdOf(world).state.operators().some(isSameRequest))

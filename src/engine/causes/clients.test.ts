@@ -50,10 +50,10 @@ describe('writes', () => {
   test('that are only slowed wait after 250 ms, and if more than ordinary work is in the way', () => {
     const slowed = (addMs: number, us: number, isUnserved = false) => {
       const ctx = after(`slow-link from=client-1 to=store-1 addUs=${addMs}ms`);
-      const slot = { request: 1, invokedAtUs: ctx.world.now - us };
+      const thread = { request: 1, invokedAtUs: ctx.world.now - us };
       const call = { on: 'region', key: '', pd: 'pd-1', store: 'store-1', region: 1, sentAt: 0 };
       Object.assign(clientActor(ctx.world.process('client-1')), {
-        busyThreads: () => [{ slot }],
+        busyThreads: () => [{ thread }],
         awaited: () => [call],
       });
       Object.assign(ctx.run.watch.service, { isUnserved: () => isUnserved });
@@ -125,7 +125,7 @@ describe('slow requests', () => {
     const withCalls = (...agesMs: number[]) => {
       const ctx = after();
       const calls = agesMs.map((ms) => ({ on: 'pd', member: 'pd-1', sentAt: S - ms * MS }));
-      const busyThreads = () => [{ slot: { invokedAtUs: 0 } }];
+      const busyThreads = () => [{ thread: { invokedAtUs: 0 } }];
       Object.assign(clientActor(ctx.world.process('client-1')), { busyThreads, awaited: () => calls });
       return slowIn(ctx).map(({ found }) => formatCause(found));
     };

@@ -120,11 +120,11 @@ export function slowRequests(client: Process, ctx: CauseSearchContext) {
   const lateAt = ctx.world.now - ctx.run.watch.thresholds.waitsUs;
   return actor
     .busyThreads()
-    .filter(({ slot }) => slot.invokedAtUs < lateAt)
-    .sort((a, b) => a.slot.invokedAtUs - b.slot.invokedAtUs)
+    .filter(({ thread }) => thread.invokedAtUs < lateAt)
+    .sort((a, b) => a.thread.invokedAtUs - b.thread.invokedAtUs)
     .slice(0, REQUESTS_MAX)
-    .map(({ slot, workload }) => {
-      const awaitedReplies = actor.awaited(slot);
+    .map(({ thread, workload }) => {
+      const awaitedReplies = actor.awaited(thread);
       const isMoving =
         awaitedReplies.length > 0 &&
         awaitedReplies.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
@@ -133,8 +133,8 @@ export function slowRequests(client: Process, ctx: CauseSearchContext) {
         isMoving ? routineWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
       );
       return {
-        request: slot.request,
-        since: slot.invokedAtUs,
+        request: thread.request,
+        since: thread.invokedAtUs,
         isOfWorkload: workload !== null,
         found: obstacle,
       };

@@ -64,15 +64,19 @@ export function linkObstacle(from: ProcessId, to: ProcessId, ctx: CauseSearchCon
       return [['cause.link-slow', from, to, effect.addUs], DELAY_MULTIPLIER * effect.addUs];
     if (effect.type === 'link-lossy')
       return [['cause.link-lossy', from, to], LOSS_US_PER_PPM * effect.lossPpm];
-    const says = ctx.run.schedule.faults.find(({ id }) => id === fault)?.says;
-    if (says?.[0] !== 'fault.zone-cut-off') return [['cause.link-cut', from, to], OBSTACLE_WEIGHT_US.stop];
-    return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], OBSTACLE_WEIGHT_US.stop];
+    const statement = ctx.run.schedule.faults.find(({ id }) => id === fault)?.says;
+    if (statement?.[0] !== 'fault.zone-cut-off')
+      return [['cause.link-cut', from, to], OBSTACLE_WEIGHT_US.stop];
+    return [
+      ['cause.zone-cut-off', statement[1], sender.zone === statement[1] ? from : to],
+      OBSTACLE_WEIGHT_US.stop,
+    ];
   });
   if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
   const direction = sender.out.get(to);
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
-  const stopObstacle = (says: CauseStatement, end: WaitObstacle['end']) =>
-    worstObstacle(broken, createObstacle(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
+  const stopObstacle = (statement: CauseStatement, end: WaitObstacle['end']) =>
+    worstObstacle(broken, createObstacle(statement, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
   if (isReconnecting(ctx.world, sender, receiver, direction))
     return stopObstacle(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
@@ -128,13 +132,13 @@ export function refusalObstacle(
   retryAt: SimTime | null,
   ctx: CauseSearchContext,
 ): WaitObstacle {
-  const says: CauseStatement = ['cause.refused', server, error];
+  const statement: CauseStatement = ['cause.refused', server, error];
   const faultObstacle = ofFaults([server], ctx, (effect) => {
     if (effect.type !== 'writes-refused' || effect.process !== server) return null;
-    return [says, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
+    return [statement, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
   });
   if (faultObstacle !== null && blocksAllProgress(faultObstacle)) return faultObstacle;
-  return { ...(faultObstacle ?? createObstacle(says, [server])), end: 'retry', endsAt: retryAt };
+  return { ...(faultObstacle ?? createObstacle(statement, [server])), end: 'retry', endsAt: retryAt };
 }
 
 function ofFaults(

@@ -43,8 +43,8 @@ export function createObstacle(
   };
 }
 
-export function routineWorkObstacle(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
-  return createObstacle(says, who, { weightUs: OBSTACLE_WEIGHT_US.work });
+export function routineWorkObstacle(statement: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
+  return createObstacle(statement, who, { weightUs: OBSTACLE_WEIGHT_US.work });
 }
 
 export function blocksAllProgress(found: MaybeObstacle): boolean {
@@ -142,7 +142,9 @@ function together(main: WaitObstacle, all: readonly WaitObstacle[]): WaitObstacl
   const failures = all
     .filter((each) => all.find((other) => isSameFailure(each, other)) === each)
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0) || (a.says.join() < b.says.join() ? -1 : 1));
-  const roots = [...new Map(failures.flatMap(rootCausesOf).map((says) => [says.join(), says])).values()];
+  const roots = [
+    ...new Map(failures.flatMap(rootCausesOf).map((statement) => [statement.join(), statement])).values(),
+  ];
   if (roots.length < 2) return main;
   const processIds = [...new Set([main, ...failures].flatMap((each) => each.who))];
   return { ...main, who: processIds, says: ['cause.several', roots] };

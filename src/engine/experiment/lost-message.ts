@@ -23,13 +23,13 @@ export class LostMessageWatcher {
    * vote, else an append with entries, else the first message.
    */
   static of(seq: number, world: World): LostMessageWatcher | null {
-    const flight = world.flight(seq);
-    const items = (flight && raftBatchOf(flight.message)?.items) ?? [];
+    const delivery = world.flight(seq);
+    const items = (delivery && raftBatchOf(delivery.message)?.items) ?? [];
     const item =
       items.find(({ message }) => isOfElection(message)) ??
       items.find(({ message }) => message.entries.length > 0) ??
       items[0];
-    return flight === null || item === undefined ? null : new LostMessageWatcher(flight, item, world);
+    return delivery === null || item === undefined ? null : new LostMessageWatcher(delivery, item, world);
   }
 
   private constructor(

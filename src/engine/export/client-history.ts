@@ -11,7 +11,7 @@ import type { World } from '../../sim/world.ts';
 import type { ClientActor, SingleSpec } from '../../systems/client/index.ts';
 import type { TxnSpec } from '../../systems/client/operations/txn-program.ts';
 import { elementOf, mutationsOf } from '../../systems/client/operations/txn-program.ts';
-import type { Slot } from '../../systems/client/slot.ts';
+import type { ClientThread } from '../../systems/client/client-thread.ts';
 import { workOf } from '../../systems/tikv-client/txn/send.ts';
 import { clientActors } from '../servers/clients.ts';
 import type { Edn, OperationEnd, JepsenHistoryTime, JepsenOperation } from './jepsen.ts';
@@ -19,7 +19,7 @@ import { formatJepsenHistory, ednKeyword } from './jepsen.ts';
 
 /** A thread of a client, while it carries out a request. */
 interface Carrier {
-  readonly slot: Slot;
+  readonly thread: ClientThread;
   readonly who: JepsenOperation['who'];
 }
 
@@ -101,26 +101,31 @@ export class ClientHistory {
     this.unseen.set(client.process, client.nextRequestNumber);
     const latest = this.threads.get(client.process) ?? new Map<number, number>();
     this.threads.set(client.process, latest);
-    for (const { slot, workload } of client.busyThreads()) {
-      if (slot.request < from) continue;
-      const before = latest.get(slot.index) ?? 0;
+    for (const { thread, workload } of client.busyThreads()) {
+      if (thread.request < from) continue;
+      const before = latest.get(thread.index) ?? 0;
       this.carriers.delete(before);
       this.open.delete(before);
-      latest.set(slot.index, slot.request);
-      const carrier = { slot, who: { client: client.process, thread: slot.index, workload } };
-      this.carriers.set(slot.request, carrier);
-      if (slot.spec.op === 'txn')
-        this.begin(slot.request, slot.request, 'txn', stepsOf(slot.spec as TxnSpec, slot.request, null));
+      latest.set(thread.index, thread.request);
+      const carrier = { thread, who: { client: client.process, thread: thread.index, workload } };
+      this.carriers.set(thread.request, carrier);
+      if (thread.spec.op === 'txn')
+        this.begin(
+          thread.request,
+          thread.request,
+          'txn',
+          stepsOf(thread.spec as TxnSpec, thread.request, null),
+        );
     }
   }
 
   private begin(request: number, carrier: number, verb: JepsenOperation['f'], value: Edn): void {
-    const { slot, who } = must(this.carriers.get(carrier), 'the thread of a request');
-    const { ttlS } = slot.spec as SingleSpec;
+    const { thread, who } = must(this.carriers.get(carrier), 'the thread of a request');
+    const { ttlS } = thread.spec as SingleSpec;
     const operation = { who, f: verb, value, ttlS, invoked: this.now(), ending: null };
     // Leave stale reads out, because a checker would require them to follow real-time order.
-    if ((slot.spec as TxnSpec).isOfPast !== true) this.operations.push(operation);
-    this.open.set(request, { slot, who, carrier, operation });
+    if ((thread.spec as TxnSpec).isOfPast !== true) this.operations.push(operation);
+    this.open.set(request, { thread, who, carrier, operation });
   }
 
   private end(request: number, ending: Omit<OperationEnd, keyof JepsenHistoryTime>): void {
@@ -143,12 +148,12 @@ export class ClientHistory {
   private onRetried({ request, error }: EventOf<'client.retried'>): void {
     if (!isUndetermined(error)) return;
     for (const openOperation of this.open.values()) {
-      const { operation: lost, slot } = openOperation;
+      const { operation: lost, thread } = openOperation;
       if (openOperation.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas')
         continue;
       lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
       // For a batch, keep the original invoke time: only one of its calls was lost, and another may have written this key already.
-      const invokedAt = 'items' in slot.spec ? lost.invoked : this.now();
+      const invokedAt = 'items' in thread.spec ? lost.invoked : this.now();
       openOperation.operation = { ...lost, invoked: invokedAt, ending: null };
       this.operations.push(openOperation.operation);
     }
@@ -162,8 +167,8 @@ export class ClientHistory {
 
   private onRead({ request }: EventOf<'txn.read' | 'txn.committing'>): void {
     const openTxn = must(this.open.get(request), 'a transaction');
-    const spec = openTxn.slot.spec as TxnSpec;
-    const { values } = workOf(openTxn.slot);
+    const spec = openTxn.thread.spec as TxnSpec;
+    const { values } = workOf(openTxn.thread);
     const writes = mutationsOf(spec, values, request);
     // A bank transaction's writes depend on its reads, so they are known only now.
     const mutations = spec.program.type === 'append' ? [] : writes;

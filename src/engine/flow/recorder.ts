@@ -75,7 +75,9 @@ export class MessageFlowRecorder {
     const { world } = this.run;
     const onTheirWay = [
       ...world.backlogs().map((waiting) => this.messageOf(waiting, 'waits', Infinity)),
-      ...world.flights().map((flight) => this.messageOf(flight, world.forecast(flight), flight.dueAt)),
+      ...world
+        .flights()
+        .map((delivery) => this.messageOf(delivery, world.forecast(delivery), delivery.dueAt)),
     ];
     const { processes } = frameOf(this.run);
     return { before: this.before, processes, items: [...this.items, ...onTheirWay], records: this.records };

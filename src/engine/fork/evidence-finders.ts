@@ -33,8 +33,8 @@ export const firstEventFinder =
  * Finds the write whose key and timestamp both occur in a violation's statement. This is the fallback for kinds of violation without
  * evidence lookups of their own.
  */
-export const violatingWriteFinder = (says: readonly unknown[]): EvidenceFinder =>
-  lastEventFinder('raw.proposed', ({ key, ts }) => says.includes(key) && says.includes(ts));
+export const violatingWriteFinder = (statement: readonly unknown[]): EvidenceFinder =>
+  lastEventFinder('raw.proposed', ({ key, ts }) => statement.includes(key) && statement.includes(ts));
 
 /** Chains lookups: returns what the lookup `lead` finds, and then what the lookups that `more` builds from that event find. */
 export const chainFinders =

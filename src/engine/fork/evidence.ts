@@ -26,8 +26,8 @@ import {
 } from './evidence-finders.ts';
 
 const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
-  violationCase(['tso-monotonic.granted-again'], (says) => {
-    const [, pd, to, from, before, last] = says;
+  violationCase(['tso-monotonic.granted-again'], (statement) => {
+    const [, pd, to, from, before, last] = statement;
     return [
       lastEventFinder('tso.granted', (event) => event.pd === before && event.last === last),
       lastEventFinder('tso.granted', (event) => event.pd === pd && event.to === to && event.last >= from),
@@ -64,8 +64,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ),
   ),
-  violationCase(['stream-content.differs'], (says) => [
-    lastViewEventFinder('stream.committed', says[1], says[2]),
+  violationCase(['stream-content.differs'], (statement) => [
+    lastViewEventFinder('stream.committed', statement[1], statement[2]),
   ]),
   violationCase(['stream-alignment.took'], ([, stream, view, epoch, input]) => [
     lastEventFinder(
@@ -74,84 +74,87 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
     ),
     lastViewEventFinder('stream.took', stream, view),
   ]),
-  violationCase(['stream-one-epoch.differs'], (says) => [
-    lastViewEventFinder('stream.opening', says[1], says[2]),
-    lastViewEventFinder('stream.committed', says[1], says[2]),
+  violationCase(['stream-one-epoch.differs'], (statement) => [
+    lastViewEventFinder('stream.opening', statement[1], statement[2]),
+    lastViewEventFinder('stream.committed', statement[1], statement[2]),
   ]),
-  violationCase(['stream-epoch-order.not-next'], (says) => [
-    lastViewEventFinder('stream.opening', says[1], says[2]),
-    lastViewEventFinder('stream.committed', says[1], says[2]),
+  violationCase(['stream-epoch-order.not-next'], (statement) => [
+    lastViewEventFinder('stream.opening', statement[1], statement[2]),
+    lastViewEventFinder('stream.committed', statement[1], statement[2]),
   ]),
-  violationCase(['stream-upstream-first.ahead', 'stream-created-below.ahead'], (says) => [
-    lastViewEventFinder('stream.committed', says[1], says[4]),
-    lastViewEventFinder('stream.committed', says[1], says[2]),
+  violationCase(['stream-upstream-first.ahead', 'stream-created-below.ahead'], (statement) => [
+    lastViewEventFinder('stream.committed', statement[1], statement[4]),
+    lastViewEventFinder('stream.committed', statement[1], statement[2]),
   ]),
-  violationCase(['stream-log-kept.truncated'], (says) => [
-    lastViewEventFinder('stream.defined', says[1], says[4]),
-    lastViewEventFinder('stream.truncated', says[1], says[2]),
+  violationCase(['stream-log-kept.truncated'], (statement) => [
+    lastViewEventFinder('stream.defined', statement[1], statement[4]),
+    lastViewEventFinder('stream.truncated', statement[1], statement[2]),
   ]),
-  violationCase(['point-in-time.differs'], (says) => [
-    firstEventFinder('syncpoint.written', (event) => event.primaryTs === says[1]),
-    ...lastDownstreamWriteFinder(says[2]),
-    lastEventFinder('syncpoint.written', (event) => event.primaryTs === says[1]),
+  violationCase(['point-in-time.differs'], (statement) => [
+    firstEventFinder('syncpoint.written', (event) => event.primaryTs === statement[1]),
+    ...lastDownstreamWriteFinder(statement[2]),
+    lastEventFinder('syncpoint.written', (event) => event.primaryTs === statement[1]),
   ]),
-  violationCase(['store-id.outdated'], (says) => [
-    lastEventFinder('raft.role-changed', (event) => event.region === says[1] && event.role === 'leader'),
-    lastEventFinder('cdc.subscribed', (event) => event.region === says[1] && event.store === says[4]),
-    lastEventFinder('region.store-not-match', (event) => event.region === says[1]),
+  violationCase(['store-id.outdated'], (statement) => [
+    lastEventFinder('raft.role-changed', (event) => event.region === statement[1] && event.role === 'leader'),
+    lastEventFinder(
+      'cdc.subscribed',
+      (event) => event.region === statement[1] && event.store === statement[4],
+    ),
+    lastEventFinder('region.store-not-match', (event) => event.region === statement[1]),
   ]),
-  violationCase(['no-loop.came-back'], (says) =>
-    [says[2], says[3]].map((ts) =>
+  violationCase(['no-loop.came-back'], (statement) =>
+    [statement[2], statement[3]].map((ts) =>
       lastEventFinder(
         'txn.commit-proposed',
-        (event) => event.key === says[1] && event.ts === ts && event.sourceTs > 0,
+        (event) => event.key === statement[1] && event.ts === ts && event.sourceTs > 0,
       ),
     ),
   ),
-  violationCase(['redo-coverage.outrun', 'redo-coverage.lacks'], (says) => [
-    ...upstreamWriteFinders(says[2], says[3]),
+  violationCase(['redo-coverage.outrun', 'redo-coverage.lacks'], (statement) => [
+    ...upstreamWriteFinders(statement[2], statement[3]),
     lastEventFinder('redo.durable', () => true),
-    ...lastDownstreamWriteFinder(says[2]),
+    ...lastDownstreamWriteFinder(statement[2]),
   ]),
-  violationCase(['tso-window.bound-fell'], (says) => {
-    const [, pd, savedMs, before, beforeMs] = says;
+  violationCase(['tso-window.bound-fell'], (statement) => {
+    const [, pd, savedMs, before, beforeMs] = statement;
     return [
       lastEventFinder('tso.window-saved', (event) => event.pd === before && event.savedMs === beforeMs),
       lastEventFinder('tso.window-saved', (event) => event.pd === pd && event.savedMs === savedMs),
     ];
   }),
-  violationCase(['tso-window.not-saved'], (says) => {
-    const [, pd, last] = says;
+  violationCase(['tso-window.not-saved'], (statement) => {
+    const [, pd, last] = statement;
     return [
       lastEventFinder('tso.window-saved', () => true),
       lastEventFinder('tso.granted', (event) => event.pd === pd && event.last === last),
     ];
   }),
-  violationCase(['provider-order.went-back'], (says) => {
-    const [, store, ts] = says;
+  violationCase(['provider-order.went-back'], (statement) => {
+    const [, store, ts] = statement;
     return [
       lastEventFinder('ts.flush-failed', (event) => event.store === store),
       lastEventFinder('raw.locked', (event) => event.store === store && event.ts === ts),
       lastEventFinder('raw.stamped', (event) => event.store === store && event.ts === ts),
     ];
   }),
-  violationCase(['write-availability.refused'], (says) => {
-    const [, store] = says;
+  violationCase(['write-availability.refused'], (statement) => {
+    const [, store] = statement;
     return [
       lastEventFinder('process.crashed', (event) => event.process.startsWith('pd-')),
       lastEventFinder('raw.refused', (event) => event.store === store),
     ];
   }),
-  violationCase(['resolved-ts-safety.late-write'], (says) => {
-    const [, , key, ts, , publisher, resolved] = says;
+  violationCase(['resolved-ts-safety.late-write'], (statement) => {
+    const [, , key, ts, , publisher, resolved] = statement;
     return [
       lastEventFinder('cdc.resolved', (event) => event.store === publisher && event.ts === resolved),
       lastEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts),
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
     ];
   }),
-  violationCase(['resolved-ts-safety.sent'], (says) => {
-    const [, , store, key, ts, request] = says;
+  violationCase(['resolved-ts-safety.sent'], (statement) => {
+    const [, , store, key, ts, request] = statement;
     return [
       lastEventFinder('cdc.error', (event) => event.requestId === request),
       ...upstreamWriteFinders(key, ts),
@@ -159,12 +162,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('cdc.sent', (event) => event.store === store && event.key === key && event.ts === ts),
     ];
   }),
-  violationCase(['resolved-ts-safety.published'], (says) => [
-    lastEventFinder('cdc.subscribed', (event) => event.requestId === says[4]),
-    lastEventFinder('cdc.resolved', (event) => event.requestIds.includes(says[4])),
+  violationCase(['resolved-ts-safety.published'], (statement) => [
+    lastEventFinder('cdc.subscribed', (event) => event.requestId === statement[4]),
+    lastEventFinder('cdc.resolved', (event) => event.requestIds.includes(statement[4])),
   ]),
-  violationCase(['resolved-ts-quorum.no-majority'], (says) => {
-    const [, region, store, ts] = says;
+  violationCase(['resolved-ts-quorum.no-majority'], (statement) => {
+    const [, region, store, ts] = statement;
     return [
       lastEventFinder(
         'region.updated',
@@ -173,27 +176,33 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('cdc.resolved', (event) => event.store === store && event.ts === ts),
     ];
   }),
-  violationCase(['resolved-ts-progress.stands-still', 'resolved-ts-progress.never-told'], (says) => [
-    lastEventFinder('region.destroyed', (event) => event.region === says[1] && event.store === says[2]),
-    lastEventFinder('cdc.resolved', (event) => event.store === says[2] && event.regions.includes(says[1])),
+  violationCase(['resolved-ts-progress.stands-still', 'resolved-ts-progress.never-told'], (statement) => [
+    lastEventFinder(
+      'region.destroyed',
+      (event) => event.region === statement[1] && event.store === statement[2],
+    ),
+    lastEventFinder(
+      'cdc.resolved',
+      (event) => event.store === statement[2] && event.regions.includes(statement[1]),
+    ),
   ]),
-  violationCase(['resolved-ts-progress.dead-lock'], (says) => {
-    const [, region, startTs, key] = says;
+  violationCase(['resolved-ts-progress.dead-lock'], (statement) => {
+    const [, region, startTs, key] = statement;
     return [
       lastEventFinder('txn.prewrite-proposed', (event) => event.key === key && event.startTs === startTs),
       lastEventFinder('cdc.resolved', (event) => event.regions.includes(region)),
     ];
   }),
-  violationCase(['snapshot-cut.out-of-order'], (says) => {
-    const [, , , , key, ts, skipped, skippedTs] = says;
+  violationCase(['snapshot-cut.out-of-order'], (statement) => {
+    const [, , , , key, ts, skipped, skippedTs] = statement;
     return [
       lastEventFinder('raw.proposed', (event) => event.key === skipped && event.ts === skippedTs),
       lastEventFinder('cdc.sent', (event) => event.key === skipped && event.ts === skippedTs),
       lastEventFinder('cdc.sent', (event) => event.key === key && event.ts === ts),
     ];
   }),
-  violationCase(['snapshot-cut.not-sent'], (says) => {
-    const [, , request, store, resolved, key, ts] = says;
+  violationCase(['snapshot-cut.not-sent'], (statement) => {
+    const [, , request, store, resolved, key, ts] = statement;
     return [
       lastEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts),
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
@@ -204,8 +213,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (says) => {
-    const [, changefeed, checkpoint, key, ts] = says;
+  violationCase(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (statement) => {
+    const [, changefeed, checkpoint, key, ts] = statement;
     return [
       finderWithFallback(downstreamOverwriteFinders(key, ts), upstreamWriteFinders(key, ts)),
       collectedTombstoneFinder(key, ts),
@@ -216,15 +225,15 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['downstream-equality.differs'], (says) => {
-    const [name, key, ts] = says[6];
+  violationCase(['downstream-equality.differs'], (statement) => {
+    const [name, key, ts] = statement[6];
     if (name === 'difference.extra') return lastDownstreamWriteFinder(key);
     // A batch may write a key twice with one timestamp, so the first write is shown too.
     const proposalFinder = firstEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts);
     return [proposalFinder, ...upstreamWriteFinders(key, ts), ...lastDownstreamWriteFinder(key)];
   }),
-  violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (says) => {
-    const [, , key, ts, , , jobTs] = says;
+  violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (statement) => {
+    const [, , key, ts, , , jobTs] = statement;
     return [
       lastEventFinder('ddl.done', (event) => event.ts === jobTs),
       ...upstreamWriteFinders(key, ts),
@@ -243,23 +252,23 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
     lastEventFinder('ddl.sent', (event) => event.ts === jobTs),
     lastEventFinder('ddl.queued', (event) => event.ts === jobTs),
   ]),
-  violationCase(['ddl-complete.lost'], (says) => {
-    const [, , checkpoint, , , jobTs] = says;
+  violationCase(['ddl-complete.lost'], (statement) => {
+    const [, , checkpoint, , , jobTs] = statement;
     return [
       lastEventFinder('ddl.done', (event) => event.ts === jobTs),
       lastEventFinder('ddl.sent', (event) => event.ts === jobTs),
       checkpointAtTsFinder(checkpoint),
     ];
   }),
-  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (says) => [
-    lastEventFinder('ddl.done', (event) => event.ts <= says[2]),
+  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => [
+    lastEventFinder('ddl.done', (event) => event.ts <= statement[2]),
     firstEventFinder(
       'txn.commit-proposed',
-      (event) => event.key.startsWith(`t${says[4]}_`) && event.ts <= says[2],
+      (event) => event.key.startsWith(`t${statement[4]}_`) && event.ts <= statement[2],
     ),
-    says[0] === 'tables-covered.redo'
+    statement[0] === 'tables-covered.redo'
       ? lastEventFinder('redo.durable', () => true)
-      : checkpointAtTsFinder(says[2]),
+      : checkpointAtTsFinder(statement[2]),
   ]),
   violationCase(['target-contents.untrue'], ([, , , key]) => [
     findOutOfOrderDdl,
@@ -274,11 +283,11 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ),
   ]),
-  violationCase(['sink-memory.over-quota'], (says) => [
-    lastEventFinder('cdc.sink-memory', (event) => event.store === says[1]),
+  violationCase(['sink-memory.over-quota'], (statement) => [
+    lastEventFinder('cdc.sink-memory', (event) => event.store === statement[1]),
   ]),
-  violationCase(['sink-order.older', 'sink-order.beyond-resolved'], (says) => {
-    const [, capture, key, ts, span] = says;
+  violationCase(['sink-order.older', 'sink-order.beyond-resolved'], (statement) => {
+    const [, capture, key, ts, span] = statement;
     return [
       lastEventFinder(
         'puller.resolved',
@@ -301,8 +310,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder(kind, (event) => event.key === key && event.sourceTs === ts),
     ),
   ]),
-  violationCase(['owner-writes.former-owner'], (says) => {
-    const [, process, checkpoint, , owner] = says;
+  violationCase(['owner-writes.former-owner'], (statement) => {
+    const [, process, checkpoint, , owner] = statement;
     return [
       lastEventFinder('owner.elected', (event) => event.process === owner),
       lastEventFinder('changefeed.persisted', (event) => event.process === owner),
@@ -312,12 +321,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['gc-safe-point.collected'], (says) => [
+  violationCase(['gc-safe-point.collected'], (statement) => [
     lastEventFinder('gc.collected', () => true),
-    lastEventFinder('cdc.subscribed', (event) => event.region === says[1]),
+    lastEventFinder('cdc.subscribed', (event) => event.region === statement[1]),
   ]),
-  violationCase(['txn-atomicity.carried-in-part'], (says) => {
-    const [, , key, sourceTs, missing] = says;
+  violationCase(['txn-atomicity.carried-in-part'], (statement) => {
+    const [, , key, sourceTs, missing] = statement;
     return [
       ...upstreamWriteFinders(key, sourceTs),
       ...upstreamWriteFinders(missing, sourceTs),
@@ -325,8 +334,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('txn.commit-proposed', (event) => event.sourceTs === sourceTs && event.key === missing),
     ];
   }),
-  violationCase(['txn-atomicity.half'], (says) => {
-    const [, cluster, startTs, committed, , rolledBack] = says;
+  violationCase(['txn-atomicity.half'], (statement) => {
+    const [, cluster, startTs, committed, , rolledBack] = statement;
     return [
       lastEventFinder(
         'txn.commit-proposed',
@@ -338,8 +347,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['snapshot-isolation.past-changed'], (says) => {
-    const [, key, ts, reader, readTs] = says;
+  violationCase(['snapshot-isolation.past-changed'], (statement) => {
+    const [, key, ts, reader, readTs] = statement;
     return [
       lastEventFinder('txn.read', (event) => event.client === reader && event.startTs === readTs),
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
@@ -387,20 +396,20 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
     lastEventFinder('gc.collected', () => true),
     lastEventFinder('read.served', (event) => event.reader === reader && event.readTs === readTs),
   ]),
-  violationCase(['election-safety.two-leaders'], (says) =>
-    [says[3], says[2]].map((store) =>
+  violationCase(['election-safety.two-leaders'], (statement) =>
+    [statement[3], statement[2]].map((store) =>
       lastEventFinder(
         'raft.role-changed',
         (event) =>
-          event.region === says[1] &&
+          event.region === statement[1] &&
           event.store === store &&
-          event.term === says[4] &&
+          event.term === statement[4] &&
           event.role === 'leader',
       ),
     ),
   ),
-  violationCase(['election-safety.other-leader'], (says) => {
-    const [, region, store, follows, term, , winner] = says;
+  violationCase(['election-safety.other-leader'], (statement) => {
+    const [, region, store, follows, term, , winner] = statement;
     const inTerm = (event: EventOf<'raft.role-changed'>) => event.region === region && event.term === term;
     return [
       lastEventFinder(
@@ -413,12 +422,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['merge-completeness.late-write'], (says) => [
-    lastEventFinder('region.merge-prepared', (event) => event.region === says[1]),
-    lastEventFinder('raw.proposed', (event) => event.region === says[1] && event.index === says[4]),
+  violationCase(['merge-completeness.late-write'], (statement) => [
+    lastEventFinder('region.merge-prepared', (event) => event.region === statement[1]),
+    lastEventFinder('raw.proposed', (event) => event.region === statement[1] && event.index === statement[4]),
   ]),
-  violationCase(['merge-completeness.source-gone', 'merge-completeness.source-behind'], (says) => {
-    const [, store, region, source, index] = says;
+  violationCase(['merge-completeness.source-gone', 'merge-completeness.source-behind'], (statement) => {
+    const [, store, region, source, index] = statement;
     const isLast = (event: EventOf<'region.merge-prepared'>) =>
       event.region === source && event.index === index;
     return [
@@ -431,8 +440,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('region.merge-committed', (event) => event.region === region && event.store === store),
     ];
   }),
-  violationCase(['merge-rollback.both'], (says) => {
-    const [, region, , committed, rolledBack] = says;
+  violationCase(['merge-rollback.both'], (statement) => {
+    const [, region, , committed, rolledBack] = statement;
     return [
       lastEventFinder(
         'region.merge-committed',
@@ -455,21 +464,27 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
     ...upstreamWriteFinders(key, ts),
     lastEventFinder('ts.led', (event) => event.region === region && event.store === store),
   ]),
-  violationCase(['leader-calm.lonely'], (says) => [
+  violationCase(['leader-calm.lonely'], (statement) => [
     firstEventFinder(
       'raft.role-changed',
-      (event) => event.region === says[1] && event.store === says[2] && event.term === says[3] - says[4],
+      (event) =>
+        event.region === statement[1] &&
+        event.store === statement[2] &&
+        event.term === statement[3] - statement[4],
     ),
-    lastEventFinder('raft.role-changed', (event) => event.region === says[1] && event.store === says[2]),
+    lastEventFinder(
+      'raft.role-changed',
+      (event) => event.region === statement[1] && event.store === statement[2],
+    ),
   ]),
-  violationCase(['leader-calm.still-leads'], (says) =>
-    [says[2], says[3]].map((store) =>
-      lastEventFinder('raft.role-changed', (event) => event.region === says[1] && event.store === store),
+  violationCase(['leader-calm.still-leads'], (statement) =>
+    [statement[2], statement[3]].map((store) =>
+      lastEventFinder('raft.role-changed', (event) => event.region === statement[1] && event.store === store),
     ),
   ),
 ];
 
 /** Returns the lookups for the events that together prove a violation; empty for a kind of violation that has none. */
-export function evidenceFindersOf(says: ViolationStatement): readonly EvidenceFinder[] {
-  return matchViolation(EVIDENCE_FINDERS, says) ?? [];
+export function evidenceFindersOf(statement: ViolationStatement): readonly EvidenceFinder[] {
+  return matchViolation(EVIDENCE_FINDERS, statement) ?? [];
 }

@@ -10,8 +10,11 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 const SCHEMA_SUBJECTS: readonly ViolationMatchCase<string>[] = [
   violationCase(['ddl-once.again', 'ddl-once.piled-up'], ([, , verb, table]) => `${verb} ${table}`),
   violationCase(['ddl-complete.lost'], ([, , , verb, table]) => `${verb} ${table}`),
-  violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (says) => `${says[4]} ${says[5]}`),
-  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (says) => says[3]),
+  violationCase(
+    ['ddl-order.row-early', 'ddl-order.row-late'],
+    (statement) => `${statement[4]} ${statement[5]}`,
+  ),
+  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => statement[3]),
 ];
 
 /**

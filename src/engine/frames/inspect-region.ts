@@ -165,7 +165,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
     .map((pr) => {
       const store = region.peers.find((each) => each.id === pr.id)?.storeId ?? 0;
       const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = pr;
-      const says: Statement = [
+      const statement: Statement = [
         'inspect.progress',
         match,
         next,
@@ -175,7 +175,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
         pendingSnapshot,
         recentActive,
       ];
-      return inspectorFact('progress', untranslatedText(`store ${store}`), says, 'Progress');
+      return inspectorFact('progress', untranslatedText(`store ${store}`), statement, 'Progress');
     });
 }
 

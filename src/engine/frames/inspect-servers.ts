@@ -34,7 +34,9 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
     inspectorFact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
     ...embeddedEtcdFacts(process, world),
     ...gcFacts(process, world),
-    ...row.operators.map((says, i) => inspectorFact('operators', untranslatedText(i + 1), says, 'operator')),
+    ...row.operators.map((statement, i) =>
+      inspectorFact('operators', untranslatedText(i + 1), statement, 'operator'),
+    ),
     ...(row.leader
       ? pdOf(world, process.id)
           .state.idle(world.now)

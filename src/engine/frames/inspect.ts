@@ -178,9 +178,9 @@ function inspectTable(name: string, run: Run): Inspection | null {
 function inspectMessage(id: number, run: Run): Inspection | null {
   const { world } = run;
   const seq = messageSeqOfRowId(id);
-  const flight = world.flight(seq);
-  if (flight === null) return null;
-  const { from, to, message, sentAt, dueAt, cause } = flight;
+  const delivery = world.flight(seq);
+  if (delivery === null) return null;
+  const { from, to, message, sentAt, dueAt, cause } = delivery;
   const batch = raftBatchOf(message);
   // Each message of a Raft batch is named in its own group of facts.
   const realName = batch === null ? realNameOf(message) : '';
@@ -188,12 +188,12 @@ function inspectMessage(id: number, run: Run): Inspection | null {
     ...(realName === '' ? [] : [inspectorFact('message', 'realName', realName)]),
     inspectorFact('message', 'number', seq),
     inspectorFact('message', 'kind', message.kind),
-    inspectorFact('message', 'family', messageFamilyOf(flight, world)),
+    inspectorFact('message', 'family', messageFamilyOf(delivery, world)),
     inspectorFact('message', 'size', ['inspect.bytes', message.bytes]),
     inspectorFact('way', 'sent', formatTimeToUs(sentAt)),
     inspectorFact('way', 'due', formatTimeToUs(dueAt)),
     inspectorFact('way', 'left', formatDuration(Math.max(0, dueAt - world.now))),
-    inspectorFact('way', 'arrives', arrives(flight, world)),
+    inspectorFact('way', 'arrives', arrives(delivery, world)),
     inspectorFact('cause', 'sentDuring', ['inspect.item', cause]),
   ];
   if (batch !== null) facts.push(...raftMessageFacts(batch));
@@ -218,9 +218,9 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   };
 }
 
-function arrives(flight: Delivery, world: World): TextOrStatement {
-  if (flight.outcome === 'lost' || flight.outcome === 'discarded') return inspectorLabel('getsLost');
-  const forecast = world.forecast(flight);
+function arrives(delivery: Delivery, world: World): TextOrStatement {
+  if (delivery.outcome === 'lost' || delivery.outcome === 'discarded') return inspectorLabel('getsLost');
+  const forecast = world.forecast(delivery);
   if (forecast === 'waits') return inspectorLabel('hasToWait');
   return inspectorLabel(forecast === 'arrives' ? 'yes' : 'cannotArrive');
 }

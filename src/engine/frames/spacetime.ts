@@ -102,7 +102,7 @@ export function buildSpaceTimeDiagram(
         .backlogs()
         .filter(({ dueAt }) => dueAt >= from)
         .map((waiting) => messageOf(waiting, world, 'waits', view)),
-      ...world.flights().map((flight) => messageOf(flight, world, world.forecast(flight), view)),
+      ...world.flights().map((delivery) => messageOf(delivery, world, world.forecast(delivery), view)),
     ],
     notes,
     cut: isTruncated,
@@ -147,13 +147,13 @@ function itemOf(
 }
 
 function messageOf(
-  flight: Delivery,
+  delivery: Delivery,
   world: World,
   forecast: DeliveryForecast,
   { region, contentOf }: MessageDisplayOptions,
 ): SpaceTimeMessage {
-  const { seq, cause, from, to, sentAt, dueAt } = flight;
-  const message = raftBatchPartForRegion(flight.message, region);
+  const { seq, cause, from, to, sentAt, dueAt } = delivery;
+  const message = raftBatchPartForRegion(delivery.message, region);
   return {
     seq,
     cause,
@@ -162,7 +162,7 @@ function messageOf(
     sentAt,
     dueAt,
     label: messageLabelOf(message),
-    family: messageFamilyOf(flight, world),
+    family: messageFamilyOf(delivery, world),
     shape: messageIconShapeOf(message),
     region: regionOfMessage(message),
     bytes: message.bytes,

@@ -196,9 +196,9 @@ function isAmong(cause: Said, other: Said): boolean {
 }
 
 function failuresOf(cause: Said): string[] {
-  return rootCausesOf(cause).flatMap((says) => {
-    if (says[0] === 'cause.down' || says[0] === 'cause.paused')
-      return says[1].split(', ').map((process) => `${says[0]} ${process}`);
-    return says.slice(0, says[0] === 'cause.zone-cut-off' ? 2 : undefined).join(' ');
+  return rootCausesOf(cause).flatMap((statement) => {
+    if (statement[0] === 'cause.down' || statement[0] === 'cause.paused')
+      return statement[1].split(', ').map((process) => `${statement[0]} ${process}`);
+    return statement.slice(0, statement[0] === 'cause.zone-cut-off' ? 2 : undefined).join(' ');
   });
 }

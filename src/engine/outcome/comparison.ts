@@ -78,14 +78,14 @@ export class PairedRunComparison {
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
-    const waitsUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
+    const waitThresholdUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
     let remainingEffects: readonly Effect[] = [];
     for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || remainingEffects.length > 0); pair++) {
       const otherRun = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
       const differences = metricDifferencesOf(
         yield* this.measure(a.clone(), pair, sharedMeter),
         yield* this.measure(otherRun, pair, sharedMeter),
-        waitsUs,
+        waitThresholdUs,
       );
       remainingEffects = pair === 0 ? differences : reproducedDifferences(remainingEffects, differences);
     }

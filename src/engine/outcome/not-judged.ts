@@ -57,8 +57,8 @@ function stoppedEarly({ state, scenario, world, schedule }: Run): Caveat[] {
 }
 
 function unfinishedRecovery(run: Run, checkResults: CheckResults): Caveat[] {
-  const says = whyNotRecovered(run, checkResults);
-  return says === null ? [] : [ofRun('recovery', says)];
+  const statement = whyNotRecovered(run, checkResults);
+  return statement === null ? [] : [ofRun('recovery', statement)];
 }
 
 function whyNotRecovered(

@@ -346,7 +346,8 @@ export class WriteAvailabilityMeter {
     return clientActor(process)
       .busyThreads()
       .filter(
-        ({ slot }) => !this.open.has(slot.request) && now - slot.invokedAtUs > this.thresholds.electionUs,
+        ({ thread }) =>
+          !this.open.has(thread.request) && now - thread.invokedAtUs > this.thresholds.electionUs,
       ).length;
   }
 
@@ -454,11 +455,11 @@ export class WriteAvailabilityMeter {
   private locateSlowWrites(world: World): void {
     for (const process of clientProcesses(world)) {
       const client = clientActor(process);
-      for (const { slot } of client.busyThreads()) {
-        const write = this.open.get(slot.request);
+      for (const { thread } of client.busyThreads()) {
+        const write = this.open.get(thread.request);
         if (write === undefined || world.now - write.at <= this.thresholds.waitsUs) continue;
-        const awaitedKeys = { ...keysAt(client.awaitedKey(slot), process, world), zone: process.zone };
-        this.open.set(slot.request, { ...write, awaited: awaitedKeys });
+        const awaitedKeys = { ...keysAt(client.awaitedKey(thread), process, world), zone: process.zone };
+        this.open.set(thread.request, { ...write, awaited: awaitedKeys });
       }
     }
   }

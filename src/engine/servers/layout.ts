@@ -68,7 +68,7 @@ export function placeInitialRegions(spec: LayoutSpec): PlacedRegion[] {
     const chosenStores: readonly Chosen[] =
       rules === null
         ? chooseStores(stores, replicas, i, replicaCounts)
-        : chooseByRules(rulesForRange(rules, range), inTurn(stores, i), replicaCounts, leaderCounts);
+        : chooseByRules(rulesForRange(rules, range), rotated(stores, i), replicaCounts, leaderCounts);
     const peers: Peer[] = chosenStores.map(({ id, role = 'voter' }) => ({ id: peerId++, storeId: id, role }));
     for (const store of learnerStores) peers.push({ id: peerId++, storeId: store.id, role: 'learner' });
     for (const store of chosenStores) replicaCounts.set(store.id, (replicaCounts.get(store.id) ?? 0) + 1);
@@ -91,8 +91,8 @@ interface Chosen {
   readonly role?: 'voter' | 'learner';
 }
 
-function inTurn(stores: readonly StorePlacement[], turn: number): StorePlacement[] {
-  const start = turn % stores.length;
+function rotated(stores: readonly StorePlacement[], offset: number): StorePlacement[] {
+  const start = offset % stores.length;
   return [...stores.slice(start), ...stores.slice(0, start)];
 }
 
@@ -122,10 +122,10 @@ function chooseByRules(
 function chooseStores(
   stores: readonly StorePlacement[],
   replicas: number,
-  turn: number,
+  offset: number,
   load: ReadonlyMap<StoreId, number>,
 ): StorePlacement[] {
-  const rotatedStores = inTurn(stores, turn);
+  const rotatedStores = rotated(stores, offset);
   const chosenStores: StorePlacement[] = [rotatedStores[0] as StorePlacement];
   while (chosenStores.length < replicas) {
     let bestStore: StorePlacement | null = null;

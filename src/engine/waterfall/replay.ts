@@ -113,10 +113,10 @@ export class WriteReplay {
   private activityUntil(to: SimTime): WriteWaitState {
     const { request, at } = this.id;
     this.thread ??= threadOf(request, this.run);
-    const { client, actor, slot } = this.thread;
-    const awaitedReplies = actor.awaited(slot);
+    const { client, actor, thread } = this.thread;
+    const awaitedReplies = actor.awaited(thread);
     if (this.write?.op === 'txn') {
-      const txn = actor.transactionIn(slot);
+      const txn = actor.transactionIn(thread);
       this.phase = txn?.request === request ? txn.phase : 'start-ts';
     }
     const wait = this.waits.kindOf(awaitedReplies);
@@ -147,10 +147,10 @@ export class WriteReplay {
 function threadOf(request: number, { world }: Run) {
   const threads = clientProcesses(world).flatMap((process) => {
     const actor = clientActor(process);
-    return actor.busyThreads().map(({ slot }) => ({ client: process.id, actor, slot }));
+    return actor.busyThreads().map(({ thread }) => ({ client: process.id, actor, thread }));
   });
   return must(
-    threads.find(({ slot }) => slot.request === request),
+    threads.find(({ thread }) => thread.request === request),
     'thread of a write that is under way',
   );
 }

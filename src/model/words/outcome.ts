@@ -197,11 +197,11 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
     `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verbForCount(count, 'its', 'their')} changefeed follows` : ''}.`,
   'outcome.views-stopped': (count, why) =>
     `${countedNoun(count, 'view')} ${verbForCount(count, 'has', 'have')} stopped: ${why}.`,
-  'outcome.damage': (says) => `Damage: ${says}.`,
-  'outcome.not-judged': (says) => `Not judged: ${says}.`,
-  'outcome.not-carried-out': (says, why, isWaiting) =>
-    `“${says}” was not carried out${isWaiting ? ' yet' : ''}: ${why}.`,
-  'outcome.discouraged': (says, why) => `“${says}” would be refused as a new action: ${why}.`,
+  'outcome.damage': (text) => `Damage: ${text}.`,
+  'outcome.not-judged': (text) => `Not judged: ${text}.`,
+  'outcome.not-carried-out': (text, why, isWaiting) =>
+    `“${text}” was not carried out${isWaiting ? ' yet' : ''}: ${why}.`,
+  'outcome.discouraged': (text, why) => `“${text}” would be refused as a new action: ${why}.`,
 };
 
 function allWrites(count: number): string {

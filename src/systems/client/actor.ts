@@ -26,9 +26,9 @@ import { namedTxn, scriptOf, skipStatement } from './operations/named-txn.ts';
 import { onStatement } from './operations/txn.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
 import type { ClientOptions, ClientTotals } from './options.ts';
-import { ONE_OFF } from './slot.ts';
-import type { OpSpec, Slot } from './slot.ts';
-import { Slots } from './slots.ts';
+import { ONE_OFF } from './client-thread.ts';
+import type { OpSpec, ClientThread } from './client-thread.ts';
+import { ThreadPool } from './thread-pool.ts';
 import { begin, scheduleNext, resume, setFactor, step } from './threads.ts';
 import type { ThreadHost, ThreadTimer } from './threads.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
@@ -41,7 +41,7 @@ import { makeWorkload, type WorkloadSpec } from './workloads/index.ts';
 type ActorTimer =
   | { readonly kind: 'client.begin'; readonly workload: number }
   /** Fires when the delay that an operation requested with `sleep` is over. */
-  | { readonly kind: 'client.slept'; readonly slot: number; readonly request: number }
+  | { readonly kind: 'client.slept'; readonly thread: number; readonly request: number }
   | { readonly kind: 'client.sweep' }
   | JobTimer
   | ThreadTimer
@@ -62,7 +62,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   protected readonly options: ClientOptions;
   /** The number of restarts so far. After a restart, the workloads start over and write new values. */
   private readonly run: number;
-  protected slots = new Slots();
+  protected threadPool = new ThreadPool();
   protected workloads: Workload[] = [];
   protected tikv: TikvClient;
   private ddl = new DdlQueue();
@@ -86,7 +86,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       this.workloads.push(
         makeWorkload(spec, { firstThread: firstThread + offset, run, tables: options.tables }),
       );
-      this.slots.addThreads(owner, spec.threads);
+      this.threadPool.addThreads(owner, spec.threads);
       firstThread += spec.threads;
     }
   }
@@ -125,7 +125,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       failed += workload.failed;
       unknown += workload.unknown;
     }
-    return { issued, acked, failed, unknown, inFlight: this.slots.busy().length };
+    return { issued, acked, failed, unknown, inFlight: this.threadPool.busy().length };
   }
 
   /** The number that the client's next request will have. */
@@ -133,56 +133,58 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.nextRequest;
   }
 
-  busyThreads(): { readonly slot: Slot; readonly workload: string | null }[] {
-    return this.slots.busy().map((slot) => ({ slot, workload: this.workloads[slot.owner]?.id ?? null }));
+  busyThreads(): { readonly thread: ClientThread; readonly workload: string | null }[] {
+    return this.threadPool
+      .busy()
+      .map((thread) => ({ thread, workload: this.workloads[thread.owner]?.id ?? null }));
   }
 
   /** Returns the encoded key that a client thread's operation waits for, or null while the operation waits for a timestamp. */
-  awaitedKey(slot: Slot): string | null {
-    const operation = operationOf(slot.spec);
-    if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(slot);
-    const key = operation.awaitedKey(slot);
+  awaitedKey(thread: ClientThread): string | null {
+    const operation = operationOf(thread.spec);
+    if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(thread);
+    const key = operation.awaitedKey(thread);
     return key === null ? null : encodeRawKey(key);
   }
 
-  awaited(slot: Slot): AwaitedReply[] {
-    return [...awaitedLocks(slot.work), ...this.tikv.awaited(slot)];
+  awaited(thread: ClientThread): AwaitedReply[] {
+    return [...awaitedLocks(thread.work), ...this.tikv.awaited(thread)];
   }
 
   /** Returns the open transactions that have a start ts, including idle ones. */
   transactions(): OpenTxn[] {
-    return this.slots
+    return this.threadPool
       .transactions()
-      .map((slot) => this.transactionIn(slot))
+      .map((thread) => this.transactionIn(thread))
       .filter((txn) => txn !== null);
   }
 
   transaction(startTs: Ts): OpenTxn | null {
-    const slot = this.slots.ofTransaction(startTs);
-    return slot === undefined ? null : this.transactionIn(slot);
+    const thread = this.threadPool.ofTransaction(startTs);
+    return thread === undefined ? null : this.transactionIn(thread);
   }
 
   /** Returns the transaction that a client thread runs, or null if it runs none or the transaction has no start ts yet. */
-  transactionIn(slot: Slot): OpenTxn | null {
-    if (!slot.busy || slot.spec.op !== 'txn') return null;
-    const { startTs, phase, mutations, startedUs: since } = workOf(slot);
+  transactionIn(thread: ClientThread): OpenTxn | null {
+    if (!thread.busy || thread.spec.op !== 'txn') return null;
+    const { startTs, phase, mutations, startedUs: since } = workOf(thread);
     if (startTs === TS_ZERO) return null;
-    const { purpose: says, mode = 'optimistic' } = slot.spec as TxnSpec;
-    const [client, request, name] = [this.process, slot.request, scriptOf(slot)?.name ?? null];
+    const { purpose: says, mode = 'optimistic' } = thread.spec as TxnSpec;
+    const [client, request, name] = [this.process, thread.request, scriptOf(thread)?.name ?? null];
     return { client, request, name, startTs, says, mode, phase, keys: mutations.length, since };
   }
 
   /** True if a transaction that the user drives statement by statement (named transaction) is open, or has statements in progress. */
   get hasNamedTxn(): boolean {
-    return this.slots.transactions().some((slot) => scriptOf(slot) !== null);
+    return this.threadPool.transactions().some((thread) => scriptOf(thread) !== null);
   }
 
   /** Returns the replies that a transaction waits for, or null if this client does not run it. */
   awaitedByTransaction(startTs: Ts): AwaitedReply[] | null {
-    const slot = this.slots.ofTransaction(startTs);
+    const thread = this.threadPool.ofTransaction(startTs);
     // An idle transaction may have a heartbeat in flight, but that does not keep it from ending.
-    if (slot?.isIdle === true) return [];
-    return slot === undefined ? null : this.awaited(slot);
+    if (thread?.isIdle === true) return [];
+    return thread === undefined ? null : this.awaited(thread);
   }
 
   get pdMember(): ProcessId {
@@ -206,7 +208,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   /** Returns how long the unanswered operations have waited: those that the client gave up on, and those still outstanding. */
   unansweredLatencies(monotonicUs: number): QuantileSketch {
     const latencies = this.givenUpLatencies.clone();
-    for (const { invokedAtUs } of this.slots.busy()) latencies.add(monotonicUs - invokedAtUs);
+    for (const { invokedAtUs } of this.threadPool.busy()) latencies.add(monotonicUs - invokedAtUs);
     return latencies;
   }
 
@@ -225,7 +227,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (message.kind === 'client.do') {
       const { spec, typed } = message as ClientDo;
-      this.begin(this.slots.takeOneOff(), spec, typed, ctx);
+      this.begin(this.threadPool.takeOneOff(), spec, typed, ctx);
     } else if (message.kind === 'client.statement') {
       this.onStatement(message as ClientStatement, ctx);
     } else if (message.kind === 'client.ddl') {
@@ -252,16 +254,16 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
         this.onPhase(firedTimer.workload, ctx);
         return;
       case 'client.next':
-        this.onNext(this.slots.get(firedTimer.slot), firedTimer.changes, ctx);
+        this.onNext(this.threadPool.get(firedTimer.thread), firedTimer.changes, ctx);
         return;
       case 'client.slept': {
-        const slot = this.slots.get(firedTimer.slot);
-        if (slot.busy && slot.request === firedTimer.request)
-          operationOf(slot.spec).onWake?.(slot, this, ctx);
+        const thread = this.threadPool.get(firedTimer.thread);
+        if (thread.busy && thread.request === firedTimer.request)
+          operationOf(thread.spec).onWake?.(thread, this, ctx);
         return;
       }
       case 'client.job':
-        this.begin(this.slots.takeOneOff(), transactionOf(firedTimer.job), '', ctx);
+        this.begin(this.threadPool.takeOneOff(), transactionOf(firedTimer.job), '', ctx);
         return;
       case 'client.sweep':
         this.onSweep(ctx);
@@ -294,7 +296,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   clone(): ClientActor {
     const copy = this.createEmpty(this.run, this.nextRequest);
-    copy.slots = this.slots.clone();
+    copy.threadPool = this.threadPool.clone();
     copy.workloads = this.workloads.map((workload) => workload.clone());
     copy.tikv = this.tikv.clone();
     copy.ddl = this.ddl.clone();
@@ -314,8 +316,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     next.workloads = this.workloads.map((workload) => workload.afterRestart(this.run + 1));
     for (const workload of next.workloads) if (isBurst(workload.id)) workload.active = 0;
     // The threads start over. The outcomes of one-off operations stay unknown.
-    next.slots = new Slots();
-    next.workloads.forEach(({ threads }, owner) => next.slots.addThreads(owner, threads));
+    next.threadPool = new ThreadPool();
+    next.workloads.forEach(({ threads }, owner) => next.threadPool.addThreads(owner, threads));
     return next;
   }
 
@@ -323,21 +325,21 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private onBegin(index: number, ctx: ActorContext): void {
     const workload = must(this.workloads[index], 'workload');
-    begin(this.slots.extendedTo(index, workload.threadsAt(workload.loadFactor)), workload, this, ctx);
+    begin(this.threadPool.extendedTo(index, workload.threadsAt(workload.loadFactor)), workload, this, ctx);
   }
 
   /** Applies a new load factor, which multiplies the request rate, to all workloads except the bursts of writes that make a Region hot. */
   private onLoad({ times }: ClientLoad, ctx: ActorContext): void {
     for (const [index, workload] of this.workloads.entries())
       if (!isBurst(workload.id) && workload.loadFactor !== times)
-        setFactor(times, this.slots.extendedTo(index, workload.threadsAt(times)), workload, this, ctx);
+        setFactor(times, this.threadPool.extendedTo(index, workload.threadsAt(times)), workload, this, ctx);
   }
 
   private addWorkload(spec: WorkloadSpec, ctx: ActorContext): void {
     const index = this.workloads.length;
     const workloadContext = { firstThread: this.threadsAt(1), run: this.run, tables: this.options.tables };
     this.workloads.push(makeWorkload(spec, workloadContext));
-    this.slots.addThreads(index, spec.threads);
+    this.threadPool.addThreads(index, spec.threads);
     this.onBegin(index, ctx);
   }
 
@@ -358,12 +360,12 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (!workload.continued || workload.stopped || workload.closing) return;
     if (workload.active === 0)
       ctx.trace({ kind: 'workload.resumed', client: this.process, workload: workload.id });
-    resume(this.slots.ofWorkload(this.workloads.indexOf(workload)), workload, this, ctx);
+    resume(this.threadPool.ofWorkload(this.workloads.indexOf(workload)), workload, this, ctx);
   }
 
-  private onNext(slot: Slot, changes: number, ctx: ActorContext): void {
-    const workload = this.workload(slot);
-    if (changes === workload.loadFactorChanges) step(slot, workload, this, ctx);
+  private onNext(thread: ClientThread, changes: number, ctx: ActorContext): void {
+    const workload = this.workload(thread);
+    if (changes === workload.loadFactorChanges) step(thread, workload, this, ctx);
   }
 
   private onPhase(index: number, ctx: ActorContext): void {
@@ -372,9 +374,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     workload.threadsAtBarrier = 0;
     if (workload.loadsFirst)
       ctx.trace({ kind: 'workload.loaded', client: this.process, workload: workload.id });
-    for (const slot of this.slots.ofWorkload(index).slice(0, workload.threads)) {
-      slot.dueUs = ctx.monotonicUs();
-      step(slot, workload, this, ctx);
+    for (const thread of this.threadPool.ofWorkload(index).slice(0, workload.threads)) {
+      thread.dueUs = ctx.monotonicUs();
+      step(thread, workload, this, ctx);
     }
   }
 
@@ -382,27 +384,27 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private onStatement({ txn, statement, typed }: ClientStatement, ctx: ActorContext): void {
     if (statement.type === 'begin') {
-      this.begin(this.slots.takeOneOff(), namedTxn(txn, statement.mode), typed, ctx);
+      this.begin(this.threadPool.takeOneOff(), namedTxn(txn, statement.mode), typed, ctx);
       return;
     }
-    const slot = this.slots.transactions().find((each) => scriptOf(each)?.name === txn);
-    if (slot === undefined) skipStatement(txn, typed, this.allocateRequestNumber(), this.process, ctx);
-    else onStatement(slot, { statement, typed }, this, ctx);
+    const thread = this.threadPool.transactions().find((each) => scriptOf(each)?.name === txn);
+    if (thread === undefined) skipStatement(txn, typed, this.allocateRequestNumber(), this.process, ctx);
+    else onStatement(thread, { statement, typed }, this, ctx);
   }
 
-  begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void {
-    slot.busy = true;
-    slot.spec = spec;
-    slot.work = null;
-    slot.typed = typed;
-    slot.undetermined = false;
-    slot.request = this.nextRequest++;
-    slot.invokedAtUs = ctx.monotonicUs();
-    const workload = slot.owner === ONE_OFF ? null : this.workload(slot);
-    slot.deadlineUs =
+  begin(thread: ClientThread, spec: OpSpec, commandText: string, ctx: ActorContext): void {
+    thread.busy = true;
+    thread.spec = spec;
+    thread.work = null;
+    thread.typed = commandText;
+    thread.undetermined = false;
+    thread.request = this.nextRequest++;
+    thread.invokedAtUs = ctx.monotonicUs();
+    const workload = thread.owner === ONE_OFF ? null : this.workload(thread);
+    thread.deadlineUs =
       workload?.retriesForever === true
         ? Infinity
-        : slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
+        : thread.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
     this.busy++;
     if (workload === null) this.oneOff.issued++;
     else {
@@ -411,72 +413,78 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     }
     this.keepSweeping(ctx);
     const operation = operationOf(spec);
-    const write = operation.writeOf(slot);
+    const write = operation.writeOf(thread);
     if (write !== null)
       ctx.report({
         is: 'write-began',
         client: this.process,
-        request: slot.request,
+        request: thread.request,
         op: write.op,
         key: write.key,
       });
-    operation.begin(slot, this, ctx);
+    operation.begin(thread, this, ctx);
   }
 
-  call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
-    this.tikv.call(slot, spec, this, ctx);
+  call(thread: ClientThread, spec: CallSpec, ctx: ActorContext): void {
+    this.tikv.call(thread, spec, this, ctx);
   }
 
-  cancel(slot: Slot): void {
-    this.tikv.forget(slot);
+  cancel(thread: ClientThread): void {
+    this.tikv.forget(thread);
   }
 
-  askTs(slot: Slot, ctx: ActorContext): void {
-    this.tikv.askTs(slot.index, this, ctx);
+  askTs(thread: ClientThread, ctx: ActorContext): void {
+    this.tikv.askTs(thread.index, this, ctx);
     this.keepSweeping(ctx);
   }
 
-  sleep(slot: Slot, us: number, ctx: ActorContext): void {
-    const timer: ActorTimer = { kind: 'client.slept', slot: slot.index, request: slot.request };
+  sleep(thread: ClientThread, us: number, ctx: ActorContext): void {
+    const timer: ActorTimer = { kind: 'client.slept', thread: thread.index, request: thread.request };
     ctx.setTimer(us, timer);
   }
 
-  answerConsole(slot: Slot, answer: Answered, ctx: ActorContext): void {
-    if (slot.typed === '') return;
-    const { request, typed } = slot;
+  answerConsole(thread: ClientThread, answer: Answered, ctx: ActorContext): void {
+    if (thread.typed === '') return;
+    const { request, typed } = thread;
     ctx.trace({ kind: 'client.answered', client: this.process, request, typed, answer });
   }
 
-  background({ spec, work, request }: Slot, ctx: ActorContext): Slot {
+  background({ spec, work, request }: ClientThread, ctx: ActorContext): ClientThread {
     const deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
-    return Object.assign(this.slots.takeOneOff(), { isBackground: true, spec, work, request, deadlineUs });
+    return Object.assign(this.threadPool.takeOneOff(), {
+      isBackground: true,
+      spec,
+      work,
+      request,
+      deadlineUs,
+    });
   }
 
-  end(slot: Slot, how: Ending, ctx: ActorContext): void {
-    this.tikv.forget(slot);
-    if (slot.isBackground) {
-      slot.isBackground = false;
-      this.slots.release(slot);
+  end(thread: ClientThread, how: Ending, ctx: ActorContext): void {
+    this.tikv.forget(thread);
+    if (thread.isBackground) {
+      thread.isBackground = false;
+      this.threadPool.release(thread);
       return;
     }
-    slot.busy = false;
+    thread.busy = false;
     this.busy--;
-    if (operationOf(slot.spec).writeOf(slot) !== null)
-      ctx.report({ is: 'write-ended', request: slot.request, how });
-    else if (how !== 'acked' && slot.owner !== ONE_OFF)
+    if (operationOf(thread.spec).writeOf(thread) !== null)
+      ctx.report({ is: 'write-ended', request: thread.request, how });
+    else if (how !== 'acked' && thread.owner !== ONE_OFF)
       ctx.report({ is: 'read-failed', client: this.process });
-    if (slot.owner === ONE_OFF) {
+    if (thread.owner === ONE_OFF) {
       this.oneOff[how]++;
-      this.slots.release(slot);
-      const { program } = slot.spec as Partial<TxnSpec>;
-      if (program?.type === 'job') this.ddl.onEnded(program.job, how, workOf(slot), ctx);
+      this.threadPool.release(thread);
+      const { program } = thread.spec as Partial<TxnSpec>;
+      if (program?.type === 'job') this.ddl.onEnded(program.job, how, workOf(thread), ctx);
       return;
     }
-    const workload = this.workload(slot);
+    const workload = this.workload(thread);
     workload[how]++;
     workload.inFlight--;
-    workload.onEnded(slot.thread, slot.spec, how, slot.work);
-    scheduleNext(slot, workload, this, ctx);
+    workload.onEnded(thread.numberInWorkload, thread.spec, how, thread.work);
+    scheduleNext(thread, workload, this, ctx);
   }
 
   allocateRequestNumber(): number {
@@ -489,8 +497,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return ++this.lastId;
   }
 
-  callerOf(index: number): Slot {
-    return this.slots.get(index);
+  callerOf(index: number): ClientThread {
+    return this.threadPool.get(index);
   }
 
   isNonIdempotent(caller: Caller): boolean {
@@ -500,29 +508,29 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   onAnswered(call: Call, answer: Answer, ctx: ActorContext): void {
-    const slot = this.callerOf(call.caller);
-    operationOf(slot.spec).onAnswer(slot, call, answer, this, ctx);
+    const thread = this.callerOf(call.caller);
+    operationOf(thread.spec).onAnswer(thread, call, answer, this, ctx);
   }
 
   onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
-    const slot = this.callerOf(call.caller);
-    if (slot.busy) this.givenUpLatencies.add(ctx.monotonicUs() - slot.invokedAtUs);
-    ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
-    operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
+    const thread = this.callerOf(call.caller);
+    if (thread.busy) this.givenUpLatencies.add(ctx.monotonicUs() - thread.invokedAtUs);
+    ctx.sometimes('limit.client.op-seconds', thread.deadlineUs - ctx.monotonicUs() < US_PER_S);
+    operationOf(thread.spec).onGaveUp(thread, call, error, this, ctx);
   }
 
   onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void {
-    const slot = this.callerOf(call.caller);
-    operationOf(slot.spec).onSpansRegions?.(slot, call, range, this, ctx);
+    const thread = this.callerOf(call.caller);
+    operationOf(thread.spec).onSpansRegions?.(thread, call, range, this, ctx);
   }
 
   onTs(caller: number, ts: Ts, ctx: ActorContext): void {
-    const slot = this.callerOf(caller);
-    if (slot.busy) {
-      operationOf(slot.spec).onTs?.(slot, ts, this, ctx);
+    const thread = this.callerOf(caller);
+    if (thread.busy) {
+      operationOf(thread.spec).onTs?.(thread, ts, this, ctx);
       return;
     }
-    const workload = slot.owner === ONE_OFF ? null : this.workload(slot);
+    const workload = thread.owner === ONE_OFF ? null : this.workload(thread);
     if (workload?.closing !== true) return;
     workload.closing = false;
     ctx.trace({ kind: 'workload.finished', client: this.process, workload: workload.id, ts });
@@ -530,10 +538,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   onNoTs(caller: number, ctx: ActorContext): void {
-    const slot = this.callerOf(caller);
-    if (slot.busy) this.givenUpLatencies.add(ctx.monotonicUs() - slot.invokedAtUs);
-    ctx.sometimes('limit.client.op-seconds', slot.busy);
-    operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
+    const thread = this.callerOf(caller);
+    if (thread.busy) this.givenUpLatencies.add(ctx.monotonicUs() - thread.invokedAtUs);
+    ctx.sometimes('limit.client.op-seconds', thread.busy);
+    operationOf(thread.spec).onNoTs?.(thread, ['failure.no-timestamp'], this, ctx);
   }
 
   onRetry({ caller, attempts: attempt }: Call, error: ClientFailure, ctx: ActorContext): void {
@@ -575,8 +583,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     const cutoffUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
     if (cutoffUs < 0) return;
     let oldestTs = TS_MAX;
-    for (const slot of this.slots.transactions()) {
-      const { startTs, startedUs } = workOf(slot);
+    for (const thread of this.threadPool.transactions()) {
+      const { startTs, startedUs } = workOf(thread);
       if (startTs !== TS_ZERO && startedUs <= cutoffUs) oldestTs = minTs(oldestTs, startTs);
     }
     if (oldestTs !== TS_MAX) this.tikv.holdGc(oldestTs, this.client.rpcTimeoutUs, ctx);
@@ -584,7 +592,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /* ---- helpers --------------------------------------------------------------------------------------- */
 
-  private workload(slot: Slot): Workload {
-    return must(this.workloads[slot.owner], 'workload');
+  private workload(thread: ClientThread): Workload {
+    return must(this.workloads[thread.owner], 'workload');
   }
 }

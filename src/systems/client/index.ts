@@ -8,6 +8,6 @@ export type { CasSpec } from './operations/cas.ts';
 export type { ScanSpec } from './operations/scan.ts';
 export type { SingleSpec } from './operations/single.ts';
 export type { TxnSpec } from './operations/txn-program.ts';
-export type { OpSpec } from './slot.ts';
+export type { OpSpec } from './client-thread.ts';
 export type { BankSpec, CounterSpec, MixedSpec, WorkloadSpec, YcsbSpec } from './workloads/index.ts';
 export * from './msg.ts';

@@ -4,7 +4,7 @@ import type { ReadPolicy } from '../../model/reads.ts';
 import type { TxnMode } from '../../model/txn.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Statement } from './operations/txn-program.ts';
-import type { OpSpec } from './slot.ts';
+import type { OpSpec } from './client-thread.ts';
 import type { WorkloadSpec } from './workloads/index.ts';
 
 /** Asks the client to run one operation for the user. The sender is the pseudo process `console`. */

@@ -7,7 +7,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { WorkloadStatement } from '../../model/words/workloads.ts';
 import { exponential } from '../../sim/exponential.ts';
 import type { Ending } from './operation.ts';
-import type { OpSpec } from './slot.ts';
+import type { OpSpec } from './client-thread.ts';
 
 /** The fields that all workload specs share, in the same shape as in a scenario document. */
 export interface WorkloadBase {
@@ -180,7 +180,7 @@ export abstract class Workload {
     return { own: thread % this.threads, copy: Math.floor(thread / this.threads) };
   }
 
-  /** Handles the end of an operation. `result` is its final `slot.work`. */
+  /** Handles the end of an operation. `result` is its final `thread.work`. */
   onEnded(_thread: number, _op: OpSpec, _how: Ending, _result: object | null): void {
     // Most workloads do not depend on the outcomes of their operations.
   }

@@ -105,9 +105,9 @@ function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: Sto
  * Proposes a step that removes a replica from `from`, if the store limit allows. The limit applies even to a store that is down (pd:
  * pkg/schedule/operator/operator_controller.go).
  */
-function removing({ row, info }: Check, from: StoreId, step: Order, says: Proposal['says']): Advice {
+function removing({ row, info }: Check, from: StoreId, step: Order, statement: Proposal['says']): Advice {
   return info.mayChange('remove', from, sizeOf(row))
-    ? propose(row, step, says)
+    ? propose(row, step, statement)
     : ['rest.store-limit', row.region.id, from];
 }
 
@@ -262,8 +262,15 @@ function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
     const advice: Advice = !info.mayChange('remove', from.store)
       ? ['rest.store-limit', id, from.store]
       : onBest(check, bestStores, (to) => {
-          const says = ['operator.isolate-replica', id, from.store, from.zone, to.store, to.zone] as const;
-          return propose(row, { type: 'move-peer', from: from.store, to: to.store }, says);
+          const statement = [
+            'operator.isolate-replica',
+            id,
+            from.store,
+            from.zone,
+            to.store,
+            to.zone,
+          ] as const;
+          return propose(row, { type: 'move-peer', from: from.store, to: to.store }, statement);
         });
     if (isProposal(advice)) return advice;
     reason ??= advice;

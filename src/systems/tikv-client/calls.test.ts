@@ -28,19 +28,19 @@ const SECOND = 1_000_000;
 function twoCalls(deadlineUs: number) {
   const ctx = new FakeContext('client-1');
   const calls = new Calls();
-  const slot: Caller = { index: 0, request: 1, deadlineUs, undetermined: false, calls: [] };
+  const thread: Caller = { index: 0, request: 1, deadlineUs, undetermined: false, calls: [] };
   const gaveUp: ClientFailure[] = [];
   let lastId = 0;
   const owner: ClientHost = {
     process: 'client-1',
     client: { rpcTimeoutUs: 4 * SECOND, backoffBaseUs: 2_000, backoffCapUs: 500_000, backoffRate: 1 },
     nextId: () => ++lastId,
-    callerOf: () => slot,
+    callerOf: () => thread,
     isNonIdempotent: () => false,
     onAnswered: () => undefined,
     onGaveUp: (_, error) => {
       gaveUp.push(error);
-      calls.forget(slot);
+      calls.forget(thread);
     },
     onSpansRegions: () => undefined,
     onTs: () => undefined,
@@ -49,11 +49,11 @@ function twoCalls(deadlineUs: number) {
     wake: (us, timer, actorCtx) => actorCtx.setTimer(us, timer),
   };
   for (const encodedKey of ['a', 'b'])
-    calls.begin(slot, { encodedKey, body: BODY, readOnly: false, tag: 0, pinned: 0 }, owner, ctx);
+    calls.begin(thread, { encodedKey, body: BODY, readOnly: false, tag: 0, pinned: 0 }, owner, ctx);
   calls.onRoutes(ROUTES, '', owner, ctx);
   expect(ctx.takeSent('store-1')).toHaveLength(2);
   ctx.nowUs = 30 * SECOND;
-  return { calls, owner, ctx, gaveUp, slot };
+  return { calls, owner, ctx, gaveUp, thread };
 }
 
 describe('an operation of several calls that ends with the first that is given up', () => {
@@ -74,14 +74,14 @@ describe('an operation of several calls that ends with the first that is given u
 
 describe('the wait for an answer uses up no retries', () => {
   it('when the calls time out', () => {
-    const { calls, owner, ctx, gaveUp, slot } = twoCalls(20 * SECOND);
+    const { calls, owner, ctx, gaveUp, thread } = twoCalls(20 * SECOND);
     calls.onSweep(owner, ctx);
-    expect([gaveUp, slot.deadlineUs]).toEqual([[], 50 * SECOND]);
+    expect([gaveUp, thread.deadlineUs]).toEqual([[], 50 * SECOND]);
   });
 
   it('when their connection breaks', () => {
-    const { calls, owner, ctx, gaveUp, slot } = twoCalls(20 * SECOND);
+    const { calls, owner, ctx, gaveUp, thread } = twoCalls(20 * SECOND);
     calls.onDisconnected('store-1', owner, ctx);
-    expect([gaveUp, slot.deadlineUs]).toEqual([[], 50 * SECOND]);
+    expect([gaveUp, thread.deadlineUs]).toEqual([[], 50 * SECOND]);
   });
 });

@@ -37,13 +37,15 @@ const USER_VISIBLE_PREFIXES = [
  */
 const TORN_US = 3_000_000;
 
-function rankOf(says: ViolationStatement): number {
-  const evidenceKind = evidenceKindForViolation(says);
-  if (says[0] === 'checkpoint-soundness.lacks') return RANK_BY_EVIDENCE_KIND.rows;
+function rankOf(statement: ViolationStatement): number {
+  const evidenceKind = evidenceKindForViolation(statement);
+  if (statement[0] === 'checkpoint-soundness.lacks') return RANK_BY_EVIDENCE_KIND.rows;
   if (evidenceKind === 'copied-sum') return RANK_BY_EVIDENCE_KIND.torn;
-  if (evidenceKind !== 'promise' || says[0] === 'target-contents.differs') return RANK_BY_EVIDENCE_KIND.harm;
-  if (USER_VISIBLE_PREFIXES.some((start) => says[0].startsWith(start))) return RANK_BY_EVIDENCE_KIND.seen;
-  return isOrderViolation(says) ? RANK_BY_EVIDENCE_KIND.numbers : RANK_BY_EVIDENCE_KIND.inner;
+  if (evidenceKind !== 'promise' || statement[0] === 'target-contents.differs')
+    return RANK_BY_EVIDENCE_KIND.harm;
+  if (USER_VISIBLE_PREFIXES.some((start) => statement[0].startsWith(start)))
+    return RANK_BY_EVIDENCE_KIND.seen;
+  return isOrderViolation(statement) ? RANK_BY_EVIDENCE_KIND.numbers : RANK_BY_EVIDENCE_KIND.inner;
 }
 
 /** Returns the time that a run must reach to show a violation's full extent. */
@@ -79,10 +81,14 @@ export function isPreventedByRule(
 }
 
 export function lostWritesIn({ damage }: Outcome): number {
-  return damage.reduce((sum, says) => sum + (says[0] === 'damage.writes-lost' ? says[1] : 0), 0);
+  return damage.reduce(
+    (sum, statement) => sum + (statement[0] === 'damage.writes-lost' ? statement[1] : 0),
+    0,
+  );
 }
 
-const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
+const sizeOf = (statement: ViolationStatement): number =>
+  statement[0] === 'checkpoint-soundness.lacks' ? statement[6] : 0;
 
 /**
  * Chooses the violation to show: the one most visible to a user. Ties go to diverging Raft logs, then to the largest violation, then to the

@@ -7,8 +7,8 @@ export function WaitChainPicture({ legs, isStuck }: { legs: readonly Statement[]
   return (
     <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
-      {legs.map((says) => (
-        <li key={says.join()}>{withDisplayNames(tell(says))}</li>
+      {legs.map((statement) => (
+        <li key={statement.join()}>{withDisplayNames(tell(statement))}</li>
       ))}
     </ol>
   );

@@ -15,15 +15,15 @@ function zonesOf({ processes }: Network): (process: ProcessId) => string {
  * Returns how many messages are queued behind a network cut, in both directions: a one-way cut also holds up the handshakes of the other
  * direction.
  */
-export function messagesBehindCut(says: FaultStatement, network: Network): number {
-  if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
+export function messagesBehindCut(statement: FaultStatement, network: Network): number {
+  if (statement[0] !== 'fault.zone-cut-off' && statement[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);
   const isAtEndpoint = (process: ProcessId, end: string) => end === process || end === zoneOf(process);
   const crossesLink = ({ from, to }: ConnectionBacklogRow) =>
-    says[0] === 'fault.zone-cut-off'
-      ? isAtEndpoint(from, `az:${says[1]}`) !== isAtEndpoint(to, `az:${says[1]}`)
-      : (isAtEndpoint(from, says[1]) && isAtEndpoint(to, says[2])) ||
-        (isAtEndpoint(from, says[2]) && isAtEndpoint(to, says[1]));
+    statement[0] === 'fault.zone-cut-off'
+      ? isAtEndpoint(from, `az:${statement[1]}`) !== isAtEndpoint(to, `az:${statement[1]}`)
+      : (isAtEndpoint(from, statement[1]) && isAtEndpoint(to, statement[2])) ||
+        (isAtEndpoint(from, statement[2]) && isAtEndpoint(to, statement[1]));
   return network.backlogs.filter(crossesLink).reduce((sum, { messages }) => sum + messages, 0);
 }
 

@@ -114,12 +114,12 @@ export const ORDER_CHECK_TRACE_KINDS: readonly TraceKind[] = [
   'changefeed.persisted',
 ];
 
-const orderOf = (says: ViolationStatement): Order | null => matchViolation(ORDERS, says) ?? null;
+const orderOf = (statement: ViolationStatement): Order | null => matchViolation(ORDERS, statement) ?? null;
 
-export const orderCheckTraceKindsFor = (says: ViolationStatement): readonly TraceKind[] =>
-  orderOf(says)?.kinds ?? [];
+export const orderCheckTraceKindsFor = (statement: ViolationStatement): readonly TraceKind[] =>
+  orderOf(statement)?.kinds ?? [];
 
-export const isOrderViolation = (says: ViolationStatement): boolean => orderOf(says) !== null;
+export const isOrderViolation = (statement: ViolationStatement): boolean => orderOf(statement) !== null;
 
 /** True if the violation is of a progress guarantee, which stalls a changefeed when broken. */
 export const isProgressViolation = ([name]: ViolationStatement): boolean =>
@@ -130,20 +130,20 @@ export const isProgressViolation = ([name]: ViolationStatement): boolean =>
  * ordering guarantee. Null if the violation has neither.
  */
 export function orderOrProgressEvidence(
-  says: ViolationStatement,
+  statement: ViolationStatement,
   at: SimTime,
   frame: Frame,
   records: readonly TraceRecord[],
 ): ValueComparisonEvidence | null {
-  const [check = ''] = says[0].split('.');
+  const [check = ''] = statement[0].split('.');
   const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
-  if (isProgressViolation(says))
+  if (isProgressViolation(statement))
     return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
   const isReported = records.some(
     (record) =>
-      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
+      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === statement[0],
   );
-  const order = orderOf(says);
+  const order = orderOf(statement);
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const displayValue = (value: number | null) =>

@@ -89,8 +89,8 @@ export function evidenceKindForViolation([name]: ViolationStatement): EvidenceQu
 }
 
 /** Returns the kinds of trace record needed to show the evidence (receipt) of this violation. */
-export function evidenceTraceKindsFor(says: ViolationStatement): readonly TraceKind[] {
-  switch (evidenceKindForViolation(says)) {
+export function evidenceTraceKindsFor(statement: ViolationStatement): readonly TraceKind[] {
+  switch (evidenceKindForViolation(statement)) {
     case 'read':
     case 'swap':
       return CLIENT_TRACE_KINDS;
@@ -102,7 +102,7 @@ export function evidenceTraceKindsFor(says: ViolationStatement): readonly TraceK
     case 'view':
       return ['stream.committed', 'check.violated'];
     case 'promise':
-      return ['check.violated', ...orderCheckTraceKindsFor(says)];
+      return ['check.violated', ...orderCheckTraceKindsFor(statement)];
   }
 }
 

@@ -34,10 +34,10 @@ export interface StatusNote {
 }
 
 export function statusNotesInFrame(frame: Frame): StatusNote[] {
-  const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): StatusNote[] => {
-    const drawn = drawnAs(says, messagesBehindCut(says, frame));
-    const sentence = endpointName(tell(says), frame);
-    const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(says))?.id;
+  const faults = summed(frame.faults.map(({ says }) => says)).flatMap((statement): StatusNote[] => {
+    const drawn = drawnAs(statement, messagesBehindCut(statement, frame));
+    const sentence = endpointName(tell(statement), frame);
+    const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(statement))?.id;
     return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
   const reconnectNotes = reconnectingLinks(frame).map((ends): StatusNote => {
@@ -74,9 +74,9 @@ export function activeFaultLabels(frame: Frame): string[] {
     const node = computeNodeNumberOf(end);
     return node === undefined ? endpointName(end, frame) : say.streams.node(node);
   };
-  const faults = summed(frame.faults.map(({ says }) => says)).map((says) => {
-    const drawn = drawnAs(says);
-    if (drawn === null) return nameOf(tell(says));
+  const faults = summed(frame.faults.map(({ says }) => says)).map((statement) => {
+    const drawn = drawnAs(statement);
+    if (drawn === null) return nameOf(tell(statement));
     const { region = 0 } = drawn;
     return noteTextWithLocation(
       drawn,
@@ -150,15 +150,23 @@ export function endpointName(end: string, frame: Frame): string {
 /** Merges faults: delays of one disk or link are summed, and other duplicates are dropped. */
 function summed(faults: readonly FaultStatement[]): FaultStatement[] {
   const mergedFaults = new Map<string, FaultStatement>();
-  for (const says of faults.map(withoutIo)) {
-    const key = placeOf(says);
-    const earlierDelayUs = isDelay(says) ? Number(mergedFaults.get(key)?.at(-1) ?? 0) : 0;
-    if (says[0] === 'fault.link-slow')
-      mergedFaults.set(key, [says[0], says[1], says[2], says[3], earlierDelayUs + says[4]]);
+  for (const statement of faults.map(withoutIo)) {
+    const key = placeOf(statement);
+    const earlierDelayUs = isDelay(statement) ? Number(mergedFaults.get(key)?.at(-1) ?? 0) : 0;
+    if (statement[0] === 'fault.link-slow')
+      mergedFaults.set(key, [
+        statement[0],
+        statement[1],
+        statement[2],
+        statement[3],
+        earlierDelayUs + statement[4],
+      ]);
     else
       mergedFaults.set(
         key,
-        says[0] === 'fault.disk-slow' ? [says[0], says[1], earlierDelayUs + says[2]] : says,
+        statement[0] === 'fault.disk-slow'
+          ? [statement[0], statement[1], earlierDelayUs + statement[2]]
+          : statement,
       );
   }
   return [...mergedFaults.values()];
@@ -169,16 +177,16 @@ function isDelay([kind]: FaultStatement): boolean {
 }
 
 /** Returns a key that is equal for faults that share one note. */
-function placeOf(says: FaultStatement): string {
-  return withoutIo(says)
-    .slice(0, isDelay(says) ? -1 : undefined)
+function placeOf(statement: FaultStatement): string {
+  return withoutIo(statement)
+    .slice(0, isDelay(statement) ? -1 : undefined)
     .join();
 }
 
 /** Drops the kind of I/O from a disk fault, so that a disk has one note whichever of its writes are affected. */
-function withoutIo(says: FaultStatement): FaultStatement {
-  if (says[0] === 'fault.disk-slow') return [says[0], says[1], says[2]];
-  return says[0] === 'fault.disk-stalled' ? [says[0], says[1]] : says;
+function withoutIo(statement: FaultStatement): FaultStatement {
+  if (statement[0] === 'fault.disk-slow') return [statement[0], statement[1], statement[2]];
+  return statement[0] === 'fault.disk-stalled' ? [statement[0], statement[1]] : statement;
 }
 
 /**
@@ -186,47 +194,53 @@ function withoutIo(says: FaultStatement): FaultStatement {
  * cut.
  */
 function drawnAs(
-  says: FaultStatement,
+  statement: FaultStatement,
   waiting = 0,
 ): (Pick<StatusNote, 'icon' | 'ends' | 'words'> & Partial<StatusNote>) | null {
   const words = say.causes.faults;
-  switch (says[0]) {
+  switch (statement[0]) {
     case 'fault.zone-cut-off':
-      return waiting === 0 ? null : { icon: 'stall', ends: [`az:${says[1]}`], words: words.waiting(waiting) };
+      return waiting === 0
+        ? null
+        : { icon: 'stall', ends: [`az:${statement[1]}`], words: words.waiting(waiting) };
     case 'fault.link-cut':
       return {
         icon: 'cut',
-        ends: [says[1], says[2]],
-        isOneWay: says[3] === 'one',
+        ends: [statement[1], statement[2]],
+        isOneWay: statement[3] === 'one',
         words: words.cut(waiting),
       };
     case 'fault.link-slow':
       return {
         icon: 'slow',
-        ends: [says[1], says[2]],
-        isOneWay: says[3] === 'one',
-        words: words.slowLink(briefDuration(says[4])),
+        ends: [statement[1], statement[2]],
+        isOneWay: statement[3] === 'one',
+        words: words.slowLink(briefDuration(statement[4])),
       };
     case 'fault.link-lossy':
       return {
         icon: 'cut',
-        ends: [says[1], says[2]],
-        isOneWay: says[3] === 'one',
-        words: words.lossy(says[4] / 10_000),
+        ends: [statement[1], statement[2]],
+        isOneWay: statement[3] === 'one',
+        words: words.lossy(statement[4] / 10_000),
       };
     case 'fault.disk-slow':
-      return { icon: 'disk', ends: [says[1]], words: words.slowDisk(briefDuration(says[2])) };
+      return { icon: 'disk', ends: [statement[1]], words: words.slowDisk(briefDuration(statement[2])) };
     case 'fault.disk-lies':
-      return { icon: 'disk', ends: [says[1]], words: words.diskLies };
+      return { icon: 'disk', ends: [statement[1]], words: words.diskLies };
     case 'fault.target-error':
-      return { icon: 'stall', ends: [says[1]], words: words.refuses(says[2]) };
+      return { icon: 'stall', ends: [statement[1]], words: words.refuses(statement[2]) };
     case 'fault.disk-stalled':
-      return { icon: 'disk', ends: [says[1]], words: words.diskStalls };
+      return { icon: 'disk', ends: [statement[1]], words: words.diskStalls };
     case 'fault.clock-skewed': {
-      const offset = `${says[2] < 0 ? '−' : '+'}${briefDuration(Math.abs(says[2]))}`;
-      return { icon: 'clock', ends: [says[1]], words: says[2] === 0 ? words.drifts : words.clock(offset) };
+      const offset = `${statement[2] < 0 ? '−' : '+'}${briefDuration(Math.abs(statement[2]))}`;
+      return {
+        icon: 'clock',
+        ends: [statement[1]],
+        words: statement[2] === 0 ? words.drifts : words.clock(offset),
+      };
     }
     case 'fault.worker-stalled':
-      return { icon: 'stall', ends: [says[1]], region: says[3], words: words.stalls(says[2]) };
+      return { icon: 'stall', ends: [statement[1]], region: statement[3], words: words.stalls(statement[2]) };
   }
 }

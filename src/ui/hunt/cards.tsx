@@ -217,13 +217,13 @@ function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
 export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSessionState }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
-  const says = picture?.says ?? finding?.says ?? null;
+  const statement = picture?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const findingText =
     finding?.check === GOAL_MET_CHECK_ID && goal.on === 'lag'
       ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
       : finding?.words;
-  const description = says === null ? findingText : tell(says);
+  const description = statement === null ? findingText : tell(statement);
   return (
     <Card
       number={3}

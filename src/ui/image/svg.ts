@@ -96,7 +96,7 @@ function draw(element: Element, parent: Element, omit = HIDDEN_SELECTOR): void {
 }
 
 /** A pseudo-element, such as a log's commit line, cannot be measured. A real element with its style briefly takes its place. */
-function drawPseudoElement(element: Element, which: '::before' | '::after', into: Element): void {
+function drawPseudoElement(element: Element, which: '::before' | '::after', parent: Element): void {
   const style = getComputedStyle(element, which);
   if (!style.content.startsWith('"')) return;
   const standIn = document.createElement('stand-in');
@@ -104,7 +104,7 @@ function drawPseudoElement(element: Element, which: '::before' | '::after', into
   standIn.textContent = style.content.slice(1, -1);
   element.setAttribute('data-without', which);
   element.insertAdjacentElement(which === '::before' ? 'afterbegin' : 'beforeend', standIn);
-  draw(standIn, into);
+  draw(standIn, parent);
   standIn.remove();
   element.removeAttribute('data-without');
 }
@@ -115,7 +115,7 @@ let gradientCount = 0;
  * Converts a CSS gradient to an SVG fill. Only two kinds are kept: hatching (at 135°, with stops in pixels), and a colour scale (with
  * evenly spaced stops).
  */
-function gradientOf({ backgroundImage }: CSSStyleDeclaration, into: Element): string {
+function gradientOf({ backgroundImage }: CSSStyleDeclaration, parent: Element): string {
   const isHatching = backgroundImage.startsWith('repeating-linear-gradient(135deg');
   if (!isHatching && !/^linear-gradient\((to right|90deg)/.test(backgroundImage)) return 'none';
   const stops = [...backgroundImage.matchAll(/(\w+\([^()]*\))(?: ([\d.]+)px)?/g)];
@@ -123,7 +123,7 @@ function gradientOf({ backgroundImage }: CSSStyleDeclaration, into: Element): st
   const id = `${isHatching ? 'hatching' : 'scale'}-${++gradientCount}`;
   const end = period * Math.SQRT1_2;
   const repeatAttributes = { x2: end, y2: end, gradientUnits: 'userSpaceOnUse', spreadMethod: 'repeat' };
-  const gradient = add(into, 'linearGradient', { id, ...(isHatching && repeatAttributes) });
+  const gradient = add(parent, 'linearGradient', { id, ...(isHatching && repeatAttributes) });
   for (const [index, [, colour = '', offset = index]] of stops.entries())
     add(gradient, 'stop', {
       offset: Number(offset) / period,
@@ -143,7 +143,7 @@ function strokeOf(colour: string, thick: number, kind = 'solid'): Record<string,
   return { fill: 'none', stroke: rgba(colour), 'stroke-width': thick, 'stroke-dasharray': dashes };
 }
 
-function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
+function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, parent: Element): void {
   const radius = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
   const expandedBox = (marginPx: number) => ({
     x: x - marginPx,
@@ -153,14 +153,14 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
     rx: Math.max(0, radius + marginPx),
   });
   const drawOutline = (offset: number, colour: string, thick: number, kind?: string) =>
-    add(into, 'rect', { ...expandedBox(offset + thick / 2), ...strokeOf(colour, thick, kind) });
-  for (const fill of [rgba(style.backgroundColor), gradientOf(style, into)])
-    if (fill !== 'none') add(into, 'rect', { ...expandedBox(0), fill });
+    add(parent, 'rect', { ...expandedBox(offset + thick / 2), ...strokeOf(colour, thick, kind) });
+  for (const fill of [rgba(style.backgroundColor), gradientOf(style, parent)])
+    if (fill !== 'none') add(parent, 'rect', { ...expandedBox(0), fill });
   // The page uses a single-colour CSS gradient to draw a horizontal band, such as a capture's lane. Export it as a thick line.
   const bandHeightPx = parseFloat(style.backgroundSize.replace(/^100% /, ''));
   const [, bandColour] = /^linear-gradient\((\w+\([^()]*\))/.exec(style.backgroundImage) ?? [];
   if (bandColour !== undefined && bandHeightPx > 0 && style.backgroundPosition === '50% 50%')
-    add(into, 'path', { d: `M${x} ${y + height / 2}h${width}`, ...strokeOf(bandColour, bandHeightPx) });
+    add(parent, 'path', { d: `M${x} ${y + height / 2}h${width}`, ...strokeOf(bandColour, bandHeightPx) });
   for (const [, colour = '', spread, inset] of style.boxShadow.matchAll(SHARP_SHADOW))
     drawOutline(inset === undefined ? 0 : -Number(spread), colour, Number(spread));
   if (style.outlineStyle !== 'none')
@@ -183,18 +183,18 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
     const edge = (depth: number) => cornersAt(depth).slice(i, i + 2);
     // Draw a solid border as a polygon with mitred corners, since the page's CSS builds arrowheads from such borders.
     if (borderStyle === 'solid')
-      add(into, 'polygon', { points: [...edge(0), ...edge(1).toReversed()].join(' '), fill: rgba(colour) });
-    else add(into, 'polyline', { points: edge(0.5).join(' '), ...strokeOf(colour, thick, borderStyle) });
+      add(parent, 'polygon', { points: [...edge(0), ...edge(1).toReversed()].join(' '), fill: rgba(colour) });
+    else add(parent, 'polyline', { points: edge(0.5).join(' '), ...strokeOf(colour, thick, borderStyle) });
   }
 }
 
 /** Draws the value of an input or select, which has no text node to measure. */
-function drawField(field: HTMLInputElement | HTMLSelectElement, into: Element): void {
+function drawField(field: HTMLInputElement | HTMLSelectElement, parent: Element): void {
   const style = getComputedStyle(field);
   const { x, y, width, height } = field.getBoundingClientRect();
   const checkboxGlyph = field.matches(':checked') ? '☑' : '☐';
   const value = field instanceof HTMLSelectElement ? (field.selectedOptions[0]?.text ?? '') : field.value;
-  add(add(into, 'svg', { x, y, width, height }), 'text', {
+  add(add(parent, 'svg', { x, y, width, height }), 'text', {
     x: field.clientLeft + parseFloat(style.paddingLeft),
     y: height / 2,
     dy: '0.35em',

@@ -20,7 +20,7 @@ export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: 
     worstDisruptions.flatMap(({ causes }) => causes[place] ?? []),
   );
   const sentences = rankedCauses.map((cause) =>
-    rootCausesOf(cause).map((says) => describeCause(says, frame)),
+    rootCausesOf(cause).map((statement) => describeCause(statement, frame)),
   );
   return [...new Set(sentences.flat())].slice(0, Math.max(CAUSES_MAX, sentences[0]?.length ?? 0));
 }

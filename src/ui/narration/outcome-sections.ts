@@ -43,7 +43,7 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
     service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
     ...describeDelivery(outcome).map(tell),
-    ...outcome.damage.map((says) => tell(['outcome.damage', says])),
+    ...outcome.damage.map((statement) => tell(['outcome.damage', statement])),
   ];
   const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
   const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map(tell);

@@ -15,11 +15,11 @@ export function readToDraw(
   reader: ShownReadClient,
   nearby: readonly number[],
   now: SimTime,
-  waitsUs: number,
+  waitThresholdUs: number,
 ): ReadRow | undefined {
   const { open, recent, state } = reader;
   if (state === 'down' || state === 'early') return undefined;
-  if (open !== null && (now - open.at > waitsUs || state === 'silent')) return open;
+  if (open !== null && (now - open.at > waitThresholdUs || state === 'silent')) return open;
 
   const wrongReads = recent.filter(
     (read) => hasReadJustEnded(read, now) && (read.trouble !== null || read.refusedBy !== 0),

@@ -111,13 +111,17 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
     case 'link':
       return describeLink(frame, id);
     case 'message': {
-      const flight = frame.flights.find((row) => row.id === Number(id));
-      if (flight === undefined) return null;
+      const message = frame.flights.find((row) => row.id === Number(id));
+      if (message === undefined) return null;
       return {
-        name: flight.label,
+        name: message.label,
         lines: [
-          `${flight.from} → ${flight.to}${flight.region === 0 ? '' : ` · Region ${flight.region}`}`,
-          say.cards.batch(flight.count, bytes(flight.bytes), formatDuration(flight.dueAt - flight.sentAt)),
+          `${message.from} → ${message.to}${message.region === 0 ? '' : ` · Region ${message.region}`}`,
+          say.cards.batch(
+            message.count,
+            bytes(message.bytes),
+            formatDuration(message.dueAt - message.sentAt),
+          ),
         ],
       };
     }

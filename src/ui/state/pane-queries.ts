@@ -54,7 +54,7 @@ export const BASE_TRACE_FILTER: TraceFilter = {
 export class PaneQueries {
   private lastMs = -Infinity;
   private asking = false;
-  private again = false;
+  private needsRequery = false;
   /** The query that produced the log's lines, if they are from a range before the playhead; else null. */
   private logAsked: unknown = null;
   /** The query that produced the diagram of all messages, if it is of a range that the run has finished; else null. */
@@ -82,7 +82,7 @@ export class PaneQueries {
   /** Fetches the open panes' data for the present moment. A call during a fetch causes one more fetch afterwards. */
   refresh(): void {
     if (this.asking) {
-      this.again = true;
+      this.needsRequery = true;
       return;
     }
     this.asking = true;
@@ -98,7 +98,7 @@ export class PaneQueries {
   private queried(): void {
     this.asking = false;
     if (!this.again || this.store.signal.aborted) return;
-    this.again = false;
+    this.needsRequery = false;
     this.refresh();
   }
 

@@ -80,10 +80,10 @@ export function disruptionCauseLabels(
 ): DisruptionCauseLabel[] {
   const costCausePairs = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
-      rootCausesOf(cause).map((says) => ({
+      rootCausesOf(cause).map((statement) => ({
         cost,
         cause,
-        words: describeCause(says, names),
+        words: describeCause(statement, names),
         from: Math.max(cause.from, cost.from),
       })),
     ),

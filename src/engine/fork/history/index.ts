@@ -188,9 +188,9 @@ function isRace(
   return (
     overlaps.length > 0 ||
     flights.some(
-      (flight) =>
-        isSlowMessage(flight) &&
-        cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_MAX_US),
+      (message) =>
+        isSlowMessage(message) &&
+        cards.some(({ at }) => message.sentAt < at && at < message.at - INSTANT_MAX_US),
     ) ||
     new Set(leaderLanes).size > 1 ||
     bars.some((bar) => TRANSITIONAL_STATES.includes(bar.state) && isInside(bar))

@@ -8,20 +8,20 @@ type ViolationsById = { [Says in ViolationStatement as Says[0]]: Says };
 /** One row of a lookup table that maps some kinds of violation to a value. */
 export interface ViolationMatchCase<T> {
   readonly ids: readonly ViolationId[];
-  readonly answer: (says: never) => T;
+  readonly answer: (statement: never) => T;
 }
 
 /** Builds a lookup table's row for the violations in `ids`. `answer` receives such a violation with its parameter types. */
 export function violationCase<Id extends ViolationId, T>(
   ids: readonly Id[],
-  answer: (says: ViolationsById[Id]) => T,
+  answer: (statement: ViolationsById[Id]) => T,
 ): ViolationMatchCase<T> {
   return { ids, answer };
 }
 
 export function matchViolation<T>(
   cases: readonly ViolationMatchCase<T>[],
-  says: ViolationStatement,
+  statement: ViolationStatement,
 ): T | undefined {
-  return cases.find(({ ids }) => ids.includes(says[0]))?.answer(says as never);
+  return cases.find(({ ids }) => ids.includes(statement[0]))?.answer(statement as never);
 }

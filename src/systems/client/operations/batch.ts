@@ -9,7 +9,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawBatchGetResponse, RawFound, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { Ending, OperationHost, OperationKind } from '../operation.ts';
-import type { OpSpec, Slot } from '../slot.ts';
+import type { OpSpec, ClientThread } from '../client-thread.ts';
 import { rawPair } from './single.ts';
 
 /** A batch of puts, gets or deletes. A key may occur twice, and then the later put wins. */
@@ -53,14 +53,14 @@ const ROWS_SHOWN_MAX = 12;
  *            └──────── those inside, and the rest ◀───────────┘   (also after a Region error)
  */
 export const batch: OperationKind = {
-  writeOf(slot: Slot) {
-    const { op, items } = specOf(slot);
+  writeOf(thread: ClientThread) {
+    const { op, items } = specOf(thread);
     if (op === 'batchGet') return null;
     return { op: op === 'batchPut' ? 'put' : 'delete', key: items[0]?.key ?? '' };
   },
 
-  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-    const { op, items } = specOf(slot);
+  begin(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+    const { op, items } = specOf(thread);
     const last = new Map<string, number>();
     items.forEach(({ key }, i) => last.set(key, i));
     let first = true;
@@ -68,7 +68,7 @@ export const batch: OperationKind = {
       if (last.get(key) !== i) return 0;
       if (!first) return host.allocateRequestNumber();
       first = false;
-      return slot.request;
+      return thread.request;
     });
     const { process: client } = host;
     items.forEach(({ key, value }, i) => {
@@ -81,42 +81,48 @@ export const batch: OperationKind = {
         op: SINGLE_OP_BY_BATCH_OP[op],
         key,
         value,
-        batch: slot.request,
+        batch: thread.request,
       });
     });
     const work: BatchWork = {
       ...{ requests, parts: [], outstanding: items.length, answered: 0, how: 'acked', error: null },
       found: items.map(() => null),
     };
-    slot.work = work;
-    if (items.length === 0) finish(slot, host, ctx);
+    thread.work = work;
+    if (items.length === 0) finish(thread, host, ctx);
     else
       send(
-        slot,
+        thread,
         items.map((_, i) => i),
         host,
         ctx,
       );
   },
 
-  onSpansRegions(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
-    const { items } = specOf(slot);
+  onSpansRegions(
+    thread: ClientThread,
+    call: Call,
+    range: KeyRange,
+    host: OperationHost,
+    ctx: ActorContext,
+  ): void {
+    const { items } = specOf(thread);
     const indexesInRange: number[] = [];
     const indexesOutOfRange: number[] = [];
-    for (const i of partOf(slot, call)) {
+    for (const i of partOf(thread, call)) {
       const isInside = rangeContains(range, encodeRawKey(must(items[i], 'item').key));
       (isInside ? indexesInRange : indexesOutOfRange).push(i);
     }
-    send(slot, indexesInRange, host, ctx);
-    send(slot, indexesOutOfRange, host, ctx);
+    send(thread, indexesInRange, host, ctx);
+    send(thread, indexesOutOfRange, host, ctx);
   },
 
-  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
-    const { op, items } = specOf(slot);
-    const part = partOf(slot, call);
-    const { requests, ...work } = workOf(slot);
+  onAnswer(thread: ClientThread, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
+    const { op, items } = specOf(thread);
+    const part = partOf(thread, call);
+    const { requests, ...work } = workOf(thread);
     const results = work.found.slice();
-    const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
+    const latencyUs = ctx.monotonicUs() - thread.invokedAtUs;
     part.forEach((i, index) => {
       const { key, value } = must(items[i], 'item');
       const request = must(requests[i], 'request');
@@ -137,19 +143,25 @@ export const batch: OperationKind = {
         latencyUs,
       });
     });
-    slot.work = {
+    thread.work = {
       ...{ ...work, requests, found: results },
       outstanding: work.outstanding - part.length,
       answered: work.answered + part.length,
     };
-    finish(slot, host, ctx);
+    finish(thread, host, ctx);
   },
 
-  onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
-    const { op, items } = specOf(slot);
-    const part = partOf(slot, call);
-    const work = workOf(slot);
-    const outcome: Ending = slot.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
+  onGaveUp(
+    thread: ClientThread,
+    call: Call,
+    error: ClientFailure,
+    host: OperationHost,
+    ctx: ActorContext,
+  ): void {
+    const { op, items } = specOf(thread);
+    const part = partOf(thread, call);
+    const work = workOf(thread);
+    const outcome: Ending = thread.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
     for (const i of part) {
       const { key } = must(items[i], 'item');
       const request = must(work.requests[i], 'request');
@@ -164,19 +176,19 @@ export const batch: OperationKind = {
       });
     }
     const worstOutcome = work.how === 'unknown' ? work.how : outcome;
-    slot.work = { ...work, outstanding: work.outstanding - part.length, how: worstOutcome, error };
-    finish(slot, host, ctx);
+    thread.work = { ...work, outstanding: work.outstanding - part.length, how: worstOutcome, error };
+    finish(thread, host, ctx);
   },
 };
 
 /** By kind of batch, the operation that the history records for each key. */
 const SINGLE_OP_BY_BATCH_OP = { batchPut: 'put', batchGet: 'get', batchDelete: 'delete' } as const;
 
-function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: ActorContext): void {
-  const { op, items, ttlS } = specOf(slot);
-  const work = workOf(slot);
+function send(thread: ClientThread, part: readonly number[], host: OperationHost, ctx: ActorContext): void {
+  const { op, items, ttlS } = specOf(thread);
+  const work = workOf(thread);
   const tag = work.parts.length;
-  slot.work = { ...work, parts: [...work.parts, part] };
+  thread.work = { ...work, parts: [...work.parts, part] };
   const partItems = part.map((i) => must(items[i], 'item'));
   const keys = partItems.map(({ key }) => encodeRawKey(key));
   let bytes = REQUEST_BYTES;
@@ -190,26 +202,26 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Act
           ...{ pairs: partItems.map(({ key, value }) => rawPair(key, value, ttlS)) },
         };
   const encodedKey = must(keys[0], 'first key');
-  host.call(slot, { encodedKey, keys, body, readOnly: op === 'batchGet', tag, pinned: 0 }, ctx);
+  host.call(thread, { encodedKey, keys, body, readOnly: op === 'batchGet', tag, pinned: 0 }, ctx);
 }
 
 /** Ends the batch if no item is outstanding. */
-function finish(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-  const { op, items } = specOf(slot);
-  const { outstanding, how, error, answered, parts } = workOf(slot);
+function finish(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+  const { op, items } = specOf(thread);
+  const { outstanding, how, error, answered, parts } = workOf(thread);
   if (outstanding > 0) return;
   const keys = items.length;
   if (error !== null) {
     const answerKey = how === 'unknown' ? 'answer.some-unknown' : 'answer.some-failed';
-    host.answerConsole(slot, [answerKey, answered, keys, error], ctx);
-  } else if (op === 'batchGet') host.answerConsole(slot, foundAnswer(slot), ctx);
-  else host.answerConsole(slot, ['answer.all-written', keys, countSentCalls(parts)], ctx);
-  host.end(slot, how, ctx);
+    host.answerConsole(thread, [answerKey, answered, keys, error], ctx);
+  } else if (op === 'batchGet') host.answerConsole(thread, foundAnswer(thread), ctx);
+  else host.answerConsole(thread, ['answer.all-written', keys, countSentCalls(parts)], ctx);
+  host.end(thread, how, ctx);
 }
 
-function foundAnswer(slot: Slot): Answered {
-  const { items } = specOf(slot);
-  const { found } = workOf(slot);
+function foundAnswer(thread: ClientThread): Answered {
+  const { items } = specOf(thread);
+  const { found } = workOf(thread);
   const rows = items.slice(0, ROWS_SHOWN_MAX).map(({ key }, i) => {
     const { value, ts } = found[i] ?? { value: null, ts: TS_ZERO };
     return ['row.version', key, value, ts] as const;
@@ -225,14 +237,14 @@ function countSentCalls(parts: BatchWork['parts']): number {
   return parts.filter((part, index) => !parts.slice(index + 1).some((later) => later[0] === part[0])).length;
 }
 
-function partOf(slot: Slot, call: Call): readonly number[] {
-  return must(workOf(slot).parts[call.spec.tag], 'part');
+function partOf(thread: ClientThread, call: Call): readonly number[] {
+  return must(workOf(thread).parts[call.spec.tag], 'part');
 }
 
-function specOf(slot: Slot): BatchSpec {
-  return slot.spec as BatchSpec;
+function specOf(thread: ClientThread): BatchSpec {
+  return thread.spec as BatchSpec;
 }
 
-function workOf(slot: Slot): BatchWork {
-  return must(slot.work as BatchWork | null, 'batch');
+function workOf(thread: ClientThread): BatchWork {
+  return must(thread.work as BatchWork | null, 'batch');
 }

@@ -7,7 +7,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawCasResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
-import type { OpSpec, Slot } from '../slot.ts';
+import type { OpSpec, ClientThread } from '../client-thread.ts';
 
 /** Compare-and-swap of one key, in atomic mode. */
 export interface CasSpec extends OpSpec {
@@ -29,16 +29,16 @@ const REQUEST_BYTES = 72;
 
 /**
  * The compare-and-swap operation. It is not retried after a lost response (R-CAS-ONCE): a second attempt could find the value of the first,
- * and would then report that it did not swap. After the response, `slot.work` is a {@link CasResult}.
+ * and would then report that it did not swap. After the response, `thread.work` is a {@link CasResult}.
  */
 export const cas: OperationKind = {
-  writeOf: (slot) => ({ op: 'cas', key: (slot.spec as CasSpec).key }),
+  writeOf: (thread) => ({ op: 'cas', key: (thread.spec as CasSpec).key }),
 
   onceOnly: true,
 
-  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-    const { key, value, expected, store = 0 } = slot.spec as CasSpec;
-    const { request } = slot;
+  begin(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+    const { key, value, expected, store = 0 } = thread.spec as CasSpec;
+    const { request } = thread;
     ctx.trace({ kind: 'client.invoked', client: host.process, request, op: 'cas', key, value, expected });
     const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value) + (expected?.length ?? 0);
     const call = {
@@ -48,16 +48,16 @@ export const cas: OperationKind = {
       tag: 0,
       pinned: store,
     };
-    host.call(slot, call, ctx);
+    host.call(thread, call, ctx);
   },
 
-  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
-    const { key } = slot.spec as CasSpec;
+  onAnswer(thread: ClientThread, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
+    const { key } = thread.spec as CasSpec;
     const { previous, ts, succeeded } = answer as RawCasResponse;
-    const { request } = slot;
-    const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
+    const { request } = thread;
+    const latencyUs = ctx.monotonicUs() - thread.invokedAtUs;
     const result: CasResult = { swapped: ts !== TS_ZERO, previous };
-    slot.work = result;
+    thread.work = result;
     ctx.trace({
       kind: 'client.acked',
       client: host.process,
@@ -68,16 +68,22 @@ export const cas: OperationKind = {
       ts,
       latencyUs,
     });
-    host.answerConsole(slot, succeeded ? ['answer.swapped', ts] : ['answer.not-swapped', previous], ctx);
-    host.end(slot, 'acked', ctx);
+    host.answerConsole(thread, succeeded ? ['answer.swapped', ts] : ['answer.not-swapped', previous], ctx);
+    host.end(thread, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
-    const { key } = slot.spec as CasSpec;
-    const { request } = slot;
-    const outcome = slot.undetermined ? 'unknown' : 'failed';
+  onGaveUp(
+    thread: ClientThread,
+    _call: Call,
+    error: ClientFailure,
+    host: OperationHost,
+    ctx: ActorContext,
+  ): void {
+    const { key } = thread.spec as CasSpec;
+    const { request } = thread;
+    const outcome = thread.undetermined ? 'unknown' : 'failed';
     ctx.trace({ kind: `client.${outcome}`, client: host.process, request, op: 'cas', key, error });
-    host.answerConsole(slot, [`answer.${outcome}`, error], ctx);
-    host.end(slot, outcome, ctx);
+    host.answerConsole(thread, [`answer.${outcome}`, error], ctx);
+    host.end(thread, outcome, ctx);
   },
 };

@@ -1,6 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import type { OperationKind } from '../operation.ts';
-import type { OpSpec } from '../slot.ts';
+import type { OpSpec } from '../client-thread.ts';
 import { batch } from './batch.ts';
 import { cas } from './cas.ts';
 import { scan } from './scan.ts';

@@ -4,7 +4,7 @@ import type { TxnMode } from '../../../model/txn.ts';
 import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { OperationHost } from '../operation.ts';
-import type { Slot } from '../slot.ts';
+import type { ClientThread } from '../client-thread.ts';
 import type { Script, Statement, TxnSpec } from './txn-program.ts';
 
 /**
@@ -28,31 +28,31 @@ export function namedTxn(name: string, mode: TxnMode): TxnSpec {
 }
 
 /** Returns the name and statements of the named transaction that a client thread runs, or null for any other operation. */
-export function scriptOf({ spec }: Slot): Script | null {
+export function scriptOf({ spec }: ClientThread): Script | null {
   const { program } = spec as Partial<TxnSpec>;
   return program?.type === 'script' ? program : null;
 }
 
-function change(slot: Slot, script: Partial<Script>, plan: Partial<TxnSpec> = {}): void {
-  const spec = slot.spec as TxnSpec;
-  slot.spec = { ...spec, ...plan, program: { ...(spec.program as Script), ...script } } as TxnSpec;
+function change(thread: ClientThread, script: Partial<Script>, plan: Partial<TxnSpec> = {}): void {
+  const spec = thread.spec as TxnSpec;
+  thread.spec = { ...spec, ...plan, program: { ...(spec.program as Script), ...script } } as TxnSpec;
 }
 
-export function enqueue(slot: Slot, statement: Statement, typed: string): void {
-  change(slot, { queue: [...(scriptOf(slot)?.queue ?? []), { statement, typed }] });
+export function enqueue(thread: ClientThread, statement: Statement, typed: string): void {
+  change(thread, { queue: [...(scriptOf(thread)?.queue ?? []), { statement, typed }] });
 }
 
 /** Starts a named transaction's next queued statement. Returns false if the queue is empty, which leaves the transaction idle. */
-export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext): boolean {
-  const { program, reads, statements = [] } = slot.spec as TxnSpec;
+export function takeStatement(thread: ClientThread, host: OperationHost, ctx: ActorContext): boolean {
+  const { program, reads, statements = [] } = thread.spec as TxnSpec;
   const {
     name,
     updates,
     queue: [next, ...queue],
   } = program as Script;
-  slot.isIdle = next === undefined;
+  thread.isIdle = next === undefined;
   if (next === undefined) {
-    slot.deadlineUs = Infinity;
+    thread.deadlineUs = Infinity;
     return false;
   }
   const { statement, typed } = next;
@@ -63,12 +63,12 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
     const isPayerNew = statement.amount !== undefined && newReadKeys.length === 2;
     const statementEnds = [...(isPayerNew ? [reads.length + 1] : []), reads.length + newReadKeys.length];
     const plan = { reads: [...reads, ...newReadKeys], statements: [...statements, ...statementEnds] };
-    change(slot, { queue, updates: [...updates, statement] }, plan);
-  } else change(slot, { queue }, { ending: statement.type });
-  slot.typed = typed;
-  slot.invokedAtUs = ctx.monotonicUs();
-  slot.deadlineUs = slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
-  const eventFields = { client: host.process, request: slot.request };
+    change(thread, { queue, updates: [...updates, statement] }, plan);
+  } else change(thread, { queue }, { ending: statement.type });
+  thread.typed = typed;
+  thread.invokedAtUs = ctx.monotonicUs();
+  thread.deadlineUs = thread.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
+  const eventFields = { client: host.process, request: thread.request };
   ctx.trace({ kind: 'txn.statement', ...eventFields, txn: name, statement: statement.type });
   const key = (statement.type === 'update' ? statement.keys : reads)[0] ?? '';
   ctx.report({ is: 'write-began', ...eventFields, op: 'txn', key });
@@ -77,16 +77,16 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
 
 /** Shows the user the result of a named transaction's current statement. Does nothing if that statement was already answered. */
 export function answerStatement(
-  slot: Slot,
+  thread: ClientThread,
   answer: ConsoleAnswer,
   host: OperationHost,
   ctx: ActorContext,
 ): void {
-  const script = scriptOf(slot);
-  if (script === null || slot.typed === '') return;
-  change(slot, { busyUs: script.busyUs + ctx.monotonicUs() - slot.invokedAtUs });
-  host.answerConsole(slot, answer, ctx);
-  slot.typed = '';
+  const script = scriptOf(thread);
+  if (script === null || thread.typed === '') return;
+  change(thread, { busyUs: script.busyUs + ctx.monotonicUs() - thread.invokedAtUs });
+  host.answerConsole(thread, answer, ctx);
+  thread.typed = '';
 }
 
 export function skipStatement(

@@ -6,7 +6,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { RawScanResponse, ScannedRow } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
-import type { OpSpec, Slot } from '../slot.ts';
+import type { OpSpec, ClientThread } from '../client-thread.ts';
 
 /** A scan that returns up to `limit` live keys of a range, in order. */
 export type ScanSpec = OpSpec & ScanRange & { readonly op: 'scan' };
@@ -32,65 +32,71 @@ interface ScanWork {
 export const scan: OperationKind = {
   writeOf: () => null,
 
-  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-    const { from, to, limit, reverse, keyOnly } = specOf(slot);
-    const { request } = slot;
+  begin(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+    const { from, to, limit, reverse, keyOnly } = specOf(thread);
+    const { request } = thread;
     const range: ScanRange = { from, to, limit, reverse, keyOnly };
     ctx.trace({ kind: 'client.scan-began', client: host.process, request, ...range });
     const endKey = to === '' ? RAW_KEYS_END : encodeRawKey(to);
     const work: ScanWork = { startKey: encodeRawKey(from), endKey, rows: [], regions: 0 };
-    slot.work = work;
+    thread.work = work;
     if (limit > SCAN_LIMIT_MAX) {
-      fail(slot, ['failure.scan-too-long', limit, SCAN_LIMIT_MAX], host, ctx);
+      fail(thread, ['failure.scan-too-long', limit, SCAN_LIMIT_MAX], host, ctx);
     } else {
-      scanNextRegion(slot, host, ctx);
+      scanNextRegion(thread, host, ctx);
     }
   },
 
-  onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
-    const { reverse } = specOf(slot);
-    const work = workOf(slot);
+  onAnswer(thread: ClientThread, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
+    const { reverse } = specOf(thread);
+    const work = workOf(thread);
     const rows = [...work.rows, ...(answer as RawScanResponse).rows];
     // The Region's epoch matched the route, so the route's bounds were the Region's bounds.
     const { startKey, endKey } = call.bounds;
     const next = reverse
       ? { startKey: work.startKey, endKey: startKey }
       : { startKey: endKey === '' ? work.endKey : endKey, endKey: work.endKey };
-    slot.work = { ...next, rows, regions: work.regions + 1 };
-    scanNextRegion(slot, host, ctx);
+    thread.work = { ...next, rows, regions: work.regions + 1 };
+    scanNextRegion(thread, host, ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
-    fail(slot, error, host, ctx);
+  onGaveUp(
+    thread: ClientThread,
+    _call: Call,
+    error: ClientFailure,
+    host: OperationHost,
+    ctx: ActorContext,
+  ): void {
+    fail(thread, error, host, ctx);
   },
 };
 
-function scanNextRegion(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-  const { limit, reverse, keyOnly } = specOf(slot);
-  const { startKey, endKey, rows, regions } = workOf(slot);
+function scanNextRegion(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+  const { limit, reverse, keyOnly } = specOf(thread);
+  const { startKey, endKey, rows, regions } = workOf(thread);
   if (rows.length >= limit || startKey >= endKey) {
-    const { request } = slot;
-    const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
+    const { request } = thread;
+    const latencyUs = ctx.monotonicUs() - thread.invokedAtUs;
     const keys = rows.map(({ key }) => key);
     const values = keyOnly ? [] : rows.map(({ value }) => value);
     const scanResult = { keys, values, regionCount: regions, latencyUs };
     ctx.trace({ kind: 'client.scanned', client: host.process, request, ...scanResult });
-    host.answerConsole(slot, rowsAnswer(rows, keyOnly, regions), ctx);
-    host.end(slot, 'acked', ctx);
+    host.answerConsole(thread, rowsAnswer(rows, keyOnly, regions), ctx);
+    host.end(thread, 'acked', ctx);
     return;
   }
   const rowsLeft = limit - rows.length;
   const encodedKey = reverse ? justBelow(endKey) : startKey;
   const scanParams = { startKey, endKey, limit: rowsLeft, reverse, keyOnly };
   const body = { kind: 'raw.scan', bytes: REQUEST_BYTES + startKey.length + endKey.length, ...scanParams };
-  host.call(slot, { encodedKey, body, readOnly: true, tag: 0, pinned: 0 }, ctx);
+  host.call(thread, { encodedKey, body, readOnly: true, tag: 0, pinned: 0 }, ctx);
 }
 
-function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
-  const { request } = slot;
+function fail(thread: ClientThread, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
+  const { request } = thread;
   ctx.trace({ kind: 'client.scan-failed', client: host.process, request, error });
-  host.answerConsole(slot, ['answer.failed', error], ctx);
-  host.end(slot, 'failed', ctx);
+  host.answerConsole(thread, ['answer.failed', error], ctx);
+  host.end(thread, 'failed', ctx);
 }
 
 /** Returns a key just below the encoded `bound`, and above every real key below it. Its Region ends at `bound` or contains it. */
@@ -107,10 +113,10 @@ function rowsAnswer(rows: readonly ScannedRow[], keyOnly: boolean, regions: numb
   return ['answer.scanned', rows.length, regions, returnedRows, Math.max(0, rows.length - ROWS_SHOWN_MAX)];
 }
 
-function specOf(slot: Slot): ScanSpec {
-  return slot.spec as ScanSpec;
+function specOf(thread: ClientThread): ScanSpec {
+  return thread.spec as ScanSpec;
 }
 
-function workOf(slot: Slot): ScanWork {
-  return must(slot.work as ScanWork | null, 'scan');
+function workOf(thread: ClientThread): ScanWork {
+  return must(thread.work as ScanWork | null, 'scan');
 }

@@ -8,7 +8,7 @@ import type { ActorContext, Message } from '../../../sim/actor.ts';
 import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
-import type { OpSpec, Slot } from '../slot.ts';
+import type { OpSpec, ClientThread } from '../client-thread.ts';
 
 /** A put, get or delete of one key. */
 export interface SingleSpec extends OpSpec {
@@ -31,33 +31,33 @@ const REQUEST_BYTES = 64;
 
 /** A put, get or delete of one key, which takes one TiKV request to one Region. */
 export const single: OperationKind = {
-  writeOf(slot: Slot) {
-    const { op, key } = specOf(slot);
+  writeOf(thread: ClientThread) {
+    const { op, key } = specOf(thread);
     return op === 'get' ? null : { op, key };
   },
 
-  begin(slot: Slot, host: OperationHost, ctx: ActorContext): void {
-    const { op, key, value, store = 0 } = specOf(slot);
-    ctx.trace({ kind: 'client.invoked', client: host.process, request: slot.request, op, key, value });
+  begin(thread: ClientThread, host: OperationHost, ctx: ActorContext): void {
+    const { op, key, value, store = 0 } = specOf(thread);
+    ctx.trace({ kind: 'client.invoked', client: host.process, request: thread.request, op, key, value });
     const call = {
       encodedKey: encodeRawKey(key),
-      body: bodyOf(specOf(slot)),
+      body: bodyOf(specOf(thread)),
       readOnly: op === 'get',
       tag: 0,
       pinned: store,
     };
-    host.call(slot, call, ctx);
+    host.call(thread, call, ctx);
   },
 
-  onAnswer(slot: Slot, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
-    const { op, key, value } = specOf(slot);
+  onAnswer(thread: ClientThread, _call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
+    const { op, key, value } = specOf(thread);
     const response = answer as RawWriteResponse | RawGetResponse;
-    const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
+    const latencyUs = ctx.monotonicUs() - thread.invokedAtUs;
     const resultValue = response.kind === 'raw.get-response' ? response.value : value;
     const { ts } = response;
     const result: SingleResult = { value: resultValue };
-    slot.work = result;
-    const { request } = slot;
+    thread.work = result;
+    const { request } = thread;
     ctx.trace({
       kind: 'client.acked',
       client: host.process,
@@ -68,17 +68,23 @@ export const single: OperationKind = {
       ts,
       latencyUs,
     });
-    host.answerConsole(slot, op === 'get' ? readAnswer(resultValue, ts) : ['answer.written', ts], ctx);
-    host.end(slot, 'acked', ctx);
+    host.answerConsole(thread, op === 'get' ? readAnswer(resultValue, ts) : ['answer.written', ts], ctx);
+    host.end(thread, 'acked', ctx);
   },
 
-  onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
-    const { op, key } = specOf(slot);
-    const { request } = slot;
-    const outcome = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
+  onGaveUp(
+    thread: ClientThread,
+    _call: Call,
+    error: ClientFailure,
+    host: OperationHost,
+    ctx: ActorContext,
+  ): void {
+    const { op, key } = specOf(thread);
+    const { request } = thread;
+    const outcome = thread.undetermined && op !== 'get' ? 'unknown' : 'failed';
     ctx.trace({ kind: `client.${outcome}`, client: host.process, request, op, key, error });
-    host.answerConsole(slot, [`answer.${outcome}`, error], ctx);
-    host.end(slot, outcome, ctx);
+    host.answerConsole(thread, [`answer.${outcome}`, error], ctx);
+    host.end(thread, outcome, ctx);
   },
 };
 
@@ -86,8 +92,8 @@ function readAnswer(value: string | null, ts: Ts): Answered {
   return value === null ? ['answer.not-found', ts] : ['answer.read', value, ts];
 }
 
-function specOf(slot: Slot): SingleSpec {
-  return slot.spec as SingleSpec;
+function specOf(thread: ClientThread): SingleSpec {
+  return thread.spec as SingleSpec;
 }
 
 export function rawPair(key: string, value: string | null, ttlS?: number): RawPair {

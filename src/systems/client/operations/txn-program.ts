@@ -7,7 +7,7 @@ import { paddedValue } from '../../../model/value.ts';
 import type { ConsoleAnswer, TxnPurpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
-import type { OpSpec } from '../slot.ts';
+import type { OpSpec } from '../client-thread.ts';
 
 /** A workload's transaction: the keys that it reads, and the program that computes its writes. Immutable. */
 export interface TxnSpec extends OpSpec, TxnPlan {

@@ -12,7 +12,7 @@ import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
 import { waitsForTs } from '../../tikv-client/txn/work.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
-import type { Slot } from '../slot.ts';
+import type { ClientThread } from '../client-thread.ts';
 import { answerStatement, enqueue, scriptOf, skipStatement, takeStatement } from './named-txn.ts';
 import { answerToUpdate, mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
@@ -23,39 +23,40 @@ import { abortReasonOf } from '../../../model/txn.ts';
  * what to read and write, and traces the transaction.
  */
 export const txn: OperationKind = {
-  writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
-  awaitedKey: (slot) => {
-    const work = workOf(slot);
+  writeOf: (thread) => (mayWrite(specOf(thread)) ? { op: 'txn', key: specOf(thread).reads[0] ?? '' } : null),
+  awaitedKey: (thread) => {
+    const work = workOf(thread);
     const item = waitsForTs(work) ? undefined : work.items.find(({ state }) => state !== 'done');
     return item?.resolution?.lock.key ?? item?.key ?? null;
   },
-  begin: (slot, host, ctx) => {
-    const { request } = slot;
-    const name = scriptOf(slot)?.name;
+  begin: (thread, host, ctx) => {
+    const { request } = thread;
+    const name = scriptOf(thread)?.name;
     if (name !== undefined)
       ctx.trace({ kind: 'txn.statement', client: host.process, request, txn: name, statement: 'begin' });
-    transaction.begin(slot, new WorkloadTxn(host), ctx);
+    transaction.begin(thread, new WorkloadTxn(host), ctx);
   },
-  onTs: (slot, ts, host, ctx) => transaction.onTs(slot, ts, new WorkloadTxn(host), ctx),
-  onAnswer: (slot, call, answer, host, ctx) =>
-    transaction.onAnswer(slot, call, answer, new WorkloadTxn(host), ctx),
-  onGaveUp: (slot, call, error, host, ctx) =>
-    transaction.onGaveUp(slot, call, error, new WorkloadTxn(host), ctx),
-  onSpansRegions: (slot, call, range, host, ctx) =>
-    transaction.onSpansRegions(slot, call, range, new WorkloadTxn(host), ctx),
-  onNoTs: (slot, error, host, ctx) => transaction.onNoTs(slot, error, new WorkloadTxn(host), ctx),
-  onWake: (slot, host, ctx) => transaction.onWake(slot, new WorkloadTxn(host), ctx),
+  onTs: (thread, ts, host, ctx) => transaction.onTs(thread, ts, new WorkloadTxn(host), ctx),
+  onAnswer: (thread, call, answer, host, ctx) =>
+    transaction.onAnswer(thread, call, answer, new WorkloadTxn(host), ctx),
+  onGaveUp: (thread, call, error, host, ctx) =>
+    transaction.onGaveUp(thread, call, error, new WorkloadTxn(host), ctx),
+  onSpansRegions: (thread, call, range, host, ctx) =>
+    transaction.onSpansRegions(thread, call, range, new WorkloadTxn(host), ctx),
+  onNoTs: (thread, error, host, ctx) => transaction.onNoTs(thread, error, new WorkloadTxn(host), ctx),
+  onWake: (thread, host, ctx) => transaction.onWake(thread, new WorkloadTxn(host), ctx),
 };
 
 /** Handles the application's next statement for a named transaction. */
 export function onStatement(
-  slot: Slot,
+  thread: ClientThread,
   { statement, typed }: { readonly statement: Statement; readonly typed: string },
   host: OperationHost,
   ctx: ActorContext,
 ): void {
-  enqueue(slot, statement, typed);
-  if (slot.isIdle && takeStatement(slot, host, ctx)) transaction.resume(slot, new WorkloadTxn(host), ctx);
+  enqueue(thread, statement, typed);
+  if (thread.isIdle && takeStatement(thread, host, ctx))
+    transaction.resume(thread, new WorkloadTxn(host), ctx);
 }
 
 class WorkloadTxn implements TxnHost {
@@ -77,63 +78,63 @@ class WorkloadTxn implements TxnHost {
     return ruleOn(this.host.rules, 'R-FAIR-FRESH-TS');
   }
 
-  planOf(slot: Slot): TxnPlan {
-    return specOf(slot);
+  planOf(thread: ClientThread): TxnPlan {
+    return specOf(thread);
   }
 
-  writesOf(slot: Slot, values: readonly (string | null)[]): readonly TxnWrite[] {
-    return mutationsOf(specOf(slot), values, slot.request);
+  writesOf(thread: ClientThread, values: readonly (string | null)[]): readonly TxnWrite[] {
+    return mutationsOf(specOf(thread), values, thread.request);
   }
 
-  call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
-    this.host.call(slot, spec, ctx);
+  call(thread: ClientThread, spec: CallSpec, ctx: ActorContext): void {
+    this.host.call(thread, spec, ctx);
   }
 
-  cancel(slot: Slot): void {
-    this.host.cancel(slot);
+  cancel(thread: ClientThread): void {
+    this.host.cancel(thread);
   }
 
-  askTs(slot: Slot, ctx: ActorContext): void {
-    this.host.askTs(slot, ctx);
+  askTs(thread: ClientThread, ctx: ActorContext): void {
+    this.host.askTs(thread, ctx);
   }
 
-  sleep(slot: Slot, us: number, ctx: ActorContext): void {
-    this.host.sleep(slot, us, ctx);
+  sleep(thread: ClientThread, us: number, ctx: ActorContext): void {
+    this.host.sleep(thread, us, ctx);
   }
 
-  background(slot: Slot, ctx: ActorContext): Slot {
-    return this.host.background(slot, ctx);
+  background(thread: ClientThread, ctx: ActorContext): ClientThread {
+    return this.host.background(thread, ctx);
   }
 
-  end(slot: Slot, how: TxnOutcome, ctx: ActorContext): void {
-    const script = slot.isBackground ? null : scriptOf(slot);
+  end(thread: ClientThread, how: TxnOutcome, ctx: ActorContext): void {
+    const script = thread.isBackground ? null : scriptOf(thread);
     if (script !== null) {
-      answerStatement(slot, ['answer.txn-committed', TS_ZERO, null], this.host, ctx);
+      answerStatement(thread, ['answer.txn-committed', TS_ZERO, null], this.host, ctx);
       for (const { typed } of script.queue)
-        skipStatement(script.name, typed, slot.request, this.host.process, ctx);
+        skipStatement(script.name, typed, thread.request, this.host.process, ctx);
     }
-    this.host.end(slot, how, ctx);
+    this.host.end(thread, how, ctx);
   }
 
   /** Answers the current statement of a named transaction, and starts the next one if one is queued. */
-  private finishStatement(slot: Slot, startTs: Ts, ctx: ActorContext): void {
+  private finishStatement(thread: ClientThread, startTs: Ts, ctx: ActorContext): void {
     const { host } = this;
-    const script = scriptOf(slot);
+    const script = scriptOf(thread);
     const answer: ConsoleAnswer =
       script === null || script.updates.length === 0
         ? ['answer.txn-begun', startTs]
-        : answerToUpdate(script, specOf(slot).reads, workOf(slot).values);
-    answerStatement(slot, answer, host, ctx);
-    ctx.report({ is: 'write-ended', request: slot.request, how: 'acked' });
-    if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
+        : answerToUpdate(script, specOf(thread).reads, workOf(thread).values);
+    answerStatement(thread, answer, host, ctx);
+    ctx.report({ is: 'write-ended', request: thread.request, how: 'acked' });
+    if (takeStatement(thread, host, ctx)) transaction.resume(thread, this, ctx);
   }
 
-  trace(slot: Slot, event: TxnEvent, ctx: ActorContext): void {
+  trace(thread: ClientThread, event: TxnEvent, ctx: ActorContext): void {
     const { host } = this;
     const { process: client } = host;
-    const { request } = slot;
-    const { mode, purpose: says } = specOf(slot);
-    const script = scriptOf(slot);
+    const { request } = thread;
+    const { mode, purpose: says } = specOf(thread);
+    const script = scriptOf(thread);
     switch (event.type) {
       case 'begun': {
         const { startTs } = event;
@@ -155,11 +156,11 @@ class WorkloadTxn implements TxnHost {
         return;
       }
       case 'idle':
-        return this.finishStatement(slot, event.startTs, ctx);
+        return this.finishStatement(thread, event.startTs, ctx);
       case 'answered': {
         const isAdvancing = script !== null && event.progress === 'made';
         // Extend the deadline, which is meant to bound the retries of a TiKV request, not a lock wait or a long statement.
-        if (isAdvancing || event.progress === 'lock-wait') renewBudget(slot, ctx);
+        if (isAdvancing || event.progress === 'lock-wait') renewBudget(thread, ctx);
         if (isAdvancing) ctx.report({ is: 'write-advanced', request });
         return;
       }
@@ -176,9 +177,9 @@ class WorkloadTxn implements TxnHost {
       }
       case 'committed': {
         const { startTs, commitTs, keys, protocol } = event;
-        const latencyUs = ctx.monotonicUs() - slot.invokedAtUs + (script?.busyUs ?? 0);
+        const latencyUs = ctx.monotonicUs() - thread.invokedAtUs + (script?.busyUs ?? 0);
         ctx.trace({ kind: 'txn.committed', client, request, startTs, commitTs, keys, latencyUs, protocol });
-        answerStatement(slot, ['answer.txn-committed', commitTs, protocol], host, ctx);
+        answerStatement(thread, ['answer.txn-committed', commitTs, protocol], host, ctx);
         ctx.report({ is: 'write-ended', request, how: 'acked' });
         return;
       }
@@ -187,7 +188,7 @@ class WorkloadTxn implements TxnHost {
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
         const isUserRollback = error[0] === 'failure.rolled-back';
         answerStatement(
-          slot,
+          thread,
           isUserRollback ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error],
           host,
           ctx,
@@ -204,7 +205,7 @@ class WorkloadTxn implements TxnHost {
         const { startTs, error, type } = event;
         ctx.trace({ kind: `txn.${type}`, client, request, startTs, error });
         answerStatement(
-          slot,
+          thread,
           [type === 'unknown' ? 'answer.unknown' : 'answer.txn-failed', error],
           host,
           ctx,
@@ -227,6 +228,6 @@ class WorkloadTxn implements TxnHost {
   }
 }
 
-function specOf(slot: Slot): TxnSpec {
-  return slot.spec as TxnSpec;
+function specOf(thread: ClientThread): TxnSpec {
+  return thread.spec as TxnSpec;
 }

@@ -23,8 +23,8 @@ import { ClientActor } from '../actor.ts';
 import type { ReadOnce, SetReads } from '../msg.ts';
 import type { Ending } from '../operation.ts';
 import type { ClientOptions } from '../options.ts';
-import { ONE_OFF, Slot } from '../slot.ts';
-import type { OpSpec } from '../slot.ts';
+import { ONE_OFF, ClientThread } from '../client-thread.ts';
+import type { OpSpec } from '../client-thread.ts';
 import { Oracle } from './oracle.ts';
 import { ReadStats } from './tally.ts';
 import { ReadsWorkload } from './workload.ts';
@@ -72,12 +72,14 @@ export class ReaderActor extends ClientActor {
   constructor(options: ReaderOptions, run = 0, nextRequest = 1) {
     super(options, run, nextRequest);
     this.workloads = [new ReadsWorkload(options.reads, { firstThread: 0, run })];
-    this.slots.addThreads(0, options.reads.threads);
+    this.threadPool.addThreads(0, options.reads.threads);
   }
 
   /** Returns the time that each outstanding read of the workload has waited so far. */
   ages(nowUs: number): number[] {
-    return this.slots.busy().flatMap((slot) => (slot.owner === ONE_OFF ? [] : nowUs - slot.invokedAtUs));
+    return this.threadPool
+      .busy()
+      .flatMap((thread) => (thread.owner === ONE_OFF ? [] : nowUs - thread.invokedAtUs));
   }
 
   get reads(): ReadsWorkload {
@@ -96,7 +98,7 @@ export class ReaderActor extends ClientActor {
     switch (typedMessage.kind) {
       case 'client.read':
         this.begin(
-          this.slots.takeOneOff(),
+          this.threadPool.takeOneOff(),
           this.reads.readOf([typedMessage.key], typedMessage.store),
           typedMessage.typed,
           ctx,
@@ -162,52 +164,55 @@ export class ReaderActor extends ClientActor {
     ctx.send(this.tikv.pdMember, request);
   }
 
-  override callerOf(index: number): Slot {
-    return index === POLLER_THREAD_INDEX ? new Slot(POLLER_THREAD_INDEX, ONE_OFF, 0) : super.callerOf(index);
+  override callerOf(index: number): ClientThread {
+    return index === POLLER_THREAD_INDEX
+      ? new ClientThread(POLLER_THREAD_INDEX, ONE_OFF, 0)
+      : super.callerOf(index);
   }
 
   /**
    * Gets a read's timestamp. A stale read computes its own, and asks PD only if that timestamp is newer than the last one from PD or no
    * poll of PD has been answered yet (client-go: oracle/oracles/pd.go, ValidateReadTS).
    */
-  override askTs(slot: Slot, ctx: ActorContext): void {
+  override askTs(thread: ClientThread, ctx: ActorContext): void {
     const { oracle } = this;
-    const ts = isStaleRead(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
-    if (ts !== null && ts <= oracle.lastTso && oracle.hasReadState) this.startStaleRead(slot, ts, ctx);
-    else super.askTs(slot, ctx);
+    const ts = isStaleRead(thread) ? oracle.staleTs(specOf(thread).policy, ctx.monotonicUs()) : null;
+    if (ts !== null && ts <= oracle.lastTso && oracle.hasReadState) this.startStaleRead(thread, ts, ctx);
+    else super.askTs(thread, ctx);
   }
 
   override onTs(caller: number, ts: Ts, ctx: ActorContext): void {
     const { oracle } = this;
-    const slot = this.callerOf(caller);
+    const thread = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
     // The PD member that sent the timestamp is serving, so ask it now for the lowest safe ts and the GC safe point. Its answer then arrives
     // before the read has looked up its first Region.
     if (!oracle.hasReadState) this.askState(ctx);
     if (caller === POLLER_THREAD_INDEX) this.isPollingTso = false;
-    else if (!isStaleRead(slot)) this.startAt(slot, ts, ctx);
-    else this.startStaleRead(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
+    else if (!isStaleRead(thread)) this.startAt(thread, ts, ctx);
+    else
+      this.startStaleRead(thread, minTs(ts, oracle.staleTs(specOf(thread).policy, ctx.monotonicUs())), ctx);
   }
 
-  private startAt(slot: Slot, ts: Ts, ctx: ActorContext): void {
-    this.recent.update(slot.index, { stampedAt: ctx.monotonicUs() });
-    super.onTs(slot.index, ts, ctx);
+  private startAt(thread: ClientThread, ts: Ts, ctx: ActorContext): void {
+    this.recent.update(thread.index, { stampedAt: ctx.monotonicUs() });
+    super.onTs(thread.index, ts, ctx);
   }
 
   /**
    * Starts a stale read. It backdates `startedUs` to when `ts` was current, because a transaction estimates the current time as its start
    * ts plus the time since `startedUs`.
    */
-  private startStaleRead(slot: Slot, ts: Ts, ctx: ActorContext): void {
+  private startStaleRead(thread: ClientThread, ts: Ts, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
-    this.startAt(slot, ts, ctx);
-    slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
+    this.startAt(thread, ts, ctx);
+    thread.work = { ...workOf(thread), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
   }
 
   /* ---- the replica of a read ------------------------------------------------------------------------ */
 
-  override call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
-    super.call(slot, spec.body.kind === 'kv.get' ? { ...spec, pinned: specOf(slot).pinned } : spec, ctx);
+  override call(thread: ClientThread, spec: CallSpec, ctx: ActorContext): void {
+    super.call(thread, spec.body.kind === 'kv.get' ? { ...spec, pinned: specOf(thread).pinned } : spec, ctx);
   }
 
   choose(call: Call, target: Target, ctx: ActorContext): Choice | null {
@@ -236,11 +241,11 @@ export class ReaderActor extends ClientActor {
     target: Target,
     ctx: ActorContext,
   ): Attempt | null {
-    const slot = this.callerOf(call.caller);
-    const { policy, pinned } = specOf(slot);
-    if (pinned !== 0) return { store: pinned, mode: isStaleRead(slot) ? 'stale' : 'replica' };
+    const thread = this.callerOf(call.caller);
+    const { policy, pinned } = specOf(thread);
+    if (pinned !== 0) return { store: pinned, mode: isStaleRead(thread) ? 'stale' : 'replica' };
     // A stale read that met a lock retries on the leader (client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock).
-    const hasMetLock = (workOf(slot) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
+    const hasMetLock = (workOf(thread) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
     const candidates = this.tikv.stores.candidates(
       target.region,
       this.options.reads.labels,
@@ -269,34 +274,34 @@ export class ReaderActor extends ClientActor {
 
   /* ---- the start and end of a read ------------------------------------------------------------------ */
 
-  override begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void {
-    if (slot.owner !== ONE_OFF) {
+  override begin(thread: ClientThread, spec: OpSpec, commandText: string, ctx: ActorContext): void {
+    if (thread.owner !== ONE_OFF) {
       const { reads, isOfPast = false } = spec as ReadSpec;
       this.tally.onIssued(ctx.monotonicUs());
-      this.recent.begin(slot.index, ctx.monotonicUs(), reads[0] ?? '', isOfPast);
+      this.recent.begin(thread.index, ctx.monotonicUs(), reads[0] ?? '', isOfPast);
     }
-    super.begin(slot, spec, typed, ctx);
+    super.begin(thread, spec, commandText, ctx);
   }
 
   override onAnswered(call: Call, answer: Answer, ctx: ActorContext): void {
-    const slot = this.callerOf(call.caller);
+    const thread = this.callerOf(call.caller);
     const { way, value } = answer as KvGetResponse;
     if (way === undefined) {
-      this.onKeyErrorOrLockResponse(slot, call, answer as KvGetResponse, ctx);
+      this.onKeyErrorOrLockResponse(thread, call, answer as KvGetResponse, ctx);
       return;
     }
     const { store, region } = call;
     const { key, ts: readTs } = call.spec.body as KvGet;
-    const isOfPast = isStaleRead(slot);
+    const isOfPast = isStaleRead(thread);
     const failure = isOfPast && ruleOn(this.rules, 'R-STALE-GC') ? this.checkVisibility(readTs, ctx) : null;
     if (failure !== null) {
       this.onGaveUp(call, failure, ctx);
       return;
     }
     ctx.trace({ kind: 'read.served', reader: this.process, store, region, key, way, readTs, isOfPast });
-    this.answerConsole(slot, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
-    if (slot.owner !== ONE_OFF) {
-      this.recent.update(slot.index, { key, region, store, way, bytes: answer.bytes });
+    this.answerConsole(thread, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
+    if (thread.owner !== ONE_OFF) {
+      this.recent.update(thread.index, { key, region, store, way, bytes: answer.bytes });
       this.tally.served[way]++;
       if (isOfPast && way !== 'stale') this.tally.fallbacks++;
     }
@@ -304,17 +309,22 @@ export class ReaderActor extends ClientActor {
   }
 
   /** Handles a TiKV response without a value: a key error, or the response to a request that resolves a lock. */
-  private onKeyErrorOrLockResponse(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
+  private onKeyErrorOrLockResponse(
+    thread: ClientThread,
+    call: Call,
+    answer: KvGetResponse,
+    ctx: ActorContext,
+  ): void {
     const { keyError } = answer;
     this.recordFailure(
-      slot,
+      thread,
       keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED,
       ctx,
     );
-    if (keyError?.type === 'KeyIsLocked' && isStaleRead(slot)) {
+    if (keyError?.type === 'KeyIsLocked' && isStaleRead(thread)) {
       ctx.sometimes('read.stale-read-meets-lock', true, call.region);
-      const work: ReadWork = workOf(slot);
-      slot.work = { ...work, locked: [...new Set(work.locked).add(keyError.lock.key)] } satisfies ReadWork;
+      const work: ReadWork = workOf(thread);
+      thread.work = { ...work, locked: [...new Set(work.locked).add(keyError.lock.key)] } satisfies ReadWork;
     }
     super.onAnswered(call, answer, ctx);
   }
@@ -336,41 +346,41 @@ export class ReaderActor extends ClientActor {
     super.onNoTs(caller, ctx);
   }
 
-  override end(slot: Slot, how: Ending, ctx: ActorContext): void {
+  override end(thread: ClientThread, how: Ending, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
-    if (slot.owner === ONE_OFF) {
-      if (how !== 'acked') this.answerConsole(slot, ['answer.failed', this.failure], ctx);
+    if (thread.owner === ONE_OFF) {
+      if (how !== 'acked') this.answerConsole(thread, ['answer.failed', this.failure], ctx);
     } else if (how === 'acked') {
-      const ageUs = nowUs - workOf(slot).startedUs;
-      this.tally.onAnswered(nowUs - slot.invokedAtUs, ageUs, nowUs);
-      this.recent.end(slot.index, { until: nowUs, ageUs, trouble: null });
+      const ageUs = nowUs - workOf(thread).startedUs;
+      this.tally.onAnswered(nowUs - thread.invokedAtUs, ageUs, nowUs);
+      this.recent.end(thread.index, { until: nowUs, ageUs, trouble: null });
     } else {
       this.tally.onFailed(this.failure, nowUs);
-      this.recent.end(slot.index, { until: nowUs, ageUs: 0, trouble: this.failure });
+      this.recent.end(thread.index, { until: nowUs, ageUs: 0, trouble: this.failure });
     }
-    super.end(slot, how, ctx);
+    super.end(thread, how, ctx);
   }
 
-  private recordFailure(slot: Slot, failure: ClientFailure, ctx: ActorContext): void {
+  private recordFailure(thread: ClientThread, failure: ClientFailure, ctx: ActorContext): void {
     this.failure = failure;
-    this.recent.update(slot.index, { trouble: failure });
-    if (slot.owner !== ONE_OFF) this.tally.onFailure(failure, ctx.monotonicUs());
+    this.recent.update(thread.index, { trouble: failure });
+    if (thread.owner !== ONE_OFF) this.tally.onFailure(failure, ctx.monotonicUs());
   }
 
   private recordPdWait(ctx: ActorContext): void {
     const overdueCutoffUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
-    const awaitsStartTs = (slot: Slot) =>
-      slot.invokedAtUs < overdueCutoffUs && workOf(slot).phase === 'start-ts';
-    const slot = this.slots.busy().find(awaitsStartTs);
-    if (slot !== undefined) this.recordFailure(slot, ['failure.no-timestamp'], ctx);
+    const awaitsStartTs = (thread: ClientThread) =>
+      thread.invokedAtUs < overdueCutoffUs && workOf(thread).phase === 'start-ts';
+    const thread = this.threadPool.busy().find(awaitsStartTs);
+    if (thread !== undefined) this.recordFailure(thread, ['failure.no-timestamp'], ctx);
   }
 }
 
-function specOf(slot: Slot): ReadSpec {
-  return slot.spec as ReadSpec;
+function specOf(thread: ClientThread): ReadSpec {
+  return thread.spec as ReadSpec;
 }
 
 /** True if the client thread runs a stale read. False for a finished thread that requests its workload's final timestamp. */
-function isStaleRead(slot: Slot): boolean {
-  return slot.busy && specOf(slot).isOfPast === true;
+function isStaleRead(thread: ClientThread): boolean {
+  return thread.busy && specOf(thread).isOfPast === true;
 }

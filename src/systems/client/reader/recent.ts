@@ -17,22 +17,22 @@ export class RecentReads {
     return this.inProgress.values().next().value ?? null;
   }
 
-  begin(slot: number, at: number, key: string, isOfPast: boolean): void {
-    this.inProgress.set(slot, {
+  begin(thread: number, at: number, key: string, isOfPast: boolean): void {
+    this.inProgress.set(thread, {
       ...{ at, stampedAt: null, until: null, key, region: 0, store: 0, refusedBy: 0, isOfPast },
       ...{ way: null, bytes: 0, ageUs: 0, trouble: null },
     });
   }
 
-  /** Updates the read that client thread `slot` has in progress. Does nothing if that thread runs no read of the workload. */
-  update(slot: number, change: Partial<ReadRow>): void {
-    const read = this.inProgress.get(slot);
-    if (read !== undefined) this.inProgress.set(slot, { ...read, ...change });
+  /** Updates the read that `thread` has in progress. Does nothing if that thread runs no read of the workload. */
+  update(thread: number, change: Partial<ReadRow>): void {
+    const read = this.inProgress.get(thread);
+    if (read !== undefined) this.inProgress.set(thread, { ...read, ...change });
   }
 
-  end(slot: number, ending: Pick<ReadRow, 'until' | 'ageUs' | 'trouble'>): void {
-    const read = this.inProgress.get(slot);
-    this.inProgress.delete(slot);
+  end(thread: number, ending: Pick<ReadRow, 'until' | 'ageUs' | 'trouble'>): void {
+    const read = this.inProgress.get(thread);
+    this.inProgress.delete(thread);
     if (read !== undefined) this.ended = [...this.ended.slice(1 - ENDED_KEPT), { ...read, ...ending }];
   }
 

@@ -9,7 +9,7 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import type { TxnWork } from '../../tikv-client/txn/work.ts';
 import type { Ending } from '../operation.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
-import type { OpSpec } from '../slot.ts';
+import type { OpSpec } from '../client-thread.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 

@@ -6,7 +6,7 @@ import { exponential } from '../../../sim/exponential.ts';
 import { valueOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { SingleSpec } from '../operations/single.ts';
-import type { OpSpec } from '../slot.ts';
+import type { OpSpec } from '../client-thread.ts';
 import { DONE, BARRIER, Workload } from '../workload.ts';
 import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 import { hashOf, ScrambledZipfian, SkewedLatest } from '../zipf.ts';

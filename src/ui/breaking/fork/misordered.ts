@@ -12,12 +12,12 @@ type Pair = readonly [number, number];
 const TIMESTAMP_CASES: readonly ViolationMatchCase<Pair | null>[] = [
   violationCase(
     ['tso-monotonic.granted-again', 'sink-order.beyond-resolved', 'safe-ts-sound.lacks'],
-    (says) => [says[3], says[5]],
+    (statement) => [statement[3], statement[5]],
   ),
-  violationCase(['provider-order.went-back'], (says) => [says[2], says[3][1]]),
+  violationCase(['provider-order.went-back'], (statement) => [statement[2], statement[3][1]]),
   violationCase(
     ['causality.earlier', 'checkpoint-soundness.lacks', 'snapshot-isolation.past-changed'],
-    (says) => [says[2], says[4]],
+    (statement) => [statement[2], statement[4]],
   ),
   violationCase(
     [
@@ -26,23 +26,23 @@ const TIMESTAMP_CASES: readonly ViolationMatchCase<Pair | null>[] = [
       'ddl-order.row-early',
       'ddl-order.row-late',
     ],
-    (says) => [says[3], says[6]],
+    (statement) => [statement[3], statement[6]],
   ),
-  violationCase(['resolved-ts-safety.sent'], (says) =>
-    says[6][0] === 'subscription.resolved' ? [says[4], says[6][1]] : null,
+  violationCase(['resolved-ts-safety.sent'], (statement) =>
+    statement[6][0] === 'subscription.resolved' ? [statement[4], statement[6][1]] : null,
   ),
-  violationCase(['snapshot-cut.not-sent', 'ddl-once.again'], (says) => [says[4], says[6]]),
-  violationCase(['snapshot-cut.out-of-order'], (says) => [says[5], says[7]]),
-  violationCase(['redo-coverage.outrun', 'gc-safe-point.read'], (says) => [says[3], says[4]]),
-  violationCase(['ddl-complete.lost'], (says) => [says[2], says[5]]),
+  violationCase(['snapshot-cut.not-sent', 'ddl-once.again'], (statement) => [statement[4], statement[6]]),
+  violationCase(['snapshot-cut.out-of-order'], (statement) => [statement[5], statement[7]]),
+  violationCase(['redo-coverage.outrun', 'gc-safe-point.read'], (statement) => [statement[3], statement[4]]),
+  violationCase(['ddl-complete.lost'], (statement) => [statement[2], statement[5]]),
 ];
 
 const EPOCH_CASES: readonly ViolationMatchCase<Pair>[] = [
   violationCase(
     ['stream-one-epoch.differs', 'stream-upstream-first.ahead', 'stream-log-kept.truncated'],
-    (says) => [says[3], says[5]],
+    (statement) => [statement[3], statement[5]],
   ),
-  violationCase(['stream-epoch-order.not-next'], (says) => [says[3], says[4]]),
+  violationCase(['stream-epoch-order.not-next'], (statement) => [statement[3], statement[4]]),
 ];
 
 /**

@@ -46,7 +46,8 @@ export class KeyValueFormatter {
     { scenario, violation }: Pick<BrokenRuleResult, 'scenario' | 'violation'>,
     fork: ForkExplanation | null,
   ) {
-    const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
+    const textsOf = (statement: readonly unknown[]) =>
+      statement.flat().filter((each) => typeof each === 'string');
     const events = [...(fork?.cards ?? []), ...(fork?.instead ?? [])].flatMap((card) => card.events);
     const keyOf = (each: object) => ('key' in each && typeof each.key === 'string' ? each.key : []);
     const violationTexts = textsOf(fork?.origin.says ?? []);

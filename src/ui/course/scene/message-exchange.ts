@@ -101,11 +101,11 @@ function heartbeats(frame: Frame, leader: PeerRow, now: SimTime): MessageExchang
 }
 
 function flying(frame: Frame, label: string, from: StoreId, to: StoreId, now: SimTime): Message | undefined {
-  const flight = frame.flights.find(
+  const message = frame.flights.find(
     (each) => each.label === label && storeIdOf(each.from) === from && storeIdOf(each.to) === to,
   );
-  if (flight === undefined) return undefined;
-  const flightProgress = clamp((now - flight.sentAt) / (flight.dueAt - flight.sentAt), 0, 1);
+  if (message === undefined) return undefined;
+  const flightProgress = clamp((now - message.sentAt) / (message.dueAt - message.sentAt), 0, 1);
   return { from, to, share: flightProgress, isLost: !isUp(frame, to) };
 }
 

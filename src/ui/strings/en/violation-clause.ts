@@ -11,50 +11,54 @@ const value = (text: string | null, other: string | null = null): string =>
 const ofKeys = (key: (key: string) => string): readonly ViolationMatchCase<string>[] => [
   violationCase(
     ['linearizability.read'],
-    (says) => marked`[[|a newer write is lost]]: a read of ${key(says[1])} still finds ${value(says[3])}.`,
+    (statement) =>
+      marked`[[|a newer write is lost]]: a read of ${key(statement[1])} still finds ${value(statement[3])}.`,
   ),
   violationCase(
     ['causality.earlier'],
-    (says) => marked`[[|a newer write of ${key(says[1])} counts as older]]: nobody will read it.`,
+    (statement) => marked`[[|a newer write of ${key(statement[1])} counts as older]]: nobody will read it.`,
   ),
   violationCase(
     ['snapshot-isolation.lost-update'],
-    (says) => marked`[[|an update is lost]]: two transactions write ${key(says[1])} unaware of each other.`,
+    (statement) =>
+      marked`[[|an update is lost]]: two transactions write ${key(statement[1])} unaware of each other.`,
   ),
   violationCase(
     ['lock-exclusive.taken'],
-    (says) => marked`[[|a second transaction gets ${key(says[2])}]] while the first still holds it.`,
+    (statement) =>
+      marked`[[|a second transaction gets ${key(statement[2])}]] while the first still holds it.`,
   ),
   violationCase(
     ['old-value.wrong'],
-    (says) => marked`a change of ${key(says[2])} is captured with [[|the wrong old value]].`,
+    (statement) => marked`a change of ${key(statement[2])} is captured with [[|the wrong old value]].`,
   ),
 ];
 
 const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   violationCase(
     ['read-your-writes.older'],
-    (says) =>
-      marked`[[|a read is stale]]: it finds ${value(says[3], says[4])} and not ${value(says[4], says[3])}.`,
+    (statement) =>
+      marked`[[|a read is stale]]: it finds ${value(statement[3], statement[4])} and not ${value(statement[4], statement[3])}.`,
   ),
   violationCase(['linearizability.swapped'], () => marked`[[|two clients win]] where only one can.`),
-  violationCase(['linearizability.not-swapped'], (says) =>
-    says[2] === says[3]
+  violationCase(['linearizability.not-swapped'], (statement) =>
+    statement[2] === statement[3]
       ? marked`[[|a swap that won is told that it lost]].`
-      : marked`[[|a swap finds the wrong value]]: ${value(says[3])}.`,
+      : marked`[[|a swap finds the wrong value]]: ${value(statement[3])}.`,
   ),
   violationCase(
     ['bank-sum.other-sum'],
-    (says) =>
-      marked`[[|money ${says[4] > says[7] ? 'appears' : 'vanishes'}]]: ${says[4]} where there were ${says[7]}.`,
+    (statement) =>
+      marked`[[|money ${statement[4] > statement[7] ? 'appears' : 'vanishes'}]]: ${statement[4]} where there were ${statement[7]}.`,
   ),
   violationCase(
     ['state-machine-safety.other-command'],
-    (says) => marked`[[|stores ${says[5]} and ${says[2]} disagree]] about entry ${says[3]} of their log.`,
+    (statement) =>
+      marked`[[|stores ${statement[5]} and ${statement[2]} disagree]] about entry ${statement[3]} of their log.`,
   ),
   violationCase(
     ['leader-completeness.leader-lacks'],
-    (says) => marked`store ${says[2]} becomes leader [[|without a committed entry]].`,
+    (statement) => marked`store ${statement[2]} becomes leader [[|without a committed entry]].`,
   ),
   violationCase(
     ['checkpoint-soundness.lacks'],
@@ -83,7 +87,7 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   ),
   violationCase(
     ['tso-monotonic.granted-again'],
-    (says) => marked`${says[1]} hands out [[|timestamps from the past]].`,
+    (statement) => marked`${statement[1]} hands out [[|timestamps from the past]].`,
   ),
   violationCase(
     ['tso-window.bound-fell', 'tso-window.not-saved'],
@@ -91,20 +95,20 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   ),
   violationCase(
     ['provider-order.went-back'],
-    (says) => marked`store ${says[1]} stamps a write with [[|an old timestamp]].`,
+    (statement) => marked`store ${statement[1]} stamps a write with [[|an old timestamp]].`,
   ),
   violationCase(['write-availability.refused'], () => marked`[[|writes fail]] as soon as PD is gone.`),
   violationCase(
     ['resolved-ts-safety.late-write'],
     () => marked`a write takes effect [[|after the resolved ts has passed it]].`,
   ),
-  violationCase(['resolved-ts-safety.sent'], (says) =>
-    says[6][0] === 'subscription.resolved'
+  violationCase(['resolved-ts-safety.sent'], (statement) =>
+    statement[6][0] === 'subscription.resolved'
       ? marked`a store sends a change [[|that its resolved ts has already passed]].`
       : marked`a store sends changes [[|for a subscription that is not open]].`,
   ),
-  violationCase(['resolved-ts-safety.published'], (says) =>
-    says[5][0] === 'subscription.scanning'
+  violationCase(['resolved-ts-safety.published'], (statement) =>
+    statement[5][0] === 'subscription.scanning'
       ? marked`a store publishes a resolved ts [[|before its scan is complete]].`
       : marked`a store publishes a resolved ts [[|for a subscription that is not open]].`,
   ),
@@ -118,7 +122,7 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
       'resolved-ts-progress.never-told',
       'resolved-ts-progress.dead-lock',
     ],
-    (says) => marked`[[|the replication of Region ${says[1]} stands still]].`,
+    (statement) => marked`[[|the replication of Region ${statement[1]} stands still]].`,
   ),
   violationCase(
     ['snapshot-cut.out-of-order'],
@@ -127,40 +131,41 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   violationCase(['snapshot-cut.not-sent'], () => marked`a store [[|leaves a change out]].`),
   violationCase(
     ['sink-memory.over-quota'],
-    (says) => marked`store ${says[1]} keeps [[|more than its memory allows]] for a slow capture.`,
+    (statement) => marked`store ${statement[1]} keeps [[|more than its memory allows]] for a slow capture.`,
   ),
   violationCase(['single-writer.former-holder'], () => marked`[[|two captures write]] the same keys.`),
   violationCase(
     ['ddl-order.row-early', 'ddl-order.row-late'],
-    (says) => marked`rows and ${says[4]} reach the target [[|in the wrong order]].`,
+    (statement) => marked`rows and ${statement[4]} reach the target [[|in the wrong order]].`,
   ),
   violationCase(
     ['ddl-once.again'],
-    (says) => marked`${says[2]} [[|runs a second time]], after newer rows have arrived.`,
+    (statement) => marked`${statement[2]} [[|runs a second time]], after newer rows have arrived.`,
   ),
   violationCase(
     ['ddl-once.piled-up'],
-    (says) => marked`${says[2]} times out behind the index and [[|is queued again and again]].`,
+    (statement) => marked`${statement[2]} times out behind the index and [[|is queued again and again]].`,
   ),
   violationCase(
     ['ddl-complete.lost'],
-    (says) => marked`${says[3]} [[|is missing in the target]], although the checkpoint has passed it.`,
+    (statement) =>
+      marked`${statement[3]} [[|is missing in the target]], although the checkpoint has passed it.`,
   ),
   violationCase(
     ['tables-covered.checkpoint'],
-    (says) => marked`[[|nobody replicates ${says[3]}]], and the checkpoint goes on.`,
+    (statement) => marked`[[|nobody replicates ${statement[3]}]], and the checkpoint goes on.`,
   ),
   violationCase(
     ['tables-covered.redo'],
-    (says) => marked`the redo log [[|lacks rows of ${says[3]}]] that it claims to have.`,
+    (statement) => marked`the redo log [[|lacks rows of ${statement[3]}]] that it claims to have.`,
   ),
   violationCase(
     ['target-contents.differs'],
-    (says) => marked`[[|rows are wrong or missing]] in ${says[2]}, below the checkpoint.`,
+    (statement) => marked`[[|rows are wrong or missing]] in ${statement[2]}, below the checkpoint.`,
   ),
   violationCase(
     ['target-contents.untrue'],
-    (says) => marked`${says[4]} gets [[|a row that upstream never had]].`,
+    (statement) => marked`${statement[4]} gets [[|a row that upstream never had]].`,
   ),
   violationCase(
     ['sink-order.beyond-resolved'],
@@ -185,7 +190,7 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   ),
   violationCase(
     ['safe-ts-sound.lacks'],
-    (says) => marked`store ${says[2]} would serve reads that [[|miss a commit]].`,
+    (statement) => marked`store ${statement[2]} would serve reads that [[|miss a commit]].`,
   ),
   violationCase(['gc-safe-point.read'], () => marked`a read is answered from [[|versions that are gone]].`),
   violationCase(
@@ -202,66 +207,69 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
   ),
   violationCase(
     ['election-safety.two-leaders'],
-    (says) => marked`Region ${says[1]} has [[|two leaders in one term]].`,
+    (statement) => marked`Region ${statement[1]} has [[|two leaders in one term]].`,
   ),
   violationCase(
     ['election-safety.other-leader'],
-    (says) => marked`store ${says[2]} [[|follows a leader that was not elected]] in its term.`,
+    (statement) => marked`store ${statement[2]} [[|follows a leader that was not elected]] in its term.`,
   ),
   violationCase(
     ['merge-completeness.late-write'],
-    (says) => marked`Region ${says[1]} takes a write [[|while it is frozen for a merge]].`,
+    (statement) => marked`Region ${statement[1]} takes a write [[|while it is frozen for a merge]].`,
   ),
   violationCase(
     ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
-    (says) => marked`store ${says[1]} completes a merge [[|without an up-to-date source Region]].`,
+    (statement) => marked`store ${statement[1]} completes a merge [[|without an up-to-date source Region]].`,
   ),
   violationCase(
     ['merge-rollback.both'],
-    (says) => marked`store ${says[4]} [[|rolls back a merge]] that store ${says[3]} has applied.`,
+    (statement) =>
+      marked`store ${statement[4]} [[|rolls back a merge]] that store ${statement[3]} has applied.`,
   ),
   violationCase(
     ['stream-content.differs'],
-    (says) => marked`the view “${says[2]}” publishes [[|rows that TiKV never had]] at that position.`,
+    (statement) =>
+      marked`the view “${statement[2]}” publishes [[|rows that TiKV never had]] at that position.`,
   ),
   violationCase(
     ['stream-alignment.took'],
-    (says) => marked`the join ${says[2]} [[|mixes rows of two epochs]].`,
+    (statement) => marked`the join ${statement[2]} [[|mixes rows of two epochs]].`,
   ),
   violationCase(
     ['stream-one-epoch.differs'],
-    (says) => marked`${says[2]} restarts with old rows and a newer position: [[|it skips changes]].`,
+    (statement) =>
+      marked`${statement[2]} restarts with old rows and a newer position: [[|it skips changes]].`,
   ),
   violationCase(
     ['stream-epoch-order.not-next'],
-    (says) => marked`${says[2]} restarts from [[|an older epoch than it publishes]].`,
+    (statement) => marked`${statement[2]} restarts from [[|an older epoch than it publishes]].`,
   ),
   violationCase(
     ['stream-upstream-first.ahead', 'stream-created-below.ahead'],
-    (says) => marked`the view “${says[2]}” is [[|ahead of the view that it reads]].`,
+    (statement) => marked`the view “${statement[2]}” is [[|ahead of the view that it reads]].`,
   ),
   violationCase(
     ['stream-log-kept.truncated'],
-    (says) => marked`[[|changes are truncated]] that the view “${says[4]}” has not read.`,
+    (statement) => marked`[[|changes are truncated]] that the view “${statement[4]}” has not read.`,
   ),
   violationCase(
     ['leader-calm.lonely'],
-    (says) => marked`store ${says[2]} is alone and [[|starts one election after another]].`,
+    (statement) => marked`store ${statement[2]} is alone and [[|starts one election after another]].`,
   ),
   violationCase(
     ['leader-calm.still-leads'],
-    (says) => marked`store ${says[2]} [[|believes that it still leads]] after it was replaced.`,
+    (statement) => marked`store ${statement[2]} [[|believes that it still leads]] after it was replaced.`,
   ),
 ];
 
 /** Describes a violation for a newcomer, as the end of a sentence. `[[|…]]` marks the phrase that says what went wrong. */
 export function violationClause(
-  says: ViolationStatement,
+  statement: ViolationStatement,
   guarantee: string,
   key: (key: string) => string,
 ): string {
   return (
-    matchViolation([...ofKeys(key), ...VIOLATION_CLAUSES], says) ??
+    matchViolation([...ofKeys(key), ...VIOLATION_CLAUSES], statement) ??
     marked`this no longer holds: [[|${guarantee}]].`
   );
 }

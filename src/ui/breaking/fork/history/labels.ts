@@ -153,7 +153,7 @@ export function labelRaceHistory(
     end: origin.at,
     bars,
     marks,
-    flights: history.flights.map((flight) => ({ ...flight, label: flightLabel(flight) })),
+    flights: history.flights.map((message) => ({ ...message, label: flightLabel(message) })),
     overlaps: history.overlaps.map((overlap) => ({
       ...overlap,
       bars: overlap.bars.map((place) => bars.findIndex(({ places }) => places.includes(place))) as [
@@ -211,14 +211,14 @@ function joined(bars: readonly RaceDiagramBar[], labels: readonly string[]): Lab
 }
 
 /** Returns the label of a message's arrow. Only a slow message has one, since a quick message is drawn just to show who sent it. */
-function flightLabel(flight: RaceDiagramMessage): string {
+function flightLabel(message: RaceDiagramMessage): string {
   const { history, messages } = forkStrings();
-  const name = [flight.kind, ...flight.types]
+  const name = [message.kind, ...message.types]
     .map((kind) => history.messages[kind])
     .find((each) => each !== undefined);
-  const genericName = flight.kind.endsWith('response') ? messages.reply : messages.other;
-  return isSlowMessage(flight)
-    ? history.onItsWay(name ?? genericName, briefDuration(flight.at - flight.sentAt))
+  const genericName = message.kind.endsWith('response') ? messages.reply : messages.other;
+  return isSlowMessage(message)
+    ? history.onItsWay(name ?? genericName, briefDuration(message.at - message.sentAt))
     : '';
 }
 

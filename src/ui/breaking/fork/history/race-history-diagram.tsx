@@ -84,7 +84,7 @@ function Race({
     }),
     shades: overlaps.map(({ box, text }) => ({ box, look: 'note', texts: text === null ? [] : [text] })),
     bars: bars.map((bar) => ({ ...bar, goesOn: bar.to === null })),
-    arrows: flights.map((flight) => ({ ...flight, look: flight.isSlow ? 'slow' : 'arrives' })),
+    arrows: flights.map((message) => ({ ...message, look: message.isSlow ? 'slow' : 'arrives' })),
     marks: [...marks.slice(0, shown), ...(savedBand?.marks ?? [])].map((mark) => ({
       ...mark,
       number: mark.card === null ? null : mark.card + 1,

@@ -1,4 +1,4 @@
-/** The `owner` of a client thread (slot) that belongs to no workload, such as one that runs a command that the user typed. */
+/** The `owner` of a client thread that belongs to no workload, such as one that runs a command that the user typed. */
 export const ONE_OFF = -1;
 
 /**
@@ -12,12 +12,11 @@ export interface OpSpec {
 const EMPTY_OP: OpSpec = { op: '' };
 
 /** One logical thread of a client, and the operation it has outstanding. */
-export class Slot {
+export class ClientThread {
   readonly index: number;
   /** Index of the workload, or ONE_OFF. */
   readonly owner: number;
-  /** The thread's number within its workload. */
-  readonly thread: number;
+  readonly numberInWorkload: number;
   /** The name of the thread's random stream, or '' before its first draw. */
   stream = '';
   /** The number of operations that the thread has started. */
@@ -49,14 +48,14 @@ export class Slot {
   /** The ids of the operation's outstanding TiKV requests. */
   calls: number[] = [];
 
-  constructor(index: number, owner: number, thread: number) {
+  constructor(index: number, owner: number, numberInWorkload: number) {
     this.index = index;
     this.owner = owner;
-    this.thread = thread;
+    this.numberInWorkload = numberInWorkload;
   }
 
-  clone(): Slot {
-    const copy = new Slot(this.index, this.owner, this.thread);
+  clone(): ClientThread {
+    const copy = new ClientThread(this.index, this.owner, this.numberInWorkload);
     copy.stream = this.stream;
     copy.opsStarted = this.opsStarted;
     copy.dueUs = this.dueUs;
