@@ -38,7 +38,7 @@ export const EXCEPTIONS = {
   'tikv/status.ts IN_FLIGHT_SHOWN_MAX': SHOWN,
   'tikv/timers.ts SHOWN_MAX': SHOWN,
   'tikv/txn-records.ts SHORT_VALUE_MAX_BYTES': 'it is part of the storage format, and long values pass it',
-  'tikv/writes.ts PAGE': "it lays out the simulator's own memory",
+  'tikv/writes.ts PAGE_SIZE': "it lays out the simulator's own memory",
   'timestamps/batch-tso-provider.ts BATCH_LIST_MAX': 'it caps what the setting allocAheadUs can lower',
 };
 

@@ -122,7 +122,7 @@ export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): 
 
 /**
  * Returns the arguments that name the scenario in a batch job's file. A story keeps its readable name and flags if they all match {@link
- * PLAIN} and contain no URI. Any other scenario is passed as a link, so that no file has to be copied.
+ * SHELL_SAFE_TEXT} and contain no URI. Any other scenario is passed as a link, so that no file has to be copied.
  */
 async function scenarioWords(
   scenario: ScenarioDoc,

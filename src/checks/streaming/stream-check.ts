@@ -10,7 +10,7 @@ import type { UpstreamRowHistory } from './oracle.ts';
 export const CHECKPOINT_DESIGN_CITATION = 'risingwave: docs/dev/src/design/checkpoint.md';
 export const PARTIAL_CHECKPOINT_CITATION = 'risingwave#14041';
 
-/** Counts one evaluation of a check, and reports the violation `says` if `holds` is false. */
+/** Counts one evaluation of a check, and reports the violation `statement` if `holds` is false. */
 export type CheckAssertion = (holds: boolean, statement: ViolationStatement) => void;
 export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
 

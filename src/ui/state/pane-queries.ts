@@ -97,7 +97,7 @@ export class PaneQueries {
 
   private queried(): void {
     this.asking = false;
-    if (!this.again || this.store.signal.aborted) return;
+    if (!this.needsRequery || this.store.signal.aborted) return;
     this.needsRequery = false;
     this.refresh();
   }
