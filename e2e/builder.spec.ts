@@ -150,7 +150,7 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   const far = page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' });
   await far.fill('6');
   await click(page, '+ reader in Zone 3');
-  await expect(page.getByText('so the load is now “Bank transfers”').first()).toBeVisible();
+  await expect(page.locator('[data-toast]')).toContainText('changed the Regions’ bounds and the load');
   await expect(sentence(page)).toContainText('eight threads move money beside one reader');
   const readerIn = (zone: string) =>
     page.getByRole('listitem', { name: zone }).getByRole('button', { name: /^reader a/ });

@@ -30,7 +30,8 @@ for (const [story, verb] of partOf(
     // A design's own verbs have moved the usual ones into the menu.
     if (story === 'dr-undo') await page.getByRole('button', { name: 'More' }).click();
     await page.locator(`[data-verb=${verb}], [data-more-verb=${verb}]`).click();
-    await expect(page.getByRole('button', { name: 'Undo', exact: true })).toBeVisible();
+    const undo = page.getByTitle('Ctrl Z', { exact: true });
+    await expect(undo).toBeVisible();
     if (story === 'dr-undo') await expect(page.getByText(/went back to 4\.9 s/)).toBeVisible();
     await skip(page, 6);
     await expect(sentence(page)).toHaveText(/^You (split|merged|moved|killed) .*\. .*\d m?s/);
@@ -43,7 +44,7 @@ for (const [story, verb] of partOf(
     expect(await momentOf(reader)).toEqual(await momentOf(page));
     await reader.close();
 
-    await page.getByRole('button', { name: 'Undo', exact: true }).click();
+    await undo.click();
     await skip(page, 60);
     expect((await frameOf(page)).run).toBe('ended');
   });
