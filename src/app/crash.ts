@@ -45,14 +45,14 @@ export async function restartAfterCrash(
     clicks: clicksOf(state.history.present),
   };
   const workToKeep = opener.isAddressLoaded ? workToRestore : null;
+  const { scenario, clicks } = workToRestore ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
-  if (crash?.kind === 'unfetched' || !(await engine.restart()).ok) {
+  if (crash?.kind === 'unfetched' || !(await engine.restart(scenario)).ok) {
     reloadWithRun(
       workToKeep && { ...workToKeep, at: Math.floor(cursor), ...nonDefaultDisplayChoices(state) },
     );
     return;
   }
-  const { scenario, clicks } = workToRestore ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
   const run = { ...runToOpenFromScenario(scenario), history: state.history ?? undefined };
   const viewpoint = { at: crash?.keyframeAt ?? 0, selection: null, clicks };
   store.setState({ crash: null });

@@ -21,8 +21,8 @@ export class EngineCrash extends Error {
 }
 
 export interface EngineClient extends EngineCalls {
-  /** Starts a new worker, which has no run yet. Fails if that worker does not answer. */
-  restart(): Promise<Result<unknown>>;
+  /** Starts a new worker, and loads `scenario` ahead of any other call, since the page goes on asking about its run. */
+  restart(scenario: ScenarioDoc): Promise<Result<LoadReply>>;
   /** Ends the worker. Until `restart`, every call fails. */
   close(): void;
   /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
@@ -145,13 +145,13 @@ class Client implements EngineClient {
 
   document: Calls['document'] = () => this.call(async () => this.remote.document());
 
-  restart(): Promise<Result<unknown>> {
+  restart(scenario: ScenarioDoc): Promise<Result<LoadReply>> {
     this.endWorker();
     this.fail(new EngineCrash('the engine is being restarted'));
     this.crash = null;
     this.frames = new FrameUnpacker();
     [this.worker, this.remote] = this.start();
-    return this.asResult(async () => ok(await this.unload()));
+    return this.load(scenario);
   }
 
   get status(): EngineClient['status'] {

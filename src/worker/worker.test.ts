@@ -223,11 +223,11 @@ describe('a worker that fails', () => {
       error: 'replay differs at record 7',
     });
     expect(crashes).toEqual(['replay differs at record 7']);
-    const again = await engine.restart();
-    expect(again.ok).toBe(true);
-    expect(worker?.terminated).toBe(true);
-    await engine.load({ ...story(), commands: [{ at: S, do: 'kill', process: 'store-3' }] });
+    // The new worker answers about the run even if the call does not wait for the restart.
+    const again = engine.restart({ ...story(), commands: [{ at: S, do: 'kill', process: 'store-3' }] });
     const moved = await engine.advance(2 * S, 10_000);
+    expect((await again).ok).toBe(true);
+    expect(worker?.terminated).toBe(true);
     expect(moved.frame.stores.find((store) => store.id === 3)?.health).toBe('down');
     engine.close();
     await expect(engine.report()).rejects.toThrow('closed');
@@ -244,7 +244,7 @@ describe('a worker that fails', () => {
     await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     expect(crashes).toEqual(['replay differs from the recorded run']);
     // Only the last worker that threw stays alive, for the console.
-    await engine.restart();
+    await engine.restart(story());
     expect(workers.map(({ terminated }) => terminated)).toEqual([false, false]);
     await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     engine.close();
