@@ -62,7 +62,7 @@ export class AddressBar {
   /** The last state that the URL stands for, while a change is still to be written. It is the entry's visit if that write adds an entry. */
   private beforeChange: UiState | null = null;
   private readonly visits = new Visits();
-  /** The id of the entry that the page's state belongs to; null while that entry is still to be added. */
+  /** The id of the entry that the page's state belongs to; null while that entry is still to be added, or did not open. */
   private entry: string | null = null;
 
   constructor(
@@ -112,10 +112,16 @@ export class AddressBar {
     this.openings++;
     this.isTouched = visit?.isTouched ?? false;
     this.cancelTimer();
+    const { entry } = this;
+    let isOpened = false;
     try {
-      return await opening(visit);
+      const result = await opening(visit);
+      isOpened = this.store.getState().crash === null;
+      return result;
     } finally {
       this.openings--;
+      // After a crash the store may still have the run before, which must not become this entry's visit.
+      if (!isOpened && this.entry === entry) this.entry = null;
     }
   }
 
