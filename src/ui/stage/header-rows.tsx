@@ -203,8 +203,8 @@ function Boundary({
   const start = decodeRawKey(after.startKey);
   if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
   const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
-  // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, where their lines and the
-  // numbers' backgrounds would cover it.
+  // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, so its background would
+  // hide their lines.
   if (key === '' || (hasTxns && key !== (typedKey ?? start))) return null;
   const w = Math.max(20, textWidth(key, keyFont(unit)));
   return (
@@ -213,7 +213,7 @@ function Boundary({
       className="stage-boundary num"
       style={rectStyle(rect(after.x - w / 2, header.y, w, header.h))}
     >
-      {key}
+      {hasTxns ? <span className="stage-over-threads">{key}</span> : key}
     </span>
   );
 }
