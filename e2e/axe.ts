@@ -17,6 +17,8 @@ export function axeOn(page: Page): AxeBuilder {
     await loadAxe(page);
     // On a transparent page, axe would pass any contrast.
     await showPixels(page);
+    // Text that is fading in does not have its final contrast yet.
+    await page.waitForFunction(() => !document.getAnimations().some((each) => each instanceof CSSTransition));
     return analyze();
   };
   return axe;

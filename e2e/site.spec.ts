@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { FrameLocator, Page } from '@playwright/test';
@@ -138,7 +138,9 @@ test('an embed shows its sender’s run, and only that release answers its host 
 }) => {
   const sent = await killStore(page, site.root);
   site.deployNext();
-  await page.goto(`${site.root}releases.json`);
+  // The host names an icon, or the browser would ask for one that the server lacks.
+  writeFileSync(path.join(site.folder, 'host.html'), '<link rel="icon" href="data:,">');
+  await page.goto(`${site.root}host.html`);
   const answered = await page.evaluate(
     (snippet) => {
       document.body.innerHTML = snippet;

@@ -32,6 +32,7 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
   await expect(leader).toContainText(/Store [2-5]/);
   await expect(page.locator('[data-caption]')).toContainText(/leads, and store.3 relays/);
   await expect(page.locator('[data-pointed]')).toContainText('Store 3');
+  await expect(page.locator('[data-lesson]')).toHaveAttribute('data-stop');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   const link = await linkOf(page);
 
