@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
+import { libraryDoc } from '../scenario/library/index.ts';
+import { historyOf } from '../ui/state/history.ts';
 import { createUiStore } from '../ui/state/store.ts';
 import { AddressBar } from './address-bar.ts';
 
@@ -18,12 +21,13 @@ function openTab(isEmbedded = false) {
       history.replaceState(state, title, href);
     },
   };
-  const bar = new AddressBar(createUiStore(), () => Promise.resolve(ok('#/one-write?t=1s')), isEmbedded, {
+  const store = createUiStore();
+  const bar = new AddressBar(store, () => Promise.resolve(ok('#/one-write?t=1s')), isEmbedded, {
     location,
     history,
   });
   const open = (fragment: string) => bar.open(() => Promise.resolve(), fragment);
-  return { bar, open, location, earlier };
+  return { bar, store, open, location, earlier };
 }
 
 test.each([
@@ -60,4 +64,18 @@ test('an embed adds nothing to the history of its host', async () => {
   const { open, earlier, location } = openTab(true);
   await open('#/first-light');
   expect([...earlier, location.href]).toEqual(['#/first-light']);
+});
+
+const CRASH = { kind: 'ended', error: 'ended', link: '', keyframeAt: 0 } as const;
+
+test.each([
+  ['opened', true, () => Promise.resolve(null)],
+  ['threw', false, () => Promise.reject(new Error('not fetched'))],
+  ['crashed', false, () => Promise.resolve(CRASH)],
+])('an address that %s keeps the page’s run as its visit: %s', async (_name, isKept, crashOf) => {
+  const { bar, store } = openTab();
+  const story = must(libraryDoc('one-write'), 'the story');
+  store.setState({ history: historyOf(story, story) });
+  await Promise.allSettled([bar.open(async () => store.setState({ crash: await crashOf() }), '#/txn-bank')]);
+  expect(await bar.open((visit) => Promise.resolve(visit !== null))).toBe(isKept);
 });
