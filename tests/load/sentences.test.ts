@@ -28,6 +28,14 @@ function visit(id = 'a-store-dies', seconds = 3) {
   return { engine, click, sentence: () => narrateRun(engine, story).plain };
 }
 
+test('the bar does not say that the sink keeps pace while it gets nothing', () => {
+  const { engine, click } = visit('a-store-dies', 2);
+  click({ do: 'kill', process: 'store-1' }, 0);
+  click({ do: 'kill', process: 'store-2' }, 5);
+  const bar = targetBarWords({ frame: engine.frame(), scenario: engine.doc, changefeed: 'cf-1' }, undefined);
+  expect(bar.join('')).toMatch(/; \d+ changes wait$/);
+});
+
 test('the page tells of a higher load, its backlog, and how long that took to drain', () => {
   const { engine, click, sentence } = visit();
   click({ do: 'setLoad', times: 30 }, 3.106);

@@ -1,10 +1,11 @@
 import { formatCount, secondsWithTenths } from '../format.ts';
 import { marked } from '../marked.ts';
 
+/** A level backlog gets no words, because it may mean that the sink keeps pace or that nothing moves at all. */
 const TRENDS = {
-  gaining: ['the sink is gaining', 'shrinking'],
-  losing: ['the sink is losing ground', 'growing'],
-  level: ['the sink just keeps pace', 'steady'],
+  gaining: [', and the sink is gaining', ', shrinking'],
+  losing: [', and the sink is losing ground', ', growing'],
+  level: ['', ''],
 } as const;
 
 const percent = (share: number) => `${Math.round(100 * share)} %`;
@@ -33,9 +34,9 @@ export const loadStringsEn = {
   },
   backlog: {
     waits: (changes: number, trend: keyof typeof TRENDS) =>
-      `; ${formatCount(changes)} ${changes === 1 ? 'change waits' : 'changes wait'}, and ${TRENDS[trend][0]}`,
+      `; ${formatCount(changes)} ${changes === 1 ? 'change waits' : 'changes wait'}${TRENDS[trend][0]}`,
     brief: (changes: number, trend: keyof typeof TRENDS) =>
-      `backlog ${formatCount(changes)}, ${TRENDS[trend][1]}`,
+      `backlog ${formatCount(changes)}${TRENDS[trend][1]}`,
     draining: 'The sink is working off its backlog.',
     caughtUp: (us: number) => `Catching up took ${secondsWithTenths(us)}.`,
   },

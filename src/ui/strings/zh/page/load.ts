@@ -4,9 +4,9 @@ import { marked } from '../../marked.ts';
 import type { TranslationOf } from '../../translation-of.ts';
 
 const TRENDS = {
-  gaining: ['sink 正在追赶', '在减少'],
-  losing: ['sink 越落越远', '在增加'],
-  level: ['sink 勉强跟上', '持平'],
+  gaining: ['，sink 正在追赶', '，在减少'],
+  losing: ['，sink 越落越远', '，在增加'],
+  level: ['', ''],
 } as const;
 
 const percent = (share: number) => `${Math.round(100 * share)} %`;
@@ -29,8 +29,8 @@ export const loadStringsZh: TranslationOf<typeof english> = {
     trySlowing: (target) => `试试拖慢“${target}”。`,
   },
   backlog: {
-    waits: (changes, trend) => `；积压 ${formatCount(changes)} 条变更，${TRENDS[trend][0]}`,
-    brief: (changes, trend) => `积压 ${formatCount(changes)} 条，${TRENDS[trend][1]}`,
+    waits: (changes, trend) => `；积压 ${formatCount(changes)} 条变更${TRENDS[trend][0]}`,
+    brief: (changes, trend) => `积压 ${formatCount(changes)} 条${TRENDS[trend][1]}`,
     draining: 'sink 正在消化积压。',
     caughtUp: (us) => `追平用了 ${secondsWithTenths(us)}。`,
   },
