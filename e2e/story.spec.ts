@@ -187,7 +187,7 @@ test('after a recovery the page shows what was lost, not a lag', async ({ page }
   await open(page, '#/dr-undo?t=13s&look=story');
   const { recovery } = await page.evaluate(() => window.raftide.report());
   await expect(page.locator('.stage-target')).toHaveText(
-    `${((recovery?.rpoMs ?? 0) / 1_000).toFixed(1)} s lost: ${recovery?.lostTxns} transactions missing`,
+    `${((recovery?.rpoMs ?? 0) / 1_000).toFixed(1)} s lost: ${recovery?.lostTxns} transactions`,
   );
 });
 

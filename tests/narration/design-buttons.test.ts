@@ -91,7 +91,7 @@ function expectOneLoss(tab: TestTab): void {
       event.commitTs > claimedTs,
   ).length;
   expect(targetBarWords({ frame, scenario: documentOf(tab), changefeed: null }, undefined).join('')).toBe(
-    `${briefDuration(lostUs)} lost: ${lost} transaction${lost === 1 ? '' : 's'} missing`,
+    `${briefDuration(lostUs)} lost: ${lost} transaction${lost === 1 ? '' : 's'}`,
   );
   const table = tableOf(tab);
   const nameOf = { undo: 'undo', flashback: 'flashback', redo: 'redo log' } as const;

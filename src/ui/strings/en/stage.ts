@@ -108,7 +108,7 @@ export const stageStringsEn = {
     missing: (us: number) => `lacks ${briefDuration(us)}`,
     noTimestamps: 'no ts left',
     lostMeans: (lost: number, torn: number) =>
-      `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,
+      `: ${lost} transaction${lost === 1 ? '' : 's'}${torn === 0 ? '' : `, and parts of ${torn} more`}`,
   },
   chart: {
     dots: 'dot: a write',

@@ -103,7 +103,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     lost: (us) => `丢失 ${briefDuration(us)}`,
     missing: (us) => `缺少 ${briefDuration(us)}`,
     noTimestamps: '时间戳用尽',
-    lostMeans: (lost, torn) => `：缺少 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个不完整`}`,
+    lostMeans: (lost, torn) => `：${lost} 个事务${torn === 0 ? '' : `，另有 ${torn} 个不完整`}`,
   },
   chart: {
     dots: '点：一次写入',
