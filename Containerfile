@@ -1,6 +1,6 @@
 # The headless runner, for the Job that `raftide sweep … --print kubernetes` prints (docs/guides/sweeps.md):
 #
-#     podman build -t raftide:0.9.0 .        or        docker build -f Containerfile -t raftide:0.9.0 .
+#     podman build -t raftide:0.10.0 .        or        docker build -f Containerfile -t raftide:0.10.0 .
 FROM node:22-bookworm-slim AS build
 WORKDIR /source
 COPY package.json package-lock.json tsconfig*.json ./
