@@ -190,7 +190,7 @@ function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: Reg
   const [from, to] = index < 0 ? [0, 0] : [Math.max(0, index - 1), Math.min(regions.length, index + 2)];
   const focusColumnW = Math.min(FOCUS_COLUMN_MAX_PX, w / 9);
   const widthPerRegion = (w - (to - from) * focusColumnW) / (regions.length - (to - from));
-  const perBin = Math.ceil(BIN_MIN_WIDTH_PX / widthPerRegion);
+  const perBin = widthPerRegion > 0 ? Math.ceil(BIN_MIN_WIDTH_PX / widthPerRegion) : regions.length;
   const columns: KeyAxisColumn[] = [];
   let left = x;
   for (let i = 0; i < regions.length;) {
