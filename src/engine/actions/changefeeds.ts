@@ -62,6 +62,10 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
+    whyNotAnew: ({ startTs = 'now', targetTs }, { world, commandState }) => {
+      if (startTs === 'backup') return whyEndsBefore(targetTs, commandState.failover?.backupTs);
+      return startTs === 'now' ? whyEndsBefore(targetTs, tsOf(pdTimeUs(world))) : null;
+    },
     perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs, filter }, ctx) => {
       const { commandState } = ctx;
       commandState.changefeeds = new Set([...commandState.changefeeds, changefeed]);
@@ -128,6 +132,8 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, state.scenario, state.world);
     },
+    whyNotAnew: ({ changefeed, targetTs }, { world }) =>
+      whyEndsBefore(targetTs, infoOfChangefeed(changefeed, world)?.startTs),
     perform: ({ changefeed, sink, targetTs, filter }, ctx) => {
       const change = {
         ...changefeedFilterField(filter),
@@ -218,7 +224,17 @@ function whyNoStart(
   if (startTs === undefined || startTs === 'now' || startTs === 'beginning' || startTs === 'backup')
     return null;
   if (isFuture(startTs, world)) return ['no.future-start'];
-  return targetTs !== undefined && tsOf(targetTs) <= tsOf(startTs) ? ['no.target-before-start'] : null;
+  return whyEndsBefore(targetTs, tsOf(startTs));
+}
+
+/** Like TiCDC, refuses a target ts that is not after the start ts. A start that is no timestamp yet refuses nothing. */
+function whyEndsBefore(
+  targetTs: number | RealTsoText | undefined,
+  startTs: Ts | string | null | undefined,
+): RefusalStatement | null {
+  return targetTs !== undefined && typeof startTs === 'number' && tsOf(targetTs) <= startTs
+    ? ['no.target-before-start']
+    : null;
 }
 
 function whyNoChangefeed(

@@ -40,6 +40,9 @@ export const PD_HANDLERS = {
       whyPdIsUnavailable(world) ??
       (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
       (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
+    // A placement rule needs at least one replica. In a document, 0 stands for the count at the start.
+    whyNotAnew: ({ name, value }) =>
+      name === 'max-replicas' && Number(value) === 0 ? ['no.option-value', name, value] : null,
     perform: ({ name, value }, { give }) =>
       give(['config', name, must(readPdOption(name, value), 'a value that was judged')]),
   },
