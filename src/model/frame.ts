@@ -509,7 +509,7 @@ export interface WriteRate {
   readonly abortedShare: number;
 }
 
-/** The factor on the clients' load, and the rate of the last three seconds, as far as they had this factor. */
+/** The factor on the clients' load, and the rate of the last three seconds, as far as they had this factor. It is 0 once the writes have stopped. */
 export interface LoadRow extends WriteRate {
   readonly times: number;
   /** An estimate of the load at × 1, in raw writes a second. A transaction counts as two. */

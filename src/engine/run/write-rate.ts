@@ -12,6 +12,9 @@ export interface WriteTotals {
 /** The rate of writes is a mean over this long. Over one second, that of a light load would vary by a fifth. */
 const WINDOW_US = 3 * US_PER_S;
 
+/** A pause in which this many writes were due is no chance: the service has stopped, and the mean would hide that. */
+const MISSED_WRITES_MIN = 7;
+
 export const NO_WRITES_YET: readonly WriteTotals[] = [{ at: 0, acked: 0, aborted: 0 }];
 
 /** Adds a sample, and drops those that have left the window. */
@@ -26,8 +29,10 @@ export function writeRateOf(samples: readonly WriteTotals[], since: SimTime): Wr
   if (first === undefined || last === undefined || last.at === first.at)
     return { writesPerS: 0, abortedShare: 0 };
   const [acked, aborted] = [last.acked - first.acked, last.aborted - first.aborted];
+  const pausedAt = samples.find((each) => each.acked === last.acked)?.at ?? last.at;
+  const hasStopped = acked * (last.at - pausedAt) >= MISSED_WRITES_MIN * (pausedAt - first.at);
   return {
-    writesPerS: Math.round((acked * US_PER_S) / (last.at - first.at)),
+    writesPerS: hasStopped ? 0 : Math.round((acked * US_PER_S) / (last.at - first.at)),
     abortedShare: aborted / Math.max(1, acked + aborted),
   };
 }

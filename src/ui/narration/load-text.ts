@@ -12,13 +12,20 @@ import { changefeedTargetName } from './effect.ts';
 /** A change in the share of aborted attempts is named from this size on. A light load has few attempts, so less may be chance. */
 const CONFLICTS_MIN = 0.15;
 
-/** Returns the load before and after the last command, once both have been measured. */
+/** True if the rates differ by more than chance: a count of n random events varies by about twice its square root. */
+function differsBeyondChance(before: number, after: number): boolean {
+  return (before - after) ** 2 > 4 * Math.max(before, after);
+}
+
+/** Returns the load before and after the last command, once both have been measured. Null if the command cannot have made the difference. */
 function loadsOf({ experiment, now }: CommandNarrationData) {
   const [before, after = null] = [experiment?.before?.load, experiment?.loadAfter];
   if (before === undefined || after === null || now < after.at) return null;
+  if (before.times === after.times) return null;
   const hasBoth = before.writesPerS > 0 && after.writesPerS > 0;
   const hasConflicts = hasBoth && Math.abs(after.abortedShare - before.abortedShare) >= CONFLICTS_MIN;
-  return { before, after, hasBoth, hasConflicts };
+  const isChanged = !hasBoth || hasConflicts || differsBeyondChance(before.writesPerS, after.writesPerS);
+  return isChanged ? { before, after, hasBoth, hasConflicts } : null;
 }
 
 /** Gives the rates before and after a change of the load. Null for another command, until they have been measured, and if both are 0. */
