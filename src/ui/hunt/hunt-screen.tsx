@@ -221,7 +221,9 @@ function titleOf(plan: HuntPlan): string {
 function HuntHeader({ title, failing }: { title: string; failing: FailingRun | null }) {
   const page = usePage();
   const copyLink = ({ scenario, finding, linkFingerprint }: FailingRun) =>
-    page.copyLink(runAddress(scenario, { at: finding.at, selection: null, look: 'story' }, linkFingerprint));
+    page.copyLink(
+      runAddress(scenario, { at: finding.seenAt, selection: null, look: 'story' }, linkFingerprint),
+    );
   const link = (
     <button
       type="button"
