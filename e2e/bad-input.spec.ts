@@ -2,19 +2,7 @@ import { Rng } from '../src/base/rng.ts';
 import { badLinks } from '../src/scenario/testing.ts';
 import type { Page } from '@playwright/test';
 import { oneOfEach, partOf } from '../tests/matrix.ts';
-import {
-  act,
-  endVisit,
-  expect,
-  frameOf,
-  momentOf,
-  open,
-  openAt,
-  pause,
-  test,
-  typeIntoPalette,
-  upstream,
-} from './helpers.ts';
+import { act, endVisit, expect, frameOf, momentOf, open, openAt, pause, test, upstream } from './helpers.ts';
 
 /** The page must say what is wrong, show the default story, and go on. */
 async function expectBanner(page: Page, words: RegExp): Promise<void> {
@@ -121,11 +109,15 @@ test('a malformed action stays in the palette', async ({ page }) => {
   await expect(field).toHaveValue('splitRegion region=four');
 });
 
-test('an impossible action typed into the palette is told on the page', async ({ page }) => {
+test('an impossible action typed into the palette stays there, with the reason', async ({ page }) => {
   await openAt(page, 'first-light', '5s');
   const before = await momentOf(page);
-  await typeIntoPalette(page, 'transferLeader region=4 store=99');
-  await expect(page.locator('[data-toast]')).toContainText(/store/i);
+  await page.keyboard.press('ControlOrMeta+k');
+  const field = page.getByRole('dialog').getByRole('combobox');
+  await field.fill('transferLeader region=4 store=99');
+  await field.press('Enter');
+  await expect(page.getByRole('option')).toContainText(/store 99/);
+  await expect(field).toHaveValue('transferLeader region=4 store=99');
   expect(await momentOf(page)).toEqual(before);
 });
 

@@ -118,7 +118,8 @@ test('the palette finds stories as the gallery does', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands' }).fill('partial recovery');
-  await expect(page.getByRole('option').first()).toContainText('ckpt-view-fails');
+  await expect(page.getByRole('option').nth(1)).toContainText('ckpt-view-fails');
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#\/ckpt-view-fails/);
 });

@@ -252,7 +252,7 @@ export class Controls {
   }
 
   /**
-   * Performs `gesture`, and returns the time in seconds of the command that it adds to the run. Throws if the page shows a toast instead,
+   * Performs `gesture`, and returns the time in seconds of the command that it adds to the run. Throws if the page refuses it,
    * or does not answer in time.
    */
   async command(step: string, gesture: () => Promise<void>): Promise<number> {
@@ -275,15 +275,18 @@ export class Controls {
             if (i < 0) return command.at;
             unmatchedCommands.splice(i, 1);
           }
-          if (toast !== undefined) return toast.textContent;
+          const refusal = toast ?? document.querySelector('[data-refusal]');
+          if (refusal !== null) return refusal.textContent;
           await new Promise(requestAnimationFrame);
         }
         return `the page did not answer within ${timeoutMs / 1_000} s`;
       },
       { known: commandsBefore, toasts: oldToasts, timeoutMs: this.timeoutMs },
     );
-    if (typeof clickOutcome === 'string') throw new DemoError(`${step}: ${clickOutcome}`);
-    return clickOutcome;
+    if (typeof clickOutcome !== 'string') return clickOutcome;
+    // The palette stays open after a refusal.
+    if ((await this.page.locator('[data-refusal]').count()) > 0) await this.page.keyboard.press('Escape');
+    throw new DemoError(`${step}: ${clickOutcome}`);
   }
 
   private drawnRefs(): Promise<string[]> {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { paletteMatchScore, rankPaletteRows } from './palette-rank.ts';
+import { isMeant, paletteMatchScore, rankPaletteRows } from './palette-rank.ts';
 import type { CommandPaletteRow } from './palette-rows.ts';
 
 const LOSSY =
@@ -51,9 +51,13 @@ describe('the row that Enter takes', () => {
     ['restart capture 2', ['Restart capture B']],
     ['move leader 2 to store 1', []],
     ['restart c', ['Restart capture B', 'Restart capture A']],
-    ['undo', ['Undo', 'Undo after a disaster']],
+    ['undo', ['Undo']],
+    ['load 5', []],
+    ['undo after a disaster', ['Undo after a disaster']],
+    ['dr-undo ', ['Undo after a disaster']],
   ])('for “%s” is the first of %j', (text, expected) => {
-    expect(rankPaletteRows(ROWS, text, ['dr-undo']).map(({ words }) => words)).toEqual(expected);
+    const meant = rankPaletteRows(ROWS, text, ['dr-undo']).filter((each) => isMeant(each, text));
+    expect(meant.map(({ words }) => words)).toEqual(expected);
   });
 
   it('is never an action that would change nothing, until that is searched for', () => {

@@ -35,7 +35,7 @@ function hasInOrder(words: readonly string[], wanted: readonly string[]): boolea
 
 /**
  * Returns the rows that match the search text, best first, so that Enter takes the row that was meant. `stories` are the ids that the
- * library's search has found, best first. They come last, and not at all for an action with a target: Enter must not open a story in its place.
+ * library's search has found, best first. They come last.
  */
 export function rankPaletteRows(
   rows: readonly CommandPaletteRow[],
@@ -53,11 +53,14 @@ export function rankPaletteRows(
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || Number(a.row.impossible !== '') - Number(b.row.impossible !== ''))
     .map(({ row }) => row);
-  const [verb, ...rest] = wordsOf(sought.toLowerCase());
-  const isAction =
-    rest.some(isTarget) && commands.some(({ words }) => wordsOf(words.toLowerCase())[0] === verb);
-  return [
-    ...rankedRows,
-    ...(isAction ? [] : stories.flatMap((id) => library.filter(({ hint }) => hint === id))),
-  ];
+  return [...rankedRows, ...stories.flatMap((id) => library.filter(({ hint }) => hint === id))];
+}
+
+/**
+ * True if Enter may take the best row unasked. A story replaces the run, and the library's search finds one for almost any words, so the
+ * text must be its title or id.
+ */
+export function isMeant({ group, words, hint }: CommandPaletteRow, sought: string): boolean {
+  const query = sought.trim().toLowerCase();
+  return group !== 'stories' || query === hint || query === words.toLowerCase();
 }

@@ -1,17 +1,22 @@
 import { Command } from 'cmdk';
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
-import { useCheckedOfferedActions } from './check-offered-actions.ts';
-import { rankPaletteRows } from './palette-rank.ts';
+import { fetchActionRefusals, useCheckedOfferedActions } from './check-offered-actions.ts';
+import { isMeant, rankPaletteRows } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
+
+/** The value of the row that holds the highlight, and does nothing, while only stories match. */
+const NO_COMMAND = 'no command';
 
 const takeFocus = (input: HTMLInputElement | null) => input?.focus();
 
@@ -24,8 +29,8 @@ interface Props {
 }
 
 /**
- * A dialog that filters its choices by search text, and also accepts any action typed as text. Malformed text stays in the input, to be
- * corrected.
+ * A dialog that filters its choices by search text, and also accepts any action typed as text. Malformed or refused text stays in the input, to
+ * be corrected.
  */
 export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
   const { store } = usePage();
@@ -59,7 +64,6 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
     flushSync(onClose);
     if (opener instanceof HTMLElement) opener.focus();
   };
-  const problem = onTyped === null ? say.palette.noRun : parsedAction.ok || parsedAction.error;
 
   return (
     <Command.Dialog
@@ -84,16 +88,14 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
         {looksTyped ? (
-          <Command.Item
-            value={TYPED}
-            className="menu-item"
-            onSelect={() => parsedAction.ok && onTyped?.(parsedAction.value)}
-          >
-            {say.palette.run(text.trim())}
-            <span className="text-2xs text-ink-3">{problem}</span>
-          </Command.Item>
+          <TypedRow text={text.trim()} action={parsedAction} onTyped={onTyped} />
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
+        )}
+        {!looksTyped && rows[0] !== undefined && !isMeant(rows[0], text) && (
+          <Command.Item value={NO_COMMAND} className="menu-item offer-item" data-impossible="">
+            {say.palette.onlyStories}
+          </Command.Item>
         )}
         {(looksTyped ? [] : groups).map((group) => {
           const groupRows = rows.filter((action) => action.group === group);
@@ -126,6 +128,42 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
         })}
       </Command.List>
     </Command.Dialog>
+  );
+}
+
+/** The row that runs a typed action, or says why it cannot be run. */
+function TypedRow({
+  text,
+  action,
+  onTyped,
+}: Pick<Props, 'onTyped'> & { text: string; action: Result<Action> }) {
+  const page = usePage();
+  const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
+  const isAsking = useRef(false);
+  const run = async () => {
+    if (!action.ok || onTyped === null || isAsking.current) return;
+    isAsking.current = true;
+    // The action will follow the seeks that are under way, so it is judged after them.
+    await page.controller.settled();
+    const [refusal] = await fetchActionRefusals(page, [action.value]);
+    isAsking.current = false;
+    const { frame } = page.store.getState();
+    if (refusal && frame !== null) setRefused({ text, why: describeCause(refusal, frame) });
+    else onTyped(action.value);
+  };
+  const refusal = refused?.text === text ? refused.why : null;
+  const mistake = action.ok ? null : action.error;
+  const problem = onTyped === null ? say.palette.noRun : (mistake ?? refusal);
+  return (
+    <Command.Item value={TYPED} className="menu-item" onSelect={() => void run().catch(page.crashed)}>
+      {problem === null ? (
+        say.palette.run(text)
+      ) : (
+        <span className="py-1 whitespace-normal text-bad" role="alert" data-refusal={refusal ?? undefined}>
+          {problem}
+        </span>
+      )}
+    </Command.Item>
   );
 }
 

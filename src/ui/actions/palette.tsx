@@ -18,7 +18,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import { canActOnScreen, isDocumentShown } from '../state/shown.ts';
-import { showTool, toggleDock } from '../state/tools.ts';
+import { isInDetailMode, showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { PaletteSearchDialog } from './palette-search-dialog.tsx';
@@ -33,8 +33,11 @@ export function CommandPalette() {
   const [choices] = useState(() => makeEntries(page, close));
   const hasRun = useUi(canActOnScreen);
   const run = (action: Action) => {
+    const { controller, store } = page;
     close();
-    void applyActionKeepingScript(page.controller, action);
+    const applying = applyActionKeepingScript(controller, action);
+    // Like a click, it plays the run unless a tool is open.
+    void (isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
   };
   return (
     <PaletteSearchDialog

@@ -114,7 +114,11 @@ function Prompt() {
     setLine('');
     setProblem('');
     const actionResult = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
-    if (!actionResult.ok) setProblem(tell(actionResult.error));
+    if (!actionResult.ok) {
+      setProblem(tell(actionResult.error));
+      // A refused line comes back to be corrected, unless the next one has been begun.
+      setLine((next) => next || line);
+    }
     controller.refresh();
   };
 

@@ -4,6 +4,7 @@ export const userActionStringsEn = {
     title: 'Commands',
     placeholder: 'Search, or type an action such as splitRegion region=3',
     none: 'Nothing matches.',
+    onlyStories: 'No command matches. Choose a story to open it.',
     redundant: 'That would change nothing.',
     noRun: 'This screen has no run to act on.',
     run: (text: string) => `Run “${text}”`,

@@ -6,6 +6,7 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
     title: '命令',
     placeholder: '搜索，或输入操作，例如 splitRegion region=3',
     none: '没有匹配项。',
+    onlyStories: '没有匹配的命令。选择一个故事即可打开。',
     redundant: '此操作不会带来任何变化。',
     noRun: '此界面没有可操作的运行。',
     run: (text) => `执行“${text}”`,
