@@ -52,7 +52,7 @@ test('a click in the past names the clicks that it drops, and Undo steps back th
   expect(await actions(page)).toEqual(['kill']);
   await button(page, 'Undo').click();
   expect(await actions(page)).toEqual(script);
-  await expect(button(page, 'Undo')).toBeHidden();
+  await expect(button(page, 'Undo')).toBeDisabled();
   await typed(page, 'redo');
   await page.keyboard.press('Control+Shift+z');
   expect(await actions(page)).toEqual(['splitRegion']);

@@ -82,7 +82,7 @@ test('a click ends the script, and Undo takes quick clicks back one by one', asy
   await expect(caption(page)).toContainText('You killed capture B and split Region 4.');
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(2);
   expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
-  const offers = page.locator('.story-offers');
+  const offers = page.locator('.story-history');
   await offers.getByRole('button', { name: 'Undo' }).click();
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
   await offers.getByRole('button', { name: 'Undo' }).click();

@@ -204,6 +204,7 @@ function Footer() {
     return (
       <button
         type="button"
+        data-repeats=""
         aria-label={way === 1 ? strings.runLonger : strings.runShorter}
         aria-disabled={next === undefined}
         onClick={() => next === undefined || session.runTo(next)}

@@ -59,7 +59,7 @@ export function Stepper({
   return (
     <div className="builder-row">
       {name}
-      <span className="builder-stepper">
+      <span className="builder-stepper" data-repeats="">
         <EditButton edit={next(-1)} aria-label={say.builder.fewer(label)}>
           <Minus aria-hidden="true" />
         </EditButton>

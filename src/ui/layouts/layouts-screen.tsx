@@ -172,7 +172,7 @@ function OneAtATime(view: View) {
   const turnPage = (step: number) => go((position + step + pages.length) % pages.length);
   return (
     <>
-      <nav className="layouts-pager" aria-label={words.pages}>
+      <nav className="layouts-pager" data-repeats="" aria-label={words.pages}>
         <button type="button" aria-label={words.previous} onClick={() => turnPage(-1)}>
           <ChevronLeft size={18} />
         </button>

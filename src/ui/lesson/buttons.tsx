@@ -26,6 +26,7 @@ export function BackButton({ navigation: { back, canGoBack } }: { navigation: Le
       type="button"
       className="btn"
       data-lesson-back=""
+      data-repeats=""
       aria-label={say.lesson.back}
       aria-disabled={!canGoBack}
       onClick={back}

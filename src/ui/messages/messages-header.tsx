@@ -34,6 +34,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
       <button
         type="button"
         className="btn btn-ghost min-h-[24px] px-[5px]"
+        data-repeats=""
         aria-label={by === 1 ? words.longer : words.shorter}
         disabled={spanUs === undefined}
         onClick={() => spanUs !== undefined && controller.setDiagram({ spanUs })}
@@ -46,7 +47,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
     <header className="tool-head flow-head">
       {children}
       <SelectionFilterChips all={children === undefined ? words.all : say.log.wholeCluster} />
-      <span className="story-joined">
+      <span className="story-joined" data-repeats="">
         <button
           type="button"
           className="btn min-h-[25px] px-1"

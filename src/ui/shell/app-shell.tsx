@@ -5,6 +5,7 @@ import { brokenRuleOf, screenHidesRun, RUN_SCREEN } from '../state/screen.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { ScreenReaderAnnouncer } from './announcer.tsx';
 import { ErrorBoundary } from '../widgets/error-boundary.tsx';
+import { installDoubleClickGuard } from './double-clicks.ts';
 import { installKeyboardShortcuts } from './keys.ts';
 import { installPresenterKeys } from './presenter-keys.ts';
 import { PageContext, usePage, useUi } from '../state/context.ts';
@@ -59,6 +60,7 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeyboardShortcuts(page), [page]);
   useEffect(() => installPresenterKeys(page), [page]);
+  useEffect(installDoubleClickGuard, []);
   return (
     <PageContext.Provider value={page}>
       <Everything />

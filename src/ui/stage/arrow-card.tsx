@@ -101,6 +101,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
             type="button"
             data-quiet=""
             aria-label={say.palette.nextMessage}
+            data-repeats=""
             title="]"
             onClick={() => openAdjacentArrow(controller, 1)}
           >

@@ -87,7 +87,7 @@ export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
     navigationQueue.current = navigationQueue.current.then(() => jumpToCaption(controller, direction));
   };
   return (
-    <span className="story-turn">
+    <span className="story-turn" data-repeats="">
       <button
         type="button"
         aria-label={say.story.back}

@@ -17,6 +17,7 @@ export function StepButtons() {
       <button
         type="button"
         className="btn"
+        data-repeats=""
         title={`${words.stepBack} (,)`}
         disabled={disabled}
         onClick={() => void controller.stepBack()}
@@ -28,6 +29,7 @@ export function StepButtons() {
         <button
           type="button"
           className="btn"
+          data-repeats=""
           title={`${words.stepEvent} (.)`}
           disabled={disabled}
           onClick={() => void controller.step('event')}

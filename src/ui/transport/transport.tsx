@@ -103,7 +103,7 @@ export function MessageFlowButton({ state, narrative }: Sentence) {
   );
 }
 
-/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, or replay it. Undo and Redo stand with them. */
+/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, or replay it. */
 export function NarrationButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
   const hasOpened = useHasFirstRunOpened();
@@ -123,7 +123,6 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
           </button>
         )}
       {withFlow && <MessageFlowButton state={state} narrative={narrative} />}
-      {state.tool !== 'script' && <UndoButtons isBrief />}
       {frame !== null && canContinueRun(frame) && (
         <button
           type="button"
@@ -135,6 +134,19 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
         </button>
       )}
       <PaceButton state={state} steps={narrative.steps} />
+    </span>
+  );
+}
+
+/**
+ * Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
+ * go. Script has a pair of its own.
+ */
+export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
+  if (history === null || history.past.length + history.future.length === 0 || tool === 'script') return null;
+  return (
+    <span className="story-history">
+      <UndoButtons isBrief />
     </span>
   );
 }

@@ -1,5 +1,5 @@
 import { DropdownMenu } from 'radix-ui';
-import { useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import { horizontalArrowKeyStep } from '../base/arrow-keys.ts';
 
@@ -28,6 +28,14 @@ export function Menu({
 }) {
   const opener = useRef<Element | null>(document.activeElement);
   const hasEnteredMenu = useRef(!byKeyboard);
+  // The mouse closes the menu by `mousedown`, which the second half of a double click does not send (`shell/double-clicks.ts`).
+  useEffect(() => {
+    const closeIfOutside = ({ target }: MouseEvent) => {
+      if (target instanceof Element && target.closest('[role="menu"]') === null) onClose();
+    };
+    document.addEventListener('mousedown', closeIfOutside);
+    return () => document.removeEventListener('mousedown', closeIfOutside);
+  }, [onClose]);
   return (
     <DropdownMenu.Root open onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -42,6 +50,9 @@ export function Menu({
           collisionPadding={8}
           aria-label={label}
           aria-labelledby={undefined}
+          onPointerDownOutside={(event) => {
+            if (event.detail.originalEvent.pointerType === 'mouse') event.preventDefault();
+          }}
           onFocus={({ target, currentTarget }) => {
             // The menu itself gets the focus when it opens. If it was opened by keyboard, pass the focus to the first item.
             if (hasEnteredMenu.current || target !== currentTarget) return;

@@ -122,7 +122,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
 
 function StepButtons({ shown, count, move }: { shown: number; count: number; move: (by: number) => void }) {
   return (
-    <span className="fork-steps" data-not-pictured="">
+    <span className="fork-steps" data-repeats="" data-not-pictured="">
       <button
         type="button"
         className="btn"

@@ -1,0 +1,104 @@
+import type { Page } from '@playwright/test';
+import { act, expect, openAt, openTool, painted, pause, seek, test } from './helpers.ts';
+
+/** A control does what it showed: it keeps its place and its meaning under the pointer. */
+
+const actionsOf = (page: Page) =>
+  page.evaluate(async () => (await window.raftide.commands()).map(({ action }) => action));
+
+for (const [width, height] of [
+  [1_440, 900],
+  [390, 720],
+] as const)
+  test(`quick clicks on one spot undo one by one, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openAt(page, 'a-store-dies', '1s');
+    const script = await actionsOf(page);
+    for (const [i, verb] of ['split', 'kill', 'move'].entries()) {
+      await page.locator(`[data-verb=${verb}]`).click();
+      await pause(page);
+      await seek(page, 2 + i);
+    }
+    const undo = page.getByRole('button', { name: 'Undo', exact: true });
+    const place = await undo.boundingBox();
+    await undo.click({ clickCount: 4 });
+    await painted(page);
+    expect(await actionsOf(page)).toEqual(script);
+    expect(await undo.boundingBox()).toEqual(place);
+    await expect(undo).toBeFocused();
+  });
+
+test('a double click does one thing: on a verb, a menu, a dialog and a bin', async ({ page }) => {
+  await openAt(page, 'dr-undo', '5.6s');
+  await page.locator('[data-verb=disaster]').dblclick({ delay: 100 });
+  await pause(page);
+  expect(await page.evaluate(() => window.raftide.commands())).toContainEqual({
+    at: 5.6,
+    action: 'disaster',
+  });
+
+  await openAt(page, 'txn-deadlock', '1s');
+  await page.locator('[data-more]').dblclick({ delay: 100 });
+  await expect(page.getByRole('menu')).toBeVisible();
+  await page.mouse.click(5, 5);
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Share', exact: true }).dblclick({ delay: 100 });
+  await painted(page);
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  const bins = (await openTool(page, 'Script')).getByRole('button', { name: /^Remove caption/ });
+  await expect(bins.nth(2)).toBeAttached();
+  const count = await bins.count();
+  await bins.first().dblclick({ delay: 100 });
+  await painted(page);
+  await expect(bins).toHaveCount(count - 1);
+});
+
+test('Enter in the palette opens no story that was not chosen', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '2s');
+  await page.keyboard.press('ControlOrMeta+k');
+  const field = page.getByRole('dialog').getByRole('combobox');
+  for (const text of ['load 5', 'crash store 1', 'put a 1', 'partial recovery']) {
+    await field.fill(text);
+    await field.press('Enter');
+    await painted(page);
+    await expect(field).toHaveValue(text);
+  }
+  await expect(page).toHaveURL(/a-store-dies/);
+  await page.keyboard.press('Escape');
+});
+
+test('the Console keeps a line that the engine refuses', async ({ page }) => {
+  await openAt(page, 'txn-bank', '1s');
+  const tool = await openTool(page, 'Console');
+  await tool.getByRole('textbox').fill('txnCommit txn=nobody');
+  await tool.getByRole('textbox').press('Enter');
+  await expect(tool.getByRole('alert')).toContainText('nobody');
+  await expect(tool.getByRole('textbox')).toHaveValue('txnCommit txn=nobody');
+});
+
+test('what the real tools refuse is refused', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '2s');
+  expect(await act(page, 'createChangefeed changefeed=cf-2 sink=blackhole:// targetTs=1s')).toContain(
+    'ErrTargetTsBeforeStartTs',
+  );
+  expect(await act(page, 'pdConfig name=max-replicas value=0')).toContain('max-replicas cannot be "0"');
+  expect(await act(page, 'createChangefeed changefeed=cf-2 sink=blackhole:// targetTs=3s')).toBe('');
+});
+
+test('turning a narrow phone, or undoing a zoom, does not hang the page', async ({ page }) => {
+  await page.setViewportSize({ width: 344, height: 882 });
+  await openAt(page, 'a-store-dies', '2s');
+  for (const [width, height] of [
+    [882, 344],
+    [360, 225],
+    [1_440, 900],
+    [40, 40],
+    [1_440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await painted(page);
+  }
+  await expect(page.locator('[data-verb=split]')).toBeVisible();
+});
