@@ -4,7 +4,12 @@ import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { healthyMetricsOf, minMaxOf } from '../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../scenario/layouts/cells.ts';
-import { dataCopyCountOf, customTimersOf } from '../scenario/layouts/layout.ts';
+import {
+  dataCopyCountOf,
+  customTimersOf,
+  isImportedLayout,
+  withRealStoreIds,
+} from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { formatTable } from './table.ts';
 import { countWithNoun } from '../model/words/amounts.ts';
@@ -42,7 +47,15 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
     Object.entries(all)
       .map(([place, value]) => `${formatTime(ms(value))} from ${place}`)
       .join(', ');
-  const headings = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
+  const headings = [
+    'failure',
+    'from',
+    'without writes',
+    'lost',
+    'then a write',
+    `${isImportedLayout(layout) ? 'sampled ' : ''}Regions stopped`,
+    'notes',
+  ];
   return [
     `${layout.id}: ${dataCopyCountOf(layout)} copies; for each write ${bytes(healthyMetrics.crossZoneBytesPerWrite)} between zones, ${bytes(healthyMetrics.crossCityBytesPerWrite)} between cities`,
     ...(customTimersOf(layout).length > 0 ? [`its own timers: ${customTimersOf(layout).join(', ')}`] : []),
@@ -51,11 +64,11 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
     `a write        ${formatEach(healthyMetrics.writeMs, (ms) => ms)}`,
     `a leader read  ${formatEach(healthyMetrics.reads, ({ leaderMs }) => leaderMs)}`,
     `a stale read   ${formatEach(healthyMetrics.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
-    formatTable([headings, ...results.cellsOf(layout).map(rowOf)]),
+    formatTable([headings, ...results.cellsOf(layout).map((cell) => rowOf(cell, layout))]),
   ].join('\n');
 }
 
-function rowOf(cell: LayoutFailureResult): string[] {
+function rowOf(cell: LayoutFailureResult, layout: ScenarioDoc): string[] {
   const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
   const stoppedText = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
   return [
@@ -65,29 +78,34 @@ function rowOf(cell: LayoutFailureResult): string[] {
     spanOf(lostWrites, 1, '') ?? 'unknown',
     spanOf(writeMsAfter, 1, ' ms') ?? '-',
     `${spanOf(cell.stoppedRegions, 1, '')} of ${cell.regions}`,
-    notesOf(cell),
+    notesOf(cell, layout),
   ];
 }
 
-function notesOf({
-  violated,
-  remedy,
-  runs,
-  slower,
-  isUneven,
-  slowdown,
-  slowestMsAfter,
-  isStandbyStuck,
-}: LayoutFailureResult): string {
+function notesOf(
+  {
+    violated,
+    remedy,
+    runs,
+    slower,
+    isUneven,
+    slowdown,
+    slowestMsAfter,
+    isStandbyStuck,
+    shown: { stoppedRealIds = [] },
+  }: LayoutFailureResult,
+  layout: ScenarioDoc,
+): string {
   const steps = runs.flatMap(({ step }) => step ?? []);
   const writesResumeText = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
   const stepResultText =
     steps[0] === undefined
       ? 'not played'
-      : `${steps[0].commands.join(', ')}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
+      : `${withRealStoreIds(steps[0].commands.join(', '), layout)}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     violated.length > 0 && `NOT ok: ${violated.join(', ')}`,
+    stoppedRealIds.length > 0 && `stopped: Region ${stoppedRealIds.join(', ')}`,
     remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${stepResultText})` : ''}`,
     remedy === null &&
       slowdown !== null &&

@@ -299,7 +299,7 @@ test('the one Region that an outage stops is not joined away', () => {
   const { scenario } = scenarioOfImportedCluster(clusterFromTexts(STORES, pdCtlRegionOutput({ regions })), {
     outage: { stores: [2, 4] },
   });
-  expect(scenario?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* your Region 701/);
+  expect(scenario?.beats.at(-1)?.caption).toMatch(/leaves 1 of .* is Region 701/);
 });
 
 test('texts add up in any order, and twice is as once', () => {

@@ -45,6 +45,8 @@ export interface FailureRunResult {
    */
   readonly stoppedRegions: number;
   readonly regions: number;
+  /** Only for an imported cluster: the real ids of the Regions that stay stopped until an operator acts. */
+  readonly stoppedRealIds?: readonly number[];
   /**
    * The median write latency in the 5 s before the failure, and in the last 10 s before `LAYOUT_OBSERVED_UNTIL`. Null without answered
    * writes; the latter also if an operator has to act.

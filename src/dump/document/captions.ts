@@ -6,10 +6,7 @@ import { FIRST_PD_ROUND_US } from './config.ts';
 import type { RegionGroup } from './region-groups.ts';
 import { hasMajority } from '../voting.ts';
 
-/**
- * Returns the captions shown during the simulation of an imported cluster. They relate the simulated Regions to the real ones, which have
- * other ids.
- */
+/** Returns the captions shown during the simulation of an imported cluster. */
 export function importedRunCaptions(
   imported: ImportedCluster,
   groups: readonly RegionGroup[],
@@ -60,10 +57,5 @@ function outageCaption(
   const [first] = stoppedGroups;
   if (first === undefined) return words['story.survives'];
   if (imported.isInvented) return words['story.invented-stop'](stoppedGroups.length, groups.length);
-  return words['story.stops'](
-    stoppedGroups.length,
-    groups.length,
-    groups.indexOf(first) + 1,
-    first.representative.id,
-  );
+  return words['story.stops'](stoppedGroups.length, groups.length, first.representative.id);
 }

@@ -8,10 +8,10 @@ import type { ImportedCluster } from '../cluster.ts';
 import type { ClusterChangePlan } from '../plan/index.ts';
 import { withoutFalse } from '../questions/fact.ts';
 import type { ConditionalList, Outage } from '../questions/fact.ts';
-import { zoneOfPdMember } from '../questions/loss-members.ts';
+import { isPdMemberLiving, zoneOfPdMember } from '../questions/loss-members.ts';
 import { sortedUnique, idsOf, sum } from '../lists.ts';
 import type { Store } from '../read/parsed-text.ts';
-import { hasMajority, unresponsiveStoresOf } from '../voting.ts';
+import { hasMajority, unresponsiveStoresOf, votersOf } from '../voting.ts';
 import { englishSentences } from '../words/index.ts';
 import type { Sentence, SentenceCatalogue } from '../words/index.ts';
 import { importedRunCaptions } from './captions.ts';
@@ -58,7 +58,7 @@ export function scenarioOfImportedCluster(
   { keepNames = false, outage, plan, words = englishSentences }: SimulationOptions = {},
 ): ImportedScenarioResult {
   const imported = plan?.changed ?? pasted;
-  const voting = sortedUnique(imported.regions.flatMap(({ voters }) => voters));
+  const voting = sortedUnique(imported.regions.flatMap(votersOf));
   const listed = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const stores = sortedUnique([...idsOf(listed), ...voting]);
   const why = whyNoSimulation(imported, voting, stores, plan);
@@ -75,7 +75,7 @@ export function scenarioOfImportedCluster(
   const homes = zones.names
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
-  const { isKnown: isPdKnown, ...pd } = pdOf(imported, zones, homes);
+  const { isKnown: isPdKnown, dead: deadMembers, ...pd } = pdOf(imported, zones, homes);
   const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
   const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
@@ -126,6 +126,7 @@ export function scenarioOfImportedCluster(
     workload: [workloadOf(rangesOf(groups, splitKeys, imported), plan)],
     commands: [
       ...kills(0, here(dead)),
+      ...deadMembers.map((member) => ({ at: 0, do: 'kill', process: `pd-${member}` })),
       ...planned,
       ...here(imported.evicted).map((store) => ({ at: IMPORTED_EVICTION_AT, do: 'evictLeader', store })),
       ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
@@ -218,7 +219,7 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
 
 /**
  * Places PD's members in their real zones, if all of those are known and a scenario can have that many members. Otherwise spreads an odd
- * number of members over the zones `homes`.
+ * number of members over the zones `homes`. `dead` has the numbers of the real members that are down.
  */
 function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
   const real = imported.members.map((member) => zoneOfPdMember(member, imported));
@@ -230,7 +231,10 @@ function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly
   const [zone, ...otherZones] = isKnown
     ? real.map(idOf)
     : Array.from({ length: members }, (_, i) => homes[i % homes.length]);
-  return { az: zone, otherAzs: otherZones, isKnown };
+  const dead = isKnown
+    ? imported.members.flatMap((member, i) => (isPdMemberLiving(member) ? [] : i + 1))
+    : [];
+  return { az: zone, otherAzs: otherZones, isKnown, dead };
 }
 
 function spaceOf(
@@ -291,8 +295,14 @@ function regionOf(
         representative.pending.includes(id) || unresponsiveStoresOf(representative, imported).includes(id),
     ),
   );
+  const down = here(
+    votersOf(representative).filter((id) => representative.down.includes(id) && !isStoreDead(id, imported)),
+  );
+  const outgoing = here(representative.outgoing);
   return {
     voters: here(representative.voters),
+    ...(down.length > 0 ? { down } : {}),
+    ...(outgoing.length > 0 ? { outgoing } : {}),
     ...(learners.length > 0 ? { learners } : {}),
     ...(pending.length > 0 ? { pending } : {}),
     leader: here(representative.voters.filter((id) => id === representative.leader))[0] ?? 0,

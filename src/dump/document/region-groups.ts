@@ -1,9 +1,9 @@
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { addCount, maxBy, sum } from '../lists.ts';
+import { addCount, maxBy, sum, unique } from '../lists.ts';
 import type { Region } from '../read/parsed-text.ts';
-import { hasMajority } from '../voting.ts';
+import { hasMajority, votersOf } from '../voting.ts';
 
 /** Adjacent real Regions that one simulated Region represents. */
 export interface RegionGroup {
@@ -69,20 +69,30 @@ export function groupRegions(
 
 /**
  * Returns the real Regions that are simulated singly instead of in a group: those that lose their majority without the stores `dying`, are
- * already unavailable, depend on one zone, or have more traffic than an average group. Each of these kinds gets at most a twentieth of
+ * already unavailable, depend on one zone or store, or have more traffic than an average group. Each of these kinds gets at most a twentieth of
  * `limit`.
  */
 function notableRegions(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = imported;
   const groupFlow = sum(regions, trafficOf) / limit;
-  const needsZoneOf = (region: Region, voter: number): boolean =>
-    !hasMajority(region, imported, (store) => zoneOfStore(store, imported) === zoneOfStore(voter, imported));
+  const zoneOf = (store: number): string => zoneOfStore(store, imported);
+  /** Returns the zones that a working Region cannot lose, and those in which it cannot lose even one store. */
+  const weaknessesOf = (region: Region): string[] =>
+    votersOf(region).flatMap((voter) => [
+      ...(hasMajority(region, imported, (store) => store === voter) ? [] : [`a store in ${zoneOf(voter)}`]),
+      ...(imported.zones.size === 1 ||
+      hasMajority(region, imported, (store) => zoneOf(store) === zoneOf(voter))
+        ? []
+        : [zoneOf(voter)]),
+    ]);
+  const weakRegions = regions
+    .filter((region) => hasMajority(region, imported))
+    .flatMap((region) => weaknessesOf(region).map((weakness) => [weakness, region] as const));
   const kinds = [
     regions.filter((region) => !hasMajority(region, imported, (store) => dying.includes(store))),
     regions.filter((region) => region.leader === 0 || !hasMajority(region, imported)),
-    regions.filter(
-      (region) => imported.zones.size > 1 && region.voters.some((voter) => needsZoneOf(region, voter)),
-    ),
+    // One Region for each weakness comes first, so that a common weakness cannot crowd out a rare one.
+    unique([...new Map(weakRegions.toReversed()).values(), ...weakRegions.map(([, region]) => region)]),
     regions.filter((region) => trafficOf(region) > groupFlow).sort((a, b) => trafficOf(b) - trafficOf(a)),
   ];
   return new Set(kinds.flatMap((kind) => kind.slice(0, Math.floor(limit / 20))));

@@ -9,13 +9,13 @@ import type { ClusterFact, ConditionalList } from './fact.ts';
 
 /** Reports on PD's members. PD is a Raft group too: without its majority there are no timestamps, whatever the state of the Regions. */
 
-const isLiving = ({ state }: ServerKnownByAddress): boolean => state === 'Up';
+export const isPdMemberLiving = ({ state }: ServerKnownByAddress): boolean => state === 'Up';
 /** True if a PD member is a Kubernetes pod, whose address does not identify its machine. */
 const isPod = ({ address }: ServerKnownByAddress): boolean => /-pd-\d+(?:$|\.)/.test(address);
 const addressesOf = (servers: readonly ServerKnownByAddress[]): string =>
   servers.map(({ address }) => address).join(', ');
 const keepsQuorum = (all: readonly ServerKnownByAddress[], dying: readonly ServerKnownByAddress[]): boolean =>
-  2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
+  2 * all.filter((member) => isPdMemberLiving(member) && !dying.includes(member)).length > all.length;
 
 /** Returns a PD member's zone, from its own label or from the stores on its machine; '' if neither gives one, or if those stores disagree. */
 export function zoneOfPdMember(member: ServerKnownByAddress, imported: ImportedCluster): string {
@@ -30,7 +30,7 @@ export function zoneOfPdMember(member: ServerKnownByAddress, imported: ImportedC
 
 /** Returns the fact on the current health of PD's members. */
 export function pdMemberFacts({ members: all }: ImportedCluster): ConditionalList<ClusterFact> {
-  const deadMembers = all.filter((member) => !isLiving(member));
+  const deadMembers = all.filter((member) => !isPdMemberLiving(member));
   if (deadMembers.length === 0)
     return [
       all.length > 0 && all.every(({ lacks }) => !lacks?.state) && makeFact('fine', ['pd.up', all.length]),

@@ -26,8 +26,8 @@ export const importSentences = {
   'story.reduced': (each: number) =>
     `Your cluster, reduced: one Region here stands for up to ${each} real ones.`,
   'story.survives': 'Every Region keeps its majority. Those that have lost their leader elect another.',
-  'story.stops': (stopped: number, all: number, here: number, real: number) =>
-    `The outage leaves ${stopped} of ${all} Regions without a majority. Region ${here} here is your Region ${real}.`,
+  'story.stops': (stopped: number, all: number, first: number) =>
+    `The outage leaves ${stopped} of ${all} Regions without a majority. The first is Region ${first}.`,
   more: (count: number) => `And ${formatInteger(count)} more of this kind.`,
   'read.version': (version: string) => `v${version}`,
   'read.time': (ms: number) => `as of ${formatUtc(ms)}`,
@@ -95,5 +95,5 @@ export const importSentences = {
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
   'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
   'run.assumed': (isPdKnown: boolean) =>
-    `PD’s members ${isPdKnown ? 'start in their real zones, all alive' : 'are spread over the zones'}. Elections and heartbeats run ten times faster than in production. Store limits and snapshots run at their real rates, unless a plan says otherwise.`,
+    `PD’s members ${isPdKnown ? 'start in their real zones and states' : 'are spread over the zones'}. Elections and heartbeats run ten times faster than in production. Store limits and snapshots run at their real rates, unless a plan says otherwise.`,
 };

@@ -54,8 +54,9 @@ export class AckedWrites {
     );
   }
 
-  regionsServedAfter(from: SimTime): number {
-    return new Set(this.between(from, Infinity).map(({ region }) => region)).size;
+  /** The indexes, in key order, of the Regions that accepted a write from `from` on. */
+  regionsServedAfter(from: SimTime): ReadonlySet<number> {
+    return new Set(this.between(from, Infinity).map(({ region }) => region));
   }
 
   /** The time by which every Region had accepted a write after `from`; null if some Region has not. */

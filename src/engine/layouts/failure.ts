@@ -10,6 +10,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import { formatAction, formatTimedCommand } from '../../scenario/actions/index.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { failureActionsOf } from '../../scenario/layouts/failures.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { regionCount } from '../../scenario/layouts/layout.ts';
@@ -46,6 +47,8 @@ export function simulateLayoutFailure(
   engine.onRecord = (record) => writes.note(record);
   engine.expectCommands(true);
   engine.advance(LAYOUT_FAILURE_AT);
+  const moved = whyPlacementDiffers(job.layout, engine.frame());
+  if (moved !== null) return fail(moved);
   for (const action of failureActionsOf(job.layout, failure, engine.frame())) {
     const actionResult = engine.act(action);
     // Killing an empty zone is refused, but the zone counts as lost all the same.
@@ -60,11 +63,6 @@ export function simulateLayoutFailure(
   const needsPerson =
     writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;
-  const regions = regionCount(job.layout);
-  const stoppedRegions =
-    remedy === null
-      ? regionsWithGap(outcome, regions)
-      : regions - writes.regionsServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US);
   const answeredCount = writes.count;
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
@@ -76,8 +74,7 @@ export function simulateLayoutFailure(
     violated: end.outcome.safety.violated,
     remedy,
     withoutServiceMs: remedy === null ? Math.round(outcome.service.withoutServiceMs) : null,
-    stoppedRegions,
-    regions,
+    ...stoppedRegionsOf(job.layout, writes, remedy === null ? outcome : null),
     writeMsBefore: writes.medianMs(LAYOUT_FAILURE_AT / 2, LAYOUT_FAILURE_AT),
     writeMsAfter:
       remedy === null ? writes.medianMs(LAYOUT_OBSERVED_UNTIL - SETTLED_US, LAYOUT_OBSERVED_UNTIL) : null,
@@ -99,6 +96,36 @@ export function simulateLayoutFailure(
     gaps: gapsOf(outcome),
   };
   return ok({ run, outcome });
+}
+
+/** Counts the Regions that had a gap in `recovered`, the outcome of a run that needed no operator, or else those that are still stopped. */
+function stoppedRegionsOf(
+  layout: ScenarioDoc,
+  writes: AckedWrites,
+  recovered: Outcome | null,
+): Pick<FailureRunResult, 'stoppedRegions' | 'regions' | 'stoppedRealIds'> {
+  const regions = regionCount(layout);
+  const served = writes.regionsServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US);
+  const realIds = layout.cluster.regions?.flatMap(({ realId }, i) => (served.has(i) ? [] : (realId ?? [])));
+  return {
+    stoppedRegions: recovered === null ? regions - served.size : regionsWithGap(recovered, regions),
+    regions,
+    ...(realIds && { stoppedRealIds: [...new Set(realIds)] }),
+  };
+}
+
+/** Says how a run's Regions differ from those of an imported layout, or returns null. A verdict on other Regions could be a false all-clear. */
+function whyPlacementDiffers({ cluster }: ScenarioDoc, { regions, peers }: Frame): string | null {
+  if (cluster.regions === undefined) return null;
+  for (const [i, { voters, realId = i + 1 }] of cluster.regions.entries()) {
+    const now = peers.filter(({ region, learner }) => region === i + 1 && !learner);
+    if (now.length !== voters.length || now.some(({ store }) => !voters.includes(store)))
+      return `Region ${realId} is no longer where it was pasted when the failure comes`;
+  }
+  const count = regions.filter((region) => region.cluster === 'upstream').length;
+  return count === cluster.regions.length
+    ? null
+    : `its ${cluster.regions.length} Regions have become ${count} when the failure comes`;
 }
 
 function remedyFor(frame: Frame): OperatorRemedy {

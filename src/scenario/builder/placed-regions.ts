@@ -142,8 +142,12 @@ export function refitRegions(
       replicasGained[id - 1] = (replicasGained[id - 1] ?? 0) + 1;
     }
     const pendingStores = remapStoreIds(region.pending).filter((id) => [...voters, ...learners].includes(id));
+    const outgoing = remapStoreIds(region.outgoing);
+    const down = remapStoreIds(region.down).filter((id) => [...voters, ...outgoing].includes(id));
     return withFieldChanges(region, {
       voters,
+      down: down.length > 0 ? down : undefined,
+      outgoing: outgoing.length > 0 ? outgoing : undefined,
       learners: learners.length > 0 ? learners : undefined,
       pending: pendingStores.length > 0 ? pendingStores : undefined,
       leader: remapStoreIds([region.leader]).find((id) => voters.includes(id)) ?? 0,

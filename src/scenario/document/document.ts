@@ -200,6 +200,10 @@ export interface RegionSpec {
   readonly learners?: readonly number[];
   /** Replicas that PD believes to be behind, until the leader reports. */
   readonly pending?: readonly number[];
+  /** Voters that do not respond although their stores do. They recover in a run, and stay silent in a layout. */
+  readonly down?: readonly number[];
+  /** The former voters, during a joint change. A run starts with the change finished, and a layout needs both majorities. */
+  readonly outgoing?: readonly number[];
   /** The voter that campaigns at once; 0: none does before its election timeout. */
   readonly leader: number;
   /** The Region's size in MiB. This data counts in heartbeats and snapshots, but cannot be read. */

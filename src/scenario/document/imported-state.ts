@@ -6,13 +6,13 @@ import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
 export const IMPORTED_EVICTION_AT = 0.9 * US_PER_S;
 
 /**
- * True if a command restores the state in which a cluster was imported: a store that is dead, or one that is kept free of leaders. Such a
- * command is a part of the cluster, so every run that is derived from the scenario keeps it.
+ * True if a command restores the state in which a cluster was imported: a store or PD member that is dead, or a store that is kept
+ * free of leaders. Such a command is a part of the cluster, so every run that is derived from the scenario keeps it.
  */
 export function isImportedState({ stores }: ClusterSpec, command: ScenarioCommand): boolean {
   const isImported = stores.some(({ realId, down }) => realId !== undefined || down === true);
   if (command.do === 'evictLeader') return isImported && command.at === IMPORTED_EVICTION_AT;
-  return isImported && command.do === 'kill' && command.at === 0 && /^store-\d+$/.test(command.process);
+  return isImported && command.do === 'kill' && command.at === 0 && /^(store|pd)-\d+$/.test(command.process);
 }
 
 /** Returns the stores that were dead when a cluster was imported, whether or not PD counted them as down yet. */

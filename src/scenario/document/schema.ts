@@ -100,6 +100,8 @@ const region = strictObjectSchema({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
   pending: v.exactOptional(storeIds(0)),
+  down: v.exactOptional(storeIds(0)),
+  outgoing: v.exactOptional(storeIds(1)),
   leader: withDefault(integerSchema(0, LIMITS.stores), 0),
   mib: withDefault(integerSchema(0, LIMITS.regionMib), 0),
   keys: withDefault(amountSchema, 0),

@@ -123,7 +123,8 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
       `${splitKeys.length + 1}, one more than splitKeys`,
       regions.length,
     );
-  for (const [i, { voters, learners = [], pending = [], leader }] of regions.entries()) {
+  for (const [i, region] of regions.entries()) {
+    const { voters, learners = [], pending = [], down = [], outgoing = [], leader } = region;
     const path = ['cluster', 'regions', i];
     const replicaStores = [...voters, ...learners];
     if (replicaStores.some((store, k) => store > stores.length || replicaStores.indexOf(store) < k))
@@ -139,6 +140,10 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
       return expectedError([...path, 'leader'], 'a voter, or 0', leader);
     if (pending.some((store) => !replicaStores.includes(store)))
       return expectedError([...path, 'pending'], 'stores with a replica', pending);
+    if (outgoing.some((store, k) => store > stores.length || outgoing.indexOf(store) < k))
+      return expectedError([...path, 'outgoing'], `stores from 1 to ${stores.length}, each once`, outgoing);
+    if (down.some((store) => !voters.includes(store) && !outgoing.includes(store)))
+      return expectedError([...path, 'down'], 'stores with a voter', down);
   }
   return null;
 }

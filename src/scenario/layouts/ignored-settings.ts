@@ -5,20 +5,16 @@ import { isImportedLayout } from './layout.ts';
 
 /**
  * Returns the settings of a document that are ignored when it is used as a deployment layout, as paths for `--set`. Only `cluster`,
- * `rules`, `limits` and two of PD's schedule limits are compared. The workload, its split keys and the script are not listed, since a
+ * `rules` and `limits` are compared. The workload, its split keys and the script are not listed, since a
  * layout always has its own.
  */
 export function settingsIgnoredByLayout(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
   const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];
   const isImported = isImportedLayout(scenario);
-  const replacedPaths = ['cluster.splitKeys', ...(isImported ? ['cluster.regions'] : [])];
-  const disabledLimits = (['replicaScheduleLimit', 'regionScheduleLimit'] as const).filter(
-    (name) => scenario.config.pd[name] !== layout.config.pd[name],
-  );
+  const replacedPaths = ['cluster.splitKeys', ...(isImported ? ['cluster.regions', 'cluster.stores'] : [])];
   return [
     ...['cluster', 'rules'].flatMap((path) => changedPaths(given[path] ?? {}, used[path] ?? {}, path)),
     ...changedPaths(given['limits'], used['limits'], 'limits'),
-    ...disabledLimits.map((name) => `config.pd.${name}`),
   ].filter((path) => !replacedPaths.some((each) => path.startsWith(each)));
 }
 

@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { DEFAULT_CONFIG, DEFAULT_RUN, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
+import type { ChangefeedSpec, ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { deadStoresOf, isImportedState } from '../document/imported-state.ts';
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
@@ -9,13 +9,11 @@ import { withTimers } from '../document/with-timers.ts';
 import { TIMER_SETTINGS, timerValueIn } from '../document/timers.ts';
 import { formatDuration } from '../../model/time.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
-
-/** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
-const REGION_COUNT = 6;
+import { REGION_COUNT, sampleOfImportedCluster } from './sample.ts';
 
 /**
  * Reduces a document to a layout: its servers and settings on production timers, without its workload, script, Regions and switched rules.
- * An imported cluster keeps one Region for each distinct placement of replicas over zones, and its dead stores stay dead.
+ * An imported cluster keeps a sample of its Regions, and its dead servers stay dead.
  */
 export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const { id, title, cluster, config } = scenario;
@@ -23,8 +21,12 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   if (problem !== null) return fail(problem);
   const { regions: _, streaming: __, tables: ___, ...places } = cluster;
   const isImported = isImportedLayout(scenario);
-  const dead = deadStoresOf(scenario);
-  const regions = isImported ? regionsToKeep(cluster, dead) : null;
+  const { regions, stores } = isImported ? sampleOfImportedCluster(scenario) : { ...cluster, regions: null };
+  const dead = deadStoresOf({ ...scenario, cluster: { ...cluster, stores } });
+  if (stores.length > LIMITS.stores)
+    return fail(
+      `with those that hold its silent replicas, it has ${stores.length} stores; expected at most ${LIMITS.stores}`,
+    );
   if (regions !== null && regions.length > LIMITS.workloads)
     return fail(
       `its replicas lie over its zones in ${regions.length} ways; expected at most ${LIMITS.workloads}`,
@@ -42,7 +44,7 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
       beats: [],
     },
     cluster: {
-      ...{ ...places, splitKeys: [], clients: 1, changefeeds: cluster.changefeeds.map(overAllKeys) },
+      ...{ ...places, stores, splitKeys: [], clients: 1, changefeeds: cluster.changefeeds.map(overAllKeys) },
       ...(regions !== null && {
         regions,
         splitKeys: [...regions.keys()].slice(1).map((i) => String.fromCharCode(97 + i)),
@@ -53,18 +55,34 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
     config: isImported ? pastedConfig(config) : withTimers(scenario, 'real').config,
     commands: [
       ...dead.map((store) => ({ at: 0, do: 'kill', process: `store-${store}` }) as const),
-      ...scenario.commands.filter((each) => each.do !== 'kill' && isImportedState(cluster, each)),
+      ...scenario.commands.filter(
+        (each) =>
+          isImportedState(cluster, each) && !(each.do === 'kill' && each.process.startsWith('store-')),
+      ),
     ],
   });
 }
 
-/** True if a deployment layout was imported from a real cluster. This goes by the stores' real ids, because a layout's Regions keep none. */
+/** True if a deployment layout was imported from a real cluster. This goes by the stores' real ids, because Regions can lack theirs. */
 export function isImportedLayout({ cluster }: ScenarioDoc): boolean {
   return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
 }
 
 export function regionCount({ cluster }: ScenarioDoc): number {
   return cluster.regions?.length ?? REGION_COUNT;
+}
+
+/** Returns a command of a layout's run, written as for `--do`, with the real ids of an imported cluster's stores in place of the run's. */
+export function withRealStoreIds(command: string, { cluster }: ScenarioDoc): string {
+  return command.replace(/(?<=\bstores=)[\d,]+/, (ids) =>
+    ids
+      .split(',')
+      .flatMap((id) => {
+        const { realId, down } = cluster.stores[Number(id) - 1] ?? {};
+        return realId ?? (down === true ? [] : id);
+      })
+      .join(),
+  );
 }
 
 /** Returns the number of copies of the data: voters, learners and the downstream cluster's replicas. */
@@ -77,8 +95,8 @@ export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
 
 /**
  * Returns the settings for comparing an imported cluster's layout. An imported scenario uses fast timers, so values equal to those become
- * production defaults, and the others are the cluster's own and stay. Replica moves are disabled, or PD would repair a misplaced Region
- * before the failure.
+ * production defaults, and the others are the cluster's own and stay. The placement is frozen, or PD would repair a misplaced Region, or
+ * merge it away, before the failure.
  */
 function pastedConfig(config: SystemConfig): SystemConfig {
   const groups = Object.entries(config).map(([name, group]) => {
@@ -87,7 +105,7 @@ function pastedConfig(config: SystemConfig): SystemConfig {
     return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(customSettings) }];
   });
   const mergedConfig = Object.fromEntries(groups) as SystemConfig;
-  return { ...mergedConfig, pd: { ...mergedConfig.pd, replicaScheduleLimit: 0, regionScheduleLimit: 0 } };
+  return { ...mergedConfig, pd: { ...mergedConfig.pd, freezePlacement: true } };
 }
 
 function whyNoLayout({ changefeeds, placement }: ClusterSpec): string | null {
@@ -109,36 +127,6 @@ function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedS
     ...(redo !== undefined && { redo }),
     ...(syncpointIntervalUs !== undefined && { syncpointIntervalUs }),
   };
-}
-
-/**
- * Picks which of an imported cluster's Regions a layout keeps: one for each distinct placement, and then more up to the default number,
- * preferring Regions with different leader stores. A replica on a dead store is in no zone.
- */
-function regionsToKeep({ regions = [], stores }: ClusterSpec, dead: readonly number[]): RegionSpec[] {
-  const zonesOf = (ids: readonly number[]) =>
-    ids
-      .map((id) => (dead.includes(id) ? '' : (stores[id - 1]?.az ?? '')))
-      .sort()
-      .join();
-  const firstOfEach = (keyOf: (region: RegionSpec) => string | number) =>
-    [...new Map(regions.toReversed().map((region) => [keyOf(region), region])).values()].toReversed();
-  const regionPerPlacement = firstOfEach(
-    ({ voters, learners = [] }) => `${zonesOf(voters)} ${zonesOf(learners)}`,
-  );
-  const regionsByPriority = [
-    ...new Set([...regionPerPlacement, ...firstOfEach(({ leader }) => leader), ...regions]),
-  ];
-  const keptRegions = new Set(regionsByPriority.slice(0, Math.max(REGION_COUNT, regionPerPlacement.length)));
-  return regions
-    .filter((region) => keptRegions.has(region))
-    .map(({ voters, learners, leader }) => ({
-      voters,
-      ...(learners && { learners }),
-      leader,
-      mib: 0,
-      keys: 0,
-    }));
 }
 
 /** Returns the timers in which a layout differs from production, written as for `--set`. */

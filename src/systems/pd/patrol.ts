@@ -221,6 +221,7 @@ export class Patrol {
 
   private propose(proposal: Proposal, around: SchedulingContext, ctx: ActorContext): boolean {
     const { scheduler, world } = around;
+    if (this.picture.config.freezePlacement && proposal.step.type !== 'transfer-leader') return false;
     if (scheduler.count(proposal.kind) >= this.limit(proposal.kind)[1]) return false;
     const row = world.regions.table.byId(proposal.region);
     if (row === null || !scheduler.propose(proposal, world, ctx)) return false;

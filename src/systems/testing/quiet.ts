@@ -12,6 +12,7 @@ export const PD_QUIET = {
   replicaScheduleLimit: 64,
   mergeScheduleLimit: 8,
   hotRegionScheduleLimit: 4,
+  freezePlacement: false,
   tolerantSizeRatio: 0,
   regionScoreFormula: 'v2',
   lowSpacePermille: 800,

@@ -4,8 +4,10 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { minMaxOf } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
+import { isImportedLayout, withRealStoreIds } from '../../scenario/layouts/layout.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { say, translateStory } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import type { LayoutColumn } from './columns.ts';
 
 export function layoutTitle({ preset, layout }: Pick<LayoutColumn, 'preset' | 'layout'>): string {
@@ -109,10 +111,11 @@ function lastingStopWords(cell: LayoutFailureResult): FailureCellText {
     : { tone: 'bad', head: headline, note: lossWords(cell), cost: '' };
 }
 
-/** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. */
-export function stoppedRegionsText({ stoppedRegions: stopped, regions }: LayoutFailureResult): string {
+/** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. Those of an imported cluster are a sample. */
+export function stoppedRegionsText({ stoppedRegions: stopped, regions, shown }: LayoutFailureResult): string {
   const { cell: words } = say.layouts;
   if (stopped.max === 0) return '';
+  if (shown.stoppedRealIds !== undefined) return words.sampledRegions(formatMinMax(stopped, ''), regions);
   return stopped.min === regions ? words.allRegions : words.someRegions(formatMinMax(stopped, ''), regions);
 }
 
@@ -132,21 +135,30 @@ export function explainFailureCell(
 ): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
-  const { leaderZones, pdZone, step } = shown;
+  const { leaderZones, pdZone, step, stoppedRealIds = [], commands } = shown;
+  const killed = commands.findLast((command) => command.includes(' kill process=store-'))?.split('=')[1];
   const writesResumeMs = minMaxOf(
     runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])),
   );
   const needsOperatorStep =
     remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
+    failure.kind === 'store' &&
+      killed !== undefined &&
+      isImportedLayout(layout) &&
+      words.killed(withRealIds(killed, layout)),
     words.from(name(failure.from)),
+    stoppedRealIds.length > 0 && words.stopped(stoppedRealIds),
     remedy === null && pdZone !== null && words.leaders(leaderZones.map(name).join(', '), name(pdZone)),
     remedy === null && lostWrites?.max === 0 && words.byItself,
     remedy !== null && words.remedies[remedy],
     needsOperatorStep &&
       (step === null
         ? words.notPlayed
-        : words.played(step.commands.join(', '), writesResumeMs && formatMinMax(writesResumeMs, 's'))),
+        : words.played(
+            withRealStoreIds(step.commands.join(', '), layout),
+            writesResumeMs && formatMinMax(writesResumeMs, 's'),
+          )),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

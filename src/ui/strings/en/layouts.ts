@@ -78,6 +78,7 @@ export const clusterLayoutStringsEn = {
       without: (time: string) => `${time} without writes`,
       allRegions: 'all Regions',
       someRegions: (count: string, all: number) => `${count} of ${all} Regions`,
+      sampledRegions: (count: string, all: number) => `${count} of ${all} sampled Regions`,
       othersGoOn: 'only for leaders across the cut',
       goOn: 'Writes go on',
       slower: 'Writes go on, slower',
@@ -98,6 +99,9 @@ export const clusterLayoutStringsEn = {
       lost: (count: string, time: string) => `${count} writes lost${time === '' ? '' : `, the last ${time}`}`,
     },
     reason: {
+      killed: (store: string) => `The run kills ${store}.`,
+      stopped: (ids: readonly number[]) =>
+        `Of the sampled Regions, ${ids.length === 1 ? `Region ${ids.join()} stays` : `${ids.join(', ')} stay`} stopped.`,
       from: (zone: string) => `The application writes from ${zone}.`,
       leaders: (zones: string, pd: string) =>
         `At the end the Regions are led from ${zones}, and PD from ${pd}.`,

@@ -24,8 +24,8 @@ export const textsZh: typeof importSentences = {
   'story.start': '你的集群：副本和 leader 的初始位置与 PD 报告的一致。',
   'story.reduced': (each) => `缩减后的集群：这里的一个 Region 代表至多 ${each} 个真实的 Region。`,
   'story.survives': '所有 Region 都仍有多数派，失去 leader 的 Region 会重新选举。',
-  'story.stops': (stopped, all, here, real) =>
-    `这次宕机使 ${all} 个 Region 中的 ${stopped} 个失去多数派。这里的 Region ${here} 对应实际集群的 Region ${real}。`,
+  'story.stops': (stopped, all, first) =>
+    `这次宕机使 ${all} 个 Region 中的 ${stopped} 个失去多数派。第一个是 Region ${first}。`,
   more: (count) => `同类情况还有 ${formatInteger(count)} 条。`,
   'read.version': (version) => `v${version}`,
   'read.time': (ms) => `截至 ${formatUtc(ms)}`,
@@ -88,5 +88,5 @@ export const textsZh: typeof importSentences = {
   'run.keys-replaced': 'key 已替换为编号，顺序与表的边界保持不变。',
   'run.even-load': '导出数据中没有流量信息，负载均匀分配到各 Region。',
   'run.assumed': (isPdKnown) =>
-    `PD 成员${isPdKnown ? '位于其真实的可用区，开始时均存活' : '分散在各可用区'}。选举与心跳比生产环境快十倍。除非计划另有说明，store limit 和 snapshot 按实际速率运行。`,
+    `PD 成员${isPdKnown ? '以其真实的可用区和状态开始' : '分散在各可用区'}。选举与心跳比生产环境快十倍。除非计划另有说明，store limit 和 snapshot 按实际速率运行。`,
 };

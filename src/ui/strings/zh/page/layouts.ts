@@ -80,6 +80,7 @@ export const clusterLayoutStringsZh: TranslationOf<typeof english> = {
       without: (time) => `停写 ${time}`,
       allRegions: '全部 Region',
       someRegions: (count, all) => `${count}/${all} 个 Region`,
+      sampledRegions: (count, all) => `抽样的 ${count}/${all} 个 Region`,
       othersGoOn: '仅限 leader 在断网另一侧的',
       goOn: '写入不中断',
       slower: '写入不中断，但变慢',
@@ -99,6 +100,8 @@ export const clusterLayoutStringsZh: TranslationOf<typeof english> = {
       lost: (count, time) => `丢失 ${count} 次写入${time === '' ? '' : `，即最后 ${time}`}`,
     },
     reason: {
+      killed: (store) => `这次运行终止了 ${store}。`,
+      stopped: (ids) => `在抽样的 Region 中，Region ${ids.join('、')} 一直停止。`,
       from: (zone) => `应用从 ${zone} 写入。`,
       leaders: (zones, pd) => `结束时 Region 的 leader 在 ${zones}，PD 的 leader 在 ${pd}。`,
       byItself: '没有数据丢失，也不需要人工介入。',
