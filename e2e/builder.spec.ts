@@ -124,7 +124,7 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
     'One zone holds one Region; there is no load; there is no changefeed.',
   );
   await click(page, '+ zone', 'More replicas', 'Key-value', '+ changefeed', 'Each pair…');
-  await page.getByRole('spinbutton').fill('25');
+  await page.getByRole('spinbutton', { name: 'Zone 1 ↔ Zone 2' }).fill('25');
   await page.keyboard.press('Escape');
   await expect(sentence(page)).toContainText('Two zones, up to 25 ms apart');
   await ran(page);

@@ -46,7 +46,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
   await expect(other.locator('[data-column="0"] [data-failure^="city:"]')).toContainText(
-    'Data is lost for good',
+    'A person must switch',
     { timeout: 60_000 },
   );
   await other.context().close();

@@ -172,7 +172,7 @@ test('new zones are named after their city, and a second cluster gets a city of 
     edited(newScenario(''), { do: 'addCity' })
       .cluster.azs.map(({ city }) => city)
       .join(''),
-  ).toBe('aaaba');
+  ).toBe('aaabc');
 });
 
 test('the clients leave a city that is lost, and a standby’s first city is lost by a disaster', () => {

@@ -3,8 +3,10 @@ import { must } from '../../src/base/assert.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { applyEdit, type ScenarioEdit } from '../../src/scenario/builder/edits.ts';
 import { editableCopy, newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
+import { citiesOf } from '../../src/scenario/document/cities.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { valueOf } from '../page/tab.ts';
 import { sideEffectsOf } from './side-effects.ts';
@@ -23,6 +25,15 @@ const five = after(
   { do: 'leaders', zone: 'az-2' },
   { do: 'addCommand', command: { at: 2 * US_PER_S, do: 'kill', process: 'store-4' } },
   { do: 'addCommand', command: { at: 4 * US_PER_S, do: 'restart', process: 'store-4' } },
+);
+const kafka = after(plain, { do: 'target', ...FEED, target: 'kafka' });
+const cities = presetScenario('three-cities', '');
+const ledFromB = after(
+  plain,
+  { do: 'addCity' },
+  { do: 'cityReplicas', city: 'b', value: 1 },
+  { do: 'cityReplicas', city: 'a', value: 2 },
+  { do: 'leaderCity', city: 'b' },
 );
 const tables = after(plain, { do: 'load', load: 'tables' });
 const guarded = after(
@@ -50,19 +61,19 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     five,
     { do: 'removeServer', kind: 'store', index: 1 },
   ],
-  ['That also removed “leaders in”.', five, { do: 'addCity' }],
+  ['That also changed “leaders in”, and added PD’s priorities.', five, { do: 'addCity' }],
   [
     'That also changed the clients’ zone.',
     after(plain, { do: 'addZone' }),
     { do: 'removeZone', zone: 'az-1' },
   ],
   [
-    'That also removed the syncpoints of cf-1, and changed the spans of cf-1.',
+    'That also removed the downstream cluster and the syncpoints of cf-1, and changed the spans of cf-1.',
     guarded,
     { do: 'target', ...FEED, target: 'mysql' },
   ],
   [
-    'That also removed the syncpoints of cf-1 and the redo log of cf-1.',
+    'That also removed the downstream cluster, the syncpoints of cf-1 and the redo log of cf-1.',
     guarded,
     { do: 'target', ...FEED, target: 'kafka' },
   ],
@@ -70,6 +81,27 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     'That also removed the table filter of cf-1.',
     after(tables, { do: 'table', ...FEED, table: 'bank.audit', isOn: false }),
     { do: 'load', load: 'bank' },
+  ],
+  [
+    'That also removed the placement rules, PD’s priorities and “leaders in”.',
+    ledFromB,
+    { do: 'removeZone', zone: 'az-4' },
+  ],
+  [
+    'That also removed PD’s priorities and “leaders in”.',
+    ledFromB,
+    { do: 'cityReplicas', city: 'b', value: 0 },
+  ],
+  ['That also removed the downstream cluster.', plain, { do: 'removeChangefeed', ...FEED }],
+  [
+    'That also removed the share of reads.',
+    after(plain, { do: 'reads', value: 50 }),
+    { do: 'load', load: 'ycsb' },
+  ],
+  [
+    'That also changed the round trip between Zone 1 and Zone 3, the replicas in City A and the replicas in City B.',
+    after(plain, { do: 'distance', between: ['az-1', 'az-3'], us: 2_000 }, { do: 'addCity' }),
+    { do: 'toCity', zone: 'az-3', city: 'b' },
   ],
   ['That also changed the Regions’ placement.', placed, { do: 'regions', value: 7 }],
   [
@@ -80,12 +112,11 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
 ])('%s', (line, before, edit) => expect(describe(before, edit)).toBe(line));
 
 test('an edit that changes only what its control stands for says nothing', () => {
-  const cities = presetScenario('three-cities', '');
   const quiet: readonly (readonly [ScenarioDoc, ScenarioEdit])[] = [
     [plain, { do: 'addZone' }],
     [plain, { do: 'addCity' }],
     [plain, { do: 'addChangefeed' }],
-    [plain, { do: 'removeChangefeed', ...FEED }],
+    [kafka, { do: 'removeChangefeed', ...FEED }],
     [plain, { do: 'addServer', kind: 'pd', zone: 'az-1' }],
     [plain, { do: 'removeServer', kind: 'capture', index: 1 }],
     [plain, { do: 'regions', value: 7 }],
@@ -95,14 +126,13 @@ test('an edit that changes only what its control stands for says nothing', () =>
     [plain, { do: 'load', load: 'tables' }],
     [plain, { do: 'clients', zone: 'az-2' }],
     [plain, { do: 'moveZone', zone: 'az-2', us: 30_000 }],
-    [plain, { do: 'targetDistance', us: 80_000 }],
-    [plain, { do: 'target', ...FEED, target: 'kafka' }],
+    [kafka, { do: 'targetDistance', us: 80_000 }],
+    [kafka, { do: 'target', ...FEED, target: 'tikv' }],
     [plain, { do: 'length', us: 90 * US_PER_S }],
     [five, { do: 'moveCommand', index: 1, at: 5 * US_PER_S }],
     [five, { do: 'removeCommand', index: 1 }],
     [guarded, { do: 'redo', ...FEED, isOn: false }],
     [guarded, { do: 'syncpoints', ...FEED, isOn: false }],
-    [cities, { do: 'addChangefeed' }],
     [cities, { do: 'leaderCity', city: 'b' }],
     [cities, { do: 'cityReplicas', city: 'a', value: 1 }],
     [cities, { do: 'moveCity', city: 'b', us: 10_000 }],
@@ -124,4 +154,38 @@ test('a typed round trip stays when a zone moves, and the others follow', () => 
   expect(['az-1', 'az-3', 'az-4'].map((zone) => roundTripUs(moved, 'az-2', zone) / US_PER_MS)).toEqual([
     40, 7, 40,
   ]);
+});
+
+test('a typed round trip stays when its city moves, or its zone moves to another city', () => {
+  const typed = after(cities, { do: 'distance', between: ['b1', 'c1'], us: 45 * US_PER_MS });
+  const moved = after(typed, { do: 'moveCity', city: 'c', us: 100 * US_PER_MS });
+  expect(['a1', 'b1', 'b2'].map((zone) => roundTripUs(moved, 'c1', zone) / US_PER_MS)).toEqual([
+    100, 45, 100,
+  ]);
+  expect(roundTripUs(after(typed, { do: 'toCity', zone: 'b1', city: 'a' }), 'b1', 'c1')).toBe(45 * US_PER_MS);
+});
+
+test('another load keeps the threads and a chosen share of reads, and divides the spans by its keys', () => {
+  const busy = after(
+    plain,
+    { do: 'threads', value: 128 },
+    { do: 'reads', value: 50 },
+    { do: 'spans', ...FEED, value: 2 },
+  );
+  const bank = after(busy, { do: 'load', load: 'bank' });
+  expect(bank.workload).toMatchObject([{ threads: 128, sumPercent: 50 }]);
+  expect(bank.cluster.changefeeds).toMatchObject([{ spans: 1, splitKeys: ['t1_r30'] }]);
+  expect(after(bank, { do: 'load', load: 'mixed' })).toEqual(busy);
+});
+
+test('the downstream site of a new scenario is a city of its own, as far away as it is drawn', () => {
+  const layout = valueOf(reduceToLayout(plain));
+  expect(citiesOf(layout).map(({ zones }) => zones)).toEqual([['az-1', 'az-2', 'az-3'], ['dr']]);
+  for (const each of [layout, after(plain, { do: 'addCity' })])
+    expect(roundTripUs(each, 'az-1', 'dr')).toBe(30 * US_PER_MS);
+  expect(
+    after(plain, { do: 'addCity' })
+      .cluster.azs.map(({ city }) => city)
+      .join(''),
+  ).toBe('aaabc');
 });

@@ -6,7 +6,7 @@ import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { runsOnUpstreamCluster, writesRawKeys, writesRows } from '../workloads/traits.ts';
-import { moveZoneToCity, hasCityNames } from './cities.ts';
+import { moveZoneToCity, hasCityNames, unusedCityName, withCityNames } from './cities.ts';
 import { RECOVERY_ZONE, shownZones } from './distances.ts';
 import { withFieldChanges, type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
 import { replaceCommands } from './renaming.ts';
@@ -25,6 +25,10 @@ const NO_SYNCPOINTS = {
 export function sinkKindOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
   const spec = parseSinkUri(sink);
   return spec.ok ? spec.value.kind : 'blackhole';
+}
+
+export function spanCountOf({ spans, splitKeys = [] }: ChangefeedSpec): number {
+  return Math.min(LIMITS.spans, spans + splitKeys.length);
 }
 
 /**
@@ -94,14 +98,6 @@ export function setChangefeedTarget(
     : withChangefeed(updatedScenario, id, (changefeed) => ({ ...changefeed, redo }));
 }
 
-export function setSpanCount(scenario: ScenarioDoc, id: string, spans: number): EditResult {
-  return withChangefeed(scenario, id, (changefeed) => {
-    if (spans < 1 || spans > LIMITS.spans) return 'limit';
-    const sinkKind = sinkKindOf(changefeed);
-    return sinkKind === 's3' || sinkKind === 'mysql' ? 'whole-tables' : { ...changefeed, spans };
-  });
-}
-
 /** Includes or excludes a table in a changefeed's filter. It adds a rule for that table, unless dropping the table's own rule is enough. */
 export function setTableReplicated(
   scenario: ScenarioDoc,
@@ -156,6 +152,7 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
     const keepsSink = sinkKind !== 'kafka' || isReadByViews(scenario, changefeed.id);
     changefeeds.push(
       withFieldChanges(changefeed, {
+        spans: spanCountOf(changefeed),
         ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
         filter: undefined,
         sink: keepsSink ? changefeed.sink : sinkUri(sinkKind, changefeed.id, writesOnlyRows(scenario)),
@@ -200,7 +197,7 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
   });
   return hasSite || !hasCityNames(scenario)
     ? withRecoveryCluster
-    : moveZoneToCity(withRecoveryCluster, RECOVERY_ZONE.id, null);
+    : moveZoneToCity(withRecoveryCluster, RECOVERY_ZONE.id, unusedCityName(withCityNames(next)), () => false);
 }
 
 function withoutSecondCluster(scenario: ScenarioDoc): EditResult {
@@ -211,7 +208,7 @@ function withoutSecondCluster(scenario: ScenarioDoc): EditResult {
     : next;
 }
 
-function withChangefeed(
+export function withChangefeed(
   scenario: ScenarioDoc,
   id: string,
   change: (changefeed: ChangefeedSpec) => ChangefeedSpec | EditRefusal,

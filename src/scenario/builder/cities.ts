@@ -2,11 +2,11 @@ import type { ZoneId } from '../../model/ids.ts';
 import { type SimTime, US_PER_MS } from '../../model/time.ts';
 import { citiesOf, type City } from '../document/cities.ts';
 import { sortCommands } from '../document/commands.ts';
-import { roundTripUs } from '../document/distances.ts';
+import { CROSS_CITY_MIN_US, serverRoundTripUs, withSiteDistances } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { failureActionsOf, possibleFailuresOf, losesUpstreamCluster } from '../layouts/failures.ts';
-import { allowDistance, withDistances, upstreamZones } from './distances.ts';
+import { changeDistances, distanceTo, followsClients, moveZones, upstreamZones } from './distances.ts';
 import { type EditResult, withClusterChanges } from './refusal.ts';
 
 /** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
@@ -17,12 +17,15 @@ export function hasCityNames({ cluster }: ScenarioDoc): boolean {
   return cluster.azs.some(({ city }) => city !== undefined);
 }
 
-/** Gives every zone a city name, so that its stores get the label `city`. A city without a name gets the next free letter. */
-export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
+/**
+ * Gives every zone a city name, so that its stores get the label `city`. A city without a name gets the next free letter, other than
+ * `reserved`.
+ */
+export function withCityNames(scenario: ScenarioDoc, reserved?: string): ScenarioDoc {
   return citiesOf(scenario).reduce((from, { id, zones }) => {
     const isCityNameUsed = scenario.cluster.azs.some(({ city }) => city === id);
-    return withCity(from, zones, isCityNameUsed ? id : unusedCityName(from));
-  }, scenario);
+    return withCity(from, zones, isCityNameUsed ? id : unusedCityName(from, reserved));
+  }, withSiteDistances(scenario));
 }
 
 /** Returns the named cities that have a zone in `zones`, each with only those zones. */
@@ -42,47 +45,58 @@ export function cityOfZone(scenario: ScenarioDoc, zone: ZoneId): string | undefi
   return citiesOfZones(scenario, [{ id: zone }])[0]?.id;
 }
 
-export function unusedCityName({ cluster }: ScenarioDoc): string {
+export function unusedCityName({ cluster }: ScenarioDoc, reserved?: string): string {
   const letters = Array.from({ length: LIMITS.azs + 1 }, (_, i) => String.fromCharCode(97 + i));
-  return letters.find((letter) => !cluster.azs.some(({ city }) => city === letter)) ?? '';
+  return (
+    letters.find((letter) => letter !== reserved && !cluster.azs.some(({ city }) => city === letter)) ?? ''
+  );
 }
 
 /**
  * Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first other zone. If there is
- * none, it is placed `NEW_CITY_US` from the clients.
+ * none, it is placed `NEW_CITY_US` from the clients, unless it is far from them already. Typed round trips stay, except those
+ * that would contradict the move: to the clients, and a long one to a zone of the new city.
  */
-export function moveZoneToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
-  const withNamedCities = withCityNames(scenario);
-  const id = city ?? unusedCityName(withNamedCities);
-  const withZoneMoved = withCity(withNamedCities, [zone], id);
-  const neighbours = zonesIn(withNamedCities, id).filter((each) => each !== zone);
+export function moveZoneToCity(
+  scenario: ScenarioDoc,
+  zone: ZoneId,
+  city: string | null,
+  isTyped = (other: ZoneId) => isTypedRoundTrip(scenario, zone, other),
+): ScenarioDoc {
+  const named = withCityNames(scenario);
+  const { clientAz } = named.cluster;
+  const id = city ?? unusedCityName(named);
+  const neighbours = zonesIn(named, id).filter((each) => each !== zone);
   const [first] = neighbours;
-  if (first === undefined) return setCityDistance(withZoneMoved, id, NEW_CITY_US);
-  return withDistances(withZoneMoved, (a, b) => {
-    if (a !== zone && b !== zone) return roundTripUs(scenario, a, b);
-    const otherZone = a === zone ? b : a;
-    return neighbours.includes(otherZone)
-      ? 2 * scenario.config.net.crossAzUs
-      : roundTripUs(scenario, first, otherZone);
+  const ownUs = distanceTo(named, [zone]);
+  const leavesClients = zonesIn(named, cityOfZone(named, zone)).includes(clientAz);
+  const aloneUs = leavesClients || ownUs < CROSS_CITY_MIN_US ? NEW_CITY_US : ownUs;
+  return changeDistances(withCity(named, [zone], id), (moved, other) => {
+    if (moved !== zone) return undefined;
+    if (neighbours.includes(other)) {
+      const isKept = isTyped(other) && serverRoundTripUs(named, zone, other) < CROSS_CITY_MIN_US;
+      return isKept ? undefined : 2 * named.config.net.crossAzUs;
+    }
+    if (isTyped(other) && other !== clientAz) return undefined;
+    return first === undefined
+      ? Math.max(aloneUs, distanceTo(named, [other]))
+      : serverRoundTripUs(named, first, other);
   });
 }
 
-/**
- * Sets a city's round trip to the clients to `us`. Its round trip to any other place becomes the greater of the two places' round trips to
- * the clients.
- */
+/** True if neither the zones' cities nor their distances from the clients explain the round trip between `zone` and `other`. */
+export function isTypedRoundTrip(scenario: ScenarioDoc, zone: ZoneId, other: ZoneId): boolean {
+  const us = serverRoundTripUs(scenario, zone, other);
+  const ownCity = citiesOf(scenario).find(({ zones }) => zones.includes(zone))?.zones ?? [];
+  if (ownCity.includes(other)) return us !== 2 * scenario.config.net.crossAzUs;
+  if (![zone, other].includes(scenario.cluster.clientAz)) return !followsClients(scenario, zone, other);
+  return us !== NEW_CITY_US;
+}
+
+/** Sets a city's round trip to the clients to `us`. */
 export function setCityDistance(scenario: ScenarioDoc, city: string, us: number): ScenarioDoc {
-  const withNamedCities = withCityNames(scenario);
-  const { clientAz: clientZone } = withNamedCities.cluster;
-  const cityZones = zonesIn(withNamedCities, city);
-  const clientCityZones = zonesIn(withNamedCities, cityOfZone(withNamedCities, clientZone));
-  return withDistances(allowDistance(withNamedCities, cityZones, us), (a, b) => {
-    if (cityZones.includes(a) === cityZones.includes(b)) return roundTripUs(scenario, a, b);
-    const otherZone = cityZones.includes(a) ? b : a;
-    return clientCityZones.includes(otherZone)
-      ? us
-      : Math.max(us, roundTripUs(scenario, clientZone, otherZone));
-  });
+  const named = withCityNames(scenario);
+  return moveZones(named, zonesIn(named, city), us);
 }
 
 /**

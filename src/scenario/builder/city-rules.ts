@@ -140,7 +140,7 @@ function rulesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly Placement
  * Returns the leader priorities of PD's members, highest in the city that should have the Region leaders. Only an etcd inside PD has
  * priorities.
  */
-function prioritiesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly number[] | undefined {
+export function prioritiesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly number[] | undefined {
   const { pd, etcd } = scenario.cluster;
   if (plan.leaders === null || etcd !== null) return undefined;
   const preferredCities = [deputyOf(scenario, plan), plan.leaders];
@@ -148,7 +148,7 @@ function prioritiesOf(scenario: ScenarioDoc, plan: CityPlacement): readonly numb
 }
 
 /** Returns the city with replicas that is nearest to the leaders' city. */
-function deputyOf(scenario: ScenarioDoc, plan: CityPlacement): string | undefined {
+export function deputyOf(scenario: ScenarioDoc, plan: CityPlacement): string | undefined {
   const cities = upstreamCities(scenario);
   const leaderZone = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
   return cities

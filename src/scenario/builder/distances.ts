@@ -1,8 +1,14 @@
 import type { ZoneId } from '../../model/ids.ts';
-import { roundTripUs } from '../document/distances.ts';
+import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
+import {
+  downstreamSiteOf,
+  roundTripUs,
+  serverRoundTripUs,
+  withDistances,
+  withSiteDistances,
+} from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { readWorkloadsOf } from '../workloads/traits.ts';
-import { withClusterChanges } from './refusal.ts';
 
 /** The zone in which the built-in scenarios place the downstream cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
@@ -40,71 +46,59 @@ export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   );
 }
 
-/** True if `zones` hold the downstream cluster and nothing of the upstream one. */
-function isDownstreamSite({ cluster }: ScenarioDoc, zones: readonly ZoneId[]): boolean {
-  return (
-    cluster.recovery !== null &&
-    zones.includes(cluster.recovery.az) &&
-    !upstreamZones(cluster).some(({ id }) => zones.includes(id))
-  );
-}
-
-/** Returns the round trip from the clients' zone to the nearest of `zones`. Two clusters are at least `config.net.crossClusterUs` apart. */
+/** Returns the round trip from the clients' zone to the nearest of `zones`. */
 export function distanceTo(scenario: ScenarioDoc, zones: readonly ZoneId[]): number {
-  const nearestRoundTripUs = Math.min(
-    ...zones.map((zone) => roundTripUs(scenario, scenario.cluster.clientAz, zone)),
-  );
-  return Math.max(
-    nearestRoundTripUs,
-    isDownstreamSite(scenario, zones) ? 2 * scenario.config.net.crossClusterUs : 0,
-  );
+  return Math.min(...zones.map((zone) => serverRoundTripUs(scenario, scenario.cluster.clientAz, zone)));
 }
 
-/** Lowers the least distance between clusters, if it would keep `zones` further away than the round trip `us`. */
-export function allowDistance(scenario: ScenarioDoc, zones: readonly ZoneId[], us: number): ScenarioDoc {
-  if (!isDownstreamSite(scenario, zones)) return scenario;
-  const { config } = scenario;
-  const crossClusterUs = Math.min(config.net.crossClusterUs, Math.floor(us / 2));
-  return { ...scenario, config: { ...config, net: { ...config.net, crossClusterUs } } };
-}
-
-/** Sets the round trip of every pair of zones to `distance`, and stores those that differ from the default `config.net.crossAzUs`. */
-export function withDistances(
-  scenario: ScenarioDoc,
-  distance: (a: ZoneId, b: ZoneId) => number,
-): ScenarioDoc {
-  const ids = scenario.cluster.azs.map(({ id }) => id);
-  const distances = ids
-    .flatMap((a, i) => ids.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: distance(a, b) })))
-    .filter((pair) => pair.roundTripUs !== 2 * scenario.config.net.crossAzUs);
-  return withClusterChanges(scenario, { distances: distances.length === 0 ? undefined : distances });
-}
-
-export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: number): ScenarioDoc {
-  return withDistances(scenario, (a, b) =>
-    pair.includes(a) && pair.includes(b) ? us : roundTripUs(scenario, a, b),
+/** True if some changefeed's target has no zone of its own, so that `config.net.crossClusterUs` is its distance. */
+export function hasTargetWithoutSite(scenario: ScenarioDoc): boolean {
+  return scenario.cluster.changefeeds.some(
+    ({ sink = DEFAULT_SINK }) => !writesToTikv(sink) || downstreamSiteOf(scenario) === undefined,
   );
 }
 
 /**
- * Sets a zone's round trip to the clients to `us`. Its round trip to another upstream zone becomes the greater of the two zones' round
+ * Changes round trips; every control for distances ends here. `change` gives a pair's new round trip, or undefined to leave it. The least
+ * distance between clusters is lowered if it would keep the downstream site further away.
+ */
+export function changeDistances(
+  scenario: ScenarioDoc,
+  change: (a: ZoneId, b: ZoneId) => number | undefined,
+): ScenarioDoc {
+  const written = withSiteDistances(scenario);
+  const next = withDistances(written, (a, b) => change(a, b) ?? change(b, a) ?? roundTripUs(written, a, b));
+  const { config, cluster } = next;
+  const site = downstreamSiteOf(next);
+  const crossClusterUs = Math.min(
+    config.net.crossClusterUs,
+    ...cluster.azs.flatMap(({ id }) =>
+      site === undefined || id === site ? [] : Math.floor(roundTripUs(next, site, id) / 2),
+    ),
+  );
+  return { ...next, config: { ...config, net: { ...config.net, crossClusterUs } } };
+}
+
+export function setDistance(scenario: ScenarioDoc, [one, other]: readonly ZoneId[], us: number): ScenarioDoc {
+  return changeDistances(scenario, (a, b) => (a === one && b === other ? us : undefined));
+}
+
+/**
+ * Moves `zones` together, until the nearest is `us` from the clients. Their round trip to another zone becomes the greater of the two round
  * trips to the clients, so no detour through the clients' zone is shorter than the direct link. A round trip that was typed stays.
  */
-export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
-  const { clientAz: clientZone } = scenario.cluster;
-  const upstreamZoneIds = upstreamZones(scenario.cluster).map(({ id }) => id);
-  return withDistances(allowDistance(scenario, [zone], us), (a, b) => {
-    const otherZone = a === zone ? b : a;
-    if ((a !== zone && b !== zone) || !upstreamZoneIds.includes(otherZone))
-      return roundTripUs(scenario, a, b);
-    return otherZone === clientZone ? us : roundTripAfterMove(scenario, zone, otherZone, us);
+export function moveZones(scenario: ScenarioDoc, zones: readonly ZoneId[], us: number): ScenarioDoc {
+  const movedUs = (zone: ZoneId) => us + distanceTo(scenario, [zone]) - distanceTo(scenario, zones);
+  return changeDistances(scenario, (zone, other) => {
+    if (!zones.includes(zone) || zones.includes(other)) return undefined;
+    if (other === scenario.cluster.clientAz) return movedUs(zone);
+    return followsClients(scenario, zone, other)
+      ? Math.max(movedUs(zone), distanceTo(scenario, [other]))
+      : undefined;
   });
 }
 
-/** Returns the round trip between two zones once the first is `us` from the clients. One that their distances to the clients do not explain was typed. */
-export function roundTripAfterMove(scenario: ScenarioDoc, moved: ZoneId, other: ZoneId, us: number): number {
-  const fromClients = (zone: ZoneId) => roundTripUs(scenario, scenario.cluster.clientAz, zone);
-  const directRoundTripUs = roundTripUs(scenario, moved, other);
-  const isCustomDistance = directRoundTripUs !== Math.max(fromClients(moved), fromClients(other));
-  return isCustomDistance ? directRoundTripUs : Math.max(us, fromClients(other));
+/** True if the round trip between two zones is the greater of their round trips to the clients. Any other was typed. */
+export function followsClients(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
+  return serverRoundTripUs(scenario, a, b) === Math.max(distanceTo(scenario, [a]), distanceTo(scenario, [b]));
 }

@@ -9,12 +9,11 @@ import { parseEditedScenario } from '../document/parse.ts';
 import { omitDefaults } from '../document/omit-defaults.ts';
 import { addCityFailure, setCityDistance, moveZoneToCity } from './cities.ts';
 import { cityPlacementOf, setCityReplicas, setLeaderCity, syncCityRules } from './city-rules.ts';
-import { setZoneDistance, setDistance } from './distances.ts';
+import { moveZones, setDistance } from './distances.ts';
 import {
   addChangefeed,
   removeChangefeed,
   setRedo,
-  setSpanCount,
   setSyncpoints,
   setTableReplicated,
   setChangefeedTarget,
@@ -25,6 +24,7 @@ import {
   setWorkloadPreset,
   setReadPercent,
   setRegionCount,
+  setSpanCount,
   setThreads,
 } from './load.ts';
 import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts';
@@ -132,7 +132,7 @@ function editedAlone(scenario: ScenarioDoc, edit: ScenarioEdit): EditResult {
     case 'loseCity':
       return addCityFailure(scenario, edit.city, edit.at);
     case 'moveZone':
-      return setZoneDistance(scenario, edit.zone, edit.us);
+      return moveZones(scenario, [edit.zone], edit.us);
     case 'distance':
       return setDistance(scenario, edit.between, edit.us);
     case 'targetDistance':

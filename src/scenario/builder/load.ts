@@ -9,7 +9,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
 import { firstBankWorkload, readWorkloadsOf, nonReadWorkloadsOf } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
-import { fitChangefeedsToWorkload } from './changefeeds.ts';
+import { fitChangefeedsToWorkload, sinkKindOf, withChangefeed } from './changefeeds.ts';
 import { divideRanges, resampleRegions } from './placed-regions.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 import { replaceCommands } from './renaming.ts';
@@ -20,6 +20,7 @@ export type WorkloadPreset = (typeof WORKLOAD_PRESETS)[number];
 /** Each thread's pause between operations. The scenario editor's workloads share it, so that they can be compared. */
 const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
+const USUAL_READ_PERCENT = { mixed: 0, bank: 5 } as const;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNT_COUNT = 60;
 /**
@@ -46,21 +47,29 @@ export function readPercentOf(scenario: ScenarioDoc): number | null {
   return spec?.kind === 'bank' ? spec.sumPercent : null;
 }
 
+/** Returns the percentage of reads, unless it is the one with which the scenario editor starts that kind of workload. */
+export function chosenReadPercentOf(scenario: ScenarioDoc): number | null {
+  const percent = readPercentOf(scenario);
+  const usual = USUAL_READ_PERCENT[nonReadWorkloadsOf(scenario)[0]?.kind === 'bank' ? 'bank' : 'mixed'];
+  return percent === usual ? null : percent;
+}
+
 export function bankLoad(threads: number): BankWorkload {
   return {
     ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: WORKLOAD_START_US },
-    ...{ accounts: ACCOUNT_COUNT, thinkUs: THINK_US, sumPercent: 5 },
+    ...{ accounts: ACCOUNT_COUNT, thinkUs: THINK_US, sumPercent: USUAL_READ_PERCENT.bank },
   };
 }
 
 /**
- * Replaces a scenario's workload, and adapts the Regions, changefeeds and read clients to its keys. The former workload's tables and schema
+ * Replaces a scenario's workload, keeping its threads and a chosen share of reads, and adapts the Regions, changefeeds and read clients to its keys. The former workload's tables and schema
  * changes are removed.
  */
 export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): EditResult {
-  const threads = Math.min(nonReadWorkloadsOf(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
+  const threads = nonReadWorkloadsOf(scenario)[0]?.threads ?? 8;
+  const chosenReads = chosenReadPercentOf(scenario);
   const sharedFields = { id: 'load', threads, startAtUs: WORKLOAD_START_US };
-  const bank = bankLoad(threads);
+  const bank = { ...bankLoad(threads), sumPercent: chosenReads ?? USUAL_READ_PERCENT.bank };
   const workloads: Readonly<Record<WorkloadPreset, readonly WorkloadSpec[]>> = {
     none: [],
     mixed: [
@@ -70,7 +79,7 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
         kind: 'mixed',
         keys: 1_000,
         thinkUs: THINK_US,
-        readPercent: 0,
+        readPercent: chosenReads ?? USUAL_READ_PERCENT.mixed,
         valueBytes: 128,
       },
     ],
@@ -109,9 +118,34 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
     }),
     workload: [...scenarioWithLoad.workload, ...readers],
   });
-  return typeof next === 'string' || load === 'none'
-    ? next
-    : setRegionCount(next, scenario.cluster.splitKeys.length + 1);
+  if (typeof next === 'string' || load === 'none') return next;
+  return next.cluster.changefeeds.reduce(
+    (from, { id, spans }) => (typeof from === 'string' || spans === 1 ? from : setSpanCount(from, id, spans)),
+    setRegionCount(next, scenario.cluster.splitKeys.length + 1),
+  );
+}
+
+/**
+ * Divides a changefeed into `count` spans. Its field `spans` divides the alphabet, which would leave all keys of a bank or of YCSB in one
+ * span, so those are divided by `splitKeys`.
+ */
+export function setSpanCount(scenario: ScenarioDoc, id: string, count: number): EditResult {
+  return withChangefeed(scenario, id, (changefeed) => {
+    const [spec] = nonReadWorkloadsOf(scenario);
+    const keyCount = spec?.kind === 'bank' ? spec.accounts : Infinity;
+    if (count < 1 || count > Math.min(LIMITS.spans, keyCount)) return 'limit';
+    const sinkKind = sinkKindOf(changefeed);
+    if (sinkKind === 's3' || sinkKind === 'mysql') return 'whole-tables';
+    const dividesKeys =
+      (spec?.kind === 'bank' || spec?.kind === 'ycsb') &&
+      scenario.cluster.tables === undefined &&
+      changefeed.startKey + changefeed.endKey === '';
+    const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
+    return withFieldChanges(
+      changefeed,
+      dividesKeys && count > 1 ? { spans: 1, splitKeys } : { spans: count, splitKeys: undefined },
+    );
+  });
 }
 
 /** Adapts a read client to a new bank workload: if the bank lacks its accounts, it reads any that the bank has. */

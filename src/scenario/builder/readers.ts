@@ -2,6 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { type ReadPolicy, readClientProcess } from '../../model/reads.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { downstreamSiteOf, withSiteDistances } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { TIMER_SETTINGS, timersInUseOf, timerValueIn } from '../document/timers.ts';
@@ -22,7 +23,7 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   if (next.workload.length >= LIMITS.workloads) return 'limit';
   const { startAtUs } = must(firstBankWorkload(next), 'a bank');
   const reader = { ...DEFAULT_READS, kind: 'reads', id: freeId(next), az: zone, startAtUs } as const;
-  return { ...withTimersOfReads(next), workload: [...next.workload, reader] };
+  return { ...withReachOf(zone, withTimersOfReads(next)), workload: [...next.workload, reader] };
 }
 
 /** Removes a read client and the commands that name it. The bank workload stays. */
@@ -38,7 +39,12 @@ export function removeReader(scenario: ScenarioDoc, id: string): EditResult {
 }
 
 export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): EditResult {
-  return withReader(scenario, id, (reader) => ({ ...reader, az: zone }));
+  return withReader(withReachOf(zone, scenario), id, (reader) => ({ ...reader, az: zone }));
+}
+
+/** Makes a client in `zone` as far from the cluster as the zone is drawn. The least distance between clusters holds only for servers. */
+function withReachOf(zone: ZoneId, scenario: ScenarioDoc): ScenarioDoc {
+  return zone === downstreamSiteOf(scenario) ? withSiteDistances(scenario) : scenario;
 }
 
 /** Changes a read client's read policy. A bounded read needs a staleness above 0. */

@@ -1,9 +1,9 @@
 import { type ZoneId, captureProcess } from '../../model/ids.ts';
-import { roundTripUs } from '../document/distances.ts';
-import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+import { roundTripUs, withDistances } from '../document/distances.ts';
+import type { ClusterSpec, ScenarioDoc, ZoneSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { cityOfZone, unusedCityName, moveZoneToCity, withCityNames } from './cities.ts';
-import { withDistances, upstreamZones } from './distances.ts';
+import { upstreamZones } from './distances.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
 import { refitRegions } from './placed-regions.ts';
@@ -36,16 +36,20 @@ export function addZone(
       : roundTripUs(scenario, a, b);
   });
   return addServer(
-    city === undefined ? withNewDistances : moveZoneToCity(withNewDistances, id, city),
+    city === undefined ? withNewDistances : moveZoneToCity(withNewDistances, id, city, () => false),
     'store',
     id,
   );
 }
 
-/** Adds a city with one zone. */
+/** Adds a city with one zone. It gets the letter after the upstream cluster's cities, if the downstream site has none yet. */
 export function addCity(scenario: ScenarioDoc): EditResult {
-  const withNamedCities = withCityNames(scenario);
-  return addZone(withNamedCities, unusedCityName(withNamedCities));
+  const { cluster } = scenario;
+  const isLettered = (zone: ZoneSpec) => zone.city !== undefined || upstreamZones(cluster).includes(zone);
+  const city = unusedCityName(
+    withCityNames(withClusterChanges(scenario, { azs: cluster.azs.filter(isLettered), recovery: null })),
+  );
+  return addZone(withCityNames(scenario, city), city);
 }
 
 /** Returns the name of a new zone: "Data centre 4" after "Data centre 3". Names such as "A1" are numbered within their city. */

@@ -1,6 +1,6 @@
 import type { ZoneId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
-import { CROSS_CITY_MIN_US, roundTripUs } from './distances.ts';
+import { CROSS_CITY_MIN_US, serverRoundTripUs } from './distances.ts';
 import type { ClusterSpec, ScenarioDoc, StoreSpec } from './document.ts';
 
 export interface City {
@@ -20,7 +20,7 @@ export function citiesOf(scenario: ScenarioDoc): City[] {
   );
   for (const { id } of azs) {
     const nearbyCity = [...cityByZone].find(
-      ([zone]) => roundTripUs(scenario, id, zone) < CROSS_CITY_MIN_US,
+      ([zone]) => serverRoundTripUs(scenario, id, zone) < CROSS_CITY_MIN_US,
     )?.[1];
     const city = cityByZone.get(id) ?? nearbyCity ?? id;
     cityByZone.set(id, city);

@@ -29,11 +29,16 @@ export function documentDifferences(
   if (except.includes(WHOLE_DOCUMENT)) return [];
   return [
     ...commandDifferences(before, after),
-    ...valueDifferences({ ...before, commands: [] }, { ...after, commands: [] }, []),
-  ].filter(({ path }) => !except.some((outer) => `${path}.`.startsWith(`${outer}.`)));
+    ...valueDifferences({ ...before, commands: [] }, { ...after, commands: [] }),
+  ].filter(isOutside(except));
 }
 
-function commandDifferences({ commands }: ScenarioDoc, after: ScenarioDoc): DocumentDifference[] {
+/** Returns a test for whether a difference lies outside all of `paths`. */
+export function isOutside(paths: readonly string[]): (difference: DocumentDifference) => boolean {
+  return ({ path }) => !paths.some((outer) => `${path}.`.startsWith(`${outer}.`));
+}
+
+export function commandDifferences({ commands }: ScenarioDoc, after: ScenarioDoc): DocumentDifference[] {
   const isGone = absentCommandPredicate(after.commands);
   const addedCommands = after.commands.filter(absentCommandPredicate(commands));
   return commands.flatMap((command, index) => {
@@ -43,8 +48,12 @@ function commandDifferences({ commands }: ScenarioDoc, after: ScenarioDoc): Docu
   });
 }
 
-function valueDifferences(before: unknown, after: unknown, fields: readonly string[]): DocumentDifference[] {
-  if (isDeepEqual(before, after)) return [];
+export function valueDifferences(
+  before: unknown,
+  after: unknown,
+  fields: readonly string[] = [],
+): DocumentDifference[] {
+  if (isDeepEqual(before ?? null, after ?? null)) return [];
   const path = fields.join('.');
   if (after === undefined || after === null || after === '') return [{ path, how: 'removed' }];
   if (before === undefined || before === null) return [{ path, how: 'added' }];

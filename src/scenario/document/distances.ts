@@ -2,6 +2,7 @@ import type { ZoneId } from '../../model/ids.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
+import { LIMITS } from './limits.ts';
 
 /** The round trip below which two zones count as one city, and the page does not mention their distance. */
 export const CROSS_CITY_MIN_US = 5_000;
@@ -12,6 +13,44 @@ export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: Zone
     ({ between }) => between.includes(a) && between.includes(b),
   );
   return explicitDistance?.roundTripUs ?? 2 * config.net.crossAzUs;
+}
+
+/** Returns the downstream cluster's zone, unless servers of the upstream cluster run there too. */
+export function downstreamSiteOf({ cluster }: ScenarioDoc): ZoneId | undefined {
+  const { recovery, stores, captures, pd, etcd } = cluster;
+  if (recovery === null) return undefined;
+  const upstreamZones = [...[...stores, ...captures, pd].map(({ az }) => az), ...pd.otherAzs, etcd?.az];
+  return upstreamZones.includes(recovery.az) ? undefined : recovery.az;
+}
+
+/** Returns the round trip between the servers of two zones. To the downstream site, that is at least twice `config.net.crossClusterUs`. */
+export function serverRoundTripUs(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): number {
+  const site = downstreamSiteOf(scenario);
+  const leastUs = (a === site) === (b === site) ? 0 : 2 * scenario.config.net.crossClusterUs;
+  return Math.max(leastUs, roundTripUs(scenario, a, b));
+}
+
+/** Sets the round trip of every pair of zones to `distance`, and stores those that differ from the default `config.net.crossAzUs`. */
+export function withDistances(
+  scenario: ScenarioDoc,
+  distance: (a: ZoneId, b: ZoneId) => number,
+): ScenarioDoc {
+  const { distances: _, ...cluster } = scenario.cluster;
+  const ids = cluster.azs.map(({ id }) => id);
+  const distances = ids
+    .flatMap((a, i) => ids.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: distance(a, b) })))
+    .filter((pair) => pair.roundTripUs !== 2 * scenario.config.net.crossAzUs);
+  return { ...scenario, cluster: { ...cluster, ...(distances.length > 0 && { distances }) } };
+}
+
+/** Writes the downstream site's distances into `cluster.distances`, so that they hold for clients too. */
+export function withSiteDistances(scenario: ScenarioDoc): ScenarioDoc {
+  const site = downstreamSiteOf(scenario);
+  const isWritten = ({ id }: { id: ZoneId }) =>
+    site === undefined || serverRoundTripUs(scenario, site, id) === roundTripUs(scenario, site, id);
+  return scenario.cluster.azs.every(isWritten)
+    ? scenario
+    : withDistances(scenario, (a, b) => Math.min(LIMITS.roundTripUs, serverRoundTripUs(scenario, a, b)));
 }
 
 /** Returns the longest round trip in `cluster.distances`; 0 without any. */

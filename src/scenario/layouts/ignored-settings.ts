@@ -1,4 +1,5 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { withSiteDistances } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { omitDefaults } from '../document/omit-defaults.ts';
 import { isImportedLayout } from './layout.ts';
@@ -9,7 +10,7 @@ import { isImportedLayout } from './layout.ts';
  * layout always has its own.
  */
 export function settingsIgnoredByLayout(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
-  const [given, used] = [omitDefaults(scenario), omitDefaults(layout)];
+  const [given, used] = [omitDefaults(withSiteDistances(scenario)), omitDefaults(layout)];
   const isImported = isImportedLayout(scenario);
   const replacedPaths = ['cluster.splitKeys', ...(isImported ? ['cluster.regions', 'cluster.stores'] : [])];
   return [

@@ -1,6 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { DEFAULT_CONFIG, DEFAULT_RUN, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { withSiteDistances } from '../document/distances.ts';
 import type { ChangefeedSpec, ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { deadStoresOf, isImportedState } from '../document/imported-state.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -16,7 +17,7 @@ import { REGION_COUNT, sampleOfImportedCluster } from './sample.ts';
  * An imported cluster keeps a sample of its Regions, and its dead servers stay dead.
  */
 export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
-  const { id, title, cluster, config } = scenario;
+  const { id, title, cluster, config } = withSiteDistances(scenario);
   const problem = whyNoLayout(cluster);
   if (problem !== null) return fail(problem);
   const { regions: _, streaming: __, tables: ___, ...places } = cluster;

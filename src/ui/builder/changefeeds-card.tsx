@@ -1,6 +1,7 @@
 import { initialTables } from '../../model/catalogue.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
-import { sinkKindOf, CHANGEFEED_TARGETS } from '../../scenario/builder/changefeeds.ts';
+import { sinkKindOf, spanCountOf, CHANGEFEED_TARGETS } from '../../scenario/builder/changefeeds.ts';
+import { hasTargetWithoutSite } from '../../scenario/builder/distances.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
 import { ROUND_TRIP_STEPS_US } from './value-steps.ts';
@@ -26,15 +27,17 @@ export function ChangefeedsCard() {
           {changefeeds.map((changefeed) => (
             <Changefeed key={changefeed.id} changefeed={changefeed} />
           ))}
-          <div>
-            <Slider
-              name={strings.toTarget}
-              steps={ROUND_TRIP_STEPS_US}
-              value={2 * scenario.config.net.crossClusterUs}
-              words={formatRoundTrip}
-              edit={(us) => ({ do: 'targetDistance', us })}
-            />
-          </div>
+          {hasTargetWithoutSite(scenario) && (
+            <div>
+              <Slider
+                name={strings.toTarget}
+                steps={ROUND_TRIP_STEPS_US}
+                value={2 * scenario.config.net.crossClusterUs}
+                words={formatRoundTrip}
+                edit={(us) => ({ do: 'targetDistance', us })}
+              />
+            </div>
+          )}
         </>
       )}
       <EditButton edit={{ do: 'addChangefeed' }} className="builder-add builder-add-feed">
@@ -45,7 +48,8 @@ export function ChangefeedsCard() {
 }
 
 function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
-  const { id: changefeed, spans } = spec;
+  const changefeed = spec.id;
+  const hasSpanPerTable = useBuilder().scenario.cluster.tables !== undefined;
   const strings = say.builder;
   const hasRedo = spec.redo !== undefined;
   const hasSyncpoints = spec.syncpointIntervalUs !== undefined;
@@ -72,7 +76,13 @@ function Changefeed({ changefeed: spec }: { changefeed: ChangefeedSpec }) {
         isOn={hasSyncpoints}
         edit={{ do: 'syncpoints', changefeed, isOn: !hasSyncpoints }}
       />
-      <Stepper name={strings.spans} value={spans} edit={(value) => ({ do: 'spans', changefeed, value })} />
+      {!hasSpanPerTable && (
+        <Stepper
+          name={strings.spans}
+          value={spanCountOf(spec)}
+          edit={(value) => ({ do: 'spans', changefeed, value })}
+        />
+      )}
       <Tables changefeed={spec} />
     </fieldset>
   );

@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { upstreamZones } from '../../scenario/builder/distances.ts';
-import { roundTripUs } from '../../scenario/document/distances.ts';
+import { shownZones } from '../../scenario/builder/distances.ts';
+import { serverRoundTripUs } from '../../scenario/document/distances.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
@@ -12,7 +12,7 @@ import { useBuilder } from './context.ts';
 /** A dialog that edits the round-trip time between each pair of zones, in milliseconds. */
 export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
-  const zones = upstreamZones(scenario.cluster);
+  const zones = shownZones(scenario);
   const zonePairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
   // A number is applied when its field is left, and a field that is removed gets no blur event.
   const close = () => {
@@ -23,7 +23,7 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
     <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={close}>
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
         {zonePairs.map(([a, b]) => {
-          const roundTripMs = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
+          const roundTripMs = serverRoundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {
             if (!input.reportValidity()) input.valueAsNumber = roundTripMs;
             else if (input.valueAsNumber !== roundTripMs)

@@ -9,7 +9,7 @@ import { isOneClickAction, type OfferedOneClickAction } from '../offers/offer.ts
 import { allOfferedActions } from '../offers/offers.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { say } from '../strings/index.ts';
-import { cityName } from './city-name.ts';
+import { cityName } from '../base/city-name.ts';
 
 /** The chips that can be dropped on the builder's timeline, each with the actions and faults that it offers. `more` opens a search instead. */
 const ACTION_KINDS_BY_CHIP = {

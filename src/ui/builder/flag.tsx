@@ -6,13 +6,13 @@ import { xOfTime } from '../chart/time-scale.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { useBuilder } from './context.ts';
-import type { FlagLayout } from './layout-flags.ts';
+import { FLAG_ROW_HEIGHT_PX, type FlagLayout } from './layout-flags.ts';
 
 /** On the builder's timeline, the times of commands snap to tenths of a second. */
 export const SNAP_GRID_US = 100_000;
-const ROW_HEIGHT_PX = 25;
 const STEP_BY_ARROW_KEY: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 interface CommandProps {
@@ -34,7 +34,7 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
   const refusal = useRefusal(index);
   const at = draggedTo ?? command.at;
   const fullLabel = say.builder.command(place.name, seconds(at), refusal ?? '');
-  const label = place.hasWords ? place.name : '';
+  const label = place.hasWords ? place.name : '…';
   return (
     <div
       className="builder-flag"
@@ -47,7 +47,7 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
         aria-label={fullLabel}
         aria-haspopup="menu"
         data-opens={place.opens}
-        style={{ top: place.row * ROW_HEIGHT_PX }}
+        style={{ top: place.row * FLAG_ROW_HEIGHT_PX, marginInline: place.shift }}
         {...handlers}
         onKeyDown={({ key, shiftKey }) => {
           const direction = STEP_BY_ARROW_KEY[key];
@@ -94,5 +94,6 @@ export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTim
 function useRefusal(index: number): string | undefined {
   const marks = useUi((state) => state.marks);
   const mark = marks.find(({ kind, command }) => kind === 'refused' && command === index);
-  return mark === undefined ? undefined : tell(mark.says);
+  const { scenario } = useBuilder();
+  return mark === undefined ? undefined : withRealIds(tell(mark.says), scenario);
 }

@@ -4,13 +4,15 @@ import { textWidth } from '../base/text-width.ts';
 const UNLABELLED_WIDTH_PX = 24;
 const PADDING_PX = 15;
 const FONT = { px: 12, weight: 600 };
-const ROW_COUNT = 4;
+export const FLAG_ROW_HEIGHT_PX = 25;
 
 export interface FlagLayout {
   readonly name: string;
   readonly row: number;
   readonly opens: 'left' | 'right';
   readonly hasWords: boolean;
+  /** How far the flag stands from its pole, in pixels. */
+  readonly shift: number;
 }
 
 interface Pole {
@@ -19,24 +21,28 @@ interface Pole {
 }
 
 /**
- * Lays out the flags of commands, given from left to right, within `width` pixels. Flags that are close together take turns in up to `ROW_COUNT`
- * rows. A label is omitted if it fits on neither side of its pole.
+ * Lays out the flags of commands, given from left to right, within `width` and `height` pixels. Flags that are close together take a row
+ * each, and share rows without labels if there are too few. A label is also omitted if it fits on neither side of its pole.
  */
-export function layoutFlags(poles: readonly Pole[], width: number): FlagLayout[] {
-  const takenTo = Array.from({ length: ROW_COUNT }, () => 0);
+export function layoutFlags(poles: readonly Pole[], width: number, height: number): FlagLayout[] {
+  const rowCount = Math.max(1, Math.floor(height / FLAG_ROW_HEIGHT_PX));
+  const takenTo = new Map<number, number>();
   return poles.map(({ x, name }, index) => {
     const earlierPoles = poles.slice(0, index);
-    const row = earlierPoles.filter((other) => x - other.x < UNLABELLED_WIDTH_PX).length % ROW_COUNT;
+    const isNear = (other: Pole) => Math.abs(x - other.x) < UNLABELLED_WIDTH_PX;
+    const place = earlierPoles.filter(isNear).length;
+    const row = place % rowCount;
+    const flagsInRow = Math.ceil((poles.filter(isNear).length - row) / rowCount);
     const left = Math.max(
-      takenTo[row] ?? 0,
+      takenTo.get(row) ?? 0,
       earlierPoles.findLast((other) => x - other.x >= UNLABELLED_WIDTH_PX)?.x ?? 0,
     );
     const right = poles.find((other) => other.x - x >= UNLABELLED_WIDTH_PX)?.x ?? width;
     const labelledWidthPx = PADDING_PX + textWidth(name, FONT);
-    const hasWords = labelledWidthPx <= Math.max(right - x, x - left);
-    const flagWidthPx = hasWords ? labelledWidthPx : UNLABELLED_WIDTH_PX;
-    const flagSide = x + flagWidthPx <= right ? 'right' : 'left';
-    takenTo[row] = flagSide === 'right' ? x + flagWidthPx : x;
-    return { name, row, opens: flagSide, hasWords };
+    const hasWords = flagsInRow === 1 && labelledWidthPx <= Math.max(right - x, x - left);
+    const rowWidthPx = hasWords ? labelledWidthPx : flagsInRow * (UNLABELLED_WIDTH_PX + 1) - 1;
+    const opens = x + rowWidthPx <= right ? 'right' : 'left';
+    takenTo.set(row, opens === 'right' ? x + rowWidthPx : x);
+    return { name, row, opens, hasWords, shift: Math.floor(place / rowCount) * (UNLABELLED_WIDTH_PX + 1) };
   });
 }

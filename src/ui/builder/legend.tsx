@@ -1,6 +1,9 @@
 import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.ts';
 import { describeRunDifference } from '../narration/describe-difference.ts';
+import { commandAt } from '../narration/side-effects.ts';
+import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import { useBuilder } from './context.ts';
 import { METRIC_FORMATTERS, hasCommandsOrOutages } from './metrics.ts';
 
@@ -35,7 +38,10 @@ export function Legend() {
 
 /** The line that says what the last edit changed, with the legend of the dashed previous run. It keeps its space while empty. */
 export function LastEditSummary() {
-  const { effects, isRunning, drawn, former } = useBuilder();
+  const { effects, isRunning, drawn, former, scenario } = useBuilder();
+  const refused = useUi((state) => state.marks).flatMap(({ kind, command }) =>
+    kind === 'refused' && !isRunning ? (scenario.commands[command ?? -1] ?? []) : [],
+  );
   const isTooSoon =
     drawn !== null &&
     former !== null &&
@@ -43,10 +49,15 @@ export function LastEditSummary() {
   const areEffectsKnown = effects !== null && effects !== 'pending' && !isRunning;
   return (
     <p className="builder-change">
+      {refused[0] !== undefined && (
+        <b className="mr-3 font-semibold text-warn" data-refused={refused.length}>
+          {say.builder.refused(commandAt(refused[0], scenario), refused.length - 1)}
+        </b>
+      )}
       {former !== null && <span className="builder-former">{say.builder.former}</span>}
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={areEffectsKnown ? effects.length : undefined}>
-        {areEffectsKnown && describeRunDifference(effects, 'edit', isTooSoon)}
+        {areEffectsKnown && withRealIds(describeRunDifference(effects, 'edit', isTooSoon), scenario)}
       </span>
     </p>
   );

@@ -15,7 +15,7 @@ async function building() {
     return load(next);
   };
   Object.assign(engine, { report: () => Promise.resolve({ traffic: { byLink: [] } }) });
-  const page = { store, controller, engine, crashed: fail };
+  const page = { store, controller, engine, startSpareEngine: () => expect.unreachable(), crashed: fail };
   openBuilder(store, 'open-run');
   const session = new BuilderSession(page);
   session.start();

@@ -9,19 +9,21 @@ import type { SimTime } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
 import { applyEdit, type ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { editableCopy } from '../../scenario/builder/presets.ts';
-import { pathsNamedBy } from '../../scenario/builder/named-paths.ts';
+import { sideEffectsOfEdit } from '../../scenario/builder/side-effects.ts';
 import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scaleTimeToTimers, withTimers } from '../../scenario/document/with-timers.ts';
 import { originalScenarioOf } from '../../scenario/library/original.ts';
+import { describeSideEffects } from '../narration/side-effects.ts';
 import { significantRunDifferences } from '../state/run-differences.ts';
 import type { ComparedRun } from '../state/run-differences.ts';
 import type { Page } from '../state/page.ts';
-import type { Edit } from '../state/history.ts';
+import type { Edit, Version } from '../state/history.ts';
 import { BUILDER_MOMENT_US, openBuilder } from '../state/navigate.ts';
 import { builderMomentOf } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
+import { describeNewlyRefused } from './refused-commands.ts';
 
 /** A finished run of the edited scenario, with the data that the builder draws. */
 export interface FinishedRun extends ComparedRun {
@@ -52,8 +54,16 @@ export class BuilderSession {
   }));
   /** The newest collection of a run's figures. An older one is dropped when it ends. */
   private running: Promise<void> | null = null;
+  /** The search for commands that have become impossible between two documents, while it lasts. */
+  private search: {
+    readonly before: ScenarioDoc;
+    readonly after: ScenarioDoc;
+    readonly stop: AbortController;
+  } | null = null;
 
-  constructor(private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'crashed'>) {}
+  constructor(
+    private readonly page: Pick<Page, 'store' | 'controller' | 'engine' | 'startSpareEngine' | 'crashed'>,
+  ) {}
 
   /** Runs the document, and again whenever it or the moment changes. Returns a function that stops the session. */
   start(): () => void {
@@ -64,19 +74,48 @@ export class BuilderSession {
     });
     return () => {
       this.running = null;
+      this.search?.stop.abort();
       unsubscribe();
     };
   }
 
-  /** Applies an edit, or shows a toast with the reason if the edit is refused. */
+  /** Applies an edit and says what else it has changed, or shows a toast with the reason if the edit is refused. */
   edit(edit: ScenarioEdit, gesture?: object): void {
     const strings = say.builder;
+    const { controller, store } = this.page;
+    let before: Version | undefined;
     this.change((scenario) => {
       const next = applyEdit(editableCopy(scenario, strings.ownTitle), edit);
       if (!next.ok) return fail('line' in next.error ? next.error.line : strings.why[next.error.refusal]);
-      const document = withStoryDiagramKept(scenario, next.value);
-      return ok({ document, gesture, names: pathsNamedBy(edit, scenario, document) });
+      before = store.getState().history?.present;
+      // The controller compares fields. The builder knows what its controls stand for, so it reports the side effects itself.
+      return ok({ document: withStoryDiagramKept(scenario, next.value), gesture, names: [WHOLE_DOCUMENT] });
     });
+    controller.recorded.then(() => before && this.reportSideEffects(edit, before)).catch(this.page.crashed);
+  }
+
+  private async reportSideEffects(edit: ScenarioEdit, version: Version): Promise<void> {
+    const { controller, store } = this.page;
+    const present = () => must(store.getState().history, 'an open run').present.document;
+    const after = present();
+    const differences = sideEffectsOfEdit(edit, version.document, after);
+    if (differences.length > 0) controller.toast('side-effect', describeSideEffects(differences, version));
+    // An edit that interrupts the search of the one before it takes that search over.
+    const before = this.search?.after === version.document ? this.search.before : version.document;
+    this.search?.stop.abort();
+    this.search = null;
+    if (before.commands.length === 0) return;
+    const stop = new AbortController();
+    this.search = { before, after, stop };
+    try {
+      const notice = await describeNewlyRefused(this.page.startSpareEngine(stop.signal), before, after);
+      if (notice !== null && present() === after) controller.toast('side-effect', notice);
+    } catch (error) {
+      if (!stop.signal.aborted) throw error;
+    } finally {
+      stop.abort();
+      if (this.search?.stop === stop) this.search = null;
+    }
   }
 
   /** Replaces the whole scenario and runs it to `moment`, or to its end if that is earlier. Undo restores the previous scenario. */

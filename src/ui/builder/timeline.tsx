@@ -2,8 +2,6 @@ import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
 import { checkOfferedActions } from '../actions/check-offered-actions.ts';
 import { clamp } from '../base/geometry.ts';
-import { withZoneNames } from '../base/zone-name.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
@@ -16,9 +14,10 @@ import {
 } from './fault-chips.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
-import { commandLabel } from '../narration/command-labels.ts';
+import { shownCommandLabel } from '../narration/side-effects.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
@@ -52,9 +51,9 @@ export function Timeline() {
   const axis = timeAxisFor(size, until);
   const poles = commands.map((command) => ({
     x: xOfTime(axis, command.at),
-    name: withDisplayNames(withZoneNames(commandLabel(command, commands), scenario.cluster)),
+    name: shownCommandLabel(command, scenario),
   }));
-  const flags = layoutFlags(poles, size.w);
+  const flags = layoutFlags(poles, size.w, axis.box.y);
   const snapTime = (at: SimTime): SimTime =>
     clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<FaultChipId | number>((clientX) => {
@@ -181,7 +180,7 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
 }
 
 function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuItem[] }) {
-  const { session } = useBuilder();
+  const { scenario, session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
   const strings = say.builder;
   return (
@@ -191,7 +190,7 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
       </MenuLabel>
       {offers.slice(0, shown).map(({ edit, words: name }) => (
         <MenuItem key={JSON.stringify(edit)} className="menu-item" onSelect={() => session.edit(edit)}>
-          {sentenceCase(name)}
+          {sentenceCase(withRealIds(name, scenario))}
         </MenuItem>
       ))}
       {offers.length > shown && (

@@ -6,7 +6,7 @@ import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
 import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './value-steps.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { cityName } from './city-name.ts';
+import { cityName } from '../base/city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 

@@ -15,7 +15,8 @@ import { formatRoundTrip } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { cityName } from './city-name.ts';
+import { cityName } from '../base/city-name.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { ReadClientItem } from './read-client-item.tsx';
@@ -62,7 +63,7 @@ export function ZonesEditor() {
         <span className="builder-note">
           {cities.length === 0 ? zones.length > 1 && strings.dragZone : cities.length > 1 && strings.dragCity}
         </span>
-        {upstreamZones(scenario.cluster).length > 1 && (
+        {zones.length > 1 && (
           <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
             {strings.eachPair}
           </button>
@@ -234,7 +235,8 @@ function ZoneCard({
 
 /** Lists the document's stores, captures and PD members in a zone, in their state at the playhead. */
 function Servers({ zone }: { zone: string }) {
-  const { cluster } = useBuilder().scenario;
+  const { scenario } = useBuilder();
+  const { cluster } = scenario;
   const frame = useUi((state) => state.shown);
   const strings = say.builder;
   const servers = [
@@ -245,7 +247,7 @@ function Servers({ zone }: { zone: string }) {
           kind: 'store',
           index,
           id: `store-${index + 1}`,
-          name: say.map.storeName(index + 1),
+          name: withRealIds(say.map.storeName(index + 1), scenario),
         }) as const,
     ),
     ...cluster.captures.map(

@@ -39,12 +39,22 @@ interface View {
   readonly open: (cell: View['opened']) => void;
 }
 
+/** The expanded cell outlives the screen, as the columns do, so that it is still open when the user comes back from one of its runs. */
+let lastOpened: (NonNullable<View['opened']> & { readonly column: LayoutColumn | undefined }) | null = null;
+
 /** Compares up to four cluster layouts side by side: without failures, and under every failure that each can have. */
 export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
   const page = usePage();
   const request = given ?? DEFAULT_LAYOUTS_REQUEST;
   const columns = useLayoutColumns(request);
-  const [opened, open] = useState<View['opened']>(null);
+  const [opened, setOpened] = useState(() =>
+    columns[lastOpened?.index ?? -1] === lastOpened?.column ? lastOpened : null,
+  );
+  const open: View['open'] = (cell) => {
+    lastOpened = cell && { ...cell, column: columns[cell.index] };
+    setOpened(lastOpened);
+  };
+  useEffect(() => document.querySelector('.layouts-detail')?.scrollIntoView({ block: 'center' }), []);
   const [showsPublished, showPublished] = useState(false);
   const isWide = useWindowSize().w >= TABLE_MIN_WIDTH_PX;
   const words = say.layouts;
@@ -166,7 +176,10 @@ function Table(view: View) {
 function OneAtATime(view: View) {
   const { columns, request, opened } = view;
   const pages = [null, ...FAILURE_KINDS];
-  const [position, go] = useState(pages.indexOf('city'));
+  const openedColumn = columns[opened?.index ?? -1];
+  const openedFailure =
+    openedColumn && possibleFailuresOf(openedColumn.layout).find(({ id }) => id === opened?.id);
+  const [position, go] = useState(pages.indexOf(openedFailure?.kind ?? 'city'));
   const kind = pages[position] ?? null;
   const words = say.layouts;
   const turnPage = (step: number) => go((position + step + pages.length) % pages.length);

@@ -3,12 +3,14 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { userAddedPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import type { DocumentDifference } from '../../scenario/document/differences.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { withZoneNames } from '../base/zone-name.ts';
+import { cityName } from '../base/city-name.ts';
+import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
 import { commandLabel } from './command-labels.ts';
 
-/** More commands than this, of the user's or of the script, are counted instead of named. */
-const NAMED_COMMANDS_MAX = 2;
+/** More round trips than this, or commands of the user's or of the script, are not named one by one. */
+const NAMED_MAX = 2;
 
 interface Before {
   readonly document: ScenarioDoc;
@@ -28,9 +30,10 @@ export function describeSideEffects(differences: readonly DocumentDifference[], 
 
 /** A part is removed or added only as a whole. If a field of it comes or goes, it is changed. */
 function verbOf({ path, how }: DocumentDifference): DocumentDifference['how'] {
-  const isField = /^(workload|beats|cluster\.(azs|tables))\.[^.]+\.|^cluster\.(pd|recovery|placement)\./.test(
-    path,
-  );
+  const isField =
+    /^(workload|beats|cluster\.(azs|tables))\.[^.]+\.|^cluster\.(pd|recovery|placement|priorities)\./.test(
+      path,
+    );
   return isField ? 'changed' : how;
 }
 
@@ -41,9 +44,12 @@ function partsAt(paths: readonly (readonly string[])[], { document, original }: 
   );
   const isUserAdded = userAddedPredicate(original);
   const describeCommands = (some: readonly ScenarioCommand[], counted: (count: number) => string) =>
-    some.length > NAMED_COMMANDS_MAX ? [counted(some.length)] : some.map((each) => commandAt(each, document));
+    some.length > NAMED_MAX ? [counted(some.length)] : some.map((each) => commandAt(each, document));
   const captions = new Set(paths.filter(([field]) => field === 'beats').map(([, id]) => id)).size;
-  const otherPaths = paths.filter(([field]) => field !== 'commands' && field !== 'beats');
+  const hasManyDistances = paths.filter(([, field]) => field === 'distances').length > NAMED_MAX;
+  const otherPaths = paths
+    .filter(([field]) => field !== 'commands' && field !== 'beats')
+    .map((fields) => (hasManyDistances && fields[1] === 'distances' ? fields.slice(0, 2) : fields));
   return [
     ...describeCommands(commands.filter(isUserAdded), words.ownCommands),
     ...describeCommands(
@@ -55,9 +61,14 @@ function partsAt(paths: readonly (readonly string[])[], { document, original }: 
   ];
 }
 
-function commandAt(command: ScenarioCommand, { commands, cluster }: ScenarioDoc): string {
-  const label = withDisplayNames(withZoneNames(commandLabel(command, commands), cluster));
-  return say.sideEffects.command(label, formatTimeToMs(command.at));
+/** Returns a command's label, with the names that the page shows for zones, stores and Regions. */
+export function shownCommandLabel(command: ScenarioCommand, document: ScenarioDoc): string {
+  const label = withZoneNames(commandLabel(command, document.commands), document.cluster);
+  return withRealIds(withDisplayNames(label), document);
+}
+
+export function commandAt(command: ScenarioCommand, document: ScenarioDoc): string {
+  return say.sideEffects.command(shownCommandLabel(command, document), formatTimeToMs(command.at));
 }
 
 function partAt(fields: readonly string[], document: ScenarioDoc): string {
@@ -66,6 +77,13 @@ function partAt(fields: readonly string[], document: ScenarioDoc): string {
   const [first, second = '', id = '', field = ''] = fields;
   if (first === 'workload' && document.workload.some((each) => each.id === second && each.kind === 'reads'))
     return words.reader(second);
+  if (id !== '') {
+    const [zone = '', other = ''] = id.split('~').map((each) => zoneNameIn(document.cluster, each));
+    if (second === 'distances') return words.roundTrip(zone, other);
+    if (second === 'cityReplicas') return words.within.replicas(cityName(id));
+    if (second === 'stores' || second === 'captures' || second === 'members')
+      return words.within[second](zone);
+  }
   if (second === 'changefeeds') {
     const part = Object.entries(words.changefeedParts).find(([name]) => field.startsWith(name))?.[1];
     return part === undefined ? path : words.ofChangefeed(part, id);

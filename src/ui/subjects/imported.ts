@@ -4,6 +4,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { simulatesRollingRestart, realRegionCountOf } from '../../scenario/document/imported.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -39,13 +40,25 @@ export function realRegionName({ cluster }: ScenarioDoc, region: RegionId): stri
   return realId === undefined ? say.imported.newRegion(region) : `Region ${realId}`;
 }
 
-/** Replaces the simulated store and Region ids in a text with those of the imported cluster. The names are the same in every language. */
+/**
+ * Replaces the simulated store and Region ids in a text with those of the imported cluster, if the document has any. The names are the same
+ * in every language.
+ */
 export function withRealIds(words: string, scenario: ScenarioDoc): string {
-  return words.replaceAll(/\b(store|Store|Region)[ -](\d+)\b/g, (_, kind: string, id: string) => {
-    if (kind === 'Region') return realRegionName(scenario, Number(id));
-    const name = realStoreName(scenario, Number(id));
-    return kind === 'store' ? name : sentenceCase(name);
-  });
+  const { stores, regions = [] } = scenario.cluster;
+  if (stores.every(({ realId }) => realId === undefined)) return words;
+  return words.replaceAll(
+    /\b(stores?|Store|Region)[ -](\d+(?:,\d+)*)\b/g,
+    (whole, kind: string, list: string) => {
+      const ids = list.split(',').map(Number);
+      const [id = 0] = ids;
+      if (kind === 'Region') return regions[0]?.realId === undefined ? whole : realRegionName(scenario, id);
+      if (kind === 'stores' || ids.length > 1)
+        return `${kind} ${ids.map((each) => stores[each - 1]?.realId ?? realStoreName(scenario, each)).join(', ')}`;
+      if (id > LIMITS.stores) return whole;
+      return kind === 'store' ? realStoreName(scenario, id) : sentenceCase(realStoreName(scenario, id));
+    },
+  );
 }
 
 /**

@@ -9,8 +9,9 @@ import { withRealIds } from '../subjects/imported.ts';
  */
 export function useRealIds(): (words: string) => string {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const showsRealIds = useUi(({ screen }) => screen.kind === 'builder') || isImportedScenario(scenario);
   return useCallback(
-    (words) => (scenario !== null && isImportedScenario(scenario) ? withRealIds(words, scenario) : words),
-    [scenario],
+    (words) => (scenario !== null && showsRealIds ? withRealIds(words, scenario) : words),
+    [scenario, showsRealIds],
   );
 }

@@ -114,6 +114,8 @@ export const builderStringsEn = {
     syncpoints: 'syncpoints',
     spans: 'spans',
     filter: (rules: string) => `Filter rules: ${rules}`,
+    refused: (command: string, others: number) =>
+      `The run refuses ${command}${others === 0 ? '' : ` and ${others} more`}.`,
     toTarget: 'round trip to targets',
     timeline: 'Timeline',
     medianWrite: 'Median write',

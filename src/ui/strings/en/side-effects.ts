@@ -13,12 +13,28 @@ export const sideEffectStringsEn = {
     captions: (count: number) => (count === 1 ? 'a caption' : `${count} captions`),
     reader: (id: string) => `reader ${id}`,
     ofChangefeed: (part: string, id: string) => `${part} of ${id}`,
+    roundTrip: (a: string, b: string) => `the round trip between ${a} and ${b}`,
+    within: {
+      stores: (zone: string) => `stores in ${zone}`,
+      captures: (zone: string) => `captures in ${zone}`,
+      members: (zone: string) => `PD in ${zone}`,
+      replicas: (city: string) => `the replicas in ${city}`,
+    },
+    impossible: (command: string, why: string, others: number) =>
+      `That also made ${command} impossible: ${why}.${others === 0 ? '' : ` So ${others === 1 ? 'is one more command' : `are ${others} more commands`}.`}`,
     /** By the path of a value in the document. A value that is not listed is shown as its path. */
     parts: {
       title: 'the title',
       shows: 'the summary',
       rehearsal: 'the rehearsed plan',
       workload: 'the load',
+      'load.threads': 'the number of threads',
+      'load.reads': 'the share of reads',
+      'config.net.crossClusterUs': 'the round trip to targets',
+      'config.reads': 'the timers of reads',
+      'cluster.deputy': 'the city that leads next',
+      'cluster.priorities': 'PD’s priorities',
+      'cluster.regionCount': 'the number of Regions',
       'config.pd.maxReplicas': 'PD’s number of replicas',
       'cluster.azs': 'the zones',
       'cluster.captures': 'the captures',

@@ -98,6 +98,8 @@ export const builderStringsZh: TranslationOf<typeof english> = {
     syncpoints: 'syncpoint',
     spans: 'span',
     filter: (rules) => `过滤规则：${rules}`,
+    refused: (command, others) =>
+      `本次运行拒绝了 ${command}${others === 0 ? '' : `以及另外 ${others} 条命令`}。`,
     toTarget: '到下游的往返时延',
     timeline: '时间线',
     medianWrite: '写入延迟中位数',

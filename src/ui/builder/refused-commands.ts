@@ -1,0 +1,43 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
+import { commandAt } from '../narration/side-effects.ts';
+import { BUDGET_SEEK_CHUNK_MS } from '../state/run.ts';
+import { say, tell } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
+
+type Engine = Pick<SpareEngine, 'load' | 'seek'>;
+
+/**
+ * Says which commands an edit has made impossible; null if there are none. Only a run can tell, so each document is played to its last
+ * command, which may lie beyond the builder's moment.
+ */
+export async function describeNewlyRefused(
+  engine: Engine,
+  before: ScenarioDoc,
+  after: ScenarioDoc,
+): Promise<string | null> {
+  const refusals = (await refusalsIn(engine, after)).filter(({ command }) =>
+    before.commands.some((each) => isDeepEqual(each, command)),
+  );
+  const earlier = refusals.length === 0 ? [] : await refusalsIn(engine, before);
+  const [first, ...others] = refusals.filter(
+    ({ command }) => !earlier.some((each) => isDeepEqual(each.command, command)),
+  );
+  if (first === undefined) return null;
+  const why = withRealIds(tell(first.says), after);
+  return say.sideEffects.impossible(commandAt(first.command, after), why, others.length);
+}
+
+async function refusalsIn(engine: Engine, scenario: ScenarioDoc) {
+  const until = (scenario.commands.at(-1)?.at ?? 0) + 1;
+  if (!(await engine.load(scenario)).ok) return [];
+  for (;;) {
+    const { frame, marks } = await engine.seek(until, BUDGET_SEEK_CHUNK_MS);
+    if (frame.at >= until || frame.run !== 'running')
+      return marks.flatMap(({ kind, says, command: index }) => {
+        const command = scenario.commands[index ?? -1];
+        return kind === 'refused' && command !== undefined ? [{ command, says }] : [];
+      });
+  }
+}
