@@ -1,5 +1,5 @@
 import { execFileSync, fork, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { median } from 'd3-array';
@@ -20,12 +20,10 @@ const WORK = path.join(root, 'node_modules/.cache/bench-against');
 /** @param {string} tree @param {string} name */
 async function bundle(tree, name) {
   const outDir = path.join(WORK, name);
-  /** @param {string} file @param {string} formerly its path in older commits */
-  const either = (file, formerly) => (existsSync(path.join(tree, file)) ? file : formerly);
   const input = {
     engine: 'src/engine/index.ts',
-    parse: either('src/scenario/document/parse.ts', 'src/scenario/parse.ts'),
-    docs: either('src/cli/bench/scenarios.ts', 'src/cli/bench-scenarios.ts'),
+    parse: 'src/scenario/document/parse.ts',
+    docs: 'src/cli/bench/scenarios.ts',
     library: 'src/scenario/library/index.ts',
     raft: 'src/raft/bench.ts',
   };

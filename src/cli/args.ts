@@ -1,3 +1,4 @@
+import { parseArgs } from 'node:util';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest-spelling.ts';
@@ -25,35 +26,31 @@ export interface Args {
 
 /** Parses `word… --flag value --flag=value`. Everything after `--` is a positional argument. */
 export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Args> {
-  const positional: string[] = [];
+  const options = Object.fromEntries(
+    Object.entries(flags).map(([flag, { value }]) => [
+      flag.slice(2),
+      { type: value ? 'string' : 'boolean' } as const,
+    ]),
+  );
+  // Not strict, since Node's errors suggest no spelling, and refuse a value that begins with a dash, as in `--b '--off R-SORT'`.
+  const { tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true });
+  const positional = tokens.flatMap((token) => (token.kind === 'positional' ? token.value : []));
   const valuesByFlag = new Map<string, string[]>();
-  for (let i = 0; i < argv.length; i++) {
-    const argument = argv[i] ?? '';
-    if (argument === '--') {
-      positional.push(...argv.slice(i + 1));
-      break;
-    }
-    if (!argument.startsWith('--')) {
-      positional.push(argument);
-      continue;
-    }
-    const equalsIndex = argument.indexOf('=');
-    const flag = equalsIndex < 0 ? argument : argument.slice(0, equalsIndex);
-    const spec = Object.hasOwn(flags, flag) ? flags[flag] : undefined;
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    const { rawName: flag, value } = token;
+    const [spec, values] = [
+      Object.hasOwn(flags, flag) ? flags[flag] : undefined,
+      valuesByFlag.get(flag) ?? [],
+    ];
     if (spec === undefined)
       return fail(
         `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ') || 'none'}`}`,
       );
-    if (spec.value === undefined) {
-      if (equalsIndex >= 0) return fail(`${flag}: takes no value`);
-      valuesByFlag.set(flag, []);
-      continue;
-    }
-    const value = equalsIndex < 0 ? argv[++i] : argument.slice(equalsIndex + 1);
-    if (value === undefined) return fail(`${flag}: a value is missing`);
-    const values = valuesByFlag.get(flag) ?? [];
+    if ((spec.value === undefined) !== (value === undefined))
+      return fail(`${flag}: ${value === undefined ? 'a value is missing' : 'takes no value'}`);
     if (spec.repeats !== true && values.length > 0) return fail(`${flag}: is given twice`);
-    valuesByFlag.set(flag, [...values, value]);
+    valuesByFlag.set(flag, value === undefined ? [] : [...values, value]);
   }
   return ok({
     positional,
