@@ -66,6 +66,16 @@ describe('a bad document gets one line naming the path and what was expected', (
       'v: made by a newer Raftide (version 3); this one reads up to version 2',
     ],
     ['no id', { v: 1 }, 'id: required, but missing'],
+    [
+      'a field’s endless name',
+      { ...minimal, ['x'.repeat(1e6)]: 1 },
+      `"${'x'.repeat(56)}…: there is no such field`,
+    ],
+    [
+      'a field’s name with control characters',
+      { ...minimal, 'a\n\u001b[2J': 1 },
+      '"a\\n\\u001b[2J": there is no',
+    ],
     ['a misspelt field', { ...minimal, sed: 3 }, 'sed: there is no such field (did you mean seed'],
     [
       'a field that only another action has',

@@ -1,9 +1,12 @@
-/** Formats a path such as `['cluster', 'stores', 1, 'az']` as `cluster.stores[1].az`. */
+import { formatArgument } from '../../model/arguments.ts';
+
+/** Formats a path such as `['cluster', 'stores', 1, 'az']` as `cluster.stores[1].az`. A long or unprintable name is shortened and escaped. */
 export function pathText(path: readonly unknown[]): string {
   let text = '';
   for (const step of path) {
     if (typeof step === 'number') text += `[${step}]`;
-    else text += text === '' ? String(step) : `.${String(step)}`;
+    else
+      text += `${text === '' ? '' : '.'}${/^[^\p{C}\p{Zl}\p{Zp}]{0,60}$/u.test(String(step)) ? String(step) : formatArgument(step)}`;
   }
   return text;
 }
