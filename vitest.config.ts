@@ -37,7 +37,7 @@ const SLOW = [
   'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,store,unpersisted}.test.ts',
   'src/ui/state/overlap.test.ts',
   'src/worker/worker.test.ts',
-  'tests/page/{authoring,course,opening,walk}.test.ts',
+  'tests/page/{authoring,course,keeping,opening,walk}.test.ts',
 ];
 
 /** Tests that replace a module, or patch a class. */

@@ -163,7 +163,7 @@ const listed = [
   {
     path: 'src/app/',
     may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
-    packages: ['react', 'react-dom', BYTES],
+    packages: ['react', 'react-dom', 'devalue', BYTES],
   },
   // What the package and the command line share.
   { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, SCENARIO, ENGINE, DUMP], pure: true },

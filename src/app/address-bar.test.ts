@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { must } from '../base/assert.ts';
 import { ok } from '../base/result.ts';
-import { libraryDoc } from '../scenario/library/index.ts';
+import { NO_CLICKS } from '../scenario/document/authorship.ts';
+import { aStoreDiesStory } from '../scenario/library/a-store-dies.ts';
 import { historyOf } from '../ui/state/history.ts';
 import { createUiStore } from '../ui/state/store.ts';
 import { AddressBar } from './address-bar.ts';
 
 /** An address bar in a tab that has opened `#/one-write`. */
 function openTab(isEmbedded = false) {
-  const location = { href: '#/one-write' };
+  const location = { href: '#/one-write', reload: () => undefined };
   const earlier: string[] = [];
   const history = {
     state: null as unknown,
@@ -21,13 +21,16 @@ function openTab(isEmbedded = false) {
       history.replaceState(state, title, href);
     },
   };
-  const store = createUiStore();
-  const bar = new AddressBar(store, () => Promise.resolve(ok('#/one-write?t=1s')), isEmbedded, {
-    location,
-    history,
+  const store = createUiStore({ history: historyOf({ document: aStoreDiesStory, ...NO_CLICKS }) });
+  const linkOf = () => Promise.resolve(ok('#/one-write?t=1s'));
+  const bar = new AddressBar({
+    store,
+    linkOf,
+    isEmbedded,
+    tab: { location, history },
+    onLeave: () => undefined,
   });
-  const open = (fragment: string) => bar.open(() => Promise.resolve(), fragment);
-  return { bar, store, open, location, earlier };
+  return { bar, open: (fragment: string) => bar.moveTo({ fragment }), location, earlier };
 }
 
 test.each([
@@ -46,36 +49,22 @@ test.each([
   ['#/one-write?t=1s&look=story&r=0.4.0&fp=1a', 0],
   ['#/one-write?look=lesson', 1],
   ['#/first-light', 1],
-])('opening %s twice adds %i to the history', async (fragment, added) => {
+])('opening %s twice adds %i to the history', (fragment, added) => {
   const { open, earlier } = openTab();
-  await open(fragment);
-  await open(fragment);
+  open(fragment);
+  open(fragment);
   expect(earlier).toHaveLength(added);
 });
 
 test('after a return to the place before, Back leads to the one that was left', async () => {
   const { bar, open, earlier } = openTab();
-  await open('#/one-write?hunt');
+  open('#/one-write?hunt');
   await bar.remember();
   expect(earlier).toEqual(['#/one-write', '#/one-write?hunt']);
 });
 
-test('an embed adds nothing to the history of its host', async () => {
+test('an embed adds nothing to the history of its host', () => {
   const { open, earlier, location } = openTab(true);
-  await open('#/first-light');
+  open('#/first-light');
   expect([...earlier, location.href]).toEqual(['#/first-light']);
-});
-
-const CRASH = { kind: 'ended', error: 'ended', link: '', keyframeAt: 0 } as const;
-
-test.each([
-  ['opened', true, () => Promise.resolve(null)],
-  ['threw', false, () => Promise.reject(new Error('not fetched'))],
-  ['crashed', false, () => Promise.resolve(CRASH)],
-])('an address that %s keeps the page’s run as its visit: %s', async (_name, isKept, crashOf) => {
-  const { bar, store } = openTab();
-  const story = must(libraryDoc('one-write'), 'the story');
-  store.setState({ history: historyOf(story, story) });
-  await Promise.allSettled([bar.open(async () => store.setState({ crash: await crashOf() }), '#/txn-bank')]);
-  expect(await bar.open((visit) => Promise.resolve(visit !== null))).toBe(isKept);
 });

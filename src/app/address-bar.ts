@@ -1,9 +1,11 @@
 import { isDeepEqual } from '../base/deep-equal.ts';
 import type { Result } from '../base/result.ts';
 import { isPlayheadAtEnd } from '../ui/state/playback.ts';
+import { hasSteps } from '../ui/state/history.ts';
 import { shownOf, type Shown } from '../ui/state/shown.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
-import { visitOf, Visits, type Visit } from './visit.ts';
+import { say } from '../ui/strings/index.ts';
+import { UNLINKED } from './address.ts';
 
 /** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
 const URL_DEBOUNCE_MS = 250;
@@ -33,7 +35,7 @@ function placeOf(address: string): string {
 
 /** The parts of `window` that the address bar uses, so that a test can fake them. */
 export interface BrowserTab {
-  readonly location: Pick<Location, 'href'>;
+  readonly location: Pick<Location, 'href' | 'reload'>;
   readonly history: Pick<History, 'state' | 'pushState' | 'replaceState'>;
 }
 
@@ -43,92 +45,96 @@ interface Entry {
   readonly id: string;
   /** The `placeOf` of the entry before this one. */
   readonly from?: string;
+  /** True if the entry's run has steps to undo or redo. It tells a page without their visit that they are lost. */
+  readonly hasSteps?: boolean;
 }
 
 /**
- * Keeps the address in step with what the screen shows, and gives each entry of the browser history its visit back (`visit.ts`). Another story, the builder,
- * the layouts, a hunt and a trade-off each get an entry; everything else replaces the present one. A story that only plays keeps its short address.
+ * Where the address of a run that is about to open comes from. It is the `current` URL, or a `fragment` to write. Or the URL must be made from
+ * the run, in a `new` entry of the browser's history or in the `same` one.
+ */
+export type AddressOfRun = 'current' | 'new' | 'same' | { readonly fragment: string };
+
+interface Services {
+  readonly store: UiStore;
+  readonly tab: BrowserTab;
+  readonly isEmbedded: boolean;
+  readonly linkOf: () => Promise<Result<string>>;
+  /** Called with the last state that belongs to an entry, before the page moves on to another. */
+  readonly onLeave: (state: UiState) => void;
+}
+
+/**
+ * Keeps the URL in step with what the screen shows. Another story, the builder, the layouts, a hunt and a trade-off each get an entry in the
+ * browser's history; everything else replaces the present one. A story that only plays keeps its short address.
  */
 export class AddressBar {
+  /** The id of the entry that the page's state belongs to; null while that entry is still to be added. */
+  entry: string | null = null;
+  /** False while the entry has the address with which it was opened. */
+  isTouched = false;
   /** Counts changes, so that a link that was slow to encode cannot overwrite a newer address. */
   private version = 0;
-  private openings = 0;
-  private isTouched = false;
   /** True if another screen or run has opened, so that the next URL written gets a new browser history entry. */
   private needsEntry = false;
+  /** True if the URL is still that of the former run. */
+  private isStale = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private writing: Promise<void> = Promise.resolve();
   private shown: Shown | null = null;
   /** The last state that the URL stands for, while a change is still to be written. It is the entry's visit if that write adds an entry. */
   private beforeChange: UiState | null = null;
-  private readonly visits = new Visits();
-  /** The id of the entry that the page's state belongs to; null while that entry is still to be added, or did not open. */
-  private entry: string | null = null;
 
-  constructor(
-    private readonly store: UiStore,
-    private readonly linkOf: () => Promise<Result<string>>,
-    private readonly isEmbedded: boolean,
-    private readonly tab: BrowserTab,
-  ) {}
+  constructor(private readonly services: Services) {
+    if (!services.isEmbedded) services.store.subscribe((state, before) => this.follow(state, before));
+  }
 
   get href(): string {
-    return this.tab.location.href;
+    return this.services.tab.location.href;
   }
 
-  follow(): void {
-    this.store.subscribe((state, before) => {
-      const [was, shown] = [this.shown, shownOf(state)];
-      this.shown = shown;
-      // The user can edit a run that is still being opened, and the URL must follow that.
-      const isEdited =
-        state.history !== before.history &&
-        state.scenario === before.scenario &&
-        state.frame === before.frame;
-      if (this.openings > 0 && !isEdited) return;
-      if (opensEntry(state, before)) {
-        this.leave(before);
-        this.needsEntry = true;
-      }
-      // The course's list closes just before the story that was chosen in it opens, which then cancels the write.
-      if (kindOf(before) === 'course' && kindOf(state) === 'run') this.rememberSoon();
-      else if (!isDeepEqual(withoutMoment(shown), withoutMoment(was))) {
-        this.beforeChange ??= before;
-        void this.remember();
-      } else if (this.hasMoved(state, before, was)) this.rememberSoon();
-    });
+  get hadSteps(): boolean {
+    return this.stored?.hasSteps === true;
   }
 
-  /**
-   * Calls `opening`, which opens the run of the current URL or of `fragment`. A `fragment` is written to the URL first. If it equals the
-   * current one, the next URL that is written gets the new history entry instead. Without one, `opening` gets the current entry's visit.
-   */
-  async open<T>(opening: (visit: Visit | null) => Promise<T>, fragment: string | null = null): Promise<T> {
-    this.leave(this.store.getState());
-    this.needsEntry = fragment !== null;
-    if (fragment !== null || !this.isEmbedded) this.write(fragment ?? this.href);
-    const visit = fragment === null ? this.visits.of(this.entry) : null;
+  private get stored(): Partial<Entry> | null {
+    return this.services.tab.history.state as Partial<Entry> | null;
+  }
+
+  /** Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead. */
+  moveTo(address: AddressOfRun): void {
     this.version++;
-    this.openings++;
-    this.isTouched = visit?.isTouched ?? false;
     this.cancelTimer();
-    const { entry } = this;
-    let isOpened = false;
-    try {
-      const result = await opening(visit);
-      isOpened = this.store.getState().crash === null;
-      return result;
-    } finally {
-      this.openings--;
-      // After a crash the store may still have the run before, which must not become this entry's visit.
-      if (!isOpened && this.entry === entry) this.entry = null;
-    }
+    this.isTouched = false;
+    this.needsEntry = address !== 'current' && address !== 'same';
+    this.isStale = address === 'new' || address === 'same';
+    if (address === 'new') this.entry = null;
+    else if (typeof address === 'object') this.write(address.fragment);
+    // An embed does not touch its entry, which it shares with the page around it.
+    else if (this.services.isEmbedded) this.entry = this.href;
+    else this.write(this.href);
   }
 
-  /** Saves the visits for the next page load. Call this when the page is hidden for a reload or for another site. */
-  saveVisits(): void {
-    this.keepVisit(this.store.getState());
-    this.visits.save();
+  private follow(state: UiState, before: UiState): void {
+    const [was, shown] = [this.shown, shownOf(state)];
+    this.shown = shown;
+    if (state.navigation.status !== 'open') {
+      // The URL names a run that is being opened, unless the run came from elsewhere or has been edited since.
+      const isNewDocument = state.history !== before.history && state.history !== null;
+      if (isNewDocument && (this.isStale || before.history !== null)) void this.remember();
+      return;
+    }
+    if (opensEntry(state, before)) {
+      this.services.onLeave(before);
+      this.entry = null;
+      this.needsEntry = true;
+    }
+    // The course's list closes just before the story that was chosen in it opens, which then cancels the write.
+    if (kindOf(before) === 'course' && kindOf(state) === 'run') this.rememberSoon();
+    else if (!isDeepEqual(withoutMoment(shown), withoutMoment(was))) {
+      this.beforeChange ??= before;
+      void this.remember();
+    } else if (this.hasMoved(state, before, was)) this.rememberSoon();
   }
 
   /** Writes the page's state into the URL. Asynchronous, because encoding a link takes a moment. */
@@ -137,10 +143,14 @@ export class AddressBar {
     const { href } = this;
     this.isTouched = true;
     this.cancelTimer();
-    this.writing = this.linkOf().then(
+    const { store, linkOf } = this.services;
+    const isKnown = shownOf(store.getState()) !== null && store.getState().history !== null;
+    this.writing = linkOf().then(
       (link) => {
         // Skip the write if the user has followed a link meanwhile, even if its `hashchange` has not fired yet.
-        if (ownVersion === this.version && href === this.href) this.write(link.ok ? link.value : href);
+        if (ownVersion !== this.version || href !== this.href || !isKnown) return;
+        this.write(link.ok ? link.value : this.unlinkedAddress());
+        this.isStale = false;
       },
       // A crash is reported elsewhere, with its own link.
       () => undefined,
@@ -148,10 +158,18 @@ export class AddressBar {
     return this.writing;
   }
 
+  /** Returns an address of its own for a run that no link can hold, since the former address would name another run. */
+  private unlinkedAddress(): string {
+    if (this.href.includes(UNLINKED) && !this.needsEntry) return this.href;
+    this.services.store.setState({ banner: say.errors.unlinked });
+    return UNLINKED + Math.random().toString(36).slice(2);
+  }
+
   /** Brings the URL's moment up to date, and resolves when it is written. Call this when the user may be about to copy the URL. */
   flush(): Promise<void> {
-    const isUrlStale = this.timer !== undefined || (this.isTouched && this.store.getState().playing);
-    return isUrlStale && this.openings === 0 ? this.remember() : this.writing;
+    const { playing, navigation } = this.services.store.getState();
+    const isBehind = this.timer !== undefined || (this.isTouched && playing);
+    return isBehind && navigation.status === 'open' ? this.remember() : this.writing;
   }
 
   /**
@@ -159,29 +177,19 @@ export class AddressBar {
    * To ensure that, returning to the place of the previous entry adds an entry. An embedded page never adds to its host's history.
    */
   write(address: string): void {
-    const { history } = this.tab;
+    const { stored, services } = this;
     const [from, to] = [placeOf(this.href), placeOf(address)];
-    const currentEntry = history.state as Partial<Entry> | null;
-    const isNewEntry = to !== from && (this.needsEntry || to === currentEntry?.from) && !this.isEmbedded;
-    const id = (isNewEntry ? undefined : currentEntry?.id) ?? Math.random().toString(36);
+    const isNewEntry = to !== from && (this.needsEntry || to === stored?.from) && !services.isEmbedded;
+    const id = (isNewEntry ? undefined : stored?.id) ?? Math.random().toString(36);
+    const { history } = services.store.getState();
+    const entry = { id, hasSteps: history === null ? !isNewEntry && this.hadSteps : hasSteps(history) };
     if (isNewEntry) {
-      if (!this.needsEntry && this.beforeChange !== null) this.keepVisit(this.beforeChange);
-      history.pushState({ id, from }, '', address);
+      if (!this.needsEntry && this.beforeChange !== null) services.onLeave(this.beforeChange);
+      services.tab.history.pushState({ ...entry, from }, '', address);
       this.needsEntry = false;
-    } else history.replaceState({ id, from: currentEntry?.from }, '', address);
+    } else services.tab.history.replaceState({ ...entry, from: stored?.from }, '', address);
     this.entry = id;
     this.beforeChange = null;
-  }
-
-  private leave(state: UiState): void {
-    this.keepVisit(state);
-    this.entry = null;
-  }
-
-  /** While a run is being opened the store has the one before, so the entry keeps the visit that it has. */
-  private keepVisit(state: UiState): void {
-    const visit = this.openings > 0 || this.isEmbedded ? null : visitOf(state, this.isTouched);
-    if (this.entry !== null && visit !== null) this.visits.keep(this.entry, visit);
   }
 
   /**
@@ -189,7 +197,9 @@ export class AddressBar {
    * the moment of the last change, since every URL that is written also enters the browser's list of visited pages.
    */
   private hasMoved(state: UiState, before: UiState, was: Shown | null): boolean {
-    if (this.isTouched && this.shown?.run?.isInEngine !== was?.run?.isInEngine) return true;
+    const hasCaughtUp =
+      state.pendingSeek === null && (before.pendingSeek !== null || state.commands !== before.commands);
+    if (this.isTouched && hasCaughtUp) return true;
     if (state.playing || (!this.isTouched && isPlayheadAtEnd(state))) return false;
     return before.playing || this.shown?.run?.at !== was?.run?.at;
   }

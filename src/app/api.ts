@@ -5,7 +5,7 @@ import type { Moment, RaftideApi, TimedText, RangeSelection } from '../model/pag
 import { RANGE_MIN_US, type TimeRange } from '../model/range.ts';
 import { RELEASE_NAME } from '../model/release.ts';
 import { formatTimeToMs, parseDuration } from '../model/time.ts';
-import { isContinueRunCommand } from '../scenario/document/continuation.ts';
+import { interactiveEndTime, isContinueRunCommand } from '../scenario/document/continuation.ts';
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
@@ -13,6 +13,7 @@ import { editCommand, switchToAbandonedBranch, removeCommand } from '../ui/state
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
 import { divergenceTimeOf } from '../ui/state/history.ts';
+import { crashOf } from '../ui/state/store.ts';
 import type { Commands } from '../ui/state/history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runToOpenFromScenario, runToOpenFromUrl, readScenarioDocument } from './address.ts';
@@ -76,8 +77,9 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
         if (!read.ok) return read;
         release();
         const loadResult = await opener.openForScript(read.value);
+        const { scenario } = read.value;
         return loadResult.ok
-          ? ok({ title: loadResult.value.title, untilUs: loadResult.value.untilUs })
+          ? ok({ title: scenario.title, untilUs: interactiveEndTime(scenario) })
           : loadResult;
       }),
     play: (rate) =>
@@ -128,7 +130,7 @@ function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
         release();
         exitLessonToFullView(store);
         await controller.seek(parsedTime.value);
-        const { crash } = store.getState();
+        const crash = crashOf(store.getState());
         return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
       }),
   } satisfies Partial<RaftideApi>;

@@ -6,7 +6,7 @@ import type { SimTime } from '../model/time.ts';
 import { PAGE_MODES, type PageMode } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import type { UiState } from '../ui/state/store.ts';
+import { crashOf, type UiState } from '../ui/state/store.ts';
 import { stripMarkup, convertCaptionMarkup } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEW_IDS } from '../ui/state/tools.ts';
@@ -119,9 +119,12 @@ export async function playUntil(
 export async function shownNarration({ store }: Page): Promise<string> {
   // A lesson's component is loaded on demand, and may appear later than its run.
   const awaitsLesson = () => {
-    const { lesson, screen, crash } = store.getState();
+    const { lesson, screen } = store.getState();
     return (
-      lesson !== null && crash === null && !screenHidesRun(screen) && document.querySelector('main') === null
+      lesson !== null &&
+      crashOf(store.getState()) === null &&
+      !screenHidesRun(screen) &&
+      document.querySelector('main') === null
     );
   };
   do await nextFrame();
@@ -156,7 +159,7 @@ const nextFrame = () => new Promise(requestAnimationFrame);
 /** Plays the run while `goesOn` is true. Also ends when something else pauses the run or opens another. */
 async function playWhile({ controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
   const { store } = controller.run;
-  const isOpen = () => !store.signal.aborted && store.getState().opening === null;
+  const isOpen = () => !store.signal.aborted && store.getState().frame !== null;
   if (goesOn(store.getState())) controller.play();
   while (isOpen() && store.getState().playing && goesOn(store.getState())) await nextFrame();
   if (isOpen() && store.getState().playing) controller.pause();

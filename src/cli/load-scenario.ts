@@ -7,7 +7,7 @@ import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
 import { newScenario } from '../scenario/builder/presets.ts';
-import { addedCommandIndexes } from '../scenario/document/commands.ts';
+import { authorshipAgainst, NO_CLICKS } from '../scenario/document/authorship.ts';
 import { originalScenarioOf } from '../scenario/library/original.ts';
 import { scenarioOfAddress } from '../scenario/link/address.ts';
 import type { PageAddress, Link } from '../scenario/link/address.ts';
@@ -127,14 +127,15 @@ export async function loadScenario(
     ? UNKNOWN_LINK_ORIGIN
     : scenarioWithTimers.value.origin;
   const { viewpoint } = scenarioWithTimers.value;
-  const addedIndexes = addedCommandIndexes(
-    scenario.value.commands,
-    originalScenarioOf(scenarioWithTimers.value.scenario, viewpoint.clicks),
+  const original = originalScenarioOf(
+    scenarioWithTimers.value.scenario,
+    viewpoint.clicks,
+    viewpoint.captioned,
   );
   return ok({
     ...scenarioWithTimers.value,
     scenario: scenario.value,
-    viewpoint: { ...viewpoint, clicks: addedIndexes },
+    viewpoint: { ...viewpoint, ...authorshipAgainst(original, scenario.value.commands) },
     origin,
   });
 }
@@ -202,7 +203,7 @@ export async function loadScenarioWithNemesis(
   const { failure } = trial.value;
   const trialScenario = must(trial.value.scenario, 'the document of a trial');
   const scenario = { ...trialScenario, stopOnViolation: true };
-  const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, clicks: [] };
+  const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, ...NO_CLICKS };
   return ok({ ...source.value, scenario, viewpoint, origin: UNKNOWN_LINK_ORIGIN, isTrial: true });
 }
 

@@ -308,7 +308,7 @@ export class EngineCore implements Omit<
     if (this.ended && !this.revives(action)) return fail(['no.run-left']);
     const reason = this.impossible(action);
     if (reason !== null) return fail(reason);
-    if (this.run.schedule.executed >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
+    if (this.document.commands.length >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
     this.dropFuture();
     const { run } = this;
     const { executed } = run.schedule;
@@ -419,16 +419,6 @@ export class EngineCore implements Omit<
 
   frame(): Frame {
     return frameOf(this.run);
-  }
-
-  /** The frame at the time of the command at `index`, before that command. It has no results of checks. */
-  frameBeforeCommand(index: number): Frame {
-    const { commands } = this.document;
-    const { at } = must(commands[index], 'a command');
-    const copy = this.copyAt(at - 1);
-    copy.scenario = { ...copy.scenario, stopWhenDrained: false, commands: commands.slice(0, index) };
-    copy.advance(at, Infinity);
-    return frameOf(copy);
   }
 
   marks(): readonly TimeAxisMark[] {

@@ -122,8 +122,6 @@ class Client implements EngineClient {
   findFork: Calls['findFork'] = (...args) => this.call(async () => this.remote.findFork(...args));
   findRule: Calls['findRule'] = (...args) => this.call(async () => this.remote.findRule(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
-  frameBeforeCommand: Calls['frameBeforeCommand'] = (...args) =>
-    this.call(async () => this.remote.frameBeforeCommand(...args));
   flow: Calls['flow'] = (...args) => this.call(async () => this.remote.flow(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
   forecasts: Calls['forecasts'] = (...args) => this.call(async () => this.remote.forecasts(...args));

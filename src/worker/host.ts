@@ -116,7 +116,6 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     this.loaded = engineResult.value;
     const frame = this.carrier.frame(engineResult.value.frame());
     return ok({
-      title: scenario.title,
       untilUs: engineResult.value.doc.untilUs,
       frame,
       commands: engineResult.value.doc.commands,
@@ -284,10 +283,6 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     if (!within(budgetMs, () => recorder.advance(messageRecordingEndTime(spec), SLICE_ITEMS)))
       return 'pending';
     return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
-  }
-
-  async frameBeforeCommand(index: number): Promise<Frame> {
-    return this.engine.frameBeforeCommand(index);
   }
 
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {

@@ -200,8 +200,6 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTimeDiagramData>;
   /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
   flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'>;
-  /** Returns the frame that the page showed when the command at `index` was given, without the results of checks. */
-  frameBeforeCommand(index: number): Promise<Frame>;
   /** Exports a scenario's trace up to the time `until`, as the text of a file for another tool, without touching the loaded run. */
   exportTrace(scenario: ScenarioDoc, until: SimTime, format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
@@ -238,7 +236,6 @@ export type RefusalReason = RefusalStatement | string;
 export type TraceFormat = 'perfetto' | 'shiviz' | 'jsonl';
 
 export interface LoadReply<F = Frame> {
-  readonly title: string;
   readonly untilUs: SimTime;
   readonly frame: F;
   /** The run's commands, in order of time. */
@@ -278,6 +275,8 @@ export type SpareEngine = Pick<
   | 'advance'
   | 'seek'
   | 'rewrite'
+  | 'act'
+  | 'findCaptions'
   | 'series'
   | 'summary'
   | 'measureRange'

@@ -27,6 +27,8 @@ export class SpareEnginePool {
       close,
       load: async (...args) => engine?.load(...args) ?? fail(ENGINE_CLOSED_ERROR),
       rewrite: async (...args) => engine?.rewrite(...args) ?? fail(ENGINE_CLOSED_ERROR),
+      act: async (...args) => engine?.act(...args) ?? fail(ENGINE_CLOSED_ERROR),
+      findCaptions: async (...args) => requireEngine().findCaptions(...args),
       prepare: async (...args) => requireEngine().prepare(...args),
       advance: async (...args) => requireEngine().advance(...args),
       seek: async (...args) => requireEngine().seek(...args),

@@ -78,7 +78,7 @@ describe('the calls to the engine', () => {
     const loaded = await engine.load(story());
     expect(loaded).toMatchObject({
       ok: true,
-      value: { title: 'First light: a tour of the whole system', frame: { at: 0, run: 'running' } },
+      value: { frame: { at: 0, run: 'running' } },
     });
     let moved = await engine.advance(2 * S, 10_000);
     expect(moved.frame.at).toBe(2 * S);

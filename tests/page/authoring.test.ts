@@ -32,9 +32,7 @@ test('editing or removing words computes no event, and the stage stands', async 
   const step = vi.spyOn(World.prototype, 'step');
   onTestFinished(() => step.mockRestore());
   const stands: boolean[] = [];
-  tab.store.subscribe(({ shown, opening, pendingSeek }) =>
-    stands.push(shown?.at === 3.5e6 && (opening ?? pendingSeek) === null),
-  );
+  tab.store.subscribe(({ shown, pendingSeek }) => stands.push(shown?.at === 3.5e6 && pendingSeek === null));
   const moments = () => tab.state.scenario?.beats.map((beat) => captionTimeOf(beat, tab.state.marks));
   const before = moments();
   await editStoryText(tab, ({ beats }) =>
@@ -44,7 +42,11 @@ test('editing or removing words computes no event, and the stage stands', async 
   expect(tab.state.marks.map(({ kind }) => kind)).not.toContain('caption');
   await tab.controller.undo();
   await tab.controller.idle();
-  expect([step.mock.calls.length, new Set(stands), tab.state.title]).toEqual([0, new Set([true]), 'Mine']);
+  expect([step.mock.calls.length, new Set(stands), tab.state.scenario?.title]).toEqual([
+    0,
+    new Set([true]),
+    'Mine',
+  ]);
   expect(moments()).toEqual(before);
   expect(tab.state.marks.findLast(({ kind }) => kind === 'caption')?.says).toBe('Same.');
 
@@ -81,6 +83,9 @@ test('Undo brings back what Back to the lesson has taken away', async () => {
   const { commands } = tab.state;
   await goToLessonStop(tab.controller, 1);
   expect(tab.state.commands).not.toEqual(commands);
+  expect(tab.state.toasts).toMatchObject([
+    { tone: 'side-effect', text: expect.stringContaining('without your changes') },
+  ]);
   await tab.controller.undo();
   expect(tab.state.commands).toEqual(commands);
 });
@@ -104,8 +109,10 @@ test('an edit late in the script keeps the captions before it, also those that h
   await removeCommand(tab.controller, tab.state.commands.length - 1);
   expect(editableCaptionsOf(tab.state).map(({ caption }) => caption)).toEqual(written.slice(0, -1));
   await editStoryText(tab, (texts) => ok({ ...texts, title: 'Mine' }));
-  expect(captionsIn(tab)).toEqual(written.slice(0, -1));
-  expect(tab.state.toasts.map(({ text }) => text)).toEqual(['That also removed a caption.']);
+  expect(captionsIn(tab)).toEqual(written);
+  await addCaption(tab, 'Mine too.');
+  expect(captionsIn(tab)).toEqual([...written.slice(0, -1), 'Mine too.']);
+  expect(tab.state.toasts).toEqual([]);
 });
 
 test('a caption whose event never comes is named', async () => {

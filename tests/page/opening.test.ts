@@ -50,7 +50,7 @@ test.each<[string, object]>([
     screen: { kind: 'run' },
     banner: '',
     linkRelease: null,
-    opening: null,
+    navigation: { status: 'open' },
     ...expected,
   });
   expect([new URL(address.href).hash, browser.earlier]).toEqual([link, []]);

@@ -1,20 +1,21 @@
 import { expect, onTestFinished, vi } from 'vitest';
-import { AddressBar, type BrowserTab } from '../../src/app/address-bar.ts';
-import { RunOpener } from '../../src/app/opener.ts';
+import type { BrowserTab } from '../../src/app/address-bar.ts';
+import { createPage } from '../../src/app/page.ts';
 import { must } from '../../src/base/assert.ts';
-import type { Result } from '../../src/base/result.ts';
+import { fail, type Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { TimeAxisMark } from '../../src/model/series.ts';
 import { writeAddress } from '../../src/scenario/link/address.ts';
 import { scenarioFileOf } from '../../src/ui/base/scenario-file.ts';
 import { BuilderSession } from '../../src/ui/builder/session.ts';
 import { addressAsLesson } from '../../src/ui/share/lesson-address.ts';
-import { Controller } from '../../src/ui/state/controller.ts';
+import { planDemo } from '../../src/ui/share/demo-plan.ts';
+import { writeDemoScript } from '../../src/ui/share/demo-script.ts';
 import { lessonIfOpen, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
-import { openTradeOffPlot } from '../../src/ui/state/open-trade-off.ts';
-import { linkToShown, shownOf } from '../../src/ui/state/shown.ts';
-import { createUiStore, type UiState } from '../../src/ui/state/store.ts';
+import { shownOf } from '../../src/ui/state/shown.ts';
+import { crashOf, createUiStore, type UiState } from '../../src/ui/state/store.ts';
 import { leaveTradeOff } from '../../src/ui/state/trade-off.ts';
+import type { EngineClient } from '../../src/worker/client.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 
 export const FRAME_MS = 200;
@@ -23,12 +24,45 @@ const SITE = 'https://example.org/';
 export type TestTab = Awaited<ReturnType<typeof openTab>>;
 
 /** Frames reach the page unpacked. */
-function startEngine() {
+export function startEngine() {
   const host = new EngineHost({
     frame: (frame: Frame) => frame,
     marks: (marks: readonly TimeAxisMark[]) => marks,
   });
   return Object.assign(host, { close: () => undefined });
+}
+
+/** An engine that can fail as a worker does: `crash` at once, or `failLoad` at its next load, which `restart` mends. */
+function startWorker(onCrash: (error: string) => void) {
+  let host = startEngine();
+  let [failure, loadFailure]: (string | null)[] = [null, null];
+  const crash = (error: string) => {
+    failure = error;
+    onCrash(error);
+  };
+  const own = {
+    crash,
+    failLoad: (error: string) => void (loadFailure = error),
+    get status() {
+      return failure === null ? 'idle' : 'failed';
+    },
+    restart(...args: Parameters<EngineClient['restart']>) {
+      [host, failure] = [startEngine(), null];
+      return host.load(...args);
+    },
+  };
+  const call = (name: keyof typeof host, args: never[]) => {
+    if (name === 'load' && loadFailure !== null) crash(loadFailure ?? '');
+    if (name === 'load') loadFailure = null;
+    if (failure === null) return Reflect.apply(host[name], host, args) as unknown;
+    return ['load', 'act', 'rewrite'].includes(name)
+      ? Promise.resolve(fail(failure))
+      : Promise.reject(new Error(failure ?? ''));
+  };
+  return new Proxy(own, {
+    get: (_, name: keyof typeof host) =>
+      name in own ? (Reflect.get(own, name) as unknown) : (...args: never[]) => call(name, args),
+  }) as EngineClient & typeof own;
 }
 
 export function valueOf<T>(result: Result<T, unknown>): T {
@@ -40,14 +74,19 @@ export function valueOf<T>(result: Result<T, unknown>): T {
 export class TestBrowser {
   readonly entries: { href: string; state: unknown }[];
   index = 0;
+  /** How many characters the storage has room for, as in Chromium. */
+  quota = 5 * 1_048_576;
+  /** The keys for which the storage has no room, whatever their size. */
+  isFullFor: RegExp | null = null;
+  reloads = 0;
   private readonly stored = new Map<string, string>();
 
   constructor(link: string) {
     this.entries = [{ href: new URL(link, SITE).href, state: null }];
   }
 
-  get location(): { href: string; state: unknown } {
-    return must(this.entries[this.index], 'an entry');
+  get location() {
+    return { ...must(this.entries[this.index], 'an entry'), reload: () => void this.reloads++ };
   }
 
   get earlier(): string[] {
@@ -67,7 +106,12 @@ export class TestBrowser {
 
   readonly sessionStorage = {
     getItem: (key: string) => this.stored.get(key) ?? null,
-    setItem: (key: string, value: string) => this.stored.set(key, value),
+    setItem: (key: string, value: string) => {
+      const others = [...this.stored].flatMap(([name, text]) => (name === key ? [] : text));
+      if (others.join('').length + value.length > this.quota || this.isFullFor?.test(key) === true)
+        throw new Error('QuotaExceededError');
+      this.stored.set(key, value);
+    },
     removeItem: (key: string) => this.stored.delete(key),
   };
 }
@@ -77,8 +121,10 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
   const { store } = page;
   // The builder's screen has a session for as long as it is shown.
   let builder: { readonly session: BuilderSession; stop?: () => void } | null = null;
-  store.subscribe(({ screen }) => {
-    const isShown = screen.kind === 'builder' && screen.from !== 'address';
+  store.subscribe((state) => {
+    const { screen, history } = state;
+    const isShown =
+      screen.kind === 'builder' && screen.from !== 'address' && history !== null && !crashOf(state);
     if (isShown === (builder !== null)) return;
     builder?.stop?.();
     builder = isShown ? { session: new BuilderSession(page) } : null;
@@ -95,7 +141,7 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
 }
 
 /**
- * The page without its panes, wired as in `app/main.tsx`: on a real engine, and with a clock that the test steps. It opens a link in a new
+ * The page without its panes, on a real engine, and with a clock that the test steps. It opens a link in a new
  * tab, or loads in a tab that had the page before.
  */
 export async function openTab(link: string | TestBrowser, initial: Partial<UiState> = {}) {
@@ -106,14 +152,18 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
   let now = 0;
   let onFrame: (() => void) | null = null;
-  const [store, engine] = [createUiStore(initial), startEngine()];
-  const crashed = (error: unknown) => expect.soft(error).toBeNull();
-  const controller = new Controller({
-    store,
-    engine,
-    startSpareEngine: startEngine,
-    crashed,
-    host: {
+  const store = createUiStore(initial);
+  let worker: ReturnType<typeof startWorker> | undefined;
+  const { page, opener } = createPage({
+    ...{ store, tab: browser, site: null, baseUrl: '', startSpareEngine: startEngine },
+    isEmbedded: store.getState().embed !== null,
+    startEngine(onCrash) {
+      const started = startWorker(onCrash);
+      worker ??= started;
+      return started;
+    },
+    openDatabase: () => Promise.reject(new Error('this page has no SQLite')),
+    environment: {
       cores: () => 2,
       now: () => now,
       isHeld: () => true,
@@ -126,39 +176,32 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
       },
     },
   });
-  const page = {
-    store,
-    engine,
-    controller,
-    crashed,
-    startSpareEngine: startEngine,
-    startJobWorker: startEngine,
-  };
-  const isEmbedded = store.getState().embed !== null;
-  const linkOf = () => linkToShown(engine, store.getState());
-  const address = new AddressBar(store, linkOf, isEmbedded, browser);
-  const opener = new RunOpener(store, controller, address, isEmbedded, (viewpoint) =>
-    openTradeOffPlot(page, viewpoint),
-  );
+  const { controller } = page;
+  const { address } = opener;
+  // Only a failure that the test has planted is expected.
+  store.subscribe((state) => {
+    const crash = crashOf(state);
+    if (crash !== null) expect.soft(crash.error).toMatch(/planted|ended without a word/);
+  });
   onTestFinished(() => {
     controller.run.close();
     leaveTradeOff(store);
     vi.unstubAllGlobals();
   });
-  if (!isEmbedded) address.follow();
   const builder = standInForPanes(page);
   const settled = async () => {
     await builder()?.settled();
     await controller.idle();
   };
   const openAddress = async () => {
-    await address.open((visit) => opener.openAddress(visit));
+    await opener.openAddress();
     await settled();
   };
   await openAddress();
   return {
     ...page,
     opener,
+    worker: must(worker, 'the page’s worker'),
     address,
     browser,
     settled,
@@ -180,18 +223,24 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
       browser.index += by;
       return openAddress();
     },
-    /** Ends the page as a reload does. `openTab(browser)` then loads it again. */
+    /** Returns the Playwright script that Share shows; null if it offers none. */
+    demoScript: async () => {
+      const run = shownOf(store.getState())?.run;
+      return run ? writeDemoScript(await planDemo(startEngine(), run, 'light')) : null;
+    },
+    /** Ends the page as a reload does, and returns false if it would have asked first. `openTab(browser)` then loads it again. */
     unload: () => {
       vi.stubGlobal('sessionStorage', browser.sessionStorage);
-      address.saveVisits();
+      const isKept = opener.save();
       // A real page's timers and pending writes end with it.
-      void address.open(() => new Promise(() => undefined));
-      controller.run.close();
+      opener.leaveFor('same');
+      return isKept;
     },
     get state() {
       return store.getState();
     },
-    link: async () => valueOf(await controller.recorded.then(linkOf)),
+    linkOrError: () => page.link(),
+    link: async () => valueOf(await page.link()),
     lessonLink: async () => valueOf(await writeAddress(await addressAsLesson(page))),
     frame: async () => {
       now += FRAME_MS;

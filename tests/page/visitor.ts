@@ -4,8 +4,10 @@ import type { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/random-draws.ts';
 import type { ScenarioEdit } from '../../src/scenario/builder/edits.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { DISPLAY_CHOICE_KEYS } from '../../src/scenario/link/display-choices.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
+import { storyNeedsTestWrite } from '../../src/ui/actions/action-button-verbs.ts';
 import { insertCaption } from '../../src/ui/script/authoring.ts';
 import { removeCaptions, editStoryText } from '../../src/ui/script/edit-story-text.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
@@ -24,7 +26,7 @@ import { rerun, rerunWithTimerPreset } from '../../src/ui/state/rerun.ts';
 import { RUN_SCREEN, withoutHuntScreen } from '../../src/ui/state/screen.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
-import type { TestTab } from './tab.ts';
+import { valueOf, type TestTab } from './tab.ts';
 
 /** What a visitor can do on each screen, for `walk.test.ts`. */
 
@@ -38,6 +40,19 @@ type Act = (tab: TestTab, rng: Rng, document: ScenarioDoc) => Promise<Intent | u
 
 /** The builder's runs are short, to save time. */
 export const BUILDER_MOMENT = 700_000;
+
+/** Returns a document that no link can hold. Its values are random, so they do not compress. */
+export function largeDocument(rng: Rng, commands = 40, valueChars = 1_990): ScenarioDoc {
+  const text = () =>
+    Array.from({ length: valueChars }, () => String.fromCodePoint(0x4e00 + rng.below(0x5000))).join('');
+  const puts = Array.from({ length: commands }, (_, i) => ({
+    at: 5e6 + i,
+    do: 'put',
+    key: `k${i}`,
+    value: text(),
+  }));
+  return valueOf(parseScenario({ v: 2, id: 'large', commands: puts }));
+}
 
 const looking =
   (act: (tab: TestTab, rng: Rng) => unknown): Act =>
@@ -113,6 +128,14 @@ const ON_RUN: Readonly<Record<string, Act>> = {
   click: editing(({ controller }, rng) =>
     applyClickedAction(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
   ),
+  split: outside(
+    editing(({ controller, state }, rng) => {
+      const regions = state.frame?.regions.filter(({ cluster }) => cluster === 'upstream') ?? [];
+      const region = regions.length === 0 ? 1 : pick(regions, rng).id;
+      return applyClickedAction(controller, { do: 'splitRegion', region }, storyNeedsTestWrite(state));
+    }),
+  ),
+  speed: outside(looking(({ controller }) => controller.faster())),
   'click in the past': editing(async ({ controller, state }) => {
     await controller.seek(Math.floor(state.cursor / 2));
     await applyClickedAction(controller, { do: 'put', key: 'y', value: '1' });
@@ -157,6 +180,18 @@ const ON_RUN: Readonly<Record<string, Act>> = {
         ok({ ...texts, beats: insertCaption(texts.beats, { caption: 'Look.', on }, at, marks) }),
       );
     }),
+  ),
+  reword: outside(
+    editing((tab, rng) =>
+      editStoryText(tab, (texts) =>
+        ok({
+          ...texts,
+          beats: texts.beats.map((beat, i) =>
+            i === 0 && beat.caption !== 'Look.' ? { ...beat, caption: `No. ${rng.below(1_000)}` } : beat,
+          ),
+        }),
+      ),
+    ),
   ),
   'remove captions': outside(async (tab, rng, { beats }) => {
     const takes = beats.filter(() => rng.chance(1, 2));

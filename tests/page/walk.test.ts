@@ -1,23 +1,31 @@
 import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
 import { isDeepEqual } from '../../src/base/deep-equal.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/random-draws.ts';
-import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { isAddedCaption } from '../../src/scenario/document/captions.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
+import { UNLINKED } from '../../src/app/address.ts';
 import { nonDefaultDisplayChoices } from '../../src/scenario/link/display-choices.ts';
+import { editableCaptionsOf } from '../../src/ui/script/authoring.ts';
 import {
   exitLessonToFullView,
   lessonIfOpen,
   isUserActingInLesson,
   lessonStopForText,
 } from '../../src/ui/state/lesson.ts';
+import { crashOf } from '../../src/ui/state/store.ts';
+import { WORKER_ENDED_ERROR } from '../../src/worker/client.ts';
 import { TEST_ALL } from '../matrix.ts';
+import { playDemo } from './demo-player.ts';
 import { openTab, type TestTab } from './tab.ts';
-import { actsOnScreenOf, type Intent } from './visitor.ts';
+import { actsOnScreenOf, largeDocument, type Intent } from './visitor.ts';
 
 /**
  * A visitor acts at random, and a plain model follows: a list of documents with an index, for each entry of the browser's history. After each
- * step the engine must have the model's document, and the address, the link and the exports must open to what the screen shows.
+ * step the engine must have the model's document, and the address, the link and the exports must open to what the screen shows. The
+ * worker crashes, opening fails, the storage is full, and documents are too large for a link.
  */
 
 interface Model {
@@ -27,7 +35,7 @@ interface Model {
 
 /** Returns what a link carries of the page. The document comes from the engine, which knows nothing of the history. */
 async function seenIn({ state, engine }: TestTab) {
-  const { screen, cursor, frame, selection, tool, differsFrom, commands, original } = state;
+  const { screen, cursor, frame, selection, tool, differsFrom, commands, original, tracedFrom } = state;
   if (screen.kind === 'layouts' || screen.kind === 'hunt') return { screen: screen.kind };
   // A "Your turn" exercise that was played is shared as its run, on the whole page.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
@@ -41,18 +49,27 @@ async function seenIn({ state, engine }: TestTab) {
     clicks: commands.filter(
       (command) => !(original?.script ?? original?.commands)?.some((each) => isDeepEqual(each, command)),
     ),
+    narratedFrom: tracedFrom,
     stop: lesson && lessonStopForText(lesson)?.id,
   };
 }
 
 /** Returns what the visitor expects back from a reload, Back or Forward. */
 async function leftIn(tab: TestTab) {
-  const { screen, lesson, playing } = tab.state;
+  const { screen, lesson, playing, rate } = tab.state;
   const wayBack = lesson && { run: omitDefaults(lesson.run), index: lesson.index, isOpen: lesson.isOpen };
-  return { ...(await seenIn(tab)), kind: screen.kind, wayBack, playing };
+  return {
+    ...(await seenIn(tab)),
+    kind: screen.kind,
+    wayBack,
+    playing,
+    rate: wayBack?.isOpen === true || rate,
+  };
 }
 
-/** Checks that the page says so if a command or caption has gone that the act was not asked to take. */
+const lacks = (all: readonly unknown[]) => (one: unknown) => !all.some((each) => isDeepEqual(each, one));
+
+/** Checks that the page says so if a command or a listed caption has gone that the act was not asked to take. */
 function expectLossesReported(
   { state }: TestTab,
   before: ScenarioDoc,
@@ -61,7 +78,6 @@ function expectLossesReported(
   why: string,
 ) {
   if (takes === 'anything') return;
-  const lacks = (all: readonly unknown[]) => (one: unknown) => !all.some((each) => isDeepEqual(each, one));
   const gone = [
     ...before.commands.filter((each) => each.do !== 'continueRun').filter(lacks(after.commands)),
     ...before.beats.filter(({ id }) => !after.beats.some((each) => each.id === id)),
@@ -69,25 +85,57 @@ function expectLossesReported(
   if (gone.length > 0) expect(state.toasts.at(-1)?.text ?? '', why).toMatch(/^That also /);
 }
 
+/** Returns the commands that the page marks as the visitor's. */
+function ownCommandsIn({ state }: TestTab): ScenarioCommand[] {
+  return state.commands.filter(lacks(state.original?.script ?? state.original?.commands ?? []));
+}
+
 async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
-  const [seen, link] = [await seenIn(tab), await tab.link()];
+  const [seen, address] = [await seenIn(tab), await tab.addressAtRest()];
+  expect(await tab.savedFile(), why).toEqual('document' in seen ? seen.document : null);
+  const linkResult = await tab.linkOrError();
+  expect(address.includes(UNLINKED), `${why}: ${address.slice(0, 80)}`).toBe(!linkResult.ok);
+  if (!linkResult.ok) return;
+  const link = linkResult.value;
   expect(await seenIn(await openTab(link)), `${why}: ${link}`).toEqual(seen);
-  const address = await tab.addressAtRest();
   // A story that only plays keeps its short address.
   if (!address.endsWith(link) && (address.includes('r=') || !tab.state.playing))
     expect(await seenIn(await openTab(address)), `${why}: ${address}`).toEqual(seen);
-  expect(await tab.savedFile(), why).toEqual('document' in seen ? seen.document : null);
 }
 
-const STARTS = ['#/design/rawkv-cdc/3', '#/h5-merge-without-flush?look=lesson', '#/one-write?t=0.5s'];
+/** Checks that Share's script gives the run that is shown, with each caption that has a time. */
+async function expectScriptPlays(tab: TestTab, script: string, why: string): Promise<void> {
+  const { engine, steps } = await playDemo(script);
+  const [played, shown] = [await engine.document(), await tab.engine.document()];
+  expect(omitDefaults({ ...played, beats: [] }), `${why}: ${script}`).toEqual(
+    omitDefaults({ ...shown, beats: [] }),
+  );
+  const timedCaptions = shown.beats.filter((beat) => isAddedCaption(beat) && 'at' in beat.on);
+  expect(steps.filter((step) => step === 'Look.').length, `${why}: ${script}`).toBeGreaterThanOrEqual(
+    timedCaptions.length,
+  );
+  const { frame } = await engine.seek(must(tab.state.frame, 'a frame').at, Infinity);
+  expect(frame.fingerprint, `${why}: ${script}`).toBe(tab.state.frame?.fingerprint);
+}
+
+const STARTS = [
+  '#/design/rawkv-cdc/3',
+  '#/h5-merge-without-flush?look=lesson',
+  '#/one-write?t=0.5s',
+  '#/a-store-dies?t=0.3s',
+];
 const SEEDS = Array.from({ length: TEST_ALL ? 12 : 1 }, (_, i) => i + 1);
 const STEPS_PER_WALK = 24;
 const MOVES = ['undo', 'undo', 'undo', 'redo', 'redo', 'reload', 'back', 'forward'] as const;
+const MISHAPS = ['worker ends', 'open fails', 'full storage', 'large file'] as const;
 
 class Walk {
   readonly steps: string[] = [];
   /** The model and the screen with which the visitor left each entry of the browser's history. */
   private readonly left = new Map<number, { model: Model; screen: Awaited<ReturnType<typeof leftIn>> }>();
+
+  private readonly mishaps = [...MISHAPS];
+  private playedScript = '';
 
   constructor(
     public tab: TestTab,
@@ -104,9 +152,14 @@ class Walk {
     this.left.set(tab.browser.index, { model: this.model, screen: await leftIn(tab) });
     const acts = actsOnScreenOf(tab);
     const move = this.steps.length > 2 && rng.chance(2, 5) ? pick(MOVES, rng) : null;
-    const name = move ?? (this.steps.length < 2 && 'press' in acts ? 'press' : pick(Object.keys(acts), rng));
+    // Each walk meets each mishap once, in an order of its own.
+    const mishap =
+      this.steps.length % 6 === 5 ? this.mishaps.splice(rng.below(this.mishaps.length), 1)[0] : undefined;
+    const name =
+      mishap ?? move ?? (this.steps.length < 2 && 'press' in acts ? 'press' : pick(Object.keys(acts), rng));
     this.steps.push(name);
-    if (move === 'undo' || move === 'redo') await this.moveInHistory(move);
+    if (mishap !== undefined) await this.suffer(mishap);
+    else if (move === 'undo' || move === 'redo') await this.moveInHistory(move);
     else if (move === null) await this.act(acts[name]);
     else await this.navigate(move);
     await this.tab.settled();
@@ -116,9 +169,61 @@ class Walk {
     );
   }
 
+  async expectScriptPlays(): Promise<void> {
+    const script = (await this.tab.demoScript()) ?? '';
+    // Only a browser has a design's own buttons.
+    if (script !== this.playedScript && script !== '' && !script.includes('demo.verb('))
+      await expectScriptPlays(this.tab, script, this.why);
+    this.playedScript = script;
+  }
+
+  private async suffer(mishap: (typeof MISHAPS)[number]): Promise<void> {
+    const { tab, why } = this;
+    const { browser } = tab;
+    if (mishap === 'worker ends') {
+      tab.controller.pause();
+      const left = await leftIn(tab);
+      tab.worker.crash(WORKER_ENDED_ERROR);
+      await tab.opener.restart();
+      await tab.settled();
+      expect(await leftIn(tab), why).toEqual(left);
+    } else if (mishap === 'open fails') {
+      tab.worker.failLoad('planted');
+      await tab.opener.openStory('hlc-split');
+      expect(crashOf(tab.state)?.error, why).toBe('planted');
+      expect(await tab.link(), why).toMatch(/^#\/hlc-split\?.*r=/);
+      await this.navigate('back');
+      browser.entries.length = browser.index + 1;
+    } else if (mishap === 'large file') {
+      await tab.openDocument(largeDocument(this.rng), { at: 100_000, selection: null });
+      await tab.settled();
+      this.model = { documents: [await tab.engine.document()], index: 0 };
+    } else await this.reloadWithFullStorage();
+  }
+
+  /** The storage is full once it has the present documents, so the steps of Undo are lost. */
+  private async reloadWithFullStorage(): Promise<void> {
+    const { browser } = this.tab;
+    const [left, hadSteps] = [await leftIn(this.tab), this.model.documents.length > 1];
+    await this.tab.addressAtRest();
+    browser.isFullFor = /steps/;
+    expect(this.tab.unload(), this.why).toBe(true);
+    browser.isFullFor = null;
+    this.tab = await openTab(browser);
+    expect(await leftIn(this.tab), this.why).toEqual(left);
+    const notices = this.tab.state.toasts.map(({ text }) => text);
+    expect(notices, this.why).toEqual(hadSteps ? [expect.stringContaining('has not kept its steps')] : []);
+    this.model = { documents: this.model.documents.slice(this.model.index, this.model.index + 1), index: 0 };
+    for (const [index, each] of this.left) {
+      const { documents, index: at } = each.model;
+      this.left.set(index, { ...each, model: { documents: documents.slice(at, at + 1), index: 0 } });
+    }
+  }
+
   private async act(act: ReturnType<typeof actsOnScreenOf>[string] | undefined): Promise<void> {
     const { tab, model } = this;
-    const before = await tab.engine.document();
+    const [before, ownBefore] = [await tab.engine.document(), ownCommandsIn(tab)];
+    const listedCaptions = editableCaptionsOf(tab.state);
     const intent = await act?.(tab, this.rng, before);
     // A click or a playing run may be left at once, so only most steps pause.
     if (this.rng.chance(2, 3) || lessonIfOpen(tab.state) !== null) tab.controller.pause();
@@ -126,7 +231,11 @@ class Walk {
     const after = await tab.engine.document();
     if (intent === undefined || isDeepEqual(before, after)) return;
     this.model = { documents: [...model.documents.slice(0, model.index + 1), after], index: model.index + 1 };
-    expectLossesReported(tab, before, after, intent, this.why);
+    const disowned = ownBefore
+      .filter((each) => !lacks(after.commands)(each))
+      .filter(lacks(ownCommandsIn(tab)));
+    if (intent.takes !== 'anything') expect(disowned, this.why).toEqual([]);
+    expectLossesReported(tab, { ...before, beats: listedCaptions }, after, intent, this.why);
   }
 
   private async moveInHistory(move: 'undo' | 'redo'): Promise<void> {
@@ -164,6 +273,7 @@ test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const))
     while (walk.steps.length < STEPS_PER_WALK) {
       await walk.step();
       await expectExportsShow(walk.tab, walk.why);
+      await walk.expectScriptPlays();
     }
   },
 );

@@ -33,6 +33,12 @@ export function absentCommandPredicate(
   return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }
 
+/** Returns the `setLoad` that is in force at `now`, if it raised the load; else null. */
+export function raisedLoadAt(commands: readonly ScenarioCommand[], now: SimTime) {
+  const last = commands.findLast((command) => command.do === 'setLoad' && command.at <= now);
+  return last?.do === 'setLoad' && last.times > 1 ? last : null;
+}
+
 /** The scenario before a user's changes, for which its captions were written. */
 export interface OriginalScenario extends ScenarioDoc {
   /**

@@ -10,17 +10,30 @@ import { libraryDoc } from './index.ts';
 
 /**
  * Returns the scenario that a document's captions were written for. That is the built-in story if the captions are its own, and otherwise
- * the document without the user's commands, whose indexes are `clicks`. Files, and links that name no release, lack `clicks`, so it is then
- * inferred.
+ * the document without the user's commands, whose indexes are `clicks`, except those that are `captioned`. Files, and links that name no
+ * release, lack `clicks`, so it is then inferred.
  */
-export function originalScenarioOf(scenario: ScenarioDoc, clicks?: readonly number[]): OriginalScenario {
+export function originalScenarioOf(
+  scenario: ScenarioDoc,
+  clicks?: readonly number[],
+  captioned: readonly number[] = [],
+): OriginalScenario {
   const story = storyOf(withCurrentWording(scenario));
   const userCommandIndexes = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
   const script = scenario.commands.filter((_, index) => !userCommandIndexes.has(index));
-  if (story === null) return userCommandIndexes.size === 0 ? scenario : { ...scenario, commands: script };
+  if (story === null) {
+    for (const index of captioned) userCommandIndexes.delete(index);
+    const commands = scenario.commands.filter((_, index) => !userCommandIndexes.has(index));
+    return { ...scenario, commands, script };
+  }
   // `script` also lists the story's built-in commands that a user's action has removed, since undoing that action brings them back.
   const droppedCommands = story.commands.filter(absentCommandPredicate(scenario.commands));
   return { ...story, script: [...script, ...droppedCommands] };
+}
+
+/** True if a document has captions, and they are not those of a story of the library. */
+export function hasOwnCaptions(scenario: ScenarioDoc): boolean {
+  return scenario.beats.length > 0 && storyOf(withCurrentWording(scenario)) === null;
 }
 
 function inferredClicks({ id, commands }: ScenarioDoc, story: ScenarioDoc): number[] {

@@ -10,6 +10,7 @@ import { formatSeconds } from '../actions/index.ts';
 import { checksum } from './checksum.ts';
 import { displayChoicesToParams, parseDisplayChoiceParam } from './display-choices.ts';
 import { packPayload, unpackPayload } from './payload.ts';
+import { NO_CLICKS } from '../document/authorship.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -90,7 +91,7 @@ export async function encodeLink(
   }
   const packedFields = packsOrigin ? { params: [...clicksParam(viewpoint), ...releaseParams].join('&') } : {};
   const urlParams = packsOrigin
-    ? viewpointParams({ ...viewpoint, clicks: [] })
+    ? viewpointParams({ ...viewpoint, ...NO_CLICKS })
     : [...viewpointParams(viewpoint), ...releaseParams];
   const payload = await encodePayload(scenario, story, { fp, ...packedFields });
   if (!payload.ok) return payload;
@@ -324,8 +325,8 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   const time = name === 'upto' ? parseDuration(value) : null;
   if (time !== null && time > 0 && time <= LIMITS.untilUs) return { comparedUntil: time };
   if (name === 'edit' || name === 'hunt') return { opens: name };
-  if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))
-    return { clicks: value.split('-').map(Number) };
+  if ((name === 'clicks' || name === 'captioned') && /^\d{1,6}(-\d{1,6})*$/.test(value))
+    return { [name]: value.split('-').map(Number) };
   return null;
 }
 
@@ -392,8 +393,10 @@ function varyParams({ vary, point }: Viewpoint): string[] {
   });
 }
 
-function clicksParam({ clicks = [] }: Viewpoint): string[] {
-  return clicks.length === 0 ? [] : [`clicks=${clicks.join('-')}`];
+function clicksParam({ clicks = [], captioned = [] }: Viewpoint): string[] {
+  return Object.entries({ clicks, captioned }).flatMap(([name, indexes]) =>
+    indexes.length === 0 ? [] : `${name}=${indexes.join('-')}`,
+  );
 }
 
 /** Escapes a parameter's value, including final punctuation, which the link parser would take for the end of a surrounding sentence. */

@@ -62,6 +62,8 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly opens?: 'edit' | 'hunt';
   /** The indexes of the commands that the link's sender added. If absent, they are inferred from the story's script. */
   readonly clicks?: readonly number[];
+  /** Those of `clicks` that the captions were written for. */
+  readonly captioned?: readonly number[];
 }
 
 /** The value of `brokenRule` that shows the run as it is, with whichever rule or commands break it. */

@@ -92,7 +92,7 @@ function verbIn(state: UiState, id: ActionButtonVerbId): ActionButtonVerb | unde
 }
 
 /** True for the story `a-store-dies`, whose load is too light to show what Split and Move leader cost without an extra write. */
-export function storyNeedsTestWrite({ scenario }: UiState): boolean {
+export function storyNeedsTestWrite({ scenario }: Pick<UiState, 'scenario'>): boolean {
   return scenario?.id === aStoreDiesStory.id;
 }
 

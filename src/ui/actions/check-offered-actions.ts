@@ -3,6 +3,7 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action } from '../../model/command.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { actionToCheck, markRefusedActions } from '../offers/refusals.ts';
+import { isRunReady } from '../state/store.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
@@ -38,7 +39,7 @@ export function useCheckedOfferedActions<O extends OfferedMenuAction>(
     const storeCheckedOffers = (next: readonly O[]) =>
       setJudged((last) => (isDeepEqual(last, next) ? last : next));
     const checkOffers = () => {
-      if (page.store.getState().phase === 'ready')
+      if (isRunReady(page.store.getState()))
         checkOfferedActions(page, offers).then(storeCheckedOffers, page.crashed);
     };
     checkOffers();

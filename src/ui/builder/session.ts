@@ -10,10 +10,10 @@ import type { TimerPreset } from '../../model/timers.ts';
 import { applyEdit, type ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { editableCopy } from '../../scenario/builder/presets.ts';
 import { sideEffectsOfEdit } from '../../scenario/builder/side-effects.ts';
+import { authorshipAfter, NO_CLICKS } from '../../scenario/document/authorship.ts';
 import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scaleTimeToTimers, withTimers } from '../../scenario/document/with-timers.ts';
-import { originalScenarioOf } from '../../scenario/library/original.ts';
 import { describeSideEffects } from '../narration/side-effects.ts';
 import { significantRunDifferences } from '../state/run-differences.ts';
 import type { ComparedRun } from '../state/run-differences.ts';
@@ -70,7 +70,8 @@ export class BuilderSession {
     this.page.controller.pause();
     this.run();
     const unsubscribe = this.page.store.subscribe(({ history, screen }, before) => {
-      if (screen.kind === 'builder' && (history !== before.history || screen !== before.screen)) this.run();
+      const hasChanged = history !== before.history || screen !== before.screen;
+      if (screen.kind === 'builder' && history !== null && hasChanged) this.run();
     });
     return () => {
       this.running = null;
@@ -120,7 +121,7 @@ export class BuilderSession {
 
   /** Replaces the whole scenario and runs it to `moment`, or to its end if that is earlier. Undo restores the previous scenario. */
   startFrom(document: ScenarioDoc, moment = BUILDER_MOMENT_US): void {
-    this.change(() => ok({ document, names: [WHOLE_DOCUMENT], to: moment }));
+    this.change(() => ok({ document, authorship: NO_CLICKS, names: [WHOLE_DOCUMENT], to: moment }));
   }
 
   /** Converts the scenario to production or fast timers, and runs it to the corresponding moment. */
@@ -149,17 +150,18 @@ export class BuilderSession {
     while (this.running !== null) await this.running;
   }
 
-  /** Changes the document, and the moment that it is run `to`. All of its commands then count as the scenario's, and none as a click. */
+  /** Changes the document, and the moment that it is run `to`. A command that the builder adds is the script's. */
   private change(plan: (scenario: ScenarioDoc) => Result<Edit & { readonly to?: SimTime }>): void {
     const { controller, store } = this.page;
-    void controller.edit(({ document }) => {
-      const edit = plan(document);
+    void controller.edit((present) => {
+      const edit = plan(present.document);
       if (!edit.ok) {
         controller.toast('info', edit.error);
         return edit;
       }
       if (edit.value.to !== undefined) openBuilder(store, 'open-run', edit.value.to);
-      return ok({ ...edit.value, original: originalScenarioOf(edit.value.document) });
+      const authorship = authorshipAfter(present, edit.value.document.commands, 'script');
+      return ok({ authorship, ...edit.value });
     });
   }
 

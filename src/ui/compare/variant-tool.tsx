@@ -27,9 +27,7 @@ import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
  * both. The chart draws the variant dashed.
  */
 export function CompareWithVariantTool() {
-  const scenario = useUi(({ history, opening }) =>
-    opening === null ? history?.present.document : undefined,
-  );
+  const scenario = useUi(({ history, shown }) => (shown !== null ? history?.present.document : undefined));
   return (
     <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
       {/* The key resets the form's end time when the times or kinds of the commands change. */}

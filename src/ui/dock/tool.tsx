@@ -36,7 +36,7 @@ const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
 
 /** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
 export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {
-  const isLoading = useUi(({ opening, shown }) => opening !== null || shown === null);
+  const isLoading = useUi(({ shown }) => shown === null);
   const Shown = COMPONENTS[id];
   if (isLoading && !OF_DOCUMENT.includes(id))
     return <p className="tool-empty chart-voice">{say.waiting.tool}</p>;

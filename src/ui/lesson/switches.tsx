@@ -92,7 +92,7 @@ function useAble(switches: readonly ExerciseButton[]) {
     };
     checkAvailability();
     return page.store.subscribe((state, before) => {
-      if ((['shown', 'commands', 'phase', 'playing'] as const).some((key) => state[key] !== before[key]))
+      if ((['shown', 'commands', 'navigation', 'playing'] as const).some((key) => state[key] !== before[key]))
         checkAvailability();
     });
   }, [page, switches]);

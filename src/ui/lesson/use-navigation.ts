@@ -39,7 +39,7 @@ export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: Adj
   const goForward = () => {
     const lesson = store.getState().lesson ?? shown;
     const { index, move, isOpen, endsPath = false } = lesson;
-    if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
+    if (isOpen && isChanging(lesson, store.getState().frame === null)) return;
     if (!isOpen) onward?.open();
     // A second press of Continue, while the lesson still plays to its next pause, jumps there.
     else if (move !== null) void goToLessonStop(controller, move.to);
@@ -58,7 +58,7 @@ export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: Adj
   };
   const goBack = () => {
     const lesson = store.getState().lesson ?? shown;
-    if (isChanging(lesson, store.getState().opening !== null)) return;
+    if (isChanging(lesson, store.getState().frame === null)) return;
     const to = lesson.isOpen && !lesson.isAsking ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
     if (to >= 0) void goToLessonStop(controller, to);
     else if (openPrevious !== undefined) leaveLesson(-Infinity, openPrevious);

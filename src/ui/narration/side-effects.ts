@@ -1,6 +1,6 @@
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { userAddedPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
+import type { AuthoredDocument } from '../../scenario/document/authorship.ts';
 import type { DocumentDifference } from '../../scenario/document/differences.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { cityName } from '../base/city-name.ts';
@@ -12,10 +12,7 @@ import { commandLabel } from './command-labels.ts';
 /** More round trips than this, or commands of the user's or of the script, are not named one by one. */
 const NAMED_MAX = 2;
 
-interface Before {
-  readonly document: ScenarioDoc;
-  readonly original: OriginalScenario;
-}
+type Before = Pick<AuthoredDocument, 'document' | 'clicks'>;
 
 /** Says in one sentence what an edit has changed without being asked to. */
 export function describeSideEffects(differences: readonly DocumentDifference[], before: Before): string {
@@ -37,12 +34,12 @@ function verbOf({ path, how }: DocumentDifference): DocumentDifference['how'] {
   return isField ? 'changed' : how;
 }
 
-function partsAt(paths: readonly (readonly string[])[], { document, original }: Before): string[] {
+function partsAt(paths: readonly (readonly string[])[], { document, clicks }: Before): string[] {
   const words = say.sideEffects;
   const commands = paths.flatMap(([field, index]) =>
     field === 'commands' ? (document.commands[Number(index)] ?? []) : [],
   );
-  const isUserAdded = userAddedPredicate(original);
+  const isUserAdded = (command: ScenarioCommand) => clicks.includes(document.commands.indexOf(command));
   const describeCommands = (some: readonly ScenarioCommand[], counted: (count: number) => string) =>
     some.length > NAMED_MAX ? [counted(some.length)] : some.map((each) => commandAt(each, document));
   const captions = new Set(paths.filter(([field]) => field === 'beats').map(([, id]) => id)).size;

@@ -31,7 +31,7 @@ export function InspectorPanel() {
     selection: state.selection,
     inspection: state.inspection,
     before: state.inspectionBefore,
-    frame: state.opening === null ? state.shown : null,
+    frame: state.shown,
   }));
   const withIds = useRealIds();
   if (selection === null || frame === null) return <RunSummary />;

@@ -39,7 +39,7 @@ function timer(us: number): string {
  */
 export const RunSummary = memo(function RunSummary() {
   const { store, openStory } = usePage();
-  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const scenario = useUi((state) => state.scenario);
   if (scenario === null) return null;
   return (
     <section

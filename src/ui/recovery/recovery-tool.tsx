@@ -3,6 +3,7 @@ import { must } from '../../base/assert.ts';
 import type { DrillRecoveryMethod, DisasterForecast } from '../../model/drill.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
+import { isRunReady } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { LossChart } from './loss-chart.tsx';
 import { useDisasterForecasts, useSimulatedRecoveries } from './use-simulated-disaster.ts';
@@ -15,7 +16,7 @@ export function RecoveryTool() {
   const { scenario, commands, ready } = useUi((state) => ({
     scenario: state.scenario,
     commands: state.commands,
-    ready: state.phase === 'ready',
+    ready: isRunReady(state),
   }));
   const runKey = useMemo(() => JSON.stringify([scenario, commands]), [scenario, commands]);
   return (

@@ -27,7 +27,7 @@ import { searchRules } from './search.ts';
  */
 export function RulesTool() {
   const { controller } = usePage();
-  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const scenario = useUi((state) => state.scenario);
   const original = useUi((state) => state.original);
   const [area, setArea] = useState<RuleArea | 'replication'>('raft');
   const [text, setText] = useState('');

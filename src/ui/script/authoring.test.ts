@@ -97,16 +97,19 @@ describe('captions', () => {
     const story = libraryDoc('first-light');
     if (story === null) throw new Error('no story');
     const scenario = { ...story, beats: [...story.beats, late] };
-    const listed = (document: typeof scenario) =>
-      editableCaptionsOf({ history: historyOf(document, scenario), marks: [], newest: 9_000 });
+    const listed = (document: typeof scenario, clicks: number[] = []) =>
+      editableCaptionsOf({
+        history: historyOf({ document, clicks, captioned: [] }),
+        marks: [],
+        newest: 9_000,
+      });
     expect(listed(scenario)).toEqual(scenario.beats);
     const clicked = { ...scenario, commands: [{ at: 9_000, do: 'kill', process: 'store-1' } as const] };
-    expect(listed(clicked)).toEqual([story.beats[0], late]);
+    expect(listed(clicked, [0])).toEqual([story.beats[0], late]);
     const after = { ...late, id: 'written-after-the-click' };
-    expect(moveCaptionsBeforeUserActions([late, after], { document: clicked, original: scenario })).toEqual([
-      { ...late, on: { at: 8_999 } },
-      after,
-    ]);
+    expect(
+      moveCaptionsBeforeUserActions([late, after], { document: clicked, clicks: [0], captioned: [] }),
+    ).toEqual([{ ...late, on: { at: 8_999 } }, after]);
   });
 
   it('survive in a link, with the library’s story they were written over', async () => {

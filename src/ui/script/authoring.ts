@@ -14,17 +14,17 @@ import {
   newCaptionId,
   type EventPattern,
 } from '../../scenario/document/captions.ts';
-import { userAddedPredicate } from '../../scenario/document/commands.ts';
+import { authorsOf, type AuthoredDocument } from '../../scenario/document/authorship.ts';
 import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseEditedScenario } from '../../scenario/document/parse.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { originalScenarioOf } from '../../scenario/library/original.ts';
 import { SELECTION_PATTERN } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { hasWaterfallChart, messageOfRef, processOfRef, regionOfRef } from '../base/refs.ts';
 import { traceNarrationStart } from '../narration/caption-validity.ts';
-import type { Version } from '../state/history.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
@@ -182,42 +182,62 @@ export function captionTargetOf(selection: EntityRef | null): EntityRef | undefi
   return selection.replace(/^capture:/, 'process:');
 }
 
+/** Returns the time from which a document's captions give way to narration, because they were not written for its run. */
+export function captionsEndOf({ document, clicks, captioned }: AuthoredDocument): SimTime {
+  return traceNarrationStart(originalScenarioOf(document, clicks, captioned), document, document.commands);
+}
+
 /**
- * Returns the captions that an author starts from. A library story's captions are left out from where the run is known to differ from the
- * story's. A caption whose event has not been computed yet may still come before that.
+ * Returns the captions that fit a run. A library story's captions are left out from where the run is known to differ from the story's.
+ * `timeOf` gives a caption's time, or the earliest that it can have.
  */
+export function fittingCaptionsOf(
+  present: AuthoredDocument,
+  timeOf: (beat: CaptionSpec, index: number, previous: SimTime) => SimTime,
+): readonly CaptionSpec[] {
+  const { document } = present;
+  const until = captionsEndOf(present);
+  if (until === Infinity) return document.beats;
+  const libraryCaptions = new Set(libraryDoc(document.id)?.beats.map(({ caption }) => caption));
+  let previous = 0;
+  return document.beats.filter((beat, index) => {
+    previous = timeOf(beat, index, previous);
+    return isAddedCaption(beat) || !libraryCaptions.has(beat.caption) || previous < until;
+  });
+}
+
+/** Returns the captions that an author starts from. One whose event has not been computed yet may still fit. */
 export function editableCaptionsOf({
   history,
   marks,
   newest,
 }: Pick<UiState, 'history' | 'marks' | 'newest'>): readonly CaptionSpec[] {
   if (history === null) return [];
-  const { document, original } = history.present;
-  const until = traceNarrationStart(original, document, document.commands);
-  if (until === Infinity) return document.beats;
-  const libraryCaptions = new Set(libraryDoc(document.id)?.beats.map(({ caption }) => caption));
-  let previous = 0;
-  return document.beats.filter((beat) => {
-    // Captions are listed in order, so one that still waits for its event comes no earlier than the one before it.
-    const earliestAt = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
-    previous = earliestAt;
-    return isAddedCaption(beat) || !libraryCaptions.has(beat.caption) || earliestAt < until;
-  });
+  // Captions are listed in order, so one that still waits for its event comes no earlier than the one before it.
+  return fittingCaptionsOf(
+    history.present,
+    (beat, _, previous) => captionTimeOf(beat, marks) ?? Math.max(previous, newest),
+  );
 }
 
-/**
- * Moves each existing caption that has the same time as a click to a microsecond earlier, so that it still shows the state before the
- * click.
- */
+/** Returns the times of the clicks that came after the captions were written. A caption at such a time shows the state before the click. */
+export function uncaptionedClickTimes(present: AuthoredDocument): ReadonlySet<SimTime> {
+  const authors = authorsOf(present);
+  return new Set(
+    present.document.commands.flatMap(({ at }, index) => (authors[index] === 'click' ? at : [])),
+  );
+}
+
+/** Moves each existing caption that has the same time as a later click to a microsecond earlier. */
 export function moveCaptionsBeforeUserActions(
   beats: readonly CaptionSpec[],
-  { original, document }: Pick<Version, 'original' | 'document'>,
+  present: AuthoredDocument,
 ): readonly CaptionSpec[] {
-  const clickTimes = new Set(document.commands.filter(userAddedPredicate(original)).map(({ at }) => at));
+  const clickTimes = uncaptionedClickTimes(present);
   return beats.map((beat) => {
     const { id, on } = beat;
-    const isOriginalCaption = original.beats.some((old) => old.id === id && isDeepEqual(old.on, on));
-    return isOriginalCaption && 'at' in on && on.at > 0 && clickTimes.has(on.at)
+    const isExisting = present.document.beats.some((old) => old.id === id && isDeepEqual(old.on, on));
+    return isExisting && 'at' in on && on.at > 0 && clickTimes.has(on.at)
       ? { ...beat, on: { at: on.at - 1 } }
       : beat;
   });

@@ -1,6 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { fail, ok } from '../../base/result.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs, parseDuration } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
@@ -68,9 +69,9 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
           <>
             <span className="num text-2xs leading-[15px] break-words">
               {say.author.bound(
-                on.role === undefined ? on.kind : say.author.election,
+                on.role === 'leader' ? say.author.election : eventName(on.kind),
                 on.nth,
-                `${on.region === undefined ? '' : say.author.ofRegion(on.region)}${on.process === undefined ? '' : say.author.ofProcess(on.process)}`,
+                `${on.region === undefined ? '' : say.author.ofRegion(on.region)}${on.process === undefined ? '' : say.author.ofProcess(withDisplayNames(on.process))}`,
               )}
             </span>
             <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>
@@ -121,6 +122,12 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
       </button>
     </li>
   );
+}
+
+/** Names a kind of event. A document can bind a caption to any kind, and those that the page does not offer are only spelled out. */
+function eventName(kind: string): string {
+  const names: Readonly<Record<string, string>> = say.author.events;
+  return names[kind] ?? kind.replaceAll(/[.-]/g, ' ');
 }
 
 /** A control that moves an existing caption to the playhead's time, or attaches it to an event. The caption's text stays. */

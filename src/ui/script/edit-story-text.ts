@@ -1,7 +1,7 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { documentDifferences } from '../../scenario/document/differences.ts';
+import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
-import { fetchOriginalScenario } from '../state/original.ts';
 import type { Page } from '../state/page.ts';
 import { tell } from '../strings/index.ts';
 import {
@@ -14,27 +14,28 @@ import {
 type Author = Pick<Page, 'controller'>;
 
 /**
- * Applies an edit to the run's title, summary and captions. Captions are written for all of the run's commands, so no command counts as a
- * user's click afterwards.
+ * Applies an edit to the run's title, summary and captions. No command changes its author. Edited captions are written for all clicks up to
+ * the last caption; later clicks are still narrated.
  */
 export async function editStoryText(
   { controller }: Author,
   edit: (texts: ScenarioTexts) => Result<ScenarioTexts>,
 ): Promise<Result<unknown>> {
-  const editResult = await controller.edit(async (present, state) => {
-    const editableDoc = { ...present.document, beats: editableCaptionsOf(state) };
-    const editedTexts = edit(editableDoc);
+  const editResult = await controller.edit((present, state) => {
+    const { document, clicks } = present;
+    const listedCaptions = editableCaptionsOf(state);
+    const editedTexts = edit({ ...document, beats: listedCaptions });
     if (!editedTexts.ok) return editedTexts;
-    const { title, shows, beats } = editedTexts.value;
-    const next = withScenarioTexts(editableDoc, {
-      title,
-      shows,
-      beats: moveCaptionsBeforeUserActions(beats, present),
-    });
+    const { title, shows, beats: editedCaptions } = editedTexts.value;
+    const keepsCaptions = isDeepEqual(editedCaptions, listedCaptions);
+    const beats = keepsCaptions ? document.beats : moveCaptionsBeforeUserActions(editedCaptions, present);
+    const next = withScenarioTexts(document, { title, shows, beats });
     if (!next.ok) return next;
-    // The story's captions that no longer fit the run are not listed, so the user has not asked to remove them.
-    const names = documentDifferences(editableDoc, next.value).map(({ path }) => path);
-    return ok({ document: next.value, original: await fetchOriginalScenario(next.value), names });
+    const lastAt = Math.max(...beats.map((beat) => captionTimeOf(beat, state.marks) ?? Infinity));
+    const captioned = clicks.filter((index) => (document.commands[index]?.at ?? 0) <= lastAt);
+    // A story's captions that no longer fit the run are not listed, so they go without a notice.
+    const names = ['title', 'shows', 'beats'];
+    return ok({ document: next.value, authorship: keepsCaptions ? present : { clicks, captioned }, names });
   });
   return editResult.ok ? editResult : fail(tell(editResult.error));
 }

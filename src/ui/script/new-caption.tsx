@@ -11,12 +11,12 @@ import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-
 import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
 /** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
-export function NewCaption({ story, bindings }: { story: string; bindings: CaptionTriggerOptions }) {
+export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
   const page = usePage();
   const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
-  const isOpening = useUi(({ opening }) => opening !== null);
-  const draftKey = `${story}/new`;
+  const isOpening = useUi(({ shown }) => shown === null);
+  const draftKey = useUi(({ history }) => `${history?.id}/new`);
   const caption = useDraftText(draftKey) ?? '';
   const { moment, events, whyNot } = bindings;
   const [picked, pick] = useState<CaptionTriggerOption['on'] | null>(null);

@@ -22,18 +22,15 @@ interface Props {
 /** A field that edits one text of the run, and applies it on blur. A rejected text stays in the field, with the reason below. */
 export function TextField({ name, value, edit, rows, ...attributes }: Props) {
   const page = usePage();
-  const story = useUi(({ scenario }) => scenario?.id);
-  // Many runs share a story's id, so the storage key of an unsaved edit also includes the text that the edit replaces.
-  const keyOf = (replaced: string) => `${story}/${name}/${replaced}`;
+  const work = useUi(({ history }) => history?.id);
+  // Undo can change the text under an unsaved edit, so the edit's storage key also includes the text that it replaces.
+  const keyOf = (replaced: string) => `${work}/${name}/${replaced}`;
   const key = keyOf(value);
   const draft = useDraftText(key);
   const [problem, setProblem] = useState('');
   const apply = async () => {
     const text = getDraftText(key);
-    const isOpen = () => {
-      const { opening, scenario } = page.store.getState();
-      return (opening?.scenario ?? scenario)?.id === story;
-    };
+    const isOpen = () => page.store.getState().history?.id === work;
     if (text === null || !isOpen()) return;
     const editResult = await editStoryText(page, (texts) => (isOpen() ? edit(texts, text.trim()) : fail('')));
     setProblem(editResult.ok ? '' : editResult.error);

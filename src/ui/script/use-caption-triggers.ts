@@ -27,7 +27,7 @@ export function useCaptionTriggerOptions(): CaptionTriggerOptions {
   const { engine, store } = usePage();
   const { at, isMoving, selection, commands } = useUi((state) => ({
     at: Math.floor(state.shownAt),
-    isMoving: state.playing || state.opening !== null,
+    isMoving: state.playing || state.shown === null,
     selection: state.selection,
     commands: state.commands,
   }));

@@ -16,15 +16,11 @@ const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: strin
   ];
 
 export function TraceExportSection({ run }: { run: ShownRun }) {
-  const { controller, engine, store } = usePage();
+  const { controller, engine } = usePage();
   const [busy, setBusy] = useState(false);
   const save = async (format: TraceFormat, file: string) => {
     setBusy(true);
-    const exportResult = await engine.exportTrace(
-      run.document,
-      Math.max(run.at, run.isInEngine ? store.getState().newest : 0),
-      format,
-    );
+    const exportResult = await engine.exportTrace(run.document, run.at, format);
     setBusy(false);
     if (exportResult.ok) saveFile(`raftide-${run.document.id}.${file}`, exportResult.value, 'text/plain');
     else controller.toast('problem', say.sharing.failed(exportResult.error));

@@ -1,12 +1,7 @@
-import type { SimTime } from '../../model/time.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import {
-  isTestWrite,
-  isSplitMergeOrTransfer,
-  testWriteOf,
-  unusedTestKey,
-} from '../../scenario/document/test-write.ts';
+import { isTestWrite, isSplitMergeOrTransfer, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
 import type { DesignClick } from './design-clicks.ts';
 
@@ -26,16 +21,20 @@ export interface DemoAction {
   readonly verb: DriverActionCall | null;
 }
 
+/** What the engine made of a user's command when it was given again, as the demo will give it. */
+export interface RehearsedClick {
+  /** The test write that the command's button sends with it. */
+  readonly testWrite: ScenarioCommand | undefined;
+  /** The click on a design's button that gives the command. */
+  readonly designClick: DesignClick | null;
+}
+
 export interface RunWithUserCommands {
   readonly commands: readonly ScenarioCommand[];
-  /** True for a command that the user gave and the run accepted. The Playwright driver throws on a refused command. */
-  readonly isClick: (command: ScenarioCommand) => boolean;
+  /** The user's commands that the run accepts. The Playwright driver throws on a refused one. */
+  readonly clicks: ReadonlyMap<ScenarioCommand, RehearsedClick>;
   /** True if a click makes the run continue past its end. False for an imported cluster. */
   readonly continues: boolean;
-  /** The times at which a merge froze a Region. Null unless the action buttons also send a test write in this run. */
-  readonly freezes: readonly SimTime[] | null;
-  /** The commands that a click on a design's button gives. */
-  readonly designClicks: ReadonlyMap<ScenarioCommand, DesignClick>;
 }
 
 /**
@@ -46,7 +45,7 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
   script: ScenarioCommand[];
   actions: DemoAction[];
 } {
-  const { commands, isClick, continues } = run;
+  const { commands, clicks, continues } = run;
   const continueIndex = commands.findIndex(isContinueRunCommand);
   // A command before the `continueRun` command was not a user's click. If the demo clicked it, the run would be continued too early.
   const isContinued = (index: number) => !continues || (continueIndex >= 0 && index > continueIndex);
@@ -60,8 +59,8 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
     if (!isLastOfClick || isTestWrite(command, commands)) continue;
     if (isContinueRunCommand(command)) {
       if (continues && next?.at === command.at) coveredCommands.add(command);
-    } else if (isClick(command) && isContinued(index)) {
-      const click = run.designClicks.get(command);
+    } else if (clicks.has(command) && isContinued(index)) {
+      const click = clicks.get(command)?.designClick;
       const hasAllClickActions = click?.also.every((each) => actions.has(each)) === true;
       const verb =
         verbOf(command, run) ?? (hasAllClickActions ? ({ method: 'verb', ...click } as const) : null);
@@ -81,7 +80,11 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
 function verbOf(command: ScenarioCommand, run: RunWithUserCommands): DriverActionCall | null {
   if (command.do === 'kill' && command.process.startsWith('capture-'))
     return { method: 'killCapture', target: { capture: command.process } };
-  if (!isSplitMergeOrTransfer(command) || !hasButtonsTestWrite(command, run)) return null;
+  const hasButtonsTestWrite = isDeepEqual(
+    testWriteOf(command, run.commands),
+    run.clicks.get(command)?.testWrite,
+  );
+  if (!isSplitMergeOrTransfer(command) || !hasButtonsTestWrite) return null;
   const { region } = command;
   if (command.do === 'splitRegion')
     return command.key === undefined ? { method: 'split', target: { region } } : null;
@@ -90,20 +93,4 @@ function verbOf(command: ScenarioCommand, run: RunWithUserCommands): DriverActio
   return command.target === undefined
     ? null
     : { method: 'merge', target: { region, target: command.target } };
-}
-
-/**
- * True if clicking the action button for `operation` would send the same test write that the run has with this command, or no test write if
- * the run has none.
- */
-function hasButtonsTestWrite(
-  operation: ScenarioCommand,
-  { commands, freezes }: RunWithUserCommands,
-): boolean {
-  const write = testWriteOf(operation, commands);
-  if (freezes === null || write === undefined) return freezes === null && write === undefined;
-  const start = write.key.replace(/-test\d+$/, '');
-  const earlierCommands = commands.filter(({ at }) => at < write.at);
-  const isNextKey = write.key === unusedTestKey(start, earlierCommands);
-  return isNextKey && (operation.do !== 'mergeRegion' || freezes.includes(write.at));
 }

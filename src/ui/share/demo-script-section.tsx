@@ -14,18 +14,19 @@ const SOURCE_BOX_CLASS = 'num w-full resize-none rounded-md border border-line b
 
 /** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
 export function DemoScriptSection({ run }: { run: ShownRun }) {
-  const { controller, engine, store, crashed } = usePage();
-  const [script, setScript] = useState('');
+  const { controller, startSpareEngine, store, crashed } = usePage();
+  const [written, setWritten] = useState<{ run: ShownRun; script: string } | null>(null);
+  const script = written?.run === run ? written.script : '';
   const buttons = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    let isEffectActive = true;
-    planDemo(engine, run, store.getState())
-      .then((plan) => isEffectActive && setScript(writeDemoScript(plan)))
-      .catch(crashed);
-    return () => {
-      isEffectActive = false;
-    };
-  }, [run, engine, store, crashed]);
+    const owner = new AbortController();
+    const engine = startSpareEngine(owner.signal);
+    planDemo(engine, run, store.getState().theme)
+      .then((plan) => owner.signal.aborted || setWritten({ run, script: writeDemoScript(plan) }))
+      .catch((error: unknown) => owner.signal.aborted || crashed(error))
+      .finally(() => engine.close());
+    return () => owner.abort();
+  }, [run, startSpareEngine, store, crashed]);
   useEffect(() => {
     if (store.getState().dialog === 'demo')
       buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });
@@ -40,6 +41,7 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
       <textarea
         readOnly
         wrap="off"
+        placeholder={say.app.working}
         value={script}
         rows={7}
         aria-label={words.demo}

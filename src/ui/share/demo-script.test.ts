@@ -23,9 +23,13 @@ function scriptOf(plan: Partial<DemoPlan>): string {
 }
 
 test('a script opens the story by its name, plays to each action, and records a video', () => {
-  const captions = [{ at: 500_000, words: "It's `here`\nnow" }];
-  expect(scriptOf({ scenario: NO_SCRIPT, actions: [splitAt(250_000), putAt(500_000, 'a "b"')], captions }))
-    .toBe(String.raw`import { runDemo } from 'raftide/playwright';
+  const captions = [{ at: 500_000, words: "It's `here`\nnow", comesFirst: false }];
+  expect(
+    scriptOf({ scenario: NO_SCRIPT, actions: [splitAt(250_000), putAt(500_000, 'a "b"')], captions }).replace(
+      /demo-\w{8}/,
+      'demo',
+    ),
+  ).toBe(String.raw`import { runDemo } from 'raftide/playwright';
 
 await runDemo('first-light', { wait: false }, async (demo) => {
   await demo.record('demo.mp4');
@@ -38,6 +42,11 @@ await runDemo('first-light', { wait: false }, async (demo) => {
   await demo.hold('2s');
 });
 `);
+});
+
+test('the scripts of two runs write two videos', () => {
+  const plans = [{}, {}, { scenario: { ...STORY, seed: 8 } }, { actions: [putAt(1)] }, { endAt: 2e6 }];
+  expect(new Set(plans.map((plan) => /record\(.*/.exec(scriptOf(plan))?.[0])).size).toBe(plans.length - 1);
 });
 
 test("an action says so where it treats the story's script otherwise than by default", () => {

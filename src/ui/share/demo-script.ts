@@ -9,6 +9,7 @@ import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { checksum } from '../../scenario/link/checksum.ts';
 import { formatCommandAction } from '../state/command-text.ts';
 import type { DemoAction } from './demo-actions.ts';
 import { jsFields, jsLiteral, jsObject } from './js-literal.ts';
@@ -16,7 +17,6 @@ import { jsFields, jsLiteral, jsObject } from './js-literal.ts';
 /** Writes the source of a Playwright demo. Text from the user goes only into string literals, never into a comment or a file name. */
 
 export const SCRIPT_FILE = 'demo.mjs';
-const VIDEO_FILE = 'demo.mp4';
 
 /**
  * How a demo shortens a long wait, in seconds of video: of a gap of at least `longest` between two steps, it plays only the first `start`
@@ -28,7 +28,12 @@ export interface DemoPlan {
   /** The scenario that the demo opens, without the commands that the demo performs as `actions`. */
   readonly scenario: ScenarioDoc;
   readonly actions: readonly DemoAction[];
-  readonly captions: readonly { readonly at: SimTime; readonly words: string }[];
+  /** `comesFirst` is true if a caption was written before the actions of its moment. */
+  readonly captions: readonly {
+    readonly at: SimTime;
+    readonly words: string;
+    readonly comesFirst: boolean;
+  }[];
   readonly endAt: SimTime;
   /** The options that the script passes to `runDemo`, which are those of `openDemo`. */
   readonly options: JsonObject;
@@ -47,22 +52,29 @@ export function writeDemoScript(plan: DemoPlan): string {
     story && stop ? { ...scenario, commands: story.doc.commands } : scenario,
     story,
   );
+  const captionSteps = (comeFirst: boolean) =>
+    captions.flatMap(({ at, words, comesFirst }) =>
+      comesFirst === comeFirst ? { at, call: `caption(${jsLiteral(words)})` } : [],
+    );
   const steps = [
+    ...captionSteps(true),
     ...actionSteps(plan, stop ?? undefined),
-    ...captions.map(({ at, words }) => ({ at, call: `caption(${jsLiteral(words)})` })),
+    ...captionSteps(false),
     { at: endAt, call: "hold('2s')" },
   ].sort((a, b) => a.at - b.at);
   const calls = steps.flatMap(({ at, call }, i) => [
     ...travel(steps[i - 1]?.at ?? 0, at, scenario.rate),
     call,
   ]);
+  // The user has not chosen the video's name, so it must not be that of another run's video.
+  const video = `demo-${checksum(JSON.stringify([scenario, calls, options]))}.mp4`;
   return [
     ...openingCode.imports,
     "import { runDemo } from 'raftide/playwright';",
     '',
     ...openingCode.declaration,
     `await runDemo(${openingCode.run}, ${jsLiteral({ ...options, ...(actions.length > 0 && { wait: false }) })}, async (demo) => {`,
-    ...[`record('${VIDEO_FILE}')`, ...calls].map((call) => `  await demo.${call};`),
+    ...[`record('${video}')`, ...calls].map((call) => `  await demo.${call};`),
     '});',
     '',
   ].join('\n');

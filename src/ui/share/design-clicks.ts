@@ -23,7 +23,9 @@ export interface DesignClick {
 export function designClickFor(scenario: ScenarioDoc, index: number, frame: Frame): DesignClick | null {
   const { commands } = scenario;
   const [command, design] = [commands[index], publishedDesignOf(scenario)];
-  if (command === undefined) return null;
+  // RawKV CDC has the four main buttons, and a client's request is typed.
+  if (command === undefined || design === null || design === 'rawkv-cdc') return null;
+  if ('txn' in command || command.do === 'put') return null;
   // The button would let a moment pass between a disaster and its recovery.
   if (command.do === 'recover' && commands.some((each) => each.do === 'disaster' && each.at === command.at))
     return null;

@@ -41,10 +41,12 @@ export function VideoSection() {
     if (plan === null || pane === null) return;
     const abort = new AbortController();
     abortRef.current = abort;
-    const { signal } = controller.run.store;
+    const { store: runStore } = controller.run;
+    const { signal } = runStore;
     signal.addEventListener('abort', () => abort.abort());
     const previousCursor = store.getState().cursor;
     controller.pause();
+    runStore.setState({ filmedFrom: previousCursor });
     setShare(0);
     try {
       const videoBlob = await renderVideo(
@@ -68,6 +70,7 @@ export function VideoSection() {
     }
     setShare(null);
     if (!signal.aborted) await controller.seek(previousCursor);
+    runStore.setState({ filmedFrom: null });
   };
   const fieldClass = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
   return (

@@ -10,7 +10,7 @@ import { installKeyboardShortcuts } from './keys.ts';
 import { installPresenterKeys } from './presenter-keys.ts';
 import { PageContext, usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import type { DialogId } from '../state/store.ts';
+import { crashOf, type DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { prefetchWhenIdle, lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { CrashAlert, Toasts } from './notices.tsx';
@@ -107,7 +107,7 @@ function CurrentScreen() {
     hasLesson: state.lesson !== null,
     isFramed: lessonIfOpen(state) !== null,
   }));
-  const hasCrashed = useUi((state) => state.crash !== null);
+  const hasCrashed = useUi((state) => crashOf(state) !== null);
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
   if (hasCrashed && screenHidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const withErrorBoundary = (content: ReactNode, fallback: ReactNode) => (
@@ -208,9 +208,7 @@ function DropHint() {
 
 function Dialogs() {
   // Prefetching must not compete with the download of the engine, or with a long seek.
-  const isBusy = useUi(
-    (state) => state.phase === 'loading' || state.opening !== null || state.pendingSeek !== null,
-  );
+  const isBusy = useUi((state) => state.frame === null || state.pendingSeek !== null);
   useEffect(() => (isBusy ? undefined : prefetchWhenIdle()), [isBusy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,

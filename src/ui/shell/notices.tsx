@@ -1,7 +1,9 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import { copyText } from '../base/clipboard.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { crashOf } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { LessonPathLink } from '../widgets/path-link.tsx';
 
@@ -49,16 +51,24 @@ export function Toasts() {
 /** The alert that says why the page cannot go on, with a button to restart. For a bug in Raftide it also has a link to the same moment. */
 export function CrashAlert() {
   const page = usePage();
-  const crash = useUi((state) => state.crash);
+  const crash = useUi(crashOf);
+  const keyframeAt = useUi((state) => (crash?.kind === 'bug' ? state.keyframeAt : 0));
+  const [link, setLink] = useState('');
+  // If the run's link had not been read, or its encoder cannot be fetched, the address names the run.
+  useEffect(() => {
+    if (crash?.kind !== 'bug') return;
+    void page.link().then(
+      (made) => setLink(made.ok ? made.value : location.href),
+      () => setLink(location.href),
+    );
+  }, [page, crash]);
   if (crash === null) return null;
   const { title, text } = say.errors.troubles[crash.kind];
   const restartLabel =
-    crash.keyframeAt > 0
-      ? say.errors.crashRestartAt(formatTimeToMs(crash.keyframeAt))
-      : say.errors.crashRestart;
+    keyframeAt > 0 ? say.errors.crashRestartAt(formatTimeToMs(keyframeAt)) : say.errors.crashRestart;
   const copy = async () => {
-    if (await copyText(crash.link)) page.controller.toast('info', say.header.copied);
-    else page.controller.toast('problem', `${say.errors.clipboard} ${crash.link}`);
+    if (await copyText(link)) page.controller.toast('info', say.header.copied);
+    else page.controller.toast('problem', `${say.errors.clipboard} ${link}`);
   };
   return (
     <div
@@ -71,9 +81,7 @@ export function CrashAlert() {
       <pre className="num mt-3 max-h-[120px] overflow-auto rounded-md bg-shade p-2 text-2xs whitespace-pre-wrap">
         {crash.error}
       </pre>
-      {crash.kind === 'bug' && (
-        <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{crash.link}</p>
-      )}
+      {crash.kind === 'bug' && <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{link}</p>}
       <div className="mt-4 flex gap-2">
         <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
           {crash.kind === 'unfetched' ? say.errors.crashReload : restartLabel}

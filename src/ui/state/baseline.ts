@@ -7,7 +7,7 @@ import { effectsHighlightedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
-import type { UiState } from './store.ts';
+import { crashOf, type UiState } from './store.ts';
 import { effectiveDisplayOptions } from './story-view-contents.ts';
 import { lessonIfOpen, type Lesson } from './lesson.ts';
 import { paneHighlightedByLesson } from './highlighted-pane.ts';
@@ -54,9 +54,9 @@ export function baselineScenarioOfLesson(lesson: Lesson): ScenarioDoc | null {
 }
 
 function wantedBy(state: UiState): Wanted | null {
-  const { scenario, commands, shown, episode, cursor, phase, pendingSeek } = state;
+  const { scenario, commands, shown, episode, cursor, pendingSeek } = state;
   const design = publishedDesignOf(scenario);
-  if (scenario === null || design === null || phase !== 'ready') return null;
+  if (scenario === null || design === null || crashOf(state) !== null) return null;
   // While a trade-off plot is open, only the picture of follower replication needs a baseline run.
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
@@ -100,7 +100,7 @@ export class BaselineTracker {
 
   private isDue(state: UiState): boolean {
     const { store, host } = this.page;
-    const mayWork = state.pendingSeek === null ? state.opening === null : host.cores() >= CORES_FOR_BOTH;
+    const mayWork = state.pendingSeek === null || host.cores() >= CORES_FOR_BOTH;
     return mayWork && !store.signal.aborted && !isSame(wantedBy(state), this.done);
   }
 

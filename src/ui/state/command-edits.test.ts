@@ -28,7 +28,7 @@ describe('commands of a run', () => {
       { at: 9 * S, ...RESTART },
     ];
     expect(store.getState().commands).toEqual([{ at: 2 * S, ...KILL }]);
-    expect(store.getState().history?.present.branches).toEqual([{ commands: former, newest: 9 * S }]);
+    expect(store.getState().history?.present.branches).toMatchObject([{ commands: former, newest: 9 * S }]);
     await controller.seek(4 * S);
     const [branch] = store.getState().history?.present.branches ?? [];
     if (branch === undefined) throw new Error('no branch');

@@ -1,7 +1,8 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { sortCommands, sameCommand, userAddedPredicate } from '../../scenario/document/commands.ts';
+import { authorshipAfter, authorsOf } from '../../scenario/document/authorship.ts';
+import { sortCommands, sameCommand } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
@@ -27,7 +28,7 @@ export function switchToAbandonedBranch(
 ): Promise<Result<true, RefusalReason>> {
   return controller.edit(({ document, branches }) =>
     branches.includes(branch)
-      ? ok({ document: { ...document, commands: branch.commands }, names: ['commands'] })
+      ? ok({ document: { ...document, commands: branch.commands }, authorship: branch, names: ['commands'] })
       : fail(say.timeline.noBranch),
   );
 }
@@ -69,7 +70,9 @@ async function replaceCommand(
   const shownCommands = controller.store.getState().commands;
   const command = shownCommands[index];
   if (command === undefined) return fail(say.timeline.noCommand);
-  return controller.edit(({ document, original }, { untilUs }) => {
+  return controller.edit(async (present, { untilUs }) => {
+    const { hasOwnCaptions } = await import('../../scenario/library/original.ts');
+    const { document } = present;
     const { commands } = document;
     const commandIndex =
       commands === shownCommands ? index : commands.findIndex((each) => sameCommand(each, command));
@@ -84,10 +87,15 @@ async function replaceCommand(
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
       .filter((each) => each.at <= untilUs && isTestWrite(each, replacements));
     const sortedCommands = sortCommands([...editedCommands, ...movedTestWrites]);
-    const next = userAddedPredicate(original)(command)
-      ? continuedBy(replacements[0], sortedCommands)
-      : sortedCommands;
-    return ok({ document: { ...document, commands: next }, names: [`commands.${commandIndex}`] });
+    const author = authorsOf(present)[commandIndex];
+    const next = author === 'script' ? sortedCommands : continuedBy(replacements[0], sortedCommands);
+    // An author who edits a command that their captions were written for keeps those captions.
+    const added = author !== 'click' && hasOwnCaptions(document) ? 'captioned' : 'click';
+    return ok({
+      document: { ...document, commands: next },
+      authorship: authorshipAfter(present, next, added),
+      names: [`commands.${commandIndex}`],
+    });
   });
 }
 

@@ -25,7 +25,7 @@ class FakeEngine implements SpareEngine {
   async load(given: ScenarioDoc): ReturnType<SpareEngine['load']> {
     if (given.id === this.refuses) return { ok: false, error: `${given.id} cannot be built` };
     this.loaded = given;
-    return { ok: true, value: { title: '', untilUs: given.untilUs, frame: testFrame(), commands: [] } };
+    return { ok: true, value: { untilUs: given.untilUs, frame: testFrame(), commands: [] } };
   }
 
   async advance(until: number): ReturnType<SpareEngine['advance']> {
@@ -38,6 +38,9 @@ class FakeEngine implements SpareEngine {
   seek(at: number): ReturnType<SpareEngine['seek']> {
     return this.advance(at);
   }
+
+  act = () => Promise.reject(new Error('not asked for'));
+  findCaptions = this.act;
 
   async trace(): ReturnType<SpareEngine['trace']> {
     return { records: [], matched: 0, oldestKept: 0 };

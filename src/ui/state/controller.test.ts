@@ -51,11 +51,11 @@ describe('Controller', () => {
     await host.frame(20);
     expect(store.getState().linkNote).toBeNull();
     engine.differsFrom = null;
-    await controller.load(
-      scenario,
-      { at: null, selection: null },
-      { linkFingerprint: null, mayDiffer: true },
-    );
+    await controller.load(scenario, {
+      at: null,
+      selection: null,
+      origin: { linkFingerprint: null, mayDiffer: true },
+    });
     expect(store.getState().linkNote).toBe('may-differ');
   });
 

@@ -9,20 +9,19 @@ import type { WriteRow } from '../../model/journal.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
-import { interactiveEndTime } from '../../scenario/document/continuation.ts';
+import { authorshipAgainst, type Authorship } from '../../scenario/document/authorship.ts';
+import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import { documentDifferences, WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
-import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
-import { UNKNOWN_LINK_ORIGIN } from '../../scenario/link/viewpoint.ts';
-import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
+import type { EditReply, EngineCalls, RefusalReason } from '../../worker/protocol.ts';
 import { messageOfRef, processOfRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
 import { describeSideEffects } from '../narration/side-effects.ts';
 import { say, tell } from '../strings/index.ts';
 import { traceKindsToKeep } from '../subjects/for-story.ts';
 import { keepsCommandsAhead } from './continuation.ts';
-import { requestToRebuild, stateWithOpenedRun, stateForEditedTexts } from './opening.ts';
-import type { OpenRunRequest, RunInitialViewState } from './opening.ts';
+import { requestToRebuild, stateOfUnbuiltRun, stateForEditedTexts } from './opening.ts';
+import type { OpenRunRequest } from './opening.ts';
 import { fetchOriginalScenario } from './original.ts';
 import { logFocusAfterSelection } from './frame-publisher.ts';
 import { isPlayheadAtEnd, isPlaybackAdvancing, PAUSED } from './playback.ts';
@@ -30,6 +29,7 @@ import { BASE_TRACE_FILTER } from './pane-queries.ts';
 import { PLAYBACK_RATE_MAX, stepPlaybackRate } from './rates.ts';
 import { BUDGET_SEEK_CHUNK_MS, Run } from './run.ts';
 import type { RunServices } from './run.ts';
+import { crashOf, isRunReady } from './store.ts';
 import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
 import { isComputingTradeOff } from './trade-off.ts';
 import { RequestQueue } from './request-queue.ts';
@@ -49,6 +49,11 @@ const TOASTS_MAX = 4;
 /** What an edit, an undo or a redo does to the user's work. */
 interface Change extends Pick<Edit, 'names' | 'moment'> {
   readonly history: History;
+}
+
+interface LoadOptions extends Omit<OpenRunRequest, 'scenario'>, Partial<Authorship> {
+  readonly play?: boolean;
+  readonly history?: History | undefined;
 }
 
 type Planned<T> = Result<T, RefusalReason> | Promise<Result<T, RefusalReason>>;
@@ -79,25 +84,33 @@ export class Controller {
 
   /* ---- opening ---------------------------------------------------------------------------------------- */
 
-  /** Opens another run at its beginning, or at `at`. It gets a history of its own, unless it continues `history`. */
+  /** Ends the open run's work and puts its document away, so that nothing is edited, linked or saved until the next `load`. */
+  close(): void {
+    this.stop();
+    this.run.close();
+    this.store.setState({ history: null, toasts: [] });
+  }
+
+  /**
+   * Opens another run at its beginning, or at `at`. It gets a history of its own, unless it continues `history`. The history is stored before
+   * the engine is asked, so a crash names this run. Nothing is loaded if `signal` has been aborted by then.
+   */
   load(
     scenario: ScenarioDoc,
-    { play, history, ...view }: RunInitialViewState & { play?: boolean; history?: History | undefined },
-    origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
-  ): Promise<Result<LoadReply>> {
-    this.stop();
+    { play, history, ...view }: LoadOptions,
+    signal?: AbortSignal,
+  ): Promise<Result<unknown>> {
+    const opening = { ...view, scenario };
+    this.close();
+    this.store.setState((state) => stateOfUnbuiltRun(state, opening));
     const loadPromise = this.replace(async (request) => {
-      const isContinued = history !== undefined && isDeepEqual(history.present.document, scenario);
-      const runHistory = isContinued
-        ? history
-        : historyOf(scenario, await fetchOriginalScenario(scenario, view.clicks));
-      return this.open(request, {
-        ...view,
-        scenario,
-        original: runHistory.present.original,
-        origin,
-        kept: { history: runHistory },
-      });
+      const continued = isDeepEqual(history?.present.document, scenario) ? history : undefined;
+      const original = await fetchOriginalScenario(scenario, continued?.present ?? view);
+      if (signal?.aborted === true) return ok(true);
+      const { clicks, captioned = [] } = view;
+      const authorship = clicks ? { clicks, captioned } : authorshipAgainst(original, scenario.commands);
+      this.store.setState({ history: continued ?? historyOf({ document: scenario, ...authorship }) });
+      return this.build(request, opening, original);
     });
     this.recorded = this.turns.settled();
     return play === true ? this.playAfter(loadPromise) : loadPromise;
@@ -107,34 +120,33 @@ export class Controller {
   private async replace<T, E>(request: (queued: QueuedRequest) => Promise<Result<T, E>>) {
     const orFinishSeek = async (queued: QueuedRequest) => {
       const result = await request(queued);
-      if (!result.ok && this.store.getState().phase === 'ready')
+      if (!result.ok && crashOf(this.store.getState()) === null)
         await this.run.travel(queued, this.run.moment);
       return result;
     };
     return orStopped(await this.turns.take(orFinishSeek, { overtakes: true }));
   }
 
-  private async open(request: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
-    const { scenario, at, origin = UNKNOWN_LINK_ORIGIN } = opening;
-    const to = Math.min(at ?? 0, interactiveEndTime(scenario));
-    this.store.setState({ opening: { scenario, to } });
-    const loadResult = await this.engine.load(
-      scenario,
-      origin.linkFingerprint,
-      traceKindsToKeep(scenario),
-      at ?? 0,
-    );
+  private async build(
+    request: QueuedRequest,
+    opening: OpenRunRequest,
+    original: OriginalScenario,
+  ): Promise<Result<unknown>> {
+    const { scenario, at, origin } = opening;
+    this.run.close();
+    this.store.setState((state) => ({ ...stateOfUnbuiltRun(state, opening), original }));
+    const run = (this.run = new Run(this.services, this.turns, this.run.nextSpare));
+    const to = run.moment;
+    const fingerprint = origin?.linkFingerprint ?? null;
+    const loadResult = await this.engine.load(scenario, fingerprint, traceKindsToKeep(scenario), at ?? 0);
     if (!loadResult.ok) {
-      this.store.setState({ opening: null });
+      run.close();
       return loadResult;
     }
     // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
     if (request.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
-    this.run.close();
-    this.store.setState((state) => stateWithOpenedRun(state, opening, loadResult.value));
-    this.run = new Run(this.services, this.turns, this.run.nextSpare);
-    this.run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
-    await this.run.travel(request, to);
+    run.store.setState({ untilUs: loadResult.value.untilUs });
+    await run.travel(request, to);
     return loadResult;
   }
 
@@ -142,9 +154,9 @@ export class Controller {
 
   play(rate?: number): void {
     if (rate !== undefined) this.setRate(rate);
-    const { phase, playing, inspection } = this.store.getState();
+    const { playing, inspection } = this.store.getState();
     // A queued request may still open a run, or move the playhead away from the end.
-    const canPlay = this.turns.length > 0 || (phase === 'ready' && !this.atEnd());
+    const canPlay = this.turns.length > 0 || (isRunReady(this.store.getState()) && !this.atEnd());
     if (canPlay && !playing) this.store.setState({ playing: true, inspectionBefore: inspection });
   }
 
@@ -318,6 +330,7 @@ export class Controller {
       if (history === null) return fail(say.errors.notReady);
       const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : undefined;
       const actionResult = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
+      if (this.store.getState().history !== history) return fail(say.errors.notReady);
       if (!actionResult.ok) return this.refuse(actionResult.error);
       // A script's action and a lesson's switch are meant to replace the later commands.
       const isRewriteIntended = click === undefined || (gesture !== undefined && gesture === lesson?.press);
@@ -342,19 +355,22 @@ export class Controller {
   }
 
   undo(): Promise<Result<true, RefusalReason>> {
-    return this.moveInHistory(undone, say.timeline.nothingToUndo);
+    return this.moveInHistory(undone, ({ isCut }) => say.timeline[isCut ? 'undoEnds' : 'nothingToUndo']);
   }
 
   redo(): Promise<Result<true, RefusalReason>> {
-    return this.moveInHistory(redone, say.timeline.nothingToRedo);
+    return this.moveInHistory(redone, () => say.timeline.nothingToRedo);
   }
 
-  private moveInHistory(move: typeof undone, ifNone: string): Promise<Result<true, RefusalReason>> {
+  private moveInHistory(
+    move: typeof undone,
+    ifNone: (history: History) => string,
+  ): Promise<Result<true, RefusalReason>> {
     return this.change((before) => {
       const history = move(before, this.run.moment);
       if (history === null) {
-        this.toast('info', ifNone);
-        return fail(ifNone);
+        this.toast('info', ifNone(before));
+        return fail(ifNone(before));
       }
       const { document, leftAt } = history.present;
       const keepsMoment = leftAt === undefined || sharesTimeline(document, before.present.document);
@@ -368,6 +384,7 @@ export class Controller {
       const previousHistory = this.store.getState().history;
       if (previousHistory === null) return fail(say.errors.notReady);
       const plannedChange = await plan(previousHistory);
+      if (this.store.getState().history !== previousHistory) return fail(say.errors.notReady);
       if (plannedChange.ok) this.record(previousHistory, plannedChange.value);
       return plannedChange.ok ? ok({ ...plannedChange.value, before: previousHistory }) : plannedChange;
     });
@@ -377,14 +394,15 @@ export class Controller {
       const change = await recordPromise;
       if (!change.ok) return change;
       const { history, before, moment } = change.value;
-      const showResult = await this.show(
-        request,
-        history.present,
-        moment?.(this.run.moment) ?? this.run.moment,
-      );
+      const now = this.run.moment;
+      const showResult = await this.show(request, history.present, moment?.(now) ?? now);
       if (showResult.ok) return ok(true);
-      if (this.store.getState().history === history)
+      // After a crash the edit stays, so that the new worker gets it.
+      if (crashOf(this.store.getState()) !== null) return showResult;
+      if (this.store.getState().history === history) {
         this.record(history, { history: before, names: [WHOLE_DOCUMENT] });
+        await this.show(request, before.present, now);
+      }
       return this.refuse(showResult.error);
     });
   }
@@ -405,33 +423,38 @@ export class Controller {
     version: Version,
     at: SimTime,
   ): Promise<Result<unknown, RefusalReason>> {
-    const { document, original } = version;
+    const { document } = version;
     const { title, shows, beats, commands } = document;
-    const state = this.store.getState();
+    const original = await fetchOriginalScenario(document, version);
+    const { store } = this.run;
+    const state = store.getState();
+    if (state.history === null) return ok(true);
     if (!isDeepEqual({ ...state.scenario, title, shows, beats, commands }, document))
-      return this.open(request, requestToRebuild(state, version, at));
+      return this.build(request, requestToRebuild(state, document, at), original);
     if (!isDeepEqual(commands, state.commands)) {
       const rewriteResult = await this.engine.rewrite(commands);
       if (!rewriteResult.ok) return rewriteResult;
-      this.showCommands(rewriteResult.value);
+      this.showCommands(rewriteResult.value, original);
     }
     if (!isDeepEqual({ ...state.scenario, commands }, document)) {
       await this.engine.retell(document, traceKindsToKeep(document));
-      this.store.setState((now) => stateForEditedTexts(now, document));
+      store.setState((now) => stateForEditedTexts(now, document));
     }
-    // Copy the command list, so that everything derived from it is computed again: other commands count as the user's now.
-    if (original !== state.original) this.store.setState({ original, commands: [...commands] });
+    // Copy the command list, so that everything derived from it is computed again: the captions now fit other commands.
+    if (!isDeepEqual(original, store.getState().original))
+      store.setState({ original, commands: [...commands] });
     await this.run.travel(request, at);
     return ok(true);
   }
 
-  private showCommands(changed: EditReply): void {
+  private showCommands(changed: EditReply, original = this.store.getState().original): void {
+    const { store } = this.run;
     this.keepInspection();
     // After an action, the Messages tool opens on that action's messages rather than on all.
-    if (this.store.getState().tool !== 'messages') this.store.setState({ showsAllMessages: false });
-    this.store.setState({ untilUs: changed.untilUs });
+    if (store.getState().tool !== 'messages') store.setState({ showsAllMessages: false });
+    store.setState({ untilUs: changed.untilUs });
     this.run.publisher.take(changed, null);
-    this.store.setState({ commands: changed.commands });
+    store.setState({ commands: changed.commands, original });
     this.run.arrive();
   }
 

@@ -1,7 +1,13 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { firstDifferingTime, userAddedPredicate } from '../../scenario/document/commands.ts';
-import type { OriginalScenario } from '../../scenario/document/commands.ts';
+import {
+  authorshipAfter,
+  authorshipFrom,
+  authorsOf,
+  formerIndexes,
+} from '../../scenario/document/authorship.ts';
+import type { AuthoredDocument, Authorship } from '../../scenario/document/authorship.ts';
+import { firstDifferingTime } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
@@ -15,17 +21,14 @@ export const UNDO_MAX = 100;
 export const BRANCHES_MAX = 8;
 
 /** A continuation of the run that an edit abandoned. Its commands fully determine it. */
-export interface AbandonedBranch {
+export interface AbandonedBranch extends Authorship {
   readonly commands: Commands;
   /** How far the branch had been computed when it was abandoned. */
   readonly newest: SimTime;
 }
 
 /** The user's work after one change. */
-export interface Version {
-  readonly document: ScenarioDoc;
-  /** The scenario that the captions were written for. The document's other commands are the user's. */
-  readonly original: OriginalScenario;
+export interface Version extends AuthoredDocument {
   /** Oldest first. None has the document's commands. */
   readonly branches: readonly AbandonedBranch[];
   /** Where the playhead was when the user left this version. */
@@ -36,6 +39,10 @@ export interface Version {
 
 /** The one home of the user's work. Undo and redo only move through it, and are never recorded. */
 export interface History {
+  /** Tells this work from other runs of the same story. */
+  readonly id: string;
+  /** True if there were changes before the oldest of `past`. */
+  readonly isCut: boolean;
   readonly past: readonly Version[];
   readonly present: Version;
   readonly future: readonly Version[];
@@ -46,52 +53,82 @@ export interface Edit {
   readonly document: ScenarioDoc;
   /** The paths (see `DocumentDifference`) that the user asked to change. The page reports any other difference. */
   readonly names: readonly string[];
-  /** By default the original scenario stays. */
-  readonly original?: OriginalScenario;
+  /** Whose the document's commands are. By default each keeps its author, and new ones are the user's. */
+  readonly authorship?: Authorship;
   /** Successive edits with the same token are one step of undo, as are the commands of one click. */
   readonly gesture?: object | undefined;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
 }
 
-/** Returns the history of a document that has just been opened. Each of the user's clicks in it is a step that can be undone. */
-export function historyOf(document: ScenarioDoc, original: OriginalScenario): History {
+/** Returns the history of a document that has just been opened. Each click that its captions do not need is a step that can be undone. */
+export function historyOf(opened: AuthoredDocument): History {
+  const { document } = opened;
   const { commands } = document;
-  const userCommands = commands.filter(userAddedPredicate(original));
+  const authors = authorsOf(opened);
+  const userCommands = commands.filter((_, index) => authors[index] === 'click');
   const causeOf = (command: ScenarioCommand) => operationOfTestWrite(command, commands) ?? command;
   const clickCommands = userCommands.filter(
     (command) => !isContinueRunCommand(command) && causeOf(command) === command,
   );
-  const clicks = groupCommandsByUserClick(clickCommands, (command) => command).slice(-UNDO_MAX);
+  const allClicks = groupCommandsByUserClick(clickCommands, (command) => command);
+  const clicks = allClicks.slice(-UNDO_MAX);
   const pastVersions = clicks.map((_, index) => {
     const laterCommands = clicks.slice(index).flat();
     const removedCommands = new Set(
       laterCommands.length === clickCommands.length ? userCommands : laterCommands,
     );
-    const keptCommands = commands.filter((command) => !removedCommands.has(causeOf(command)));
-    return { document: { ...document, commands: keptCommands }, original, branches: [] };
+    const isKept = commands.map((command) => !removedCommands.has(causeOf(command)));
+    return {
+      document: { ...document, commands: commands.filter((_command, i) => isKept[i]) },
+      ...authorshipFrom(authors.filter((_author, i) => isKept[i])),
+      branches: [],
+    };
   });
-  return { past: pastVersions, present: { document, original, branches: [] }, future: [] };
+  return {
+    id: Math.random().toString(36),
+    isCut: clicks.length < allClicks.length,
+    past: pastVersions,
+    present: { document, ...authorshipFrom(authors), branches: [] },
+    future: [],
+  };
 }
 
 /** Returns the history after an edit that was made with the playhead at `now`, in a run that was computed up to `newest`. */
 export function withEdit(history: History, edit: Edit, now: SimTime, newest: SimTime): History {
   const { past, present } = history;
-  const { document, original = present.original, gesture } = edit;
-  if (isDeepEqual(document, present.document)) return history;
+  if (isDeepEqual(edit.document, present.document)) return history;
+  const { gesture, authorship } = edit;
+  const { clicks, captioned } = authorship ?? authorshipAfter(present, edit.document.commands, 'click');
+  const document = sharingCommands(edit.document, present.document.commands);
   const isSameStep = gesture !== undefined && gesture === present.gesture;
+  const steps = isSameStep ? past : [...past, { ...present, leftAt: now }];
   return {
-    past: isSameStep ? past : [...past, { ...present, leftAt: now }].slice(-UNDO_MAX),
-    present: { document, original, gesture, branches: branchesAfter(present, document, newest) },
+    id: history.id,
+    isCut: history.isCut || steps.length > UNDO_MAX,
+    past: steps.slice(-UNDO_MAX),
+    present: { document, clicks, captioned, gesture, branches: branchesAfter(present, document, newest) },
     future: [],
   };
 }
 
+/** The worker returns copies of all commands. Unchanged ones are swapped back, so that the steps of a history hold and store them once. */
+function sharingCommands(document: ScenarioDoc, former: Commands): ScenarioDoc {
+  if (document.commands === former) return document;
+  const indexes = formerIndexes(former, document.commands);
+  return {
+    ...document,
+    commands: document.commands.map((command, i) => former[indexes[i] ?? -1] ?? command),
+  };
+}
+
 /** Returns the history one change earlier; null if there is none. */
-export function undone({ past, present, future }: History, now: SimTime): History | null {
+export function undone(history: History, now: SimTime): History | null {
+  const { past, present, future } = history;
   const previousVersion = past.at(-1);
   if (previousVersion === undefined) return null;
   return {
+    ...history,
     past: past.slice(0, -1),
     present: previousVersion,
     future: [{ ...present, leftAt: now }, ...future],
@@ -99,10 +136,15 @@ export function undone({ past, present, future }: History, now: SimTime): Histor
 }
 
 /** Returns the history one change later; null if there is none. */
-export function redone({ past, present, future }: History, now: SimTime): History | null {
+export function redone(history: History, now: SimTime): History | null {
+  const { past, present, future } = history;
   const [later, ...rest] = future;
   if (later === undefined) return null;
-  return { past: [...past, { ...present, leftAt: now }], present: later, future: rest };
+  return { ...history, past: [...past, { ...present, leftAt: now }], present: later, future: rest };
+}
+
+export function hasSteps({ past, future }: History): boolean {
+  return past.length + future.length > 0;
 }
 
 /** True if a command or a moment of one document means the same in the other: they have the same cluster and the same timers. */
@@ -111,11 +153,15 @@ export function sharesTimeline(a: ScenarioDoc, b: ScenarioDoc): boolean {
 }
 
 /** If an edit discards computed time, the old commands become a branch. */
-function branchesAfter({ document, branches }: Version, next: ScenarioDoc, newest: SimTime) {
+function branchesAfter(
+  { document, clicks, captioned, branches }: Version,
+  next: ScenarioDoc,
+  newest: SimTime,
+) {
   if (!sharesTimeline(document, next)) return [];
   const { commands } = document;
   const abandonedBranches =
-    firstDifferingTime(commands, next.commands) < newest ? [{ commands, newest }] : [];
+    firstDifferingTime(commands, next.commands) < newest ? [{ commands, clicks, captioned, newest }] : [];
   return [...branches, ...abandonedBranches]
     .filter((branch) => firstDifferingTime(branch.commands, next.commands) < Infinity)
     .slice(-BRANCHES_MAX);

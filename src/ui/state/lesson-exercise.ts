@@ -16,7 +16,7 @@ import {
   lessonStopForText,
 } from './lesson.ts';
 import type { Page } from './page.ts';
-import type { UiState } from './store.ts';
+import { crashOf, type UiState } from './store.ts';
 
 /**
  * A lesson's interactive part ("Your turn") pauses this much simulated time after the last press of a switch, so that a forgotten tab does
@@ -41,8 +41,8 @@ export function currentExerciseFeedback({
 }
 
 export async function canPressLessonSwitch({ engine, store }: Page, each: ExerciseButton): Promise<boolean> {
-  const { frame, commands, phase } = store.getState();
-  if (frame === null || phase !== 'ready') return false;
+  const { frame, commands } = store.getState();
+  if (frame === null || crashOf(store.getState()) !== null) return false;
   if ('replays' in each) return true;
   const actions = actionsOfButtonPress(each, frame, commands);
   return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);

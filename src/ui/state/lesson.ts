@@ -189,7 +189,7 @@ export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   const needsView = state.tool !== null || state.tradeOff !== null || brokenRuleOf(state.screen) !== null;
   const hasActed = state.history !== before.history && !isRunUnchanged(lesson.run, state);
   const hasMoved = lesson.move === null && (state.playing || state.cursor !== before.cursor);
-  const isReplaced = lesson.move === null && state.opening !== null;
+  const isReplaced = lesson.move === null && state.frame === null;
   if (needsView || isReplaced || ((hasActed || hasMoved) && !isUserActingInLesson(state)))
     exitLessonToFullView(store);
 }

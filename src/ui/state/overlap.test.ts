@@ -55,9 +55,9 @@ const REQUESTS = {
  * computes less.
  */
 function endOf({ store, engine, crashes, host }: TestPage) {
-  const { scenario, commands, history, cursor, shownAt, playing, rate, pendingSeek, opening } =
+  const { scenario, commands, history, cursor, shownAt, playing, rate, pendingSeek, frame } =
     store.getState();
-  expect({ pendingSeek, opening, crashes }).toEqual({ pendingSeek: null, opening: null, crashes: [] });
+  expect([pendingSeek, frame !== null, crashes]).toEqual([null, true, []]);
   expect([engine.at, shownAt, engine.commands, host.waiting !== null]).toEqual([
     cursor,
     cursor,

@@ -44,7 +44,7 @@ export interface Page {
   openInNewest(): void;
 
   /** Opens a scenario document from a user's file. Fails with a one-line message. */
-  openFile(file: File): Promise<Result<true>>;
+  openFile(file: File): Promise<Result<unknown>>;
   /** Packs the page and a link's run into one HTML file that opens without a server. */
   oneFile(link: Promise<Result<string>>): Promise<Result<Blob>>;
 

@@ -11,7 +11,7 @@ import { seriesWindowOf } from './chart-window.ts';
 import { describeEntity } from './describe.ts';
 import { fetchRangeTable } from './range.ts';
 import type { RunStore } from './run-store.ts';
-import type { UiState } from './store.ts';
+import { isRunReady, type UiState } from './store.ts';
 import { activeFilterRef } from './tools.ts';
 import { regionsById } from '../base/lookup.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
@@ -103,8 +103,8 @@ export class PaneQueries {
   }
 
   private async query(): Promise<void> {
-    const { phase, opening, selection } = this.store.getState();
-    if (phase !== 'ready' || opening !== null) return;
+    const { selection } = this.store.getState();
+    if (!isRunReady(this.store.getState())) return;
     const { from, to, points } = seriesWindowOf(this.store.getState());
     const series = await this.engine.series(from, to, points);
     if (this.store.signal.aborted) return;

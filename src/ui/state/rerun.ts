@@ -6,22 +6,15 @@ import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import type { Controller } from './controller.ts';
-import { clicksOf, fetchOriginalScenario } from './original.ts';
 
 /** Rebuilds the open run with other settings or rules, and goes on from the same moment. All commands are kept. */
 export async function rerun(
   controller: Controller,
   change: (open: ScenarioDoc) => Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
 ): Promise<boolean> {
-  const editResult = await controller.edit(({ document, original }) => {
+  const editResult = await controller.edit(({ document }) => {
     const changedFields = change(document);
-    // A story's captions were written for its own settings. Any other scenario's hold for whatever their author chooses.
-    const updatedOriginal = original.script === undefined ? { ...original, ...changedFields } : original;
-    return ok({
-      document: { ...document, ...changedFields },
-      original: updatedOriginal,
-      names: Object.keys(changedFields),
-    });
+    return ok({ document: { ...document, ...changedFields }, names: Object.keys(changedFields) });
   });
   return editResult.ok;
 }
@@ -63,8 +56,7 @@ export async function rerunWithTimerPreset(controller: Controller, timers: Timer
       skippedTimeByDoc.set(document, { at, us: now - shownAt });
       return at;
     };
-    const original = await fetchOriginalScenario(document, clicksOf(present));
     // Every time in the document is scaled.
-    return ok({ document, original, moment: equivalentTime, names: [WHOLE_DOCUMENT] });
+    return ok({ document, authorship: present, moment: equivalentTime, names: [WHOLE_DOCUMENT] });
   });
 }

@@ -56,8 +56,8 @@ export type VariantProgress =
 export interface RunState extends DisplayChoices {
   /** The document from which the engine built the run. It stays the same object while only `commands` change. */
   readonly scenario: ScenarioDoc | null;
-  readonly title: string;
   readonly untilUs: SimTime;
+  /** Null while the run is being built and computed up to `pendingSeek.to`. The page then shows only what `scenario` gives. */
   readonly frame: Frame | null;
   readonly cursor: SimTime;
   readonly shown: Frame | null;
@@ -80,6 +80,8 @@ export interface RunState extends DisplayChoices {
   readonly tryNext: string;
   /** A seek that is still being computed, and how far it has got. Meanwhile the page keeps showing the old frame. */
   readonly pendingSeek: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
+  /** While a film is recorded, the moment that the playhead returns to. Links and exports name that one. */
+  readonly filmedFrom: SimTime | null;
   /** True while the playhead is being dragged, or moved in several seeks. Playback waits until that is over. */
   readonly isScrubbing: boolean;
   /** The playback speed, in simulated seconds per real second. */
@@ -163,7 +165,6 @@ export interface RunState extends DisplayChoices {
 export const NO_RUN: RunState = {
   ...DEFAULT_DISPLAY_CHOICES,
   scenario: null,
-  title: '',
   untilUs: 0,
   frame: null,
   cursor: 0,
@@ -180,6 +181,7 @@ export const NO_RUN: RunState = {
   keyframeAt: 0,
   tryNext: '',
   pendingSeek: null,
+  filmedFrom: null,
   isScrubbing: false,
   rate: 0.2,
   achievedRate: null,

@@ -85,7 +85,8 @@ export class Run {
 
   /** The playhead's time, or the target of the last seek if that was interrupted. */
   get moment(): SimTime {
-    return this.destination ?? Math.floor(this.store.getState().cursor);
+    const { pendingSeek, cursor } = this.store.getState();
+    return this.destination ?? pendingSeek?.to ?? Math.floor(cursor);
   }
 
   get isBusy(): boolean {
@@ -100,7 +101,7 @@ export class Run {
     const hasReachedTarget = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
     const isOvertaken = () => request.overtakenBy !== null;
     this.destination = to;
-    if (isOvertaken()) return;
+    if (isOvertaken() || this.store.signal.aborted) return;
     request.isTravelling = true;
     let seekReply = await engine.seek(to, BUDGET_SEEK_MS);
     const from = seekReply.frame.at;
@@ -133,7 +134,7 @@ export class Run {
   ): Promise<void> {
     const { engine, crashed } = this.services;
     const preparationId = ++this.preparations;
-    const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
+    const isOpen = () => !this.store.signal.aborted && this.store.getState().frame !== null;
     const runInChunks = async (portion: () => Promise<boolean>) => {
       while (preparationId === this.preparations && isOpen() && isWanted()) if (await portion()) return;
     };
@@ -165,7 +166,7 @@ export class Run {
     this.destination = null;
     this.playback.restartClock();
     this.publisher.show(true);
-    this.store.setState({ pendingSeek: null, waiting: null, opening: null });
+    this.store.setState({ pendingSeek: null, waiting: null });
     this.refresh();
   }
 

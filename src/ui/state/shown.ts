@@ -1,22 +1,19 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail, type Result } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
+import { NO_CLICKS, type AuthoredDocument } from '../../scenario/document/authorship.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
-import type { Version } from './history.ts';
 import { lessonIfOpen } from './lesson.ts';
-import { clicksOf } from './original.ts';
 import { BUILDER_LOADING_SCREEN, brokenRuleOf, builderMomentOf, type HuntRequest } from './screen.ts';
 import type { UiState } from './store.ts';
-import { lessonAddress, viewStateForLink } from './viewpoint.ts';
+import { lessonAddress, momentOf, viewStateForLink } from './viewpoint.ts';
 
 /** The run on the screen. */
-export interface ShownRun extends Pick<Version, 'document' | 'original'> {
+export interface ShownRun extends AuthoredDocument {
   readonly at: SimTime;
-  /** True if the page's engine has this run, and is not on its way to another moment. */
-  readonly isInEngine: boolean;
 }
 
 /** What the screen shows. The address, links and every export derive from this value. */
@@ -36,23 +33,24 @@ export function shownOf(state: UiState): Shown | null {
       ? null
       : { address: { kind: 'layouts', request: screen.request }, run: null };
   if (history === null || screen === BUILDER_LOADING_SCREEN) return null;
-  const { document, original } = history.present;
-  const viewpoint = { ...viewStateForLink(state), ...tradeOff?.runner?.viewpoint };
+  const { document, clicks, captioned } = history.present;
+  const viewpoint = { clicks, captioned, ...viewStateForLink(state), ...tradeOff?.runner?.viewpoint };
   const runAddress = (view: Partial<Viewpoint>, scenario = document) =>
     ({ kind: 'run', scenario, viewpoint: { ...viewpoint, ...view }, linkFingerprint: null }) as const;
   if (screen.kind === 'hunt')
     return { address: addressOfHunt(screen.request) ?? runAddress({ opens: 'hunt' }), run: null };
-  const isInEngine =
-    (state.opening ?? state.pendingSeek) === null &&
-    isDeepEqual({ ...state.scenario, commands: state.commands }, document);
   if (screen.kind === 'builder') {
     const at = builderMomentOf(screen, document);
-    return { address: runAddress({ at, opens: 'edit' }), run: { document, original, at, isInEngine } };
+    return { address: runAddress({ at, opens: 'edit' }), run: { document, clicks, captioned, at } };
   }
   const address = lessonAddress(state) ?? runAddress({}, tradeOff?.runner?.scenario);
-  if (brokenRuleOf(screen) !== null)
-    return { address, run: brokenRun && { ...brokenRun, original: brokenRun.document, isInEngine: false } };
-  return { address, run: { document, original, at: viewpoint.at ?? Math.round(state.cursor), isInEngine } };
+  if (brokenRuleOf(screen) !== null) return { address, run: brokenRun && { ...brokenRun, ...NO_CLICKS } };
+  return { address, run: { document, clicks, captioned, at: viewpoint.at ?? momentOf(state) } };
+}
+
+/** True if the page's engine has the user's document, and is not on its way to another moment. */
+function isDocumentInEngine({ pendingSeek, scenario, commands, history }: UiState): boolean {
+  return pendingSeek === null && isDeepEqual({ ...scenario, commands }, history?.present.document);
 }
 
 /** True if the screen draws the open run, so that an action would be seen. */
@@ -70,13 +68,13 @@ export async function linkToShown(
   engine: Pick<EngineCalls, 'linkFingerprint'>,
   state: UiState,
 ): Promise<Result<string>> {
-  const { address, run } = shownOf(state) ?? {};
+  const { address } = shownOf(state) ?? {};
   if (address === undefined || state.history === null) return fail(say.errors.notReady);
   const isOpenDocument = address.kind === 'run' && address.scenario === state.history.present.document;
   // A crashed engine gives no fingerprint, but the link must still be made.
   const fingerprintPromise =
     isOpenDocument &&
-    run?.isInEngine === true &&
+    isDocumentInEngine(state) &&
     engine.linkFingerprint(address.viewpoint.at ?? state.newest).catch(() => null);
   const { writeAddress } = await import('../../scenario/link/address.ts');
   if (address.kind === 'layouts') {
@@ -85,10 +83,8 @@ export async function linkToShown(
     return writeAddress({ ...address, request });
   }
   if (!isOpenDocument) return writeAddress(address);
-  const viewpoint = { clicks: clicksOf(state.history.present), ...address.viewpoint };
   return writeAddress({
     ...address,
-    viewpoint,
     linkFingerprint: fingerprintPromise === false ? null : await fingerprintPromise,
   });
 }

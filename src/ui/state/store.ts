@@ -40,13 +40,22 @@ export interface DiagramState {
   readonly hidden: readonly ProcessId[];
 }
 
+/** Whether the run that was asked for last is opening, open or failed. Only `RunOpener` writes it. */
+export type Navigation = { readonly status: 'opening' | 'open' } | Crash;
+
+export interface Crash {
+  readonly status: 'failed';
+  readonly kind: CrashKind;
+  readonly error: string;
+  /** False if the run failed while it was opening. */
+  readonly hadOpened: boolean;
+}
+
 /** The page's whole state: that of the open run, and what outlasts a run. */
 export interface UiState extends RunState {
-  /** The user's work; null until a run is open. The run's fields follow its present version, and may be behind it. */
+  readonly navigation: Navigation;
+  /** The user's work; null while another run's document is being read. The run's fields follow its present version, and may be behind it. */
   readonly history: History | null;
-  readonly phase: 'loading' | 'ready' | 'crashed';
-  /** The run that is being built and computed up to the time `to`. Meanwhile the page shows only what can be drawn from its scenario. */
-  readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
   /** True if playback is wanted. The flag stays set through any seek or rebuild. */
   readonly playing: boolean;
   /** True when the engine has been busy with queued requests for a while, during which playback waits. */
@@ -105,21 +114,14 @@ export interface UiState extends RunState {
   readonly linkRelease: { readonly release: string; readonly link: string | null } | null;
   /** The site's newest release, while the note that this page is an older release is shown; else null. */
   readonly newerRelease: string | null;
-  readonly crash: {
-    readonly kind: CrashKind;
-    readonly error: string;
-    readonly link: string;
-    readonly keyframeAt: SimTime;
-  } | null;
 }
 
 export type UiStore = StoreApi<UiState>;
 
 export const INITIAL_UI_STATE: UiState = {
   ...NO_RUN,
+  navigation: { status: 'opening' },
   history: null,
-  phase: 'loading',
-  opening: null,
   playing: false,
   working: false,
   isFocused: true,
@@ -156,8 +158,16 @@ export const INITIAL_UI_STATE: UiState = {
   banner: '',
   linkRelease: null,
   newerRelease: null,
-  crash: null,
 };
+
+export function crashOf({ navigation }: Pick<UiState, 'navigation'>): Crash | null {
+  return navigation.status === 'failed' ? navigation : null;
+}
+
+/** True if the engine has computed the run up to its first picture, and can be asked about it. */
+export function isRunReady(state: Pick<UiState, 'navigation' | 'frame'>): boolean {
+  return state.frame !== null && crashOf(state) === null;
+}
 
 export function createUiStore(initial: Partial<UiState> = {}): UiStore {
   return createStore<UiState>(() => ({ ...INITIAL_UI_STATE, ...initial }));

@@ -138,8 +138,8 @@ function showsDisaster({ is }: StoryDiagramSubject, frame: Frame | null): boolea
 }
 
 /** Returns the design whose action buttons, chart and table the page shows. */
-export function designOfShownScenario({ scenario, opening }: UiState): PublishedDesignId | null {
-  return publishedDesignOf(opening?.scenario ?? scenario);
+export function designOfShownScenario({ scenario }: UiState): PublishedDesignId | null {
+  return publishedDesignOf(scenario);
 }
 
 /**
@@ -192,7 +192,8 @@ function hiddenOnPhone(state: UiState): readonly StoryPaneId[] {
 }
 
 function txnsOf(scenario: ScenarioDoc, staging: StoryDisplayOptions, state: UiState, hasRoom: boolean) {
-  const txnStrip = hasRoom && state.opening === null ? txnStripContentOf(state) : null;
+  const isOpening = state.frame === null && state.pendingSeek !== null;
+  const txnStrip = hasRoom && !isOpening ? txnStripContentOf(state) : null;
   const hasLocks = txnStrip !== null || staging.showsLocks === true;
   const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReadWorkloads(scenario);
   return {

@@ -111,7 +111,6 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({
       ok: true as const,
       value: {
-        title: scenario.title,
         untilUs: TEST_RUN_END_US,
         frame: this.frame(),
         commands: this.commands,
@@ -285,10 +284,6 @@ class FakeEngine implements EngineCalls {
 
   exportTrace() {
     return Promise.reject(new Error('not asked for'));
-  }
-
-  frameBeforeCommand(): never {
-    throw new Error('the fake engine keeps no past');
   }
 
   flow() {

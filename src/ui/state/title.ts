@@ -6,9 +6,8 @@ import type { UiState } from './store.ts';
  * Returns the title of the tab or the embed. A step of the course has its own title: the story whose run it borrows would not name the
  * design.
  */
-export function pageTitleOf({ screen, scenario, opening }: UiState): string {
-  const shownScenario = opening?.scenario ?? scenario;
-  if (screen.kind !== 'path') return translateStory(shownScenario?.id, shownScenario?.title ?? '');
+export function pageTitleOf({ screen, scenario }: UiState): string {
+  if (screen.kind !== 'path') return translateStory(scenario?.id, scenario?.title ?? '');
   const { design, step } = screen;
   return `${lessonPathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
 }

@@ -2,6 +2,7 @@ import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { crashedRunResults, type PointResults } from '../../model/trade-off.ts';
+import { NO_CLICKS, type Authorship } from '../../scenario/document/authorship.ts';
 import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
@@ -18,7 +19,6 @@ import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-of
 import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { RECORDED_RESULTS } from '../subjects/recorded.ts';
-import { clicksOf, fetchOriginalScenario } from './original.ts';
 import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
 import {
@@ -35,9 +35,9 @@ import type { SimTime } from '../../model/time.ts';
  * leaves the plot.
  */
 export class TradeOffRunner {
-  /** The scenario that is varied. `clicks` has the indexes of the user's commands in it. */
+  /** The scenario that is varied, and whose its commands are. */
   readonly scenario: ScenarioDoc;
-  readonly clicks: readonly number[];
+  readonly authorship: Authorship;
   private readonly recorded: VaryPlan | null;
   /** The point of the story's prerecorded trade-off plot whose run is already open when the plot opens. */
   private readonly resumed: PlannedChartPoint | undefined;
@@ -55,7 +55,7 @@ export class TradeOffRunner {
     this.recorded = plan?.ok === true ? plan.value : null;
     this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, openDocument));
     this.scenario = (this.resumed && story) ?? openDocument;
-    this.clicks = this.resumed === undefined ? clicksOf(present) : [];
+    this.authorship = this.resumed ? NO_CLICKS : { clicks: present.clicks, captioned: present.captioned };
   }
 
   /** Opens the trade-off that `flags` describe. If a link's flags are invalid, its run stays open, with a warning. */
@@ -88,14 +88,14 @@ export class TradeOffRunner {
    * runs do not contain them.
    */
   get hasDial(): boolean {
-    return this.clicks.length === 0 && tradeOffDialOf(this.scenario) !== null;
+    return this.authorship.clicks.length === 0 && tradeOffDialOf(this.scenario) !== null;
   }
 
   /** The view state that a link needs, besides `scenario`, to open this trade-off plot. */
   get viewpoint(): Partial<Viewpoint> {
     const { plan, chosen } = this.state ?? {};
     return {
-      clicks: this.clicks,
+      ...this.authorship,
       vary: plan ? formatVary(plan.request) : '',
       ...(chosen && { point: linkNameOfChartPoint(chosen) }),
     };
@@ -107,7 +107,7 @@ export class TradeOffRunner {
   }
 
   plan(request: VaryRequest): Result<VaryPlan> {
-    return planVary(this.scenario, this.clicks, request);
+    return planVary(this.scenario, this.authorship.clicks, request);
   }
 
   /** Computes the runs that are not known yet, those of the chosen value first. */
@@ -151,10 +151,10 @@ export class TradeOffRunner {
       // At the very start or end of a run there is nothing to see, so open it at a default time instead.
       return now > 0 && now < document.untilUs ? now : usualAt;
     };
-    await controller.edit(async () => {
-      const original = await fetchOriginalScenario(document, clicks);
-      return ok({ document, original, moment: openingTime, names: [WHOLE_DOCUMENT], gesture: this.gesture });
-    });
+    const authorship = { clicks, captioned: [] };
+    await controller.edit(() =>
+      ok({ document, authorship, moment: openingTime, names: [WHOLE_DOCUMENT], gesture: this.gesture }),
+    );
   }
 
   /** The state of this runner's trade-off plot in the store; null once the user has left the plot. */

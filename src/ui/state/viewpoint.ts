@@ -1,3 +1,4 @@
+import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
 import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/display-choices.ts';
@@ -11,16 +12,21 @@ import {
   type Lesson,
 } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
-import type { UiState } from './store.ts';
+import { crashOf, type UiState } from './store.ts';
 import { isSinglePaneEmbed } from './tools.ts';
+
+/** Returns the moment that the user has asked to see. A seek or a film may have the playhead elsewhere meanwhile. */
+export function momentOf({ filmedFrom, pendingSeek, cursor }: UiState): SimTime {
+  return Math.round(filmedFrom ?? pendingSeek?.to ?? cursor);
+}
 
 /**
  * Returns what a link to the run records of the page: the time, selection, tool and view choices. `usualView` is the view that the
  * recipient would get by default.
  */
 export function viewStateForLink(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
-  const { cursor, opening, pendingSeek, selection, tool, variantFlags, comparedUntil, crash, screen } = state;
-  const at = Math.round(opening?.to ?? pendingSeek?.to ?? cursor);
+  const { selection, tool, variantFlags, comparedUntil, screen } = state;
+  const at = momentOf(state);
   const brokenRule = brokenRuleOf(screen);
   const isComparing = tool === 'variant' && variantFlags !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
@@ -28,7 +34,7 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
   return {
     at: at === 0 ? null : at,
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
-    selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
+    selection: crashOf(state) === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isComparing && { versus: variantFlags }),
     ...(isComparing && comparedUntil !== null && { comparedUntil }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),

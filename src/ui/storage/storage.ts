@@ -11,14 +11,21 @@ function guarded(storage: () => Storage) {
         return null;
       }
     },
-    /** Stores a value; null removes the key. */
-    set(key: string, value: string | null): void {
+    /** Stores a value; null removes the key. Returns false if the browser refused. */
+    set(key: string, value: string | null): boolean {
       try {
         if (value === null) storage().removeItem(key);
         else storage().setItem(key, value);
+        return true;
       } catch {
-        // A failure to store is ignored: nothing that is stored is worth interrupting the user for.
+        return false;
       }
+    },
+    /** Returns a value, and removes its key. */
+    take(key: string): string | null {
+      const value = this.get(key);
+      this.set(key, null);
+      return value;
     },
   };
 }

@@ -3,7 +3,6 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
-import { visibleRun } from './stage-content.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 import { type StoryViewContents } from '../state/story-view-contents.ts';
@@ -18,7 +17,7 @@ export function StoryBody({
   composed,
   ...props
 }: Omit<StageProps, 'composed'> & { composed: StoryViewContents | null }) {
-  const { scenario, frame } = visibleRun(props.state);
+  const { scenario, frame } = props.state;
 
   const isOnBoard = scenario !== null && composed?.shown === 'board';
   return (

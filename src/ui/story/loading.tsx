@@ -17,23 +17,23 @@ export interface LoadingState {
 }
 
 export function useLoadingState(): LoadingState | null {
-  const { opening, isStarting, seekTo, working } = useUi((state) => ({
-    opening: state.opening,
-    isStarting: state.phase === 'loading',
+  const { scenario, isOpening, seekTo, working } = useUi((state) => ({
+    scenario: state.scenario,
+    isOpening: state.shown === null,
     seekTo: state.pendingSeek?.to ?? null,
     // Show no busy indicator during "Run until", which displays its own progress.
     working: state.working && state.waiting === null,
   }));
   const isSlowSeek = useLasting(seekTo !== null);
-  if (opening !== null) {
-    const { scenario, to } = opening;
+  if (scenario === null) return { kind: 'opening', words: say.app.loading, to: null };
+  if (isOpening) {
+    const to = seekTo ?? 0;
     // A title is user text, so its `]` must not close the markup that the title is put into.
     const title = translateStory(scenario.id, scenario.title).replaceAll(']', '］');
     return to === 0
       ? { kind: 'opening', words: say.waiting.starting(title), to: null }
       : { kind: 'opening', words: say.waiting.opening(title, secondsWithTenths(to)), to };
   }
-  if (isStarting) return { kind: 'opening', words: say.app.loading, to: null };
   if (isSlowSeek && seekTo !== null)
     return { kind: 'seeking', words: say.waiting.seeking(secondsWithTenths(seekTo)), to: seekTo };
   return working ? { kind: 'seeking', words: say.app.working, to: null } : null;

@@ -7,7 +7,7 @@ import type { DeepPartial } from '../chart/testing.ts';
 import type { StoryViewContents } from '../state/story-view-contents.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
-import { stageContentOptionsOf, visibleRun } from './stage-content.ts';
+import { stageContentOptionsOf } from './stage-content.ts';
 
 const SCENARIO = fromPartial<ScenarioDoc>({ cluster: { captures: [{}, {}] }, workload: [] });
 const FRAME = testFrame();
@@ -78,13 +78,4 @@ test('each capture has a lane, unless the sorter stands for the only one or the 
   expect([partsOf().captures, partsOf({}, {}, null).captures]).toEqual([1, 2]);
   expect([FRAME, null].map((frame) => partsOf({ shown: 'sorter' }, {}, frame).captures)).toEqual([0, 2]);
   expect(partsOf({ foldsUpstream: true }).captures).toBe(0);
-});
-
-test('a run that is being opened shows its document, and not the former run’s frame', () => {
-  const state = { ...INITIAL_UI_STATE, frame: FRAME };
-  expect(visibleRun(state).frame).toBe(FRAME);
-  expect(visibleRun({ ...state, opening: fromPartial<UiState['opening']>({ scenario: SCENARIO }) })).toEqual({
-    scenario: SCENARIO,
-    frame: null,
-  });
 });

@@ -95,14 +95,6 @@ function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
   );
 }
 
-/** Returns the scenario and frame that the page may show. While a run is being opened, that is its scenario and no frame. */
-export function visibleRun({ opening, scenario, frame }: UiState): {
-  scenario: ScenarioDoc | null;
-  frame: Frame | null;
-} {
-  return opening === null ? { scenario, frame } : { scenario: opening.scenario, frame: null };
-}
-
 export const AXIS_SWITCH_PX = 70;
 
 export function isTradeOffSwitchOnTimeline(

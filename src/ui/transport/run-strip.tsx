@@ -1,8 +1,6 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { TimeAxisMark } from '../../model/series.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
 import { chartWindowAt } from '../state/chart-window.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -24,26 +22,13 @@ import type { TimelineProgress } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
 import { useTimelineFlags } from './use-flags.ts';
 
-const NO_MARKS: readonly TimeAxisMark[] = [];
-
-/**
- * Returns the run that the timeline shows. While a run is being opened, that is its scripted commands, with progress up to the moment at
- * which it will open.
- */
-function runOf(state: UiState) {
-  const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
-  if (opening === null) return { untilUs, newest, commands, marks };
-  return {
-    untilUs: interactiveEndTime(opening.scenario),
-    newest: Math.max(opening.to, pendingSeek?.to ?? 0),
-    commands: opening.scenario.commands,
-    marks: NO_MARKS,
-  };
+/** Returns the run that the timeline shows. While a run is being opened, it counts as computed up to the moment at which it will open. */
+function runOf({ frame, pendingSeek, untilUs, newest, commands, marks }: UiState) {
+  return { untilUs, newest: frame === null ? (pendingSeek?.to ?? 0) : newest, commands, marks };
 }
 
 function timesOf(state: UiState): TimelineProgress {
-  const { opening, pendingSeek, newest, cursor, heldWindow } = state;
-  if (opening !== null) return { newest: pendingSeek?.at ?? 0, cursor: opening.to, window: null };
+  const { pendingSeek, newest, cursor, heldWindow } = state;
   if (pendingSeek !== null)
     return { newest: Math.max(newest, pendingSeek.at), cursor: pendingSeek.to, window: null };
   return { newest, cursor, window: heldWindow ?? chartWindowAt(state, cursor) };
@@ -53,7 +38,6 @@ const playheadDependencies = (state: UiState) => [
   state.cursor,
   state.newest,
   state.pendingSeek,
-  state.opening,
   state.showsWholeRun,
   state.zoom,
 ];
@@ -76,7 +60,7 @@ export function RunTimelineStrip() {
       marks: run.marks,
       commands: run.commands,
       draft: state.draft,
-      isReady: state.opening === null && state.shown !== null,
+      isReady: state.shown !== null,
     };
   });
   const { w } = useSize(pane);

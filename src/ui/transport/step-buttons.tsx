@@ -10,7 +10,7 @@ const StepList = lazyWithPrefetch(async () => (await import('./step-list.tsx')).
 /** The stepping buttons that the playback controls gain while the dock is open. */
 export function StepButtons() {
   const { controller } = usePage();
-  const disabled = useUi(({ shown, opening }) => shown === null || opening !== null);
+  const disabled = useUi(({ shown }) => shown === null);
   const words = say.timeline;
   return (
     <span className="story-stepping">

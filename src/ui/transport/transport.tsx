@@ -23,10 +23,10 @@ const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, PLAYBACK_RATE_MAX];
 /** The playback controls: play, time and speed. The choice of timers is shown here when the chart has no room for it. */
 export function PlaybackControls({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller } = usePage();
-  const { playing, cursor, rate, pace, opening } = state;
+  const { playing, cursor, rate, pace } = state;
   const achievedRate = useUi((now) => now.achievedRate);
   const words = say.story.transport;
-  const isReady = opening === null && state.frame !== null;
+  const isReady = state.frame !== null;
   const action = firstTrueKey({ pause: playing, again: isReady && controller.atEnd() }, 'play');
   const Icon = { play: Play, pause: Pause, again: RotateCcw }[action];
   const speedRanges = pace.filter((stretch) => stretch.rate > 0 && stretch.to > stretch.from);

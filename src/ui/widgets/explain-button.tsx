@@ -1,4 +1,5 @@
 import type { LearningPathId } from '../../scenario/library/paths.ts';
+import { isRunReady } from '../state/store.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { isLessonFinished, firstUnfinishedLesson } from '../state/lesson-progress.ts';
 import { lessonPathName } from '../state/title.ts';
@@ -8,7 +9,7 @@ import { LessonPathLink } from './path-link.tsx';
 /** The first screen's yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
 export function ExplainButton() {
   const page = usePage();
-  const isReady = useUi(({ phase, opening }) => phase === 'ready' && opening === null);
+  const isReady = useUi(isRunReady);
   const next = isLessonFinished('explain') ? firstUnfinishedLesson() : undefined;
   if (next !== undefined) return <NextLessonLink path={next.design} />;
   return (

@@ -1,7 +1,9 @@
 import { Info, TriangleAlert, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { RELEASE_NAME, gitTagOfRelease } from '../../model/release.ts';
-import { US_PER_S } from '../../model/time.ts';
+import { formatTimeToMs, US_PER_S } from '../../model/time.ts';
+import { raisedLoadAt } from '../../scenario/document/commands.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -16,10 +18,29 @@ export function HeaderNotes({ hasRun }: { hasRun: boolean }) {
       <Banner />
       <OldReleaseNote />
       <LinkNote />
-      {hasRun && isRunFull && (
-        <output className={`${LINE} bg-warn-soft text-ink`}>{say.timeline.full}</output>
-      )}
+      {hasRun && isRunFull && <MemoryNote />}
     </>
+  );
+}
+
+/** Says why the run has stopped. If a command raised the load, a button opens that command's form at its moment. */
+function MemoryNote() {
+  const { controller, store } = usePage();
+  const load = useUi(({ commands, shownAt }) => raisedLoadAt(commands, shownAt));
+  const lower = async (raised: ScenarioCommand) => {
+    await controller.seek(raised.at);
+    const index = store.getState().commands.indexOf(raised);
+    if (index >= 0) store.setState({ editing: index });
+  };
+  return (
+    <output className={`${LINE} flex-wrap bg-warn-soft text-ink`}>
+      {load === null ? say.timeline.full : say.timeline.fullUnderLoad(load.times, formatTimeToMs(load.at))}
+      {load !== null && (
+        <button type="button" className={LINK_CLASS} onClick={() => void lower(load)}>
+          {say.timeline.lowerLoad}
+        </button>
+      )}
+    </output>
   );
 }
 

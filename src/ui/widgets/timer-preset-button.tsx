@@ -14,7 +14,7 @@ const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx
  * cannot be switched.
  */
 export const TimerPresetButton = memo(function TimerPresetButton() {
-  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const scenario = useUi((state) => state.scenario);
   const [isOpen, setOpen] = useState(false);
   if (scenario === null) return null;
   const { timers, changes, canSwitch } = timersInUseOf(scenario);

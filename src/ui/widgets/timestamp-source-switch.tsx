@@ -12,7 +12,7 @@ const GENERATIONS = ['batch-tso', 'hlc'] as const;
  */
 export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
   const { controller } = usePage();
-  const config = useUi(({ opening, history }) => (opening?.scenario ?? history?.present.document)?.config);
+  const config = useUi(({ history, scenario }) => (history?.present.document ?? scenario)?.config);
   const words = say.story.clocks;
   if (config === undefined) return null;
   const chooseSource = async (generation: (typeof GENERATIONS)[number]) => {

@@ -8,7 +8,7 @@ import { withRealIds } from '../subjects/imported.ts';
  * ids.
  */
 export function useRealIds(): (words: string) => string {
-  const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const scenario = useUi((state) => state.scenario);
   const showsRealIds = useUi(({ screen }) => screen.kind === 'builder') || isImportedScenario(scenario);
   return useCallback(
     (words) => (scenario !== null && showsRealIds ? withRealIds(words, scenario) : words),

@@ -24,6 +24,7 @@ export const designLessonStringsEn = {
     back: 'Previous stop',
     everything: 'Show everything',
     backTo: 'Back to the lesson',
+    restored: 'The lesson has its own run again, without your changes.',
     missed: (captions: readonly string[]) =>
       `This lesson leaves out ${captions.length === 1 ? 'a caption whose event does' : 'captions whose events do'} not come: “${captions.join('”, “')}” The Script tool keeps ${captions.length === 1 ? 'it' : 'them'}, and can rebind ${captions.length === 1 ? 'it' : 'them'}.`,
     leave: 'Back to your run',

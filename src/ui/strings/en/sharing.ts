@@ -55,8 +55,7 @@ export const shareDialogStringsEn = {
     documentWords:
       'What happens, as JSON: for the command line, for editing, for a repository. A file can also be dropped on the page.',
     trace: 'Trace',
-    traceWords:
-      'Everything that happened up to the newest moment, for Perfetto, ShiViz, or a program of your own.',
+    traceWords: 'Everything that happened up to this moment, for Perfetto, ShiViz, or a program of your own.',
     saveDocument: 'Save as file',
     openDocument: 'Open a file …',
     failed: (why: string) => `That could not be saved: ${why}`,

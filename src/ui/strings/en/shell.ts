@@ -104,6 +104,12 @@ export const appShellStringsEn = {
     secretsDropped: (fields: string) =>
       `A password, key or token was removed from ${fields}, since links are shared. Change it if others have this link or file.`,
     unknownTime: (text: string) => `${text} is not a moment such as 12.5s`,
+    unlinked:
+      'This run is too large for a link, so its address works only in this tab. Share can save it as a file.',
+    unlinkedElsewhere:
+      'its run is too large for a link, and is kept only in the tab that had it; open its file instead',
+    notKept: 'The browser has no room to keep this run. Save it as a file under Share before you leave.',
+    stepsLost: 'The run is back, but the browser has not kept its steps for Undo and Redo.',
     notReady: 'nothing is loaded yet',
     unknownSpec: 'expected the id of a story, a link, or a scenario document',
   },

@@ -14,6 +14,9 @@ export const timeControlStringsEn = {
     achieved: (words: string) => `engine gives ${words}`,
     tryNext: 'Try:',
     full: 'The run stops here: it has reached its memory limit. It gets further with fewer threads, shorter values or pauses between operations.',
+    fullUnderLoad: (times: number, at: string) =>
+      `The run stops here: it has reached its memory limit, under the load of × ${times} since ${at}.`,
+    lowerLoad: 'Go back and lower the load',
     toNewest: 'To the newest moment',
     computed: (words: string) => `computed up to ${words}`,
     mark: (words: string, at: string) => `${words}, at ${at}`,
@@ -27,6 +30,7 @@ export const timeControlStringsEn = {
     undo: 'Undo',
     redo: 'Redo',
     nothingToUndo: 'There is nothing to undo.',
+    undoEnds: 'Older changes can no longer be undone.',
     nothingToRedo: 'There is nothing to redo.',
     noCommand: 'There is no such command any more.',
     noBranch: 'There is no such branch any more.',

@@ -25,6 +25,7 @@ export const designLessonStringsZh: TranslationOf<typeof english> = {
     back: '上一步',
     everything: '显示完整界面',
     backTo: '返回讲解',
+    restored: '已恢复本课原来的运行，你的修改不在其中。',
     missed: (captions) =>
       `以下字幕绑定的事件没有发生，本课已将其略过：“${captions.join('”、“')}”。字幕仍保留在“脚本”中，可以重新绑定。`,
     leave: '返回你的运行',

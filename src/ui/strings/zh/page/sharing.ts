@@ -49,7 +49,7 @@ export const shareDialogStringsZh: TranslationOf<typeof english> = {
     document: '场景文档',
     documentWords: 'JSON 格式的场景定义，可用于命令行、手动编辑或提交到代码库。也可以把文件拖到页面上打开。',
     trace: 'Trace',
-    traceWords: '截至最新时刻的所有事件，可供 Perfetto、ShiViz 或自己的程序分析。',
+    traceWords: '截至当前时刻的所有事件，可供 Perfetto、ShiViz 或自己的程序分析。',
     saveDocument: '存为文件',
     openDocument: '打开文件 …',
     failed: (why) => `无法保存：${why}`,

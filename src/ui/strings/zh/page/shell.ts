@@ -95,6 +95,10 @@ export const appShellStringsZh: TranslationOf<typeof english> = {
     secretsDropped: (fields) =>
       `链接会被分享，因此已从 ${fields} 中删除密码、密钥或令牌。如果别人也有这个链接或文件，请更换相应的凭据。`,
     unknownTime: (text) => `${text} 不是有效的时刻，格式如 12.5s`,
+    unlinked: '这次运行太大，无法放进链接，因此当前地址只在本标签页有效。可以在“分享”中存为文件。',
+    unlinkedElsewhere: '这次运行太大，无法放进链接，只保留在原来的标签页中，请改为打开它的文件',
+    notKept: '浏览器没有空间保存这次运行。离开前请在“分享”中存为文件。',
+    stepsLost: '运行已恢复，但浏览器没有保留可供撤销和重做的步骤。',
     notReady: '尚未加载任何场景',
     unknownSpec: '应为故事 id、链接或场景文档',
   },

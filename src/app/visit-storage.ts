@@ -1,0 +1,58 @@
+import { parse, stringify } from 'devalue';
+import { RELEASE_NAME } from '../model/release.ts';
+import { hasSteps, type History } from '../ui/state/history.ts';
+import { tabStorage } from '../ui/storage/storage.ts';
+import type { Visit } from './visit.ts';
+
+/** How many entries of the browser's history keep their visit. Older ones open from their address alone. */
+const SLOTS = Array.from({ length: 10 }, (_, slot) => slot);
+/** Plain JSON with the present document only. A later release reads that document from it. */
+const visitKey = (slot: number) => `raftide.visit/${slot}`;
+/** The whole history. `devalue` writes a command or text once, however many steps share it. */
+const stepsKey = (slot: number) => `raftide.steps/${slot}`;
+
+/** The tab's latest visits, by the id of their entry in the browser's history. */
+export class Visits {
+  /** Newest first. */
+  private visits = new Map(SLOTS.flatMap(takeSlot));
+
+  keep(entry: string, visit: Visit): void {
+    this.visits.delete(entry);
+    this.visits = new Map([[entry, visit] as const, ...this.visits].slice(0, SLOTS.length));
+  }
+
+  of(entry: string | null): Visit | null {
+    return this.visits.get(entry ?? '') ?? null;
+  }
+
+  /**
+   * Writes the visits to the tab's storage for the next page load. It may not have room for all, so documents go before steps, and newer ones
+   * first. Returns false if even the newest document did not fit.
+   */
+  save(): boolean {
+    for (const slot of SLOTS) for (const key of [visitKey(slot), stepsKey(slot)]) tabStorage.set(key, null);
+    const visits = [...this.visits];
+    const areSaved = visits.map(([entry, { release = RELEASE_NAME, ...visit }], slot) =>
+      tabStorage.set(visitKey(slot), JSON.stringify({ entry, release, visit: withoutSteps(visit) })),
+    );
+    for (const [slot, [, { history }]] of visits.entries())
+      if (areSaved[slot] === true && hasSteps(history)) tabStorage.set(stepsKey(slot), stringify(history));
+    return areSaved[0] ?? true;
+  }
+}
+
+function withoutSteps(visit: Visit): Visit {
+  const { history } = visit;
+  if (!hasSteps(history)) return visit;
+  const present = { ...history.present, branches: [] };
+  return { ...visit, history: { ...history, isCut: true, past: [], present, future: [] } };
+}
+
+function takeSlot(slot: number): (readonly [entry: string, Visit])[] {
+  const [text, steps] = [visitKey(slot), stepsKey(slot)].map((key) => tabStorage.take(key));
+  const stored = JSON.parse(text ?? 'null') as { entry: string; visit: Visit; release: string } | null;
+  if (stored === null) return [];
+  const { entry, visit, release } = stored;
+  if (release !== RELEASE_NAME) return [[entry, { ...visit, release }]];
+  return [[entry, steps ? { ...visit, history: parse(steps) as History } : visit]];
+}
