@@ -63,6 +63,7 @@ export function simulateLayoutFailure(
   const needsPerson =
     writes.allServedAfter(LAYOUT_OBSERVED_UNTIL - NEEDS_OPERATOR_AFTER_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;
+  const stopped = stoppedRegionsOf(job.layout, writes, remedy === null ? outcome : null);
   const answeredCount = writes.count;
   const step = playStep(engine, stepFor(remedy, frame), writes);
   const end = step === null ? { outcome, recovery: frame.recovery } : engine.report();
@@ -74,7 +75,7 @@ export function simulateLayoutFailure(
     violated: end.outcome.safety.violated,
     remedy,
     withoutServiceMs: remedy === null ? Math.round(outcome.service.withoutServiceMs) : null,
-    ...stoppedRegionsOf(job.layout, writes, remedy === null ? outcome : null),
+    ...stopped,
     writeMsBefore: writes.medianMs(LAYOUT_FAILURE_AT / 2, LAYOUT_FAILURE_AT),
     writeMsAfter:
       remedy === null ? writes.medianMs(LAYOUT_OBSERVED_UNTIL - SETTLED_US, LAYOUT_OBSERVED_UNTIL) : null,

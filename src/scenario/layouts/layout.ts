@@ -106,7 +106,8 @@ function pastedConfig(config: SystemConfig): SystemConfig {
     return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(customSettings) }];
   });
   const mergedConfig = Object.fromEntries(groups) as SystemConfig;
-  return { ...mergedConfig, pd: { ...mergedConfig.pd, freezePlacement: true } };
+  const { splitMergeIntervalUs } = DEFAULT_CONFIG.pd;
+  return { ...mergedConfig, pd: { ...mergedConfig.pd, splitMergeIntervalUs, freezePlacement: true } };
 }
 
 function whyNoLayout({ changefeeds, placement }: ClusterSpec): string | null {
