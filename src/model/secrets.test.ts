@@ -23,6 +23,8 @@ test.each([
     `${KAFKA}&${name}=x`,
     KAFKA,
   ]),
+  [`${KAFKA}&key=C:/certs/hunter2`, KAFKA],
+  [`${KAFKA}&key=me:word.key`, KAFKA],
   [`${KAFKA}&schema-registry=https%3A%2F%2Fme%3Aword%40registry`, KAFKA],
 ])('%s has a secret', (uri = '', clean) => {
   expect(withoutSecrets(uri)).toBe(clean);
@@ -34,6 +36,9 @@ test.each([
   'mysql://root:@db:3306/',
   `${MYSQL}?password=&ssl-key=/k.pem`,
   `${KAFKA}&sasl-user=me@corp&key=/k.pem&sasl-oauth-token-url=https://login/`,
+  ...['C:/certs/client.key', String.raw`C:\certs\client.key`, 'C%3A%5CProgram%20Files%20(x86)%5Ck.pem'].map(
+    (path) => `${KAFKA}&key=${path}`,
+  ),
   's3://b/a:b@c?protocol=csv&credentials-file=/c.json',
 ])('%s has none', (uri) => {
   expect(withoutSecrets(uri)).toBe(uri);

@@ -8,8 +8,8 @@ const SECRET_NAME =
   /passw|passphrase|pass$|pwd|secret|token|access|credential|signature|^sig$|auth(?:orization)?$|key$/;
 /** Matches parameter names that look secret, but name a file, an address or a key range. */
 const HARMLESS_NAME = /(?:file|path|url)$|^(?:ssl|tls|start|end)key$/;
-/** Matches Kafka's `key` where it names the file of a TLS key. */
-const KEY_FILE = /^key=[\w./~-]+\.(?:pem|key)$/i;
+/** Matches Kafka's `key` where it names the file of a TLS key, by a POSIX or Windows path. */
+const KEY_FILE = /^key=(?:[\w./~-]+|(?:[a-z]:|[\w.~-]*)[/\\][^=]*)\.(?:pem|key)$/i;
 const SCHEME_PATTERN = /^\s*[a-z][a-z\d+.-]*:\/\//i;
 /** A URI within other text ends at a blank or a double quote. A single quote ends it only at the end of a word. */
 const URI_IN_TEXT = /:\/\/[^\s"]*[^\s"']/g;
