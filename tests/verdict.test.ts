@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../src/base/assert.ts';
 import { Rng } from '../src/base/rng.ts';
 import { engineOf, storyOf } from '../src/engine/testing.ts';
-import { heldCount } from '../src/model/outcome.ts';
 import type { Report } from '../src/model/report.ts';
 import { applyVariantChanges, NO_VARIANT_CHANGES } from '../src/scenario/document/variant.ts';
 import type { VariantChanges } from '../src/scenario/document/variant.ts';
@@ -72,7 +71,7 @@ describe('a lying disk', () => {
     expect(violated).toContain('leader-completeness');
   });
 
-  test('excuses nothing elsewhere once a majority has its entries again', () => {
+  test('has the entries that it forgot as damage, and excuses nothing else', () => {
     const commands = lieAndCrash('store-3', 0.7, 0.9);
     const { damage, outcome } = reportOf('busy-feed', {
       off: ['R-CKPT-AFTER-FLUSH', 'R-SORT'],
@@ -82,18 +81,22 @@ describe('a lying disk', () => {
     expect(outcome.safety.violated).toContain('checkpoint-soundness');
   });
 
-  test('on a majority excuses the lost entries, and those checks do not count as held', () => {
+  test('on a majority is only a possible cause of the lost entries', () => {
     const lies = [2, 3].map((store) => `at=0.5s fault id=l${store} fault=lying-disk process=store-${store}`);
-    const { ok, damage, outcome } = reportOf('ack-before-disk', { do: lies });
-    expect(ok).toBe(true);
-    expect(outcome.safety.excused).toContain('leader-completeness');
-    expect(heldCount(outcome.safety)).toBe(
-      outcome.safety.judged - new Set(damage.map(({ check }) => check)).size,
-    );
+    const { ok, checks, outcome } = reportOf('ack-before-disk', { do: lies });
+    expect(ok).toBe(false);
+    expect(checks.find(({ id }) => id === 'leader-completeness')?.first?.possibleCauses).toEqual(lies);
+    expect(outcome.safety.possibleCauses).toMatchObject([{ at: 500_000 }, { at: 500_000 }]);
+  });
+
+  test('is no possible cause of an earlier violation', () => {
+    const changes = { off: ['R-FLUSH-LEADER'], do: lieAndCrash('pd-1', 4, 4.5) };
+    const { safety } = reportOf('h1-transfer-without-flush', changes).outcome;
+    expect([safety.violated.includes('causality'), safety.possibleCauses]).toEqual([true, undefined]);
   });
 });
 
-test('an unsafe recovery excuses only the keys of the Regions that it cut back', () => {
+test('an unsafe recovery has its lost write as damage, and excuses no stale read', () => {
   const regions = '[{"voters":[1,2,3],"leader":2},{"voters":[4,5,6],"leader":4}]';
   const stores = JSON.stringify([1, 2, 3, 1, 2, 3].map((zone) => ({ az: `az-${zone}` })));
   const set = [`cluster.stores=${stores}`, `cluster.regions=${regions}`, 'commands=[]', 'workload=[]'];
@@ -107,13 +110,49 @@ test('an unsafe recovery excuses only the keys of the Regions that it cut back',
     ...[5, 6].flatMap((store) => [`at=6.4s heal id=d${store}`, `at=6.4s restart process=store-${store}`]),
     'at=9.5s get key=x',
   ];
-  const safe = reportOf('ack-before-disk', { set, do: commands }).outcome.safety;
-  expect(safe).toMatchObject({ violated: [], excused: expect.arrayContaining(['read-your-writes']) });
-  const { checks } = reportOf('ack-before-disk', { set, do: commands, off: ['R-ACK-AFTER-PERSIST'] });
-  expect(checks.find(({ id }) => id === 'read-your-writes')).toMatchObject({
+  const staleReadsOf = (off: string[]) => {
+    const { checks, damage } = reportOf('ack-before-disk', { set, do: commands, off });
+    expect(damage).toMatchObject([{ keys: ['a'], unit: 'writes' }]);
+    return checks.find(({ id }) => id === 'read-your-writes');
+  };
+  expect(staleReadsOf([])).toMatchObject({
     violations: 1,
-    first: { words: expect.stringContaining('Key x') },
+    first: { possibleCauses: [expect.stringContaining('removeFailedStores')] },
   });
+  expect(staleReadsOf(['R-ACK-AFTER-PERSIST'])).toMatchObject({ violations: 2 });
+});
+
+describe('while the load goes on', () => {
+  const BANK = '[{"kind":"bank","id":"b","accounts":12,"threads":1,"thinkUs":"200ms","sumPercent":0}]';
+  const bankInto = (sink: string, untilUs: string) => [
+    ...[`cluster.changefeeds=[{"id":"cf-1","sink":"${sink}"}]`, `workload=${BANK}`],
+    ...['commands=[]', `untilUs=${untilUs}`, 'stopWhenDrained=false'],
+  ];
+
+  test.each([KAFKA, 'blackhole://', 's3://b/p?protocol=csv&flush-interval=2s', 'mysql://root@mysql-1:3306/'])(
+    'a former capture’s late write into %s is a violation',
+    (sink) => {
+      const freeze = ['at=2.4s pause process=capture-a', 'at=10s resume process=capture-a'];
+      const changes = { set: bankInto(sink, '11s'), do: freeze, off: ['R-SUICIDE'] };
+      expect(reportOf('lost-lease', changes).outcome.safety.violated).toContain('single-writer');
+    },
+  );
+
+  test.each([
+    ['tikv://', 'downstream-equality'],
+    ['mysql://root@mysql-1:3306/', 'target-contents'],
+  ])(
+    'rows that a second changefeed sets back in %s violate %s, although the first is paused',
+    (sink, check) => {
+      const second = `at=4.2s createChangefeed changefeed=cf-2 startTs=500ms targetTs=2500ms sink=${sink}`;
+      const set = [...bankInto(sink, '6s'), 'workload.0.accounts=20'];
+      const { checks } = reportOf('lost-lease', {
+        set,
+        do: ['at=4s pauseChangefeed changefeed=cf-1', second],
+      });
+      expect(checks.find(({ id }) => id === check)?.first?.possibleCauses).toHaveLength(1);
+    },
+  );
 });
 
 describe.each(RAW_SINKS)('a changefeed into %s that is removed', (sink) => {

@@ -34,7 +34,7 @@ try {
   await demo.picture('talk.png');
 
   const report = await demo.raftide.report();
-  console.log(report.ok ? 'Every check held.' : 'A check was violated.');
+  console.log(report.ok ? 'Every check held.' : 'The run did not pass.');
 } finally {
   await demo.close();
 }

@@ -3,6 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { ComparedRun } from '../engine/index.ts';
 import type { CompareReport, ComparedVariant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
+import { hasRunPassed } from '../model/outcome.ts';
 import type { Report } from '../model/report.ts';
 import { timersText } from '../model/timers.ts';
 import { endsTooSoonAfterDivergence } from '../scenario/document/divergence.ts';
@@ -10,11 +11,12 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { splitWords, withRoomForEachOther } from '../scenario/document/variant.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { readArgs } from './args.ts';
+import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import type { CliCommand } from './command.ts';
 import { JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Io } from './io.ts';
-import { comparisonVerdictText, exitCodeOfOutcomes, resultLine } from './outcome-text.ts';
+import { comparisonVerdictText, resultLine } from './outcome-text.ts';
 import { mainComparisonFigures } from './main-figures.ts';
 import type { CliDependencies } from './dependencies.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './load-scenario.ts';
@@ -66,7 +68,8 @@ async function compare(args: Args, io: Io, deps: CliDependencies): Promise<Resul
       progress: io.errIsTerminal || args.has('--progress'),
     });
     if (!report.ok) return fail(`${flag}: ${report.error}`);
-    sides.push({ flags: args.value(flag) ?? '', report: report.value, run: { ...report.value, scenario } });
+    const judged = { ...report.value, ok: hasRunPassed(report.value.outcome, args.has('--strict')) };
+    sides.push({ flags: args.value(flag) ?? '', report: judged, run: { ...judged, scenario } });
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
@@ -80,7 +83,7 @@ async function compare(args: Args, io: Io, deps: CliDependencies): Promise<Resul
       ? `${JSON.stringify(report)}\n`
       : text(report, isTooSoon, args.has('--all'), measuredFigures),
   );
-  return ok(exitCodeOfOutcomes([a.report.outcome, b.report.outcome], args.has('--strict')));
+  return ok(a.report.ok && b.report.ok ? EXIT_OK : EXIT_FAILED);
 }
 
 async function loadVariant(side: 'a' | 'b', args: Args, io: Io): Promise<Result<ScenarioDoc>> {

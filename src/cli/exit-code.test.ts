@@ -17,8 +17,11 @@ test.each([
   [1, ['sweep', 'rawkv-case-1', '--until', '0.5s', '--seeds', '0..1']],
   [0, ['run', ...OUTAGE]],
   [0, ['sweep', ...OUTAGE, '--seeds', '0..1']],
-])('the exit code is %i for %j', async (code, argv) => {
-  expect(await cli(argv, { real: true })).toMatchObject({ code });
+  [1, ['run', ...OUTAGE, '--strict']],
+  [1, ['sweep', ...OUTAGE, '--seeds', '0..0', '--strict']],
+])('the exit code is %i for %j, and `ok` agrees', async (code, argv) => {
+  const result = await cli([...argv, '--json'], { real: true });
+  expect([result.code, JSON.parse(result.out)]).toMatchObject([code, { ok: code === 0 }]);
 });
 
 test('a run goes on past a command that is added after its end', async () => {

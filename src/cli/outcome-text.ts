@@ -7,8 +7,6 @@ import {
   isDeliveryStuck,
   gapLengthMs,
   RUN_PAIRS_TO_CONFIRM,
-  heldCount,
-  isInconclusive,
 } from '../model/outcome.ts';
 import { describeReadDifference, regionsOfOutages } from '../model/describe-outcome.ts';
 import { isDisasterDataLoss } from '../model/verdict.ts';
@@ -17,7 +15,6 @@ import type { WaitStatement } from '../model/words/causes.ts';
 import { english } from '../model/words/index.ts';
 import { formatRegions } from '../model/words/outcome.ts';
 import { formatStatement, formatCauseChain } from '../model/words/statement.ts';
-import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import { formatTable } from './table.ts';
 
 /** Formats a run's outcome, and the differences between two runs, as text. Whether a run is ok is decided by the engine, not here. */
@@ -25,23 +22,10 @@ import { formatTable } from './table.ts';
 const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
 
-export function exitCodeOfOutcomes(outcomes: readonly Outcome[], isStrict: boolean): number {
-  const isFailure = (outcome: Outcome) =>
-    outcome.result === 'broken' || isInconclusive(outcome) || (isStrict && outcome.result !== 'ok');
-  return outcomes.some(isFailure) ? EXIT_FAILED : EXIT_OK;
-}
-
 /** Formats the end of the output of `run`: safety, service, reads, delivery, what is still waiting, and the result in one line. */
 export function outcomeText(outcome: Outcome): string {
   const { safety, delivery } = outcome;
-  const { violated, excused = [] } = safety;
-  const verdicts = [
-    ...(violated.length > 0 ? [`${violated.length} violated`] : []),
-    ...(excused.length > 0
-      ? [`${heldCount(safety)} held, ${excused.length} excused by damage: ${excused.join(', ')}`]
-      : []),
-  ];
-  const verdictText = verdicts.join(', ') || 'and held';
+  const verdictText = safety.violated.length > 0 ? `${safety.violated.length} violated` : 'and held';
   const withTitle = (title: string, lines: readonly string[]) =>
     lines.map((line, i) => [i === 0 ? title : '', line]);
   const rows = [
@@ -211,7 +195,7 @@ export function resultLine(outcome: Outcome): string {
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
       return withSilence(
-        `degraded: ${safety.excused === undefined ? 'no guarantee was broken, but' : 'only guarantees that had been given up were broken, and'} ${problemsOf(outcome).join(', and ')}`,
+        `degraded: no guarantee was broken, but ${problemsOf(outcome).join(', and ')}`,
         ', and ',
       );
     case 'unjudged':

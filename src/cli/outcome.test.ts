@@ -155,7 +155,7 @@ describe('sweep', () => {
     });
     expect([...shards, merged].map(({ code }) => code)).toEqual([0, 0, 1]);
     expect(JSON.parse(merged.out) as SweepReport).toMatchObject({
-      ok: true,
+      ok: false,
       seeds: 2,
       judged: 0,
       failures: [],

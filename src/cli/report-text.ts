@@ -1,6 +1,7 @@
 import { formatDurationMs } from '../dump/words/format.ts';
 import type { Quantiles } from '../model/quantiles.ts';
 import type { ReaderReport } from '../model/reads.ts';
+import { possibleCauseLine } from '../model/report.ts';
 import type { Report } from '../model/report.ts';
 import { outcomeText } from './outcome-text.ts';
 import { groupDigits, formatMs, formatMsAsSeconds, formatTable } from './table.ts';
@@ -15,8 +16,6 @@ export function reportText(report: Report): string {
     report.wallMs === null || report.wallMs === 0
       ? ''
       : ` (${(report.simMs / report.wallMs).toFixed(2)} s/s)`;
-  const noteOf = (check: string) =>
-    report.outcome.safety.excused?.includes(check) === true ? 'excused by damage' : '';
   const sections = [
     formatTable([
       ['scenario', report.scenario],
@@ -66,9 +65,7 @@ export function reportText(report: Report): string {
           check.id,
           groupDigits(check.evaluations),
           groupDigits(check.violations),
-          check.first === null
-            ? noteOf(check.id)
-            : `first at ${formatMsAsSeconds(check.first.atMs)}: ${check.first.words}`,
+          check.first === null ? '' : `first at ${formatMsAsSeconds(check.first.atMs)}: ${check.first.words}`,
         ]),
       ],
       [1, 2],
@@ -90,6 +87,8 @@ export function reportText(report: Report): string {
   }
   if (report.warnings.length > 0)
     sections.push(report.warnings.map((warning) => `warning: ${warning}`).join('\n'));
+  const possibleCauses = new Set(report.checks.flatMap(({ first }) => first?.possibleCauses ?? []));
+  if (possibleCauses.size > 0) sections.push([...possibleCauses].map(possibleCauseLine).join('\n'));
   sections.push(outcomeText(report.outcome));
   return `${sections.join('\n\n')}\n`;
 }

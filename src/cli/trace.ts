@@ -1,5 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { hasBrokenGuarantee } from '../model/outcome.ts';
 import { formatTimeToMs } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { didYouMean } from '../scenario/nearest-spelling.ts';
@@ -101,7 +102,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   });
   await flush();
   if (report.ok && !io.outIsClosed()) for (const kind of unseenKinds) return noSuchKind(kind);
-  return report.ok ? ok(report.value.ok ? 0 : 1) : report;
+  return report.ok ? ok(hasBrokenGuarantee(report.value.outcome) ? 1 : 0) : report;
 }
 
 const CUT_SHORT = {
@@ -130,7 +131,7 @@ async function clientHistory(
   const { stoppedBy, simMs } = report.value;
   if (stoppedBy !== null)
     io.err(`the history is cut short at ${formatTimeToMs(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
-  return ok(report.value.ok ? 0 : 1);
+  return ok(hasBrokenGuarantee(report.value.outcome) ? 1 : 0);
 }
 
 async function writeLines(lines: readonly string[], io: Io): Promise<void> {

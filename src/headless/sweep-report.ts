@@ -45,6 +45,8 @@ export interface FailedSeed {
   readonly seed: number;
   readonly failure: string;
   readonly words: string;
+  /** The earlier commands that gave up a guarantee. Absent when there are none. */
+  readonly possibleCauses?: readonly string[];
   readonly atMs: number;
   readonly commands: readonly string[];
   readonly link: string;
@@ -76,7 +78,7 @@ export interface SweepReport extends SweepFindings {
   readonly timers?: TimersReport | undefined;
   readonly nemesis: boolean;
   readonly mix: boolean;
-  /** True if none of the seeds that were run has failed. */
+  /** False wherever `sweep` exits with 1: one of the seeds that were run has failed, or none was judged. */
   readonly ok: boolean;
   /** The number of seeds on which the checks reached a verdict: those with no entry in `notJudged`. */
   readonly judged: number;
@@ -95,7 +97,7 @@ export function isJudgedInPart({ seeds, judged, results, notJudged }: SweepRepor
 }
 
 /** True if a sweep reached a verdict on none of its seeds. Always false for a single shard, since the other shards may have verdicts. */
-export function isSweepInconclusive(report: SweepReport): boolean {
+function isSweepInconclusive(report: SweepReport): boolean {
   const { seeds, judged, coverage } = report;
   return coverage.shard.of === 1 && seeds > 0 && judged === 0 && !isJudgedInPart(report);
 }
@@ -146,7 +148,7 @@ export class SweepTotals {
     coverage,
   }: Omit<SweepReport, keyof SweepFindings | 'ok' | 'judged'>): SweepReport {
     const { deeds: actions, agents, paths, results } = this.counts;
-    return {
+    const report = {
       ...{ scenario, timers, seeds: this.seeds, events: this.events, nemesis, mix },
       ok: this.failures.length === 0,
       judged: this.seeds - new Set(this.notJudged.map(({ seed }) => seed)).size,
@@ -162,6 +164,7 @@ export class SweepTotals {
       paths: byName(paths),
       coverage,
     };
+    return { ...report, ok: report.ok && !isSweepInconclusive(report) };
   }
 }
 

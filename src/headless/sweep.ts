@@ -61,12 +61,13 @@ export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
   if (failure === null || scenario === null) return trial;
   const shrinkResult = shrinkFailingScenario(scenario, failure, task.checks);
   const rerunResult = runTrial(shrinkResult.scenario, { nemesis: false, checks: task.checks });
-  const { linkFingerprint } = rerunResult.ok ? rerunResult.value : trial.value;
+  const { linkFingerprint, possibleCauses } = rerunResult.ok ? rerunResult.value : trial.value;
   return ok({
     ...trial.value,
     failure: shrinkResult.failure,
     scenario: shrinkResult.scenario,
     linkFingerprint,
+    possibleCauses,
   });
 }
 
@@ -92,6 +93,7 @@ async function failedSeed(trial: SeedTrialResult, base: string): Promise<FailedS
     seed: trial.seed,
     failure: failure.id,
     words: failure.words,
+    ...(trial.possibleCauses.length > 0 && { possibleCauses: trial.possibleCauses }),
     atMs: failure.at / US_PER_MS,
     commands: scenario.commands.map(({ at, ...action }) => formatTimedCommand({ at, action })),
     // If the scenario is too large for a link, report that error in place of the link. `sweep --json` still lists the commands.

@@ -9,11 +9,6 @@ export interface TimedViolation {
   readonly at: SimTime;
   readonly check: string;
   readonly says: ViolationStatement;
-  /**
-   * True if the violation was expected, because a command such as a lying disk gave the guarantee up. The run reports it as damage, and its
-   * trace has no record of it.
-   */
-  readonly isForfeited?: boolean;
 }
 
 /**
@@ -185,10 +180,7 @@ export interface ForkExplanation {
 
 /** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
 export interface PreventingRuleResult {
-  /**
-   * The run's first violation, or else the first violation of a guarantee that a command had voided (damage). Null if there is neither, or
-   * if the caller named the rule.
-   */
+  /** The run's first violation. Null if there is none, or if the caller named the rule. */
   readonly first: TimedViolation | null;
   /** The disabled rule that, switched on, prevents the run's `first` violation; null if none of the `tried` rules does. */
   readonly rule: string | null;
@@ -199,11 +191,6 @@ export interface PreventingRuleResult {
   readonly untried: number;
   /** The disabled protocol rules that prevent the violation when switched on together, if no single rule does. */
   readonly together?: readonly string[];
-  /**
-   * If the `first` violation is of a guarantee that a command had voided (damage), the first such violation of each check. The run's trace
-   * has no record of these.
-   */
-  readonly forfeited?: readonly TimedViolation[];
 }
 
 /** How much later the same violation may occur in a slightly different run. */

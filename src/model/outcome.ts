@@ -2,7 +2,7 @@ import type { ActionStatement } from './actions/index.ts';
 import type { Cause } from './cause.ts';
 import type { ProcessId, RegionId, ZoneId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
-import type { WhyNotJudged } from './verdict.ts';
+import type { CausingCommand, WhyNotJudged } from './verdict.ts';
 import type { CauseStatement } from './words/causes.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 import type { CancelStatement } from './words/operators.ts';
@@ -24,7 +24,7 @@ export interface Outcome {
   readonly delivery: readonly Delivery[];
   /** Acknowledged writes and changes that are missing for good, upstream or in any target. */
   readonly lost: number;
-  /** Data that is wrong or lost because of an action that the user chose. */
+  /** The writes and changes that an action of the user is known to have destroyed. */
   readonly damage: readonly CaveatStatement[];
   readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
   /** Commands that were accepted but have not taken effect. They do not change the run's overall `result`. */
@@ -38,14 +38,8 @@ export interface Outcome {
   readonly atRest: boolean;
 }
 
-/**
- * True if a check found a guarantee broken, even a guarantee that an injected fault (such as a lying disk) had voided. Rows that a second
- * changefeed overwrote do not count: their entry in `damage` already names the writer.
- */
-export function hasBrokenGuarantee({ safety, damage }: Outcome): boolean {
-  const isFinding = ([name, check]: CaveatStatement) =>
-    name === 'damage.findings' && check !== 'target-contents';
-  return safety.violated.length > 0 || damage.some(isFinding);
+export function hasBrokenGuarantee({ safety }: Outcome): boolean {
+  return safety.violated.length > 0;
 }
 
 export interface UnfulfilledCommand {
@@ -79,17 +73,18 @@ export interface Safety {
   readonly violated: readonly string[];
   /** The violated checks that a client, or a consumer of a changefeed's target, can notice. */
   readonly noticed: readonly string[];
-  /** The judged checks that did not hold, but only through damage that a command caused. Absent when there are none. */
-  readonly excused?: readonly string[];
-}
-
-export function heldCount({ judged, violated, excused = [] }: Safety): number {
-  return judged - violated.length - excused.length;
+  /** The commands that gave up a guarantee before a check was first violated. They excuse nothing. Absent when there are none. */
+  readonly possibleCauses?: readonly CausingCommand[];
 }
 
 /** True if a run proves nothing: no check judged it, or the memory budget stopped it before its end. */
 export function isInconclusive({ notJudged }: Outcome): boolean {
   return notJudged.some(({ why }) => why === 'idle' || why === 'memory');
+}
+
+/** True if a run passes: no check was violated, and it proves something. With `isStrict`, its result must also be `ok`. */
+export function hasRunPassed(outcome: Outcome, isStrict = false): boolean {
+  return isStrict ? outcome.result === 'ok' : !hasBrokenGuarantee(outcome) && !isInconclusive(outcome);
 }
 
 /**

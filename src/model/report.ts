@@ -22,7 +22,7 @@ export interface Report {
   /** The real time that the run took. The caller sets it; the engine has no clock, and gives null. */
   readonly wallMs: number | null;
   readonly fingerprint: string;
-  /** True if no check was violated. `damage` and `notJudged` do not affect it. */
+  /** False wherever `run` exits with 1: a check was violated, no check judged the run, or the memory budget stopped it. */
   readonly ok: boolean;
   /**
    * How the run went: safety, service and delivery. Its `result` also reflects requests that were not served and changes that were not
@@ -197,7 +197,12 @@ export interface CheckReport {
   readonly id: string;
   readonly evaluations: number;
   readonly violations: number;
-  readonly first: { readonly atMs: number; readonly words: string } | null;
+  readonly first: {
+    readonly atMs: number;
+    readonly words: string;
+    /** The earlier commands that gave up a guarantee, written as for `--do`. Absent when there are none. */
+    readonly possibleCauses?: readonly string[];
+  } | null;
 }
 
 /** Formats a report's damage, and what the checks could not judge, as one line each. */
@@ -206,4 +211,9 @@ export function caveatLines({ damage, notJudged }: Pick<Report, 'damage' | 'notJ
     ...damage.map(({ cause, words }) => `damage${cause === null ? '' : ` from "${cause}"`}: ${words}`),
     ...notJudged.map(({ words }) => `not judged: ${words}`),
   ];
+}
+
+/** Formats the line that names a command which came before a violation, and may have caused it. */
+export function possibleCauseLine(command: string): string {
+  return `possible cause: "${command}", which can break a guarantee`;
 }

@@ -4,7 +4,7 @@ import type { SimTime } from './time.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 
 /**
- * A warning about a run: data damaged by an action that the user chose, or something that the checks could not judge. Unlike a violation,
+ * A warning about a run: the writes or changes that an action of the user destroyed, or something that the checks could not judge. Unlike a violation,
  * which is a guarantee that the protocol broke, it does not fail the run.
  */
 export interface Caveat {
@@ -16,7 +16,7 @@ export interface Caveat {
   /** The command that damaged the data. Null if the scenario's settings did, and for a warning that something was not judged. */
   readonly cause: CausingCommand | null;
   readonly size: number;
-  /** The unit of `size`. With `findings`, `size` is the number of times that the check would have been violated. */
+  /** The unit of `size`. `entries` are those of one replica's Raft log. */
   readonly unit:
     | 'keys'
     | 'rows'
@@ -24,7 +24,7 @@ export interface Caveat {
     | 'writes'
     | 'transactions'
     | 'answers'
-    | 'findings'
+    | 'entries'
     | 'commands'
     | 'runs';
   /** The first {@link REPORTED_KEYS_MAX} affected keys, in key order. */
@@ -54,7 +54,7 @@ export function isUpstreamWriteLoss([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }
 
-/** The command, such as a lying disk or a disaster, that caused data to be wrong or lost. */
+/** A command, such as a lying disk or a disaster, that destroyed data or may have caused a violation. */
 export interface CausingCommand {
   readonly at: SimTime;
   /** The command's index in the document. */

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
-import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { withAndWithoutRule } from '../../src/scenario/rules/with-and-without.ts';
@@ -87,28 +86,12 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
       '5.5s get key=a',
     ],
   );
-  const { both, lines } = await why(scenario);
+  const { lines } = await why(scenario);
   expect(lines[0]).toBe(
     'In this run, an unsafe recovery loses 1 acknowledged write, after 2 stores have lost their disks.',
   );
   expect(lines).toContain('2.600 s Store 2 loses its disk; store 3 loses its disk.');
   expect(lines.at(-1)).toContain('The read of key a finds nothing');
-
-  // In a busy cluster, a check of the change stream notices the loss before any client does.
-  const says = ['snapshot-cut.not-sent', 1, 1, 1, TS_ZERO, 'a', TS_ZERO] as const;
-  const first = { at: 5_000_000, check: 'snapshot-cut', says, isForfeited: true };
-  const verdict = {
-    first,
-    forfeited: [first, both.violation],
-    rule: null,
-    remaining: [],
-    tried: [],
-    untried: 0,
-  };
-  const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
-  expect(await runWithAndWithoutRule(busy, null, scenario)).toMatchObject({
-    value: { violation: both.violation },
-  });
 });
 
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {

@@ -35,7 +35,6 @@ class CheckpointSoundness extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
   private readonly replicated: ReplicatedTables;
-  private readonly forfeited: SharedCheckState['forfeited'];
   private scopes = new ChangefeedScopes();
   private dueWritesByFeed = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
@@ -46,24 +45,18 @@ class CheckpointSoundness extends CheckBase {
    */
   private downstream = new CopyOnWriteNumbers();
   private carried = new CopyOnWriteNumbers();
-  /** Per key: the newest upstream version whose copy was overwritten with an older one. */
-  private overwritten = new CopyOnWriteNumbers();
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
   private scanned = new CopyOnWriteNumbers();
 
   private readonly bdrMode: boolean;
 
-  constructor(
-    { keys, writes, replicated, forfeited, bdrMode }: SharedCheckState,
-    source: ClusterName = 'upstream',
-  ) {
+  constructor({ keys, writes, replicated, bdrMode }: SharedCheckState, source: ClusterName = 'upstream') {
     super(INFO, writes);
     this.bdrMode = bdrMode;
     this.scopes.source = source;
     this.keys = keys;
     this.writes = writes;
     this.replicated = replicated;
-    this.forfeited = forfeited;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -100,7 +93,6 @@ class CheckpointSoundness extends CheckBase {
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
-    copy.overwritten = this.overwritten.clone();
     copy.scanned = this.scanned.clone();
     return copy;
   }
@@ -114,9 +106,6 @@ class CheckpointSoundness extends CheckBase {
       // Rows of one sink batch share a downstream timestamp; the last row of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
-        const previousSourceTs = this.carried.get(key);
-        if (write.sourceTs < previousSourceTs && previousSourceTs > this.overwritten.get(key))
-          this.overwritten.set(key, previousSourceTs);
         // In BDR mode, a reader that commits a sink's lock on its behalf does not know which upstream version the row copies, so assume the
         // newest.
         this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
@@ -164,24 +153,12 @@ class CheckpointSoundness extends CheckBase {
       }
     });
     dueWrites.deleteRange(0, event.checkpoint, true);
-    const { changefeed, checkpoint } = event;
-    // A second changefeed can overwrite a change that has arrived, but cannot keep one from arriving.
-    const groups = this.forfeited.splitByCause(this.id, missingWrites, ({ key, id, ts }) =>
-      this.overwritten.get(id) >= ts ? this.forfeited.secondWriterOf(key) : null,
-    );
-    for (const { cause, wrong } of groups) {
-      const [{ key, id, ts }] = wrong;
-      const statement = [
-        'checkpoint-soundness.lacks',
-        changefeed,
-        checkpoint,
-        key,
-        ts,
-        this.insteadOf(id),
-        wrong.length - 1,
-      ] as const;
-      report(this.violation(record, 0, 0, statement, cause));
-    }
+    const [first] = missingWrites;
+    if (first === undefined) return;
+    const { key, id, ts } = first;
+    const details = [key, ts, this.insteadOf(id), missingWrites.length - 1] as const;
+    const statement = ['checkpoint-soundness.lacks', event.changefeed, event.checkpoint, ...details] as const;
+    report(this.violation(record, 0, 0, statement));
   }
 
   private mustDeliver(scope: ChangefeedScope, ts: number, key: number): boolean {

@@ -5,10 +5,11 @@ import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import { formatFirstKeys } from '../../model/verdict.ts';
+import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { KeyDifference } from '../../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeCoversChange, coversAllKeys } from '../shared/changefeed-scopes.ts';
 import type { ChangefeedScope } from '../shared/changefeed-scopes.ts';
@@ -35,20 +36,33 @@ const INFO = {
   id: 'downstream-equality',
   title: 'Downstream equality',
   words:
-    'Once writes have stopped and the checkpoint has passed them, the downstream cluster holds the same keys and values as upstream. Keys whose changes an operator skipped are reported as damage.',
+    'Once writes have stopped and the checkpoint has passed them, the downstream cluster holds the same keys and values as upstream. While writes go on, no key that the checkpoint has passed is overwritten with another value. Changes that an operator skipped, or that a backup began too early for, are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   noticeable: true,
-  kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.began', 'backup.restored'],
+  kinds: [
+    ...ChangefeedScopes.kinds,
+    'raw.proposed',
+    'run.drained',
+    'backup.began',
+    'backup.restored',
+    'recovery.began',
+  ],
 } as const satisfies CheckInfo;
 
 interface Early extends TtlVersion {
   readonly ts: number;
 }
 
+interface LateWrite {
+  readonly ts: number;
+  /** The backup that began before the write took effect. */
+  readonly cause: CausingCommand;
+}
+
 type Status = 'none' | 'equal' | 'missing' | 'stale' | 'extra';
 
 /** Why a changefeed's target lacks the upstream value of a key. See `TargetBacklog`. */
-type Lack = 'on-its-way' | 'overtaken' | 'wrong';
+type Lack = 'on-its-way' | 'overtaken' | 'wrong' | 'lost';
 
 class Counts {
   none = 0;
@@ -120,8 +134,10 @@ export class DownstreamEquality extends CheckBase {
   private downstream = new Visible();
   /** Per key: the upstream timestamp of the version that the downstream cluster has a copy of. */
   private carried = new CopyOnWriteNumbers();
-  /** Per key: the newest upstream version whose copy was overwritten with an older one. */
-  private overwritten = new CopyOnWriteNumbers();
+  /** The keys that a downstream write has set back or given another value than upstream's, until they are equal again or reported. */
+  private spoiled = new Set<number>();
+  /** The checkpoint behind which a spoiled key was last reported. One report stands for all keys behind it. */
+  private spoiledAt: Ts | undefined;
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new CopyOnWriteNumbers();
   /**
@@ -133,11 +149,12 @@ export class DownstreamEquality extends CheckBase {
   private recoveryWritten = false;
   private restored = false;
   /**
-   * The backup with the latest timestamp. `tooLate` lists the keys that it missed because its safe interval was too short: they were
-   * written after it began, with a lower timestamp.
+   * The backup with the latest timestamp. `tooLate` has, by key, the write that took effect after a backup began, with a lower
+   * timestamp, because its safe interval was too short. `notRestored` has those of them that a restore then lacked.
    */
   private backup: { readonly ts: Ts; readonly cause: CausingCommand } | null = null;
-  private tooLate: ReadonlyMap<number, CausingCommand> = new Map();
+  private tooLate: ReadonlyMap<number, LateWrite> = new Map();
+  private notRestored: ReadonlyMap<number, LateWrite> = new Map();
   private changes = 0;
   private hasExpiries = false;
   /** The earliest start ts of any changefeed so far. */
@@ -173,7 +190,10 @@ export class DownstreamEquality extends CheckBase {
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.writes.observe(record, (write) => this.onEffective(write, record.at));
+    this.writes.observe(record, (write) => {
+      this.onEffective(write, record.at);
+      if (this.spoiled.size > 0) this.judgeSpoiled([this.keys.idOf(write.key)], record, report);
+    });
     const { event } = record;
     const { kind } = event;
     this.scopes.observe(event);
@@ -183,7 +203,14 @@ export class DownstreamEquality extends CheckBase {
     if (kind === 'recovery.reversed') this.onReversed();
     if (kind === 'backup.began') this.onBackup(event.backupTs);
     if (kind === 'backup.restored') this.onRestored(event, record, report);
-    if (kind === 'changefeed.checkpoint') this.onCheckpoint(event);
+    if (kind === 'changefeed.checkpoint') {
+      this.setCheckpoint(event.changefeed, event.checkpoint);
+      this.judgeSpoiled([...this.spoiled], record, report);
+    }
+    // These may write older versions again, so the last checkpoint promises nothing until the next one.
+    const isRemoval = kind === 'changefeed.state-changed' && event.state === 'removed';
+    if (kind === 'recovery.began' || kind === 'changefeed.overwritten' || isRemoval)
+      this.setCheckpoint(event.changefeed, TS_ZERO);
     if (kind === 'run.drained') this.compareAtRest(record, report);
   }
 
@@ -204,7 +231,7 @@ export class DownstreamEquality extends CheckBase {
           : null,
       );
       const [wrong, keys] = [tally.count('wrong'), tally.count('overtaken')];
-      const missingCount = tally.count('on-its-way') + keys + wrong;
+      const missingCount = tally.count('on-its-way') + tally.count('lost') + keys + wrong;
       if (this.isTwoWay) return { changefeed, lacking: missingCount, wrong: 0 };
       let oldest = Infinity;
       for (const key of tally.keysWith('overtaken')) oldest = Math.min(oldest, this.missedTs.get(key));
@@ -226,7 +253,7 @@ export class DownstreamEquality extends CheckBase {
     if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
     const nowS = this.expireUntil(now);
     const scopes = this.scopes.all();
-    const skips = this.forfeited.newest('skip') !== null;
+    const skips = this.forfeited.newestSkip() !== null;
     this.surveyed.update([skips, ...this.inputs()], (key) => {
       if (!this.inScope(key, scopes) && !(skips && this.wasSkipped(key))) return null;
       return this.differs(key) && !this.differsAt(key, nowS) ? null : this.status(key);
@@ -235,8 +262,25 @@ export class DownstreamEquality extends CheckBase {
   }
 
   caveats(now: SimTime): readonly Caveat[] {
-    const skip = this.forfeited.newest('skip');
-    if (skip === null || !this.hasSomethingToCompare()) return [];
+    return [...this.skipCaveats(now), ...this.backupCaveats()];
+  }
+
+  private backupCaveats(): readonly Caveat[] {
+    const cause = [...this.notRestored.values()].at(-1)?.cause;
+    if (cause === undefined) return [];
+    const { size } = this.notRestored;
+    const keys = firstKeysSorted([...this.notRestored.keys()].map((key) => this.keys.keyOf(key)));
+    return [
+      {
+        ...{ id: `${this.id}/backup`, kind: 'damage', check: this.id, cause, size, unit: 'writes', keys },
+        says: ['damage.not-backed-up', size, formatFirstKeys(keys, size)],
+      },
+    ];
+  }
+
+  private skipCaveats(now: SimTime): readonly Caveat[] {
+    const cause = this.forfeited.newestSkip();
+    if (cause === null || !this.hasSomethingToCompare()) return [];
     const nowS = this.expireUntil(now);
     this.leftBehind.update(this.inputs(), (key) =>
       this.differsAt(key, nowS) && !this.inScope(key) && this.wasSkipped(key) ? true : null,
@@ -246,7 +290,7 @@ export class DownstreamEquality extends CheckBase {
     const keys = this.leftBehind.named(true);
     return [
       {
-        ...{ id: this.id, kind: 'damage', check: this.id, cause: skip.cause, size, unit: 'keys', keys },
+        ...{ id: this.id, kind: 'damage', check: this.id, cause, size, unit: 'keys', keys },
         says: ['damage.left-behind', size, formatFirstKeys(keys, size)],
       },
     ];
@@ -261,7 +305,8 @@ export class DownstreamEquality extends CheckBase {
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
-    copy.overwritten = this.overwritten.clone();
+    copy.spoiled = new Set(this.spoiled);
+    copy.spoiledAt = this.spoiledAt;
     copy.missedTs = this.missedTs.clone();
     copy.counts = this.counts.clone();
     copy.firstUpstreamTs = this.firstUpstreamTs;
@@ -270,6 +315,7 @@ export class DownstreamEquality extends CheckBase {
     copy.restored = this.restored;
     copy.backup = this.backup;
     copy.tooLate = this.tooLate;
+    copy.notRestored = this.notRestored;
     copy.hasExpiries = this.hasExpiries;
     copy.firstStartTs = this.firstStartTs;
     copy.expiring = this.expiring.clone();
@@ -287,7 +333,7 @@ export class DownstreamEquality extends CheckBase {
       if (!this.differs(key) || this.missedTs.get(key) <= this.firstStartTs) this.missedTs.set(key, write.ts);
       this.upstream.write(key, write.ts, write.value, expireS);
       if (this.backup !== null && write.ts <= this.backup.ts)
-        this.tooLate = new Map(this.tooLate).set(key, this.backup.cause);
+        this.tooLate = new Map(this.tooLate).set(key, { ts: write.ts, cause: this.backup.cause });
       if (write.ts < this.firstUpstreamTs) this.firstUpstreamTs = write.ts;
     } else {
       this.recoveryWritten = true;
@@ -302,9 +348,9 @@ export class DownstreamEquality extends CheckBase {
           isExpired ? ttlVersion.expireS : expireS,
         )
       ) {
-        const replaced = this.carried.get(key);
-        if (write.sourceTs < replaced && replaced > this.overwritten.get(key))
-          this.overwritten.set(key, replaced);
+        // A copy of a version between the last one and upstream's newest is only a step on the way.
+        const isStep = write.sourceTs > this.carried.get(key) && write.sourceTs < this.upstream.ts.get(key);
+        if (!isStep && !this.isTwoWay && this.differs(key)) this.spoiled.add(key);
         this.carried.set(key, write.sourceTs);
         this.missedTs.set(key, this.upstream.ts.get(key));
         if (ttlVersion === null || isExpired) this.earlyDeletes.delete(key);
@@ -351,14 +397,39 @@ export class DownstreamEquality extends CheckBase {
     return nowS;
   }
 
-  private onCheckpoint({ changefeed, checkpoint }: EventOf<'changefeed.checkpoint'>): void {
+  private setCheckpoint(changefeed: ChangefeedId, checkpoint: Ts): void {
     if (checkpoint !== this.checkpoints.get(changefeed))
       this.missingKeyTallies.get(changefeed)?.touchCounted();
     this.checkpoints.set(changefeed, checkpoint);
   }
 
+  /** Reports those of `keys` that are spoiled although a changefeed's checkpoint has passed their newest change. */
+  private judgeSpoiled(keys: readonly number[], record: TraceRecord, report: ReportViolation): void {
+    const nowS = Math.floor(record.at / US_PER_S);
+    for (const key of keys) {
+      if (!this.differsAt(key, nowS)) this.spoiled.delete(key);
+      if (!this.spoiled.has(key) || !this.inScope(key)) continue;
+      const scope = this.scopes
+        .all()
+        .find((each) => this.holds(each, key) && this.lackOf(each, key) === 'wrong');
+      if (scope === undefined) continue;
+      this.evaluations++;
+      this.spoiled.delete(key);
+      if (this.spoiledAt === this.checkpoints.get(scope.changefeed)) continue;
+      this.spoiledAt = this.checkpoints.get(scope.changefeed);
+      report(
+        this.violation(record, 0, 0, [
+          'downstream-equality.spoiled',
+          scope.changefeed,
+          this.differenceOf(key),
+        ]),
+      );
+    }
+  }
+
   private lackOf({ changefeed, startTs }: ChangefeedScope, key: number): Lack {
     const checkpoint = this.checkpoints.get(changefeed) ?? 0;
+    if (this.isNotRestored(key)) return 'lost';
     if (this.upstream.ts.get(key) <= checkpoint) return this.earlyDeletes.has(key) ? 'on-its-way' : 'wrong';
     const missedTs = this.missedTs.get(key);
     return missedTs > startTs && missedTs <= checkpoint ? 'overtaken' : 'on-its-way';
@@ -415,8 +486,10 @@ export class DownstreamEquality extends CheckBase {
       if (!rangeContains(event, encodeRawKey(name))) continue;
       this.evaluations++;
       if (this.status(key) === 'equal') continue;
-      const statement = ['downstream-equality.not-restored', event.backupTs, name, ts] as const;
-      report(this.violation(record, 0, 0, statement, this.tooLate.get(key)));
+      const lateWrite = this.tooLate.get(key);
+      if (lateWrite?.ts === ts) this.notRestored = new Map(this.notRestored).set(key, lateWrite);
+      else
+        report(this.violation(record, 0, 0, ['downstream-equality.not-restored', event.backupTs, name, ts]));
     }
   }
 
@@ -430,33 +503,27 @@ export class DownstreamEquality extends CheckBase {
       (id) => this.status(id) !== 'none' && this.inScope(id),
     );
     this.evaluations += comparedKeyIds.length;
-    const differingKeys = comparedKeyIds
-      .filter((id) => this.differs(id))
-      .map((id) => ({ id, key: this.keys.keyOf(id) }))
-      .sort((a, b) => (a.key < b.key ? -1 : 1));
-    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, differingKeys, ({ id }) =>
-      this.causeOf(id),
-    )) {
-      const count = (status: Status) => wrong.filter(({ id }) => this.status(id) === status).length;
-      const counts = [
-        wrong.length,
-        comparedKeyIds.length,
-        count('missing'),
-        count('stale'),
-        count('extra'),
-      ] as const;
-      const statement = ['downstream-equality.differs', ...counts, this.differenceOf(wrong[0].id)] as const;
-      report(this.violation(record, 0, 0, statement, cause));
-    }
+    const wrong = comparedKeyIds
+      .filter((id) => this.differs(id) && !this.isNotRestored(id))
+      .sort((a, b) => (this.keys.keyOf(a) < this.keys.keyOf(b) ? -1 : 1));
+    const [first] = wrong;
+    if (first === undefined) return;
+    const count = (status: Status) => wrong.filter((id) => this.status(id) === status).length;
+    const counts = [
+      wrong.length,
+      comparedKeyIds.length,
+      count('missing'),
+      count('stale'),
+      count('extra'),
+    ] as const;
+    report(
+      this.violation(record, 0, 0, ['downstream-equality.differs', ...counts, this.differenceOf(first)]),
+    );
   }
 
-  /** Returns the command that explains why a key differs: a backup that missed it, or a second changefeed that overwrote its copy. */
-  private causeOf(key: number): CausingCommand | null {
-    const wasOverwritten = this.overwritten.get(key) >= this.upstream.ts.get(key);
-    return (
-      (this.restored ? this.tooLate.get(key) : undefined) ??
-      (wasOverwritten ? this.forfeited.secondWriterOf(this.keys.keyOf(key)) : null)
-    );
+  /** True if the key's newest version is the very write that a restored backup began too early for. */
+  private isNotRestored(key: number): boolean {
+    return this.notRestored.get(key)?.ts === this.upstream.ts.get(key);
   }
 
   private differenceOf(found: number): KeyDifference {

@@ -1,13 +1,11 @@
 import { hash32 } from '../../base/hash.ts';
 import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { isRecordKey, recordKey } from '../../model/record-key.ts';
+import { isRecordKey } from '../../model/record-key.ts';
 import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { CausingCommand } from '../../model/verdict.ts';
-import type { ForfeitedGuarantees } from '../shared/forfeited-guarantees.ts';
 import type { SharedCheckState, PlannedChangefeed } from '../shared/shared-state.ts';
 import { changefeedCoversChange } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
@@ -96,21 +94,13 @@ class PointInTime extends CheckBase {
    * enters any state but `stopped`, or the application switches over.
    */
   private recovered: Claim | null = null;
-  /**
-   * Timestamp ranges in which `cdc redo apply` has already written rows downstream beyond a pending syncpoint. A syncpoint that the
-   * changefeed later writes in such a range is wrong.
-   */
-  private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: CausingCommand }[] =
-    [];
-  private readonly forfeited: ForfeitedGuarantees;
 
   constructor(
-    { keys, writes, forfeited, replicated }: SharedCheckState,
+    { keys, writes, replicated }: SharedCheckState,
     private changefeeds: readonly PlannedChangefeed[],
   ) {
     super(INFO, writes);
     this.keys = keys;
-    this.forfeited = forfeited;
     this.writes = writes;
     this.replicated = replicated;
   }
@@ -141,7 +131,6 @@ class PointInTime extends CheckBase {
         if (event.state !== 'stopped') this.recovered = null;
         return;
       case 'recovery.began':
-        if (event.way === 'redo') this.onRedo(event);
         this.recovering = event.changefeed;
         this.recovered = null;
         return;
@@ -167,7 +156,6 @@ class PointInTime extends CheckBase {
     copy.executed = this.executed;
     copy.recovering = this.recovering;
     copy.recovered = this.recovered;
-    copy.overtaken = this.overtaken;
     return copy;
   }
 
@@ -182,12 +170,6 @@ class PointInTime extends CheckBase {
     );
     for (const claim of [...this.points.values(), this.recovered ?? []].flat())
       if (write.ts <= claim[tsField]) this.compare(claim, [write.key], applied, report);
-  }
-
-  private onRedo({ changefeed, claimedTs: before }: EventOf<'recovery.began'>): void {
-    const lastPrimaryTs = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
-    const cause = this.forfeited.command('recover');
-    if (cause !== null) this.overtaken = [...this.overtaken, { after: lastPrimaryTs, before, cause }];
   }
 
   /**
@@ -210,8 +192,7 @@ class PointInTime extends CheckBase {
       this.evaluations++;
       if (this.executed.includes(name) !== isAfterClaim) continue;
       const statement = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
-      const table = (job.after ?? job.before)?.id ?? 0;
-      report(this.violation(record, 0, 0, statement, this.forfeited.secondWriterOf(recordKey(table, 0))));
+      report(this.violation(record, 0, 0, statement));
     }
   }
 
@@ -268,20 +249,12 @@ class PointInTime extends CheckBase {
           this.upstream.codeAt(this.keys.idOf(key), primaryTs) !==
           this.downstream.codeAt(this.keys.idOf(key), secondaryTs),
       )
-      .toSorted()
-      .map((key) => ({ key }));
-    const overtakingCause = this.overtaken.find(
-      ({ after, before }) => after < primaryTs && primaryTs < before,
-    )?.cause;
-    const groups = this.forfeited.splitByCause(
-      this.id,
-      differingKeys,
-      ({ key }) => overtakingCause ?? this.forfeited.secondWriterOf(key),
-    );
-    for (const { cause, wrong } of groups) {
-      const statement = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;
-      report(this.violation(where, 0, 0, statement, cause));
-    }
+      .toSorted();
+    const [first] = differingKeys;
+    if (first !== undefined)
+      report(
+        this.violation(where, 0, 0, ['point-in-time.differs', primaryTs, first, differingKeys.length - 1]),
+      );
   }
 }
 

@@ -60,16 +60,14 @@ class Log {
 class RedoCoverage extends CheckBase {
   private readonly writes: AppliedWriteTracker;
   private readonly replicated: ReplicatedTables;
-  private readonly forfeited: SharedCheckState['forfeited'];
 
   constructor(
-    { writes, replicated, forfeited }: SharedCheckState,
+    { writes, replicated }: SharedCheckState,
     private logs: readonly Log[],
   ) {
     super(INFO, writes);
     this.writes = writes;
     this.replicated = replicated;
-    this.forfeited = forfeited;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -146,8 +144,7 @@ class RedoCoverage extends CheckBase {
     this.evaluations++;
     if (ts <= resolved) return;
     const statement = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
-    const cause = write === undefined ? null : this.forfeited.secondWriterOf(key);
-    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, statement, cause));
+    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, statement));
   }
 
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: ReportViolation): void {

@@ -1,18 +1,26 @@
-import type { CaptureId } from '../../model/ids.ts';
+import type { CaptureId, ChangefeedId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { AppliedWriteTracker } from '../shared/applied-writes.ts';
 
 const INFO = {
   id: 'single-writer',
   title: 'One writer per span',
   words:
-    'After a span has moved to another capture and that capture’s first write has taken effect downstream, no write from a previous capture of the span takes effect.',
+    'After a span has moved to another capture and that capture’s first write has taken effect downstream, no write from a previous capture of the span takes effect. That holds for every kind of sink.',
   source: 'tiflow#6550; tiflow#9440',
   noticeable: false,
-  kinds: ['sink.sent', 'span.table-state'],
+  kinds: [
+    'sink.sent',
+    'span.table-state',
+    'queue.appended',
+    'storage.put',
+    'sql.committed',
+    'sink.discarded',
+  ],
 } as const satisfies CheckInfo;
 
 /**
@@ -32,6 +40,15 @@ interface Writer {
   readonly since: SimTime;
 }
 
+/** A change that has taken effect in a target: on a Region and store of the downstream cluster, or else on a server. */
+interface Landed {
+  readonly target: string;
+  readonly key: string;
+  readonly sourceTs: Ts;
+  readonly region?: RegionId;
+  readonly store?: StoreId;
+}
+
 /** How many sink requests are remembered. Older ones have long been answered or lost. */
 const KEPT_MAX = 20_000;
 
@@ -49,17 +66,34 @@ class SingleWriter extends CheckBase {
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
+    this.writes.observe(record, ({ cluster: target, request, key, sourceTs, region, store }, applied) => {
+      if (target === 'recovery')
+        this.onLanded(this.sent.get(request), { target, key, sourceTs, region, store }, applied, report);
+    });
     const event = record.event;
     if (event.kind === 'sink.sent') {
-      const { capture, request } = event;
-      const span = `${event.changefeed} ${event.span}`;
-      this.sent.set(request, {
-        capture,
-        span,
-        generation: this.holderGenerations.get(`${span} ${capture}`) ?? 0,
-      });
+      this.sent.set(event.request, this.senderOf(event));
       if (this.sent.size > KEPT_MAX) this.forgetOldest();
+    } else if (event.kind === 'sink.discarded') {
+      this.onLanded(
+        this.senderOf(event),
+        { target: 'blackhole', key: event.key, sourceTs: event.ts },
+        record,
+        report,
+      );
+    } else if (
+      event.kind === 'queue.appended' ||
+      event.kind === 'storage.put' ||
+      event.kind === 'sql.committed'
+    ) {
+      const [[key], [sourceTs]] = [event.keys, event.tss];
+      if (key !== undefined && sourceTs !== undefined)
+        this.onLanded(
+          this.sent.get(event.request ?? 0),
+          { target: event.process, key, sourceTs },
+          record,
+          report,
+        );
     } else if (event.kind === 'span.table-state' && event.state === 'Replicating') {
       const span = `${event.changefeed} ${event.span}`;
       const holderGeneration = (this.holders.get(span) ?? 0) + 1;
@@ -78,18 +112,24 @@ class SingleWriter extends CheckBase {
     return copy;
   }
 
-  private onEffective(
-    write: WriteProposal,
+  private senderOf(event: { capture: CaptureId; changefeed: ChangefeedId; span: string }): Sent {
+    const { capture } = event;
+    const span = `${event.changefeed} ${event.span}`;
+    return { capture, span, generation: this.holderGenerations.get(`${span} ${capture}`) ?? 0 };
+  }
+
+  private onLanded(
+    sent: Sent | undefined,
+    write: Landed,
     applied: { readonly at: SimTime; readonly n: number },
     report: ReportViolation,
   ): void {
-    if (write.cluster !== 'recovery') return;
-    const sent = this.sent.get(write.request);
     if (sent === undefined) return;
     const { capture, span, generation } = sent;
-    const writer = this.writers.get(span);
+    const place = `${span} ${write.target}`;
+    const writer = this.writers.get(place);
     if (writer === undefined || generation > writer.generation) {
-      this.writers.set(span, { capture, generation, since: applied.at });
+      this.writers.set(place, { capture, generation, since: applied.at });
       return;
     }
     this.evaluations++;
@@ -101,7 +141,7 @@ class SingleWriter extends CheckBase {
       writer.capture,
       writer.since,
     ] as const;
-    report(this.violation(applied, write.region, write.store, statement));
+    report(this.violation(applied, write.region ?? 0, write.store ?? 0, statement));
   }
 
   private forgetOldest(): void {

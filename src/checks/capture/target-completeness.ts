@@ -357,7 +357,7 @@ class TargetCompleteness extends CheckBase {
   ): void {
     const { range, startTs, firstStartTs, there, skipped } = expected;
     if (range === null || startTs === null || firstStartTs === null) return;
-    const cause = this.forfeited.newest('skip', changefeed)?.cause;
+    const cause = this.forfeited.newestSkip(changefeed);
     const lostChanges = due.filter(
       ({ key, ts }) =>
         ts > firstStartTs &&
@@ -365,7 +365,7 @@ class TargetCompleteness extends CheckBase {
         there.get(key)?.includes(ts) !== true &&
         this.holds(changefeed, range, key, ts),
     );
-    if (cause === undefined || lostChanges.length === 0) return;
+    if (cause === null || lostChanges.length === 0) return;
     const keys = new Set([...(skipped?.keys ?? []), ...lostChanges.map(({ key }) => key)]);
     expected.skipped = {
       cause,
@@ -409,18 +409,10 @@ class TargetCompleteness extends CheckBase {
       if (remainingTss.length === 0) expected.there.delete(key);
       else if (remainingTss.length < tss.length) expected.there.set(key, remainingTss);
     }
-    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, missingChanges)) {
-      const [{ key, ts }] = wrong;
-      const statement = [
-        'target-completeness.lacks',
-        changefeed,
-        checkpoint,
-        key,
-        ts,
-        wrong.length - 1,
-      ] as const;
-      report(this.violation(record, 0, 0, statement, cause));
-    }
+    const [first] = missingChanges;
+    if (first === undefined) return;
+    const details = [changefeed, checkpoint, first.key, first.ts, missingChanges.length - 1] as const;
+    report(this.violation(record, 0, 0, ['target-completeness.lacks', ...details]));
   }
 }
 

@@ -1,3 +1,7 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { EventOf } from '../../model/trace.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
@@ -5,33 +9,98 @@ const INFO = {
   id: 'log-kept',
   title: 'A store’s log keeps committed entries',
   words:
-    'No process finds that its own log lacks or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running.',
+    'No process finds that its own log lacks or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running. A panic over the very entries that a store’s lying disk forgot is reported as damage.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',
   noticeable: false,
-  kinds: ['raft.committed', 'process.crashed'],
+  kinds: ['raft.committed', 'raft.persisted', 'process.crashed'],
 } as const satisfies CheckInfo;
+
+/** Matches the panic of a peer that is told to commit entries that it lacks. */
+const ENTRIES_LACKING = /commit (\d+) is beyond the last index (\d+)/;
+
+/** The log indexes that a lying disk has acknowledged in one Region: `first` is that of its first write, `last` that of its newest. */
+interface Unsaved {
+  readonly process: ProcessId;
+  readonly cause: CausingCommand;
+  readonly first: number;
+  readonly last: number;
+  /** True once the process has crashed without them. */
+  readonly isForgotten: boolean;
+}
 
 /**
  * Reports a process's panic as a violation. The actual test is in the process, which verifies its Raft log whenever it learns a commit
  * index.
  */
 class LogKept extends CheckBase {
-  constructor() {
+  /** By process and Region. */
+  private unsaved = new Map<string, Unsaved>();
+  private damage = new Map<ProcessId, Caveat>();
+
+  constructor(private readonly shared: SharedCheckState) {
     super(INFO);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'raft.committed') this.evaluations++;
-    if (event.kind !== 'process.crashed' || event.panic === undefined) return;
-    report(this.violation(record, 0, 0, ['log-kept', event.process, event.panic]));
+    if (event.kind === 'raft.persisted') this.onPersisted(record.by, event);
+    if (event.kind !== 'process.crashed') return;
+    const { process, panic } = event;
+    if (panic !== undefined && !this.countAsDamage(process, panic))
+      report(this.violation(record, 0, 0, ['log-kept', process, panic]));
+    const cause = this.shared.forfeited.lyingDiskOf(process);
+    for (const [peer, entries] of this.unsaved)
+      if (entries.cause === cause) this.unsaved.set(peer, { ...entries, isForgotten: true });
   }
 
-  clone(): LogKept {
-    const copy = new LogKept();
+  caveats(): readonly Caveat[] {
+    return [...this.damage.values()];
+  }
+
+  clone(shared: SharedCheckState): LogKept {
+    const copy = new LogKept(shared);
     copy.evaluations = this.evaluations;
+    copy.unsaved = new Map(this.unsaved);
+    copy.damage = new Map(this.damage);
     return copy;
+  }
+
+  private onPersisted(process: ProcessId, { region, index }: EventOf<'raft.persisted'>): void {
+    const cause = this.shared.forfeited.lyingDiskOf(process);
+    if (cause === null && this.unsaved.size === 0) return;
+    const peer = `${process} ${region}`;
+    const known = this.unsaved.get(peer);
+    if (known?.isForgotten === true && index < known.last) return;
+    const first = known?.cause === cause ? known.first : index;
+    if (cause === null) this.unsaved.delete(peer);
+    else this.unsaved.set(peer, { process, cause, first, last: index, isForgotten: false });
+  }
+
+  /** Counts a panic as damage if every entry that it misses is one that the process's disk forgot. Returns true if so. */
+  private countAsDamage(process: ProcessId, panic: string): boolean {
+    const match = ENTRIES_LACKING.exec(panic);
+    const [commit, lastIndex] = [Number(match?.[1]), Number(match?.[2])];
+    const cause = [...this.unsaved.values()].find(
+      (each) =>
+        each.process === process && each.isForgotten && lastIndex <= each.first && commit <= each.last,
+    )?.cause;
+    if (cause === undefined) return false;
+    const size = commit - lastIndex;
+    this.damage.set(process, {
+      ...{
+        id: `${this.id}/${process}`,
+        kind: 'damage',
+        check: this.id,
+        cause,
+        size,
+        unit: 'entries',
+        keys: [],
+      },
+      says: ['damage.entries-forgotten', process, size],
+    });
+    return true;
   }
 }
 
-export const committedLogKeptCheck: CheckSpec = { ...INFO, create: () => new LogKept() };
+export const committedLogKeptCheck: CheckSpec = { ...INFO, create: (shared) => new LogKept(shared) };

@@ -132,7 +132,7 @@ export class MissedDdlJobs {
     );
     if (passedJobs.length === 0 && this.targets.has(name)) return;
     const cause =
-      forfeited.newest('skip', id)?.cause ??
+      forfeited.newestSkip(id) ??
       forfeited.command('updateChangefeed', id) ??
       forfeited.command('createChangefeed', id);
     const missedJobs = new Map([

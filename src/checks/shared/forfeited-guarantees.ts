@@ -1,44 +1,29 @@
 import { isDdlSubscriptionId } from '../../model/catalogue.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { ChangefeedId } from '../../model/ids.ts';
-import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { decodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { coveringRange, rangesOverlap, intersectKeyRanges, rangeContains } from '../../model/region.ts';
+import { coveringRange, rangesOverlap } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { DEFAULT_SINK, parseSinkUri, canFeedMaterializedViews } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
-import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Violation } from '../check.ts';
-import type { RegionStateTable } from './region-state-table.ts';
 import type { PlannedChangefeed } from './shared-state.ts';
 import type { ReplicatedTables } from './replicated-tables.ts';
-import { LostHistory } from './lost-history.ts';
-import { violatedKey } from './violated-key.ts';
 
-/**
- * Something an operator did that the real system allows and that forfeits a guarantee.
- *
- * - `skip`: a changefeed leaves changes out. Its checkpoint was moved forward, or it starts later than its predecessor ended.
- * - `second-writer`: a changefeed writes keys to a target to which another one writes them too.
- * - `foreign-feed`: a changefeed is pointed at the target of one of the document's changefeeds. In a topic its watermarks then cover keys
- * that it may not replicate.
- * - `other-format`: a changefeed that views can read is updated to a protocol that they cannot.
- */
-export interface ForfeitedGuarantee {
-  readonly kind: 'skip' | 'second-writer' | 'foreign-feed' | 'other-format';
-  readonly changefeed: ChangefeedId;
+/** A command after which a changefeed leaves changes out: its checkpoint was moved forward, or it starts later than its predecessor ended. */
+interface Skip {
   /** The destination of the changefeed's sink, as {@link sinkTargetOf} names it. */
   readonly target: string;
   readonly cause: CausingCommand;
 }
 
-/** The keys that two changefeeds both write to the downstream cluster. */
-interface SharedKeys {
-  readonly pair: string;
-  readonly range: KeyRange;
+/** A disk that acknowledges writes without keeping them. */
+interface LyingDisk {
+  readonly fault: string;
+  readonly process: ProcessId;
   readonly cause: CausingCommand;
 }
 
@@ -58,31 +43,31 @@ export interface Writer {
 
 const DEFAULT_SINK_TARGET = sinkTargetOf(DEFAULT_SINK);
 
-/** Tracks the operator actions of a run that forfeit a guarantee. Its lists and maps are replaced, never mutated, so that clones share them. */
+/**
+ * Tracks the operator actions of a run that forfeit a guarantee. They excuse no violation. Its lists and maps are replaced, never mutated,
+ * so that clones share them.
+ */
 export class ForfeitedGuarantees {
-  all: readonly ForfeitedGuarantee[] = [];
+  /** The commands that have forfeited a guarantee so far. A later violation names them as its possible causes. */
+  causes: readonly CausingCommand[] = [];
   /** True if an unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
   isRecovering = false;
+  /** The command that started the newest unsafe recovery. */
+  unsafeRecovery: CausingCommand | null = null;
   /** The newest command of each action kind, keyed both by the kind alone and by the kind with its first argument. */
   private commands: ReadonlyMap<string, CausingCommand> = new Map();
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Changefeeds that were removed, have finished or were pointed at another target, with the target that they had. */
   private formerWriters: readonly Writer[] = [];
-  private shared: readonly SharedKeys[] = [];
-  readonly history: LostHistory;
+  private skips: readonly Skip[] = [];
+  private lyingDisks: readonly LyingDisk[] = [];
 
   /** `planned` has the changefeeds that the scenario defines. */
-  constructor(
-    rows: RegionStateTable,
-    private readonly planned: readonly PlannedChangefeed[] = [],
-  ) {
-    this.history = new LostHistory(rows);
-  }
+  constructor(private readonly planned: readonly PlannedChangefeed[] = []) {}
 
   /** Tracks operator actions and faults that give up a guarantee. Call with each trace record, before any check sees it. */
   observe(record: TraceRecord, replicated: ReplicatedTables): void {
     const { at, event } = record;
-    this.history.observe(record, this);
     switch (event.kind) {
       case 'command.applied': {
         const { id, action, says } = event;
@@ -105,7 +90,7 @@ export class ForfeitedGuarantees {
       case 'changefeed.overwritten': {
         const writer = this.writerOf(event.changefeed);
         if (event.checkpoint > writer.checkpoint)
-          this.add('skip', writer, this.command('resumeChangefeed', event.changefeed));
+          this.addSkip(writer, this.command('resumeChangefeed', event.changefeed));
         return;
       }
       case 'changefeed.state-changed':
@@ -113,6 +98,21 @@ export class ForfeitedGuarantees {
         return;
       case 'pd.unsafe-recovery':
         this.isRecovering = event.says[0] !== 'recovery.finished';
+        if (event.named !== undefined) this.unsafeRecovery = this.command('removeFailedStores');
+        this.add(this.unsafeRecovery);
+        return;
+      case 'fault.began':
+        this.onFault(event);
+        return;
+      case 'fault.healed':
+        this.lyingDisks = this.lyingDisks.filter(({ fault }) => fault !== event.id);
+        return;
+      case 'process.crashed':
+        this.add(this.lyingDiskOf(event.process));
+        return;
+      case 'recovery.began':
+        // A recovery drill writes to a target whose changefeed will go on.
+        if (this.command('disaster') === null) this.add(this.command('recover'));
         return;
       case 'recovery.reversed':
         this.writers = new Map();
@@ -128,56 +128,25 @@ export class ForfeitedGuarantees {
     return this.commands.get(subject === undefined ? action : `${action} ${subject}`) ?? null;
   }
 
-  /**
-   * Returns the newest operator action of this kind that gave up a guarantee for the destination of `changefeed`. Without `changefeed`, the
-   * destination is the downstream cluster.
-   */
-  newest(kind: ForfeitedGuarantee['kind'], changefeed?: ChangefeedId): ForfeitedGuarantee | null {
+  /** Returns the newest command that skipped changes for the destination of `changefeed`, or by default for the downstream cluster. */
+  newestSkip(changefeed?: ChangefeedId): CausingCommand | null {
     const target = changefeed === undefined ? DEFAULT_SINK_TARGET : this.writerOf(changefeed).target;
-    return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
+    return this.skips.findLast((skip) => skip.target === target)?.cause ?? null;
   }
 
-  /** Returns the command after which two changefeeds write this key to the downstream cluster; null if none did. */
-  secondWriterOf(key: string): CausingCommand | null {
-    return this.shared.find(({ range }) => rangeContains(range, encodeRawKey(key)))?.cause ?? null;
+  /** Returns the command that makes the disk of a process lie now; null if the disk is honest. */
+  lyingDiskOf(process: ProcessId): CausingCommand | null {
+    return this.lyingDisks.find((disk) => disk.process === process)?.cause ?? null;
   }
 
-  /** Returns the command that can have caused a violation by giving its guarantee up; null if there is none. */
-  forfeiting({ check, says, region, store }: Violation): CausingCommand | null {
-    const subject = { check, region, store, key: violatedKey(says), names: says };
-    return this.ofViews(says) ?? this.history.causeOf(subject);
+  clone(): ForfeitedGuarantees {
+    return Object.assign(new ForfeitedGuarantees(), this);
   }
 
-  /**
-   * Splits the keys that a check found wrong by the command that can have caused that, so that an excused key never stands for the others.
-   * `ownCause` is what the check itself knows of a key, and `names` has the server that the check read.
-   */
-  splitByCause<Wrong extends { readonly key: string }>(
-    check: string,
-    wrong: readonly Wrong[],
-    ownCause: (each: Wrong) => CausingCommand | null = () => null,
-    names: readonly string[] = [],
-  ): { readonly cause: CausingCommand | null; readonly wrong: readonly [Wrong, ...Wrong[]] }[] {
-    const groups = new Map<CausingCommand | null, [Wrong, ...Wrong[]]>();
-    for (const each of wrong) {
-      const cause =
-        ownCause(each) ?? this.history.causeOf({ check, region: 0, store: 0, key: each.key, names });
-      const group = groups.get(cause);
-      if (group === undefined) groups.set(cause, [each]);
-      else group.push(each);
-    }
-    return [...groups].map(([cause, group]) => ({ cause, wrong: group }));
-  }
-
-  clone(rows: RegionStateTable): ForfeitedGuarantees {
-    return Object.assign(new ForfeitedGuarantees(rows), this, { history: this.history.clone(rows) });
-  }
-
-  /** Returns the command that spoiled the topic of a streaming cluster whose rows are wrong. */
-  private ofViews([id, stream]: ViolationStatement): CausingCommand | null {
-    if (id !== 'stream-content.differs' && id !== 'stream-answer.differs') return null;
-    const sink = this.planned.find(({ streams }) => streams?.some((each) => each === stream))?.sink;
-    return this.all.find(({ target }) => target === sinkTargetOf(sink ?? ''))?.cause ?? null;
+  private onFault({ id: fault, says }: EventOf<'fault.began'>): void {
+    const cause = this.command('fault');
+    if (says[0] === 'fault.disk-lies' && cause !== null)
+      this.lyingDisks = [...this.lyingDisks, { fault, process: says[1], cause }];
   }
 
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
@@ -187,7 +156,7 @@ export class ForfeitedGuarantees {
     const canFeedViews = parsed.ok && canFeedMaterializedViews(parsed.value);
     if (knownWriter?.target === target) {
       if (knownWriter.suitsViews === true && !canFeedViews)
-        this.add('other-format', knownWriter, this.command('updateChangefeed', changefeed));
+        this.add(this.command('updateChangefeed', changefeed));
       return;
     }
     this.end(changefeed);
@@ -204,8 +173,9 @@ export class ForfeitedGuarantees {
       checkpoint: TS_ZERO,
       startTs: TS_ZERO,
     });
+    // In the topic of one of the document's changefeeds, its watermarks would cover keys that it may not replicate.
     if (this.planned.some((each) => each.sink !== undefined && sinkTargetOf(each.sink) === target))
-      this.add('foreign-feed', this.writerOf(changefeed), cause);
+      this.add(cause);
   }
 
   private onSubscribed(
@@ -230,27 +200,20 @@ export class ForfeitedGuarantees {
       (!isTable || !replicated.areApart(changefeed, other.changefeed));
     for (const other of this.writers.values()) {
       if (other.changefeed !== changefeed && sharesTarget(other))
-        this.onSecondWriter({ ...writer, range }, other, replicated);
+        this.onSecondWriter(writer, other, replicated);
     }
     const predecessor = this.formerWriters.findLast(sharesTarget);
     if (!isSameRange && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
-      this.add('skip', writer, writer.cause);
+      this.addSkip(writer, writer.cause);
   }
 
   private onSecondWriter(writer: Writer, other: Writer, replicated: ReplicatedTables): void {
-    const { changefeed, range, target } = writer;
+    const { changefeed } = writer;
     const newerWriter = isNewer(other, writer) ? other : writer;
     const cause =
       newerWriter.cause ??
       (replicated.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
-    this.add('second-writer', newerWriter, cause);
-    const overlap = range && other.range && intersectKeyRanges(other.range, range);
-    if (cause === null || overlap === null || target !== DEFAULT_SINK_TARGET) return;
-    const pairKey = [cause.command, ...[changefeed, other.changefeed].sort()].join();
-    this.shared = [
-      ...this.shared.filter((each) => each.pair !== pairKey),
-      { pair: pairKey, range: overlap, cause },
-    ];
+    this.add(cause);
   }
 
   /** Returns the changefeed with its target. A changefeed that has named no sink writes to the downstream cluster. */
@@ -274,13 +237,14 @@ export class ForfeitedGuarantees {
     this.writers = new Map([...this.writers].filter(([id]) => id !== changefeed));
   }
 
-  private add(
-    kind: ForfeitedGuarantee['kind'],
-    { changefeed, target }: Writer,
-    cause: CausingCommand | null,
-  ): void {
-    if (cause === null || this.all.some((each) => each.kind === kind && each.cause === cause)) return;
-    this.all = [...this.all, { kind, changefeed, target, cause }];
+  private addSkip({ target }: Writer, cause: CausingCommand | null): void {
+    if (cause === null || this.skips.some((skip) => skip.cause === cause)) return;
+    this.skips = [...this.skips, { target, cause }];
+    this.add(cause);
+  }
+
+  private add(cause: CausingCommand | null): void {
+    if (cause !== null && !this.causes.includes(cause)) this.causes = [...this.causes, cause];
   }
 }
 

@@ -151,7 +151,7 @@ export class LostWrites {
     if (reason === 'split') this.splitting = { region, index, term: this.newest.get(region)?.term ?? 0 };
     if (reason === 'split-new' && this.splitting !== null && this.births.get(region) === undefined)
       this.births.set(region, this.splitting);
-    if (reason === 'created') this.giveUp(region, (key) => rangeContains(event, encodeRawKey(key)));
+    if (reason === 'created') this.giveUp((key) => rangeContains(event, encodeRawKey(key)));
   }
 
   private onForced({ region, committed, terms }: EventOf<'raft.forced'>): void {
@@ -162,13 +162,12 @@ export class LostWrites {
     };
     const newest = this.newest.get(region);
     this.newest.delete(region);
-    if (newest !== undefined && isLost({ region, ...newest }))
-      this.giveUp(region, (_, entry) => isLost(entry));
+    if (newest !== undefined && isLost({ region, ...newest })) this.giveUp((_, entry) => isLost(entry));
   }
 
-  private giveUp(region: RegionId, isLost: (key: string, entry: Position) => boolean): void {
+  private giveUp(isLost: (key: string, entry: Position) => boolean): void {
     const { entries, shared } = this;
-    const cause = shared.forfeited.history.giveUp(region);
+    const cause = shared.forfeited.unsafeRecovery;
     if (cause === null) return;
     const lostVersionNames = new Set<string>();
     for (let index = 0; index < this.entryCount; index++) {

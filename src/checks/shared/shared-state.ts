@@ -98,7 +98,7 @@ export class SharedCheckState {
       this.txns = new AppliedTxnTracker(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.forfeited = new ForfeitedGuarantees(this.rows, changefeeds);
+      this.forfeited = new ForfeitedGuarantees(changefeeds);
       this.lost = new LostWrites(this);
       this.abandoned = new AbandonedChanges(this);
       this.replicated = new ReplicatedTables(
@@ -116,7 +116,7 @@ export class SharedCheckState {
     this.txns = from.txns.clone(this.rows);
     this.logs = from.logs.clone(this.rows);
     this.acked = from.acked.clone();
-    this.forfeited = from.forfeited.clone(this.rows);
+    this.forfeited = from.forfeited.clone();
     this.lost = from.lost.clone(this);
     this.abandoned = from.abandoned.clone(this);
     this.replicated = from.replicated.clone(this.writes);

@@ -38,10 +38,12 @@ export interface WatchedChangefeed {
   readonly neverCopied: Set<string>;
   /** A few keys of `neverCopied`, cached as examples for the warning about them; null after that set has changed. */
   neverCopiedNamed: readonly string[] | null;
-  /** The keys that differed from upstream when they were last judged, or when their judgement was postponed. */
+  /** The keys that differed from upstream when they were last judged. */
   readonly wrong: Set<number>;
-  /** True once the upstream writes have ended and the changefeed has caught up with them. */
-  isComplete: boolean;
+  /** By version number, the key of each change that the target lacks because a lying disk forgot it. */
+  readonly forgotten: Map<number, string>;
+  /** The lying disk that last made the target's server forget changes. */
+  forgottenBy: CausingCommand | null;
 }
 
 export function mustReplicate(
@@ -75,7 +77,7 @@ export function changefeedTargetCaveats(
   if (size > 0)
     allCaveats.push({
       ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
-      cause: forfeited.newest('skip', id)?.cause ?? cause,
+      cause: forfeited.newestSkip(id) ?? cause,
       says: ['damage.never-copied', id, size, formatFirstKeys(keys, size)],
     });
   if (dropped > 0)
@@ -84,12 +86,26 @@ export function changefeedTargetCaveats(
       cause: cause ?? newestRawWrite(forfeited),
       says: ['damage.not-carried', id, dropped],
     });
+  if (changefeed.forgotten.size > 0) allCaveats.push(forgottenCaveat(changefeed, check));
   if (ahead > 0)
     allCaveats.push({
       ...{ id: `${check}/unfinished/${id}`, kind: 'not-judged', check, cause: null, unfinishedBy: id },
       ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
     });
   return allCaveats;
+}
+
+function forgottenCaveat(
+  { id, server, forgotten, forgottenBy: cause }: WatchedChangefeed,
+  check: string,
+): Caveat {
+  const { size } = forgotten;
+  const allKeys = new Set(forgotten.values());
+  const keys = firstKeysSorted(allKeys);
+  return {
+    ...{ id: `${check}/forgotten/${id}`, kind: 'damage', check, cause, size, unit: 'changes', keys },
+    says: ['damage.changes-forgotten', id, server, size, formatFirstKeys(keys, allKeys.size)],
+  };
 }
 
 function newestRawWrite(forfeited: ForfeitedGuarantees): CausingCommand | null {

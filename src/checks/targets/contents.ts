@@ -5,7 +5,7 @@ import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import type { Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { WrongKeyCause, TargetRowMistake } from '../../model/words/violations/targets.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
@@ -64,16 +64,13 @@ interface Wrong {
   readonly last: LastTargetWrite | undefined;
 }
 
-type LastRow = LastTargetWrite & { readonly value: string | null };
-
-type Say = (statement: ViolationStatement, cause?: CausingCommand | null) => void;
+type Say = (statement: ViolationStatement) => void;
 
 class TargetContents extends CheckBase {
   private history: VersionHistory;
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, TargetState>();
   private lyingDisks = new Map<ProcessId, Durable>();
-  private drained = false;
 
   constructor(private readonly shared: SharedCheckState) {
     super(INFO, shared.writes);
@@ -87,8 +84,7 @@ class TargetContents extends CheckBase {
         if (mustReplicate(changefeed, write.key, write.ts, this.shared.replicated)) changefeed.ahead++;
     });
     const { event } = record;
-    const reportViolation: Say = (statement, cause = null) =>
-      report(this.violation(record, 0, 0, statement, cause));
+    const reportViolation: Say = (statement) => report(this.violation(record, 0, 0, statement));
     const changefeed = 'changefeed' in event ? this.changefeeds.get(event.changefeed) : undefined;
     switch (event.kind) {
       case 'changefeed.writes-to':
@@ -112,7 +108,6 @@ class TargetContents extends CheckBase {
         this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
-        this.drained = true;
         for (const each of this.changefeeds.values()) this.judge(each, false, reportViolation);
         return;
       case 'queue.appended':
@@ -135,10 +130,7 @@ class TargetContents extends CheckBase {
   onComplete(id: ChangefeedId, record: TraceRecord, report: ReportViolation): void {
     const changefeed = this.changefeeds.get(id);
     if (changefeed === undefined) return;
-    changefeed.isComplete = true;
-    this.judge(changefeed, false, (statement, cause = null) =>
-      report(this.violation(record, 0, 0, statement, cause)),
-    );
+    this.judge(changefeed, false, (statement) => report(this.violation(record, 0, 0, statement)));
   }
 
   arrivals(): readonly TargetBacklog[] {
@@ -159,11 +151,10 @@ class TargetContents extends CheckBase {
       copy.changefeeds.set(id, {
         ...{ ...changefeed, scopes: changefeed.scopes.clone(), due: new Set(changefeed.due) },
         ...{ holders: new Map(changefeed.holders), neverCopied: new Set(changefeed.neverCopied) },
-        wrong: new Set(changefeed.wrong),
+        ...{ wrong: new Set(changefeed.wrong), forgotten: new Map(changefeed.forgotten) },
       });
     copy.places = cloned(this.places);
     copy.lyingDisks = new Map(this.lyingDisks);
-    copy.drained = this.drained;
     return copy;
   }
 
@@ -186,7 +177,7 @@ class TargetContents extends CheckBase {
         tablesOnly: !takesRawKeys(target),
       },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
-      ...{ due: new Set(), holders: new Map(), wrong: new Set(), isComplete: false },
+      ...{ due: new Set(), holders: new Map(), wrong: new Set(), forgotten: new Map(), forgottenBy: null },
       ...{ neverCopied: new Set(), neverCopiedNamed: null },
     });
   }
@@ -232,6 +223,7 @@ class TargetContents extends CheckBase {
         rows.set(id, { value, changefeed, culprit });
         this.judgeAgain(targetKey, this.history.newest(id));
       }
+      this.judgeForOthers(event, reportViolation);
     } else {
       const { path, body, from = '' } = event;
       const root = DATA_FILE.exec(path)?.[1];
@@ -299,26 +291,16 @@ class TargetContents extends CheckBase {
     const scope = changefeed.scopes.get(id);
     if (scope === null) return;
     const wrongKeys = this.settleDue(changefeed, scope, finished);
-    const causeOf = ({ last }: Wrong) => this.causeOf(changefeed, last);
-    for (const { cause, wrong } of this.shared.forfeited.splitByCause(this.id, wrongKeys, causeOf, [
-      server,
-    ])) {
-      const [{ key, last }] = wrong;
-      const culprit = last?.culprit ?? ['culprit.none'];
-      const statement: ViolationStatement =
-        changefeed.isDatabase && culprit[0] !== 'culprit.format'
-          ? ['target-contents.differs', id, server, ...this.compareRows(changefeed), key, culprit]
-          : ['target-contents.lacks', id, server, wrong.length, checkpoint, key, culprit];
-      reportViolation(statement, cause);
-    }
-  }
-
-  /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
-  private causeOf({ id }: WatchedChangefeed, last: LastTargetWrite | undefined): CausingCommand | null {
-    const { forfeited } = this.shared;
-    if (last === undefined) return null;
-    if (last.culprit[1]?.startsWith('tool-') === true) return forfeited.command('recover');
-    return last.changefeed === id ? null : (forfeited.newest('second-writer', id)?.cause ?? null);
+    const [first] = wrongKeys;
+    if (first === undefined) return;
+    const { last = { changefeed: id, culprit: ['culprit.none'] } as const } = first;
+    const isForeign = last.culprit[0] === 'culprit.none' && last.changefeed !== id;
+    const culprit: WrongKeyCause = isForeign ? ['culprit.other-changefeed', last.changefeed] : last.culprit;
+    reportViolation(
+      changefeed.isDatabase && culprit[0] !== 'culprit.format'
+        ? ['target-contents.differs', id, server, ...this.compareRows(changefeed), first.key, culprit]
+        : ['target-contents.lacks', id, server, wrongKeys.length, checkpoint, first.key, culprit],
+    );
   }
 
   /**
@@ -333,7 +315,7 @@ class TargetContents extends CheckBase {
     const { history } = this;
     const { checkpoint, due } = changefeed;
     while (changefeed.seen < history.count) due.add(++changefeed.seen);
-    const { copies, overwritten, rows } = this.holdingsAt(changefeed.place);
+    const { copies, overwritten, rows, forgotten } = this.holdingsAt(changefeed.place);
     const wrong: Wrong[] = [];
     changefeed.ahead = 0;
     for (const version of due) {
@@ -351,7 +333,6 @@ class TargetContents extends CheckBase {
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
-      if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
       if (!mustReplicate(changefeed, key, ts, this.shared.replicated)) {
         if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.shared.replicated))
@@ -362,9 +343,12 @@ class TargetContents extends CheckBase {
       const newest = finished ? history.asOf(keyId, checkpoint) : history.newest(keyId);
       if ((changefeed.isDatabase || !isRow) && version !== newest) continue;
       this.evaluations++;
-      const isWrong = changefeed.isDatabase
+      const isLacking = changefeed.isDatabase
         ? this.isRowWrong(changefeed, version, scope)
         : copies.get(version) === 0;
+      const isWrong = isLacking && !forgotten.has(version);
+      if (isLacking && !isWrong) changefeed.forgotten.set(version, key);
+      else changefeed.forgotten.delete(version);
       if (isWrong) wrong.push({ key, last: changefeed.isDatabase ? row : overwritten.get(version) });
       noteJudged(changefeed, keyId, isWrong);
     }
@@ -409,25 +393,6 @@ class TargetContents extends CheckBase {
   }
 
   /**
-   * True if checking a downstream row is postponed, because another changefeed has yet to catch up on it or a former writer left it. A
-   * later update would repair the row, so a difference is a violation only once the writes have ended. Until then the row counts as wrong.
-   */
-  private isPutOff(
-    { changefeed: by, culprit, value }: LastRow,
-    changefeed: WatchedChangefeed,
-    version: number,
-  ): boolean {
-    const { history } = this;
-    const writer = this.changefeeds.get(by);
-    if (writer?.place === changefeed.place && writer.checkpoint < history.get(version, 'ts')) return true;
-    if (culprit[0] === 'culprit.none' || this.drained || changefeed.isComplete) return false;
-    const key = history.get(version, 'key');
-    if (version === history.newest(key))
-      mark(changefeed.wrong, key, digestOfValue(value) !== history.digest(version));
-    return true;
-  }
-
-  /**
    * Compares a sink database's rows with upstream, as far as the checkpoint has passed them. Returns the number that differ, their total
    * number, and the sums of their balances in the database and upstream.
    */
@@ -454,6 +419,21 @@ class TargetContents extends CheckBase {
     return sums;
   }
 
+  /** Judges a database at once for the other changefeeds whose checkpoints have passed the written rows, since those may never move again. */
+  private judgeForOthers(
+    { changefeed, process, keys }: EventOf<'sql.committed'>,
+    reportViolation: Say,
+  ): void {
+    for (const other of this.changefeeds.values()) {
+      if (other.server !== process || other.id === changefeed) continue;
+      const isPassed = (key: string) => {
+        const ts = this.history.get(this.history.newest(this.shared.keys.idOf(key)), 'ts');
+        return ts <= other.checkpoint && mustReplicate(other, key, ts, this.shared.replicated);
+      };
+      if (keys.some(isPassed)) this.judge(other, false, reportViolation);
+    }
+  }
+
   private judgeAgain(place: string, version: number): void {
     for (const changefeed of this.changefeeds.values())
       if (changefeed.place === place && version > 0) changefeed.due.add(version);
@@ -470,12 +450,28 @@ class TargetContents extends CheckBase {
     } else {
       const durableStates = this.lyingDisks.get(event.process)?.places;
       if (durableStates === undefined) return;
-      for (const place of this.places.keys())
+      for (const [place, acknowledged] of this.places)
         if (place.startsWith(`${event.process} `))
-          this.places.set(place, durableStates.get(place)?.clone() ?? new TargetState());
+          this.places.set(place, this.afterCrash(acknowledged, durableStates.get(place)));
+      const forgottenBy = this.shared.forfeited.lyingDiskOf(event.process);
       for (const changefeed of this.changefeeds.values())
-        if (changefeed.server === event.process) Object.assign(changefeed, { seen: 0, dropped: 0 });
+        if (changefeed.server === event.process)
+          Object.assign(changefeed, { seen: 0, dropped: 0, forgottenBy });
     }
+  }
+
+  /** Returns what a target holds after its lying disk has crashed, and notes the versions that it held before and has no longer. */
+  private afterCrash(acknowledged: TargetState, durable = new TargetState()): TargetState {
+    const { history } = this;
+    const holds = ({ copies, rows }: TargetState, version: number) => {
+      const key = history.get(version, 'key');
+      const isRow = digestOfValue(rows.get(key)?.value ?? null) === history.digest(version);
+      return copies.get(version) > 0 || (isRow && acknowledged.rows.get(key) !== undefined);
+    };
+    const forgotten = new Set(acknowledged.forgotten);
+    for (let version = 1; version <= history.count; version++)
+      if (holds(acknowledged, version) && !holds(durable, version)) forgotten.add(version);
+    return Object.assign(durable.clone(), { forgotten });
   }
 
   private holdingsAt(place: string): TargetState {

@@ -20,6 +20,8 @@ export class TargetState {
   overwritten = new CopyOnWriteList<LastTargetWrite>();
   /** By key, the row in a database; its value is null after a delete. */
   rows = new CopyOnWriteList<LastTargetWrite & { readonly value: string | null }>();
+  /** The row versions that the server had acknowledged, and forgot in a crash because its disk lied. The set is replaced, never mutated. */
+  forgotten: ReadonlySet<number> = new Set();
 
   clone(): TargetState {
     const copy = new TargetState();
@@ -28,6 +30,7 @@ export class TargetState {
     copy.files = new Map(this.files);
     copy.overwritten = this.overwritten.clone();
     copy.rows = this.rows.clone();
+    copy.forgotten = this.forgotten;
     return copy;
   }
 }

@@ -8,7 +8,8 @@ import type { Io } from '../io.ts';
 import { readLargeFiles } from '../large-files.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { firstSeedOfShard, seedCount, SweepTotals, ALL_SEEDS_SHARD } from '../../headless/sweep-report.ts';
-import { exitCodeOfSweep, failureText, summaryText } from './text.ts';
+import { EXIT_FAILED, EXIT_OK } from '../command.ts';
+import { failureText, summaryText, withStrictVerdict } from './text.ts';
 
 /**
  * The largest allowed size of a shard's report file: half of what a string can hold. A failure with its commands and link takes a few
@@ -52,12 +53,12 @@ export async function mergeShardReports(
     complete: true,
     next: null,
   };
-  const report = totals.report({ ...first, coverage });
+  const report = withStrictVerdict(totals.report({ ...first, coverage }), args.has('--strict'));
   const failures = report.failures.map((failed) => failureText(failed, coverage.options.shrink));
   await io.out(
     args.has('--json') ? `${JSON.stringify(report)}\n` : `${failures.join('')}${summaryText(report)}`,
   );
-  return ok(exitCodeOfSweep(report, args.has('--strict')));
+  return ok(report.ok ? EXIT_OK : EXIT_FAILED);
 }
 
 /** Parses a file of shard reports: either one JSON report in any layout, or one report on each line. */
@@ -158,6 +159,7 @@ const ABOUT_SEED = { seed: WHOLE_NUMBER_SCHEMA, words: v.string() };
 const FAILURE = v.object({
   ...ABOUT_SEED,
   failure: v.string(),
+  possibleCauses: v.optional(v.array(v.string())),
   atMs: v.pipe(v.number(), v.finite()),
   commands: v.array(v.string()),
   link: v.string(),

@@ -7,6 +7,7 @@ import { sweepFindingsOfTrial, sweepReport, sweepTasks } from '../../headless/sw
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { linkBaseUrl } from '../../headless/link-base.ts';
 import { type Args, type FlagsByName, flagsToArgv } from '../args.ts';
+import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 import type { CliCommand } from '../command.ts';
 import { BASE_URL_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';
 import { ProgressCounter } from '../progress-counter.ts';
@@ -18,7 +19,7 @@ import { quoteForShell } from '../shell.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../load-scenario.ts';
 import { mergeShardReports } from './merge.ts';
 
-import { exitCodeOfSweep, failureText, summaryText } from './text.ts';
+import { failureText, summaryText, withStrictVerdict } from './text.ts';
 import { version } from '../version.ts';
 import { SCHEDULER_FLAGS, printSchedulerJob, wantsSchedulerJob, type ShardedWork } from '../print-job.ts';
 
@@ -162,10 +163,10 @@ async function runSweep(
   await deps.runTasks(sweepTasks(plan), plan.jobs, onAnswer, stop);
   counter.clear();
   if (problem !== null) return fail(problem);
-  const report = sweepReport(plan, totals, build);
+  const report = withStrictVerdict(sweepReport(plan, totals, build), args.has('--strict'));
   const { complete, next } = report.coverage;
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
-  if (complete || stop?.aborted !== true) return ok(exitCodeOfSweep(report, args.has('--strict')));
+  if (complete || stop?.aborted !== true) return ok(report.ok ? EXIT_OK : EXIT_FAILED);
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
   const resumeArgs = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
   const resumeCommand = quoteForShell([

@@ -1,15 +1,16 @@
 import type { FailedSeed, SweepFindings, WithSeed, SweepReport } from '../../headless/sweep-report.ts';
-import { isSweepInconclusive, seedCount, isJudgedInPart } from '../../headless/sweep-report.ts';
+import { seedCount, isJudgedInPart } from '../../headless/sweep-report.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
-import { caveatLines } from '../../model/report.ts';
+import { caveatLines, possibleCauseLine } from '../../model/report.ts';
 import { timersText } from '../../model/timers.ts';
 import type { WhyNotJudged } from '../../model/verdict.ts';
-import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 
 /** Formats a failed seed with its link. `withSteps` adds its commands, which are few after shrinking. */
 export function failureText(failed: FailedSeed, withSteps: boolean): string {
-  const { seed, failure, words, atMs, commands, link } = failed;
-  const lines = [...(withSteps ? commands : []), link].map((line) => `    ${line}\n`);
+  const { seed, failure, words, atMs, commands, link, possibleCauses = [] } = failed;
+  const lines = [...possibleCauses.map(possibleCauseLine), ...(withSteps ? commands : []), link].map(
+    (line) => `    ${line}\n`,
+  );
   return `seed ${seed}: ${failure} at ${formatTimeToMs(Math.round(atMs * US_PER_MS))}: ${words}\n${lines.join('')}`;
 }
 
@@ -64,13 +65,10 @@ function unjudgedText(report: SweepReport): string {
   return `${seeds - judged} ${isJudgedInPart(report) ? 'judged only in part' : 'not judged'} (${[...reasons].join('; ')})`;
 }
 
-/**
- * Returns a sweep's exit code: 1 if a seed failed, or if the sweep proves nothing. With `--strict`, also 1 if a seed's run is degraded or
- * has no verdict.
- */
-export function exitCodeOfSweep(report: SweepReport, isStrict: boolean): number {
+/** Returns a sweep's report as `--strict` judges it: not `ok` either if a seed's run is degraded or has no verdict. */
+export function withStrictVerdict(report: SweepReport, isStrict: boolean): SweepReport {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
-  return report.ok && !isSweepInconclusive(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
+  return { ...report, ok: report.ok && (isAllOk || !isStrict) };
 }
 
 function seedsIn(list: readonly WithSeed<object>[]): number[] {

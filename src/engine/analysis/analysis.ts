@@ -205,6 +205,7 @@ export class RunAnalysis {
     return {
       checks: judges.rows(),
       caveats: [...judges.caveats(now), ...losses.caveats(forfeited.command('disaster'))],
+      possibleCauses: judges.possibleCauses,
       comparison: judges.comparison(now),
       targets: judges.targets(),
       arrivals: judges.arrivals(now),

@@ -5,7 +5,7 @@ import type { Recoverability } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
-import type { Caveat } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { RecoveryToolError } from '../../model/words/tools.ts';
 import { violationEvent } from './check-runner.ts';
 import { DeltaEncodedLists } from './delta-lists.ts';
@@ -14,6 +14,8 @@ import { DeltaEncodedLists } from './delta-lists.ts';
 export interface CheckResults {
   readonly checks: readonly CheckRow[];
   readonly caveats: readonly Caveat[];
+  /** The commands that gave up a guarantee before a check's first violation. */
+  readonly possibleCauses: readonly CausingCommand[];
   /** How the downstream cluster's data compares with the upstream's; null if there is nothing to compare. */
   readonly comparison: KeyComparison | null;
   /** How the data that changefeeds wrote to other systems compares with the upstream's. */
@@ -34,6 +36,7 @@ export interface CheckResults {
 
 const EMPTY_RESULTS: Omit<CheckResults, 'checks'> = {
   caveats: [],
+  possibleCauses: [],
   comparison: null,
   targets: [],
   arrivals: [],

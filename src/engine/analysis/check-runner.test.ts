@@ -35,9 +35,9 @@ test.each([
       all.observe(record);
       expect(usual.takeUntraced()).toEqual(all.takeUntraced());
     }
-    expect(usual.reports(english)).toEqual(all.reports(english));
-    expect(usual.reports(english).reduce((sum, { evaluations }) => sum + evaluations, 0)).toBeGreaterThan(
-      1_000,
-    );
+    expect(usual.reports(english, () => null)).toEqual(all.reports(english, () => null));
+    expect(
+      usual.reports(english, () => null).reduce((sum, { evaluations }) => sum + evaluations, 0),
+    ).toBeGreaterThan(1_000);
   },
 );

@@ -28,28 +28,20 @@ const TXN_STEP = 2;
 /** The checks that read one kind of record, indexed by a combination of the bits `WRITE_FLAG` and `TXN_STEP`. */
 type Readers = readonly (readonly Check[])[];
 
-/** What one check found after a user's action had voided the guarantee that it checks. */
-interface Consequence {
-  readonly first: Violation;
-  readonly cause: CausingCommand;
-  readonly count: number;
-}
-
 /**
  * Runs the invariant checks of a run and collects their findings. Each check receives the kinds of trace record that it declares, or every
  * record while its `waits` flag is set.
  */
 export class CheckRunner {
   readonly shared: SharedCheckState;
-  /** If true, a check's findings count as violations even after a user's action has voided the guarantee that it checks. */
-  isStrict = false;
+  /** The commands that had given up a guarantee when a check was last violated for its first time. */
+  possibleCauses: readonly CausingCommand[] = [];
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
   /** The few checks that can ask to see every record for a while, by setting their `waits` flag. */
   private readonly waiters: readonly Check[];
   private counts: number[];
   private keptViolations: readonly Violation[] = [];
-  private consequences: readonly Consequence[] = [];
   /** New violations, to be traced after the record being observed. */
   private untraced: Violation[] = [];
 
@@ -96,25 +88,16 @@ export class CheckRunner {
     return this.keptViolations;
   }
 
-  /** True if a check has found something after a user's action had voided the guarantee that it checks. */
-  get hasConsequences(): boolean {
-    return this.consequences.length > 0;
-  }
-
   get total(): number {
     let total = 0;
     for (const count of this.counts) total += count;
     return total;
   }
 
-  /** Returns the run's warnings: data that the user's own actions lost or corrupted (damage), and what the checks could not judge. */
+  /** Returns the run's warnings: what the user's own actions destroyed (damage), and what the checks could not judge. */
   caveats(now: SimTime): readonly Caveat[] {
-    const findings = this.consequences.map(({ first: { check, says }, cause, count }): Caveat => ({
-      ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
-      ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
-    }));
     const checkCaveats = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
-    return [...this.shared.lost.caveats(), ...this.shared.abandoned.caveats(), ...checkCaveats, ...findings];
+    return [...this.shared.lost.caveats(), ...this.shared.abandoned.caveats(), ...checkCaveats];
   }
 
   /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
@@ -159,7 +142,7 @@ export class CheckRunner {
   }
 
   /** Returns the report of each check. A check that applies only to some runs is left out if it evaluated nothing. */
-  reports(words: MessageTexts): CheckReport[] {
+  reports(words: MessageTexts, textOf: (command: CausingCommand) => string | null): CheckReport[] {
     const evaluatedChecks = this.checks.filter(
       ({ only, evaluations }) => only === undefined || evaluations > 0,
     );
@@ -169,29 +152,30 @@ export class CheckRunner {
         id,
         evaluations,
         violations: this.counts[this.checks.findIndex((check) => check.id === id)] ?? 0,
-        first:
-          first === null ? null : { atMs: first.at / US_PER_MS, words: formatStatement(first.says, words) },
+        first: first && {
+          atMs: first.at / US_PER_MS,
+          words: formatStatement(first.says, words),
+          ...(first.possibleCauses && {
+            possibleCauses: first.possibleCauses.flatMap((cause) => textOf(cause) ?? []),
+          }),
+        },
       };
     });
   }
 
-  /**
-   * True if the invariant check `check` has found nothing, even if it had nothing to judge. Damage that a user's action caused counts as a
-   * finding.
-   */
+  /** True if the invariant check `check` has found nothing, even if it had nothing to judge. */
   holds(check: string): boolean {
     const index = this.checks.findIndex(({ id }) => id === check);
-    return (this.counts[index] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);
+    return (this.counts[index] ?? 0) === 0;
   }
 
   clone(): CheckRunner {
     const sharedState = this.shared.clone();
     const checks = this.checks.map((check) => check.clone(sharedState));
     const copy = new CheckRunner(sharedState, checks);
-    copy.isStrict = this.isStrict;
+    copy.possibleCauses = this.possibleCauses;
     copy.counts = this.counts.slice();
     copy.keptViolations = this.keptViolations;
-    copy.consequences = this.consequences;
     copy.untraced = this.untraced.slice();
     return copy;
   }
@@ -212,27 +196,13 @@ export class CheckRunner {
     return readers;
   }
 
-  private onConsequence(finding: Violation, cause: CausingCommand): void {
-    const { consequences } = this;
-    const consequenceIndex = consequences.findIndex(
-      (each) => each.first.check === finding.check && each.cause.command === cause.command,
-    );
-    const knownConsequence = consequences[consequenceIndex];
-    this.consequences =
-      knownConsequence === undefined
-        ? [...consequences, { first: finding, cause, count: 1 }]
-        : consequences.with(consequenceIndex, { ...knownConsequence, count: knownConsequence.count + 1 });
-  }
-
-  private readonly report = (violation: Violation): void => {
-    const cause = violation.cause ?? this.shared.forfeited.forfeiting(violation);
-    if (cause !== null && !this.isStrict) {
-      this.onConsequence(violation, cause);
-      return;
-    }
+  private readonly report = (finding: Violation): void => {
+    const possibleCauses = this.shared.forfeited.causes;
+    const violation = possibleCauses.length === 0 ? finding : { ...finding, possibleCauses };
     const i = this.checks.findIndex((check) => check.id === violation.check);
     const count = (this.counts[i] ?? 0) + 1;
     this.counts[i] = count;
+    if (count === 1) this.possibleCauses = possibleCauses;
     if (count > VIOLATIONS_KEPT_MAX) return;
     this.keptViolations = [...this.keptViolations, violation];
     this.untraced.push(violation);

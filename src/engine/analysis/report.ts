@@ -1,4 +1,4 @@
-import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
+import { DOWNSTREAM_CLUSTER_TARGET_ID, hasRunPassed } from '../../model/outcome.ts';
 import { describe } from '../../model/describe.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
@@ -15,7 +15,7 @@ import type { Run } from '../run/run.ts';
 import { clientActors, unansweredRequestAges } from '../servers/clients.ts';
 import { replicationReportOf } from './replication.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
-import { caveatWarnings, reportedCaveats, runWarnings } from './warnings.ts';
+import { caveatWarnings, commandTextOf, reportedCaveats, runWarnings } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
@@ -44,12 +44,12 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
     events: world.handled,
     wallMs: null,
     fingerprint: world.fingerprint.hex(),
-    ok: judges.total === 0,
+    ok: hasRunPassed(outcome),
     outcome,
     damage,
     notJudged,
     stoppedBy: STOPPED_BY[run.state],
-    checks: judges.reports(english),
+    checks: judges.reports(english, (cause) => commandTextOf(cause, scenario)),
     workload: workloadOf(world),
     latency: {
       write: quantilesOf(totals.write),

@@ -22,13 +22,13 @@ describe('damage that the user chose', () => {
     expect(report.damage).toMatchObject([{ cause: `at=${again}`, size: report.downstream?.stale }]);
   });
 
-  it('of a skip into a topic is the changes left out, and the views that read it', () => {
+  it('of a skip into a topic is the changes left out, and the views that read it are a violation', () => {
     const script = ['2s pauseChangefeed changefeed=cf-1', `4s ${SKIP}`];
-    const { ok, damage } = playScript('ckpt-whole-way', 7, script).report();
-    expect(ok).toBe(true);
-    expect(damage.map(({ check, unit, cause }) => [check, unit, cause])).toEqual([
-      ['target-completeness', 'changes', `at=4s ${SKIP}`],
-      ['stream-content', 'findings', `at=4s ${SKIP}`],
+    const { ok, damage, checks } = playScript('ckpt-whole-way', 7, script).report();
+    expect(ok).toBe(false);
+    expect(damage).toMatchObject([{ check: 'target-completeness', unit: 'changes', cause: `at=4s ${SKIP}` }]);
+    expect(checks.filter(({ first }) => first !== null)).toMatchObject([
+      { id: 'stream-content', first: { possibleCauses: [`at=4s ${SKIP}`] } },
     ]);
   });
 
@@ -52,11 +52,23 @@ describe('damage that the user chose', () => {
   it.each([
     ['dr-syncpoint', 'point-in-time'],
     ['dr-redo', 'redo-coverage'],
-  ])('names a second changefeed over the same keys in %s', (story, check) => {
+  ])('is none of a second changefeed over the same keys in %s, which violates %s', (story, check) => {
     const second = '3.2s createChangefeed changefeed=cf-2';
-    const { ok, damage } = playScript(story, 6, [second]).report();
-    expect(ok).toBe(true);
-    expect(damage).toContainEqual(expect.objectContaining({ check, cause: `at=${second}` }));
+    const { ok, damage, checks } = playScript(story, 6, [second]).report();
+    expect([ok, damage.filter((each) => each.check === check)]).toEqual([false, []]);
+    expect(checks.find(({ id }) => id === check)?.first?.possibleCauses).toEqual([`at=${second}`]);
+  });
+
+  it('is not the views that a changefeed of other keys leaves short, after it has taken their topic over', () => {
+    const sink = 'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true';
+    const script = [
+      '0.1s removeChangefeed changefeed=cf-1',
+      `1s createChangefeed changefeed=cf-2 startKey=t1_r7 sink=${sink}`,
+    ];
+    expect(playScript('ckpt-whole-way', 4.5, script).violations[0]).toMatchObject({
+      check: 'stream-content',
+      possibleCauses: [{ says: ['do.create-changefeed', 'cf-2'] }],
+    });
   });
 
   it('is none after a plain pause', () => {

@@ -4,7 +4,7 @@ import { caveatLines } from '../../model/report.ts';
 import type { CaveatReport, Report } from '../../model/report.ts';
 import { formatDuration, formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Caveat } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { countWithNoun, formatRoundedMs } from '../../model/words/amounts.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
@@ -95,18 +95,20 @@ export function reportedCaveats(
     ...{ check, size, unit, keys },
     words: formatStatement(says, english),
   });
-  const causeCommandText = ({ cause }: Caveat): string | null => {
-    const command = scenario.commands[cause?.command ?? -1];
-    return command === undefined ? null : formatTimedCommand({ at: command.at, action: command });
-  };
   return {
     damage: caveats
       .filter(({ kind }) => kind === 'damage')
-      .map((each) => ({ cause: causeCommandText(each), ...toCaveatReport(each) })),
+      .map((each) => ({ cause: commandTextOf(each.cause, scenario), ...toCaveatReport(each) })),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
       .map((each) => ({ why: each.why ?? 'check', ...toCaveatReport(each) })),
   };
+}
+
+/** Returns one of the scenario's commands as it is written for `--do`. */
+export function commandTextOf(cause: CausingCommand | null, { commands }: ScenarioDoc): string | null {
+  const command = commands[cause?.command ?? -1];
+  return command === undefined ? null : formatTimedCommand({ at: command.at, action: command });
 }
 
 function commandWarning(

@@ -66,7 +66,7 @@ export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> 
   return ok({
     steps: steps.map((item) => ({ item, records: byItem.get(item.seq) ?? [] })),
     outside: recordsWithoutStep,
-    ok: engine.report().ok,
+    ok: engine.violations.length === 0,
   });
 }
 

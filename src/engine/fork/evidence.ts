@@ -225,8 +225,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['downstream-equality.differs'], (statement) => {
-    const [name, key, ts] = statement[6];
+  violationCase(['downstream-equality.differs', 'downstream-equality.spoiled'], (statement) => {
+    const [name, key, ts] = statement[0] === 'downstream-equality.differs' ? statement[6] : statement[2];
     if (name === 'difference.extra') return lastDownstreamWriteFinder(key);
     // A batch may write a key twice with one timestamp, so the first write is shown too.
     const proposalFinder = firstEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts);

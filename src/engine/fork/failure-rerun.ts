@@ -32,7 +32,7 @@ export function createFailureRerun({ commands }: ScenarioDoc, violation: TimedVi
     const keyAt = (moment: number) => keyOf(scenario.commands, moment);
     const validKeyframes = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
     const [newest] = validKeyframes.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
-    const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, violation);
+    const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false);
     const { world } = trial.run;
     const handledBefore = world.handled;
     const hasFailed = () => trial.violations.some(isViolation);

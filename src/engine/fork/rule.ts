@@ -15,24 +15,26 @@ const CANDIDATES_MAX = 12;
  * at most `CANDIDATES_MAX` rules.
  */
 export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<PreventingRuleResult> {
-  const violations = yield* firstViolationOrDamage(scenario);
-  const [first] = violations;
+  const [first] = yield* firstViolations(
+    RunWithRuleSwitch.of(scenario, '', false),
+    ({ length }) => length > 0,
+    0,
+  );
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
   const disabledRules = suspectDisabledRules(scenario.rules, first.check);
   const candidateRules = disabledRules.slice(0, CANDIDATES_MAX);
   const untriedCount = disabledRules.length - candidateRules.length;
   const hasIt = (found: readonly TimedViolation[]) =>
     found.some(({ check, at }) => check === first.check && at <= first.at + VIOLATION_GRACE_US);
-  const failure = { first, forfeited: violations.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of candidateRules.entries()) {
     const remainingViolations = yield* firstViolations(
-      RunWithRuleSwitch.of(scenario, rule, true, first),
+      RunWithRuleSwitch.of(scenario, rule, true),
       hasIt,
       (i + 1) / (candidateRules.length + 1),
     );
     if (!hasIt(remainingViolations))
       return {
-        ...failure,
+        first,
         rule,
         remaining: remainingViolations,
         tried: candidateRules.slice(0, i + 1),
@@ -41,11 +43,11 @@ export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<
   }
   const jointRules = yield* rulesNeededToPrevent(candidateRules, function* (ids) {
     const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
-    const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false, first);
+    const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false);
     return !hasIt(yield* firstViolations(trial, hasIt, candidateRules.length / (candidateRules.length + 1)));
   });
   return {
-    ...failure,
+    first,
     rule: null,
     remaining: [],
     tried: candidateRules,
@@ -57,28 +59,11 @@ export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
 export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): TimeSlicedTask<PreventingRuleResult> {
   const remainingViolations = yield* firstViolations(
-    RunWithRuleSwitch.of(scenario, rule, true, {}),
+    RunWithRuleSwitch.of(scenario, rule, true),
     () => false,
     0,
   );
   return { first: null, rule, remaining: remainingViolations, tried: [rule], untried: 0 };
-}
-
-/**
- * Returns the run's first violation. If it has none, returns each check's first finding against a guarantee that a user's command had
- * voided.
- */
-function* firstViolationOrDamage(scenario: ScenarioDoc): TimeSlicedTask<TimedViolation[]> {
-  const trial = RunWithRuleSwitch.of(scenario, '', false, {});
-  const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
-  if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
-  const forfeitedFilter = { isForfeited: true };
-  const forfeitedViolations = yield* firstViolations(
-    RunWithRuleSwitch.of(scenario, '', false, forfeitedFilter),
-    () => false,
-    0,
-  );
-  return forfeitedViolations.map((each) => ({ ...each, ...forfeitedFilter }));
 }
 
 /** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */

@@ -46,7 +46,7 @@ export function* recordRunUntilViolation(
   violation: TimedViolation,
 ): TimeSlicedTask<DecisiveStepSearchResult> {
   const { at: violationAt, check } = violation;
-  const trial = RunWithRuleSwitch.of(scenario, '', false, violation);
+  const trial = RunWithRuleSwitch.of(scenario, '', false);
   const ruleOffRecording = new RuleTrialRecording(trial, violationAt, isLeaseCheck(check));
   while (!trial.advance(violationAt, PORTION_ITEMS)) yield trial.run.world.now / violationAt;
   return { broken: ruleOffRecording, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
@@ -64,7 +64,7 @@ export function* findStepWhereRuleMatters(
   origin: TimedViolation,
 ): TimeSlicedTask<DecisiveStepSearchResult & { readonly broken: RuleTrialRecording }> {
   const violationAt = origin.at;
-  const first = RunWithRuleSwitch.of(scenario, rule, false, origin);
+  const first = RunWithRuleSwitch.of(scenario, rule, false);
   const probesLeases = checks.some(isLeaseCheck);
   const ruleOffRecording = new RuleTrialRecording(first, violationAt, probesLeases);
   const keyframes: RunWithRuleSwitch[] = [];
@@ -142,7 +142,7 @@ export function* findStepWhereRuleMatters(
     putOff ??= { step, saved: ruleOnRecording };
     candidates = candidates.slice(0, index);
   }
-  const alwaysOnRun = RunWithRuleSwitch.of(scenario, rule, true, origin);
+  const alwaysOnRun = RunWithRuleSwitch.of(scenario, rule, true);
   const saved = new RuleTrialRecording(alwaysOnRun, 0);
   const failedSearch = { broken: ruleOffRecording, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(alwaysOnRun, violationAt + VIOLATION_GRACE_US))) return failedSearch;

@@ -26,12 +26,6 @@ class Switch implements MidRunRuleSwitch {
 }
 
 /**
- * Which findings a trial run counts as violations. With `isForfeited`, findings against guarantees that a user's command has voided count
- * too.
- */
-export type CountedViolationFilter = Pick<TimedViolation, 'isForfeited'>;
-
-/**
  * A checked run in which one protocol rule is switched on only from a given simulation step. A step is a queue item, a command or a metric
  * sample.
  */
@@ -66,18 +60,12 @@ export class RunWithRuleSwitch {
   }
 
   /** Returns a run at time 0 in which the protocol rule `rule` is always on, or always off. If `rule` is '', the scenario runs unchanged. */
-  static of(
-    scenario: ScenarioDoc,
-    rule: string,
-    isOn: boolean,
-    { isForfeited = false }: CountedViolationFilter,
-  ): RunWithRuleSwitch {
+  static of(scenario: ScenarioDoc, rule: string, isOn: boolean): RunWithRuleSwitch {
     const ruleSwitch = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: ruleSwitch };
     const startResult = startRun({ ...scenario, rules, stopOnViolation: false }, false);
     assert(startResult.ok, 'a run that has failed can be built');
     const checkRunner = createCheckRunner(scenario);
-    checkRunner.isStrict = isForfeited;
     return new RunWithRuleSwitch(startResult.value, checkRunner, ruleSwitch, isOn ? 0 : Infinity, 0);
   }
 
@@ -108,10 +96,6 @@ export class RunWithRuleSwitch {
   /** Returns the store to blame for the first violation of any of `checks`; 0 if there is no violation, or no single store is to blame. */
   culprit(checks: readonly string[]): StoreId {
     return this.judges.violations.find(({ check }) => checks.includes(check))?.store ?? 0;
-  }
-
-  get hasDamage(): boolean {
-    return this.judges.hasConsequences;
   }
 
   /** True if every check has held since the rule was switched on. */

@@ -164,7 +164,7 @@ test.each([
       'at=1.5s fault id=f fault=lying-disk process=kafka-1',
       ...['at=2.5s kill process=kafka-1', 'at=2.6s restart process=kafka-1'],
     ],
-    /^at=\S+ fault .*kafka-1 lacks \d+ of the changes/,
+    /^at=\S+ fault .*the disk of kafka-1 forgot \d+ changes/,
   ],
 ])('%s is damage that names its action', (_, commands, words) => {
   const { ok, damage } = new QueryableTestRun(

@@ -10,20 +10,22 @@ const cutOff = (at: string, store: number, ...others: number[]) =>
 const stores = (count: number) => Array.from({ length: count }, (_, i) => ({ az: `az-${(i % 3) + 1}` }));
 const stages = (run: Run) =>
   run.all('pd.unsafe-recovery').map(({ says }) => says[0].replace('recovery.', ''));
+/** The checks that fail when a client reads a key whose acknowledged write was lost. */
+const STALE_READ = ['read-your-writes', 'linearizability'];
 const TWO_REGIONS = {
   splitKeys: ['m'],
   regions: [1, 2].map((leader) => ({ voters: [1, 2, 3], leader })),
 };
 
 /**
- * Plays an incident and asserts that the unsafe recovery finished, no guarantee is violated, and both ends of the key space take writes
+ * Plays an incident and asserts that the unsafe recovery finished, only the checks `violated` fail, and both ends of the key space take writes
  * again.
  */
-function recovered(incident: Parameters<typeof replayIncident>[0]): Run {
+function recovered(incident: Parameters<typeof replayIncident>[0], violated: readonly string[] = []): Run {
   const at = `${incident.seconds - 1}s`;
   const puts = ['a', 'z'].map((key) => `${at} put key=${key} value=again`);
   const run = replayIncident({ ...incident, script: [...incident.script, ...puts] });
-  expect(run.engine.violations).toEqual([]);
+  expect(run.engine.violations.map(({ check }) => check)).toEqual(violated);
   expect(stages(run).at(-1)).toBe('finished');
   expect(run.all('client.answered', incident.seconds - 1)).toHaveLength(2);
   expect(run.all('client.acked', incident.seconds - 1)).toHaveLength(2);
@@ -55,19 +57,22 @@ describe('unsafe recovery', () => {
       { voters: [1, 2, 3], leader: 1 },
       { voters: [4, 5, 6], leader: 4 },
     ];
-    const run = recovered({
-      seconds: 12,
-      cluster: { ...THREE_PDS, stores: stores(6), splitKeys: ['m'], regions },
-      script: [
-        ...[
-          '2s put key=k value=1',
-          '2.2s put key=k value=2',
-          '2.2s put key=x value=3',
-          ...lose('2.5s', 1, 2, 3),
+    const run = recovered(
+      {
+        seconds: 12,
+        cluster: { ...THREE_PDS, stores: stores(6), splitKeys: ['m'], regions },
+        script: [
+          ...[
+            '2s put key=k value=1',
+            '2.2s put key=k value=2',
+            '2.2s put key=x value=3',
+            ...lose('2.5s', 1, 2, 3),
+          ],
+          ...['5s removeFailedStores stores=1,2,3', '7.5s kill process=pd-leader', '10.5s get key=k'],
         ],
-        ...['5s removeFailedStores stores=1,2,3', '7.5s kill process=pd-leader', '10.5s get key=k'],
-      ],
-    });
+      },
+      STALE_READ,
+    );
     expect(stages(run)).toEqual(['begun', 'created', 'finished']);
     expect(run.first('client.acked', 10.5)).toMatchObject({ key: 'k', value: null });
     expect(run.report.damage[0]).toMatchObject({ size: 2, unit: 'writes', keys: ['k'] });
@@ -118,11 +123,12 @@ describe('unsafe recovery', () => {
     expect(run.engine.frame().regions).toHaveLength(1);
   });
 
-  it('blames the operator for a bank that a lagging survivor tears, and the changefeed goes on', () => {
+  it('names the operator beside a bank that a lagging survivor tears, and the changefeed goes on', () => {
     const cause = '4.5s removeFailedStores stores=2,3';
     const engine = playScript('sql-sink', 7, [...cutOff('900ms', 1, 2, 3), ...lose('2s', 2, 3), cause]);
     const { ok, damage, changefeeds } = engine.report();
-    expect(ok).toBe(true);
+    expect(ok).toBe(false);
+    expect(engine.violations.map(({ possibleCauses }) => possibleCauses?.length)).not.toContain(undefined);
     expect(damage[0]?.unit).toBe('writes');
     expect(new Set(damage.map((each) => each.cause))).toEqual(new Set([`at=${cause}`]));
     expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(2_000);
@@ -192,7 +198,10 @@ describe.each([
   const ALL_LOST = ['1s put key=k value=1', ...lose('2s', 1, 2, 3), '4.5s removeFailedStores stores=1,2,3'];
 
   it('starts the Region empty where TiFlash alone has it', () => {
-    const run = recovered({ seconds: 10, cluster: cluster(1), script: [...ALL_LOST, '8.5s get key=k'] });
+    const run = recovered(
+      { seconds: 10, cluster: cluster(1), script: [...ALL_LOST, '8.5s get key=k'] },
+      STALE_READ,
+    );
     expect(stages(run)).toEqual(['begun', 'tiflash-destroyed', 'created', 'finished']);
     expect(run.leaders(4.5).map(({ store }) => store)).toEqual([5]);
     expect(run.first('client.acked', 8.5).value).toBeNull();
@@ -200,19 +209,22 @@ describe.each([
   });
 
   it('forces a voter that lags, and loses what only TiFlash had (pd#9624)', () => {
-    const run = recovered({
-      seconds: 10,
-      cluster: cluster(0),
-      script: [
-        ...[
-          '1s put key=k value=old',
-          '1.5s kill process=store-1',
-          '2s put key=k value=new',
-          ...lose('2.5s', 2, 3),
+    const run = recovered(
+      {
+        seconds: 10,
+        cluster: cluster(0),
+        script: [
+          ...[
+            '1s put key=k value=old',
+            '1.5s kill process=store-1',
+            '2s put key=k value=new',
+            ...lose('2.5s', 2, 3),
+          ],
+          ...['2.6s restart process=store-1', '5s removeFailedStores stores=2,3', '8.5s get key=k'],
         ],
-        ...['2.6s restart process=store-1', '5s removeFailedStores stores=2,3', '8.5s get key=k'],
-      ],
-    });
+      },
+      STALE_READ,
+    );
     expect(stages(run)).toEqual(['begun', 'tiflash-destroyed', 'forced', 'finished']);
     expect(run.leaders(5).map(({ store }) => store)).toEqual([1]);
     expect(run.first('client.acked', 8.5).value).toBe('old');

@@ -72,14 +72,16 @@ test('views are behind when their own cluster stops', () => {
   );
 });
 
-test('views are not blamed for a protocol that they cannot read', () => {
+test('views that are wrong after a protocol that they cannot read name that update', () => {
   const report = playToEnd(storyWithoutCommands('ckpt-view-fails', 9), [
     '2s pauseChangefeed changefeed=cf-1',
     '2.5s updateChangefeed changefeed=cf-1 sink=kafka://kafka-1:9092/bank?protocol=open-protocol',
     '3s resumeChangefeed changefeed=cf-1',
   ]).report();
-  expect([report.ok, report.outcome.result]).toEqual([true, 'degraded']);
-  expect(report.damage[0]?.cause).toContain('updateChangefeed');
+  expect(report.outcome.safety).toMatchObject({
+    violated: ['stream-content'],
+    possibleCauses: [{ at: 2_500_000 }],
+  });
   expect(outcomeInEnglish(report.outcome)).toContain('Six views have stopped: changefeed cf-1 was updated');
 });
 
@@ -128,9 +130,9 @@ describe('a former writer leaves wrong rows in a database', () => {
     expect(deliveryStateById(report.outcome, 'cf-1').wrong).toBeGreaterThan(0);
   });
 
-  test('under endless load they count as wrong', () => {
+  test('under endless load they are a violation too', () => {
     const { outcome } = playToEnd(storyWithoutCommands('sql-sink', 11.5), faults, settings('0')).report();
-    expect(outcome.result).toBe('degraded');
+    expect(outcome.safety.violated).toEqual(['single-writer', 'target-contents']);
     expect(deliveryStateById(outcome, 'cf-1').wrong).toBeGreaterThan(0);
   });
 });

@@ -162,10 +162,12 @@ function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
 
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
   const concernsChangefeed = ({ says }: Caveat): boolean => {
-    if (says[0] === 'damage.left-behind') return target === DOWNSTREAM_CLUSTER_TARGET_ID;
+    if (says[0] === 'damage.left-behind' || says[0] === 'damage.not-backed-up')
+      return target === DOWNSTREAM_CLUSTER_TARGET_ID;
     if (
       says[0] === 'damage.skipped' ||
       says[0] === 'damage.ddl-skipped' ||
+      says[0] === 'damage.changes-forgotten' ||
       says[0] === 'damage.never-copied' ||
       says[0] === 'damage.not-carried'
     )
@@ -182,7 +184,7 @@ export function lostWriteCount(caveats: readonly Caveat[]): number {
 
 /** The number of acknowledged writes and changes that are permanently missing anywhere. */
 export function lostChangeCount(caveats: readonly Caveat[]): number {
-  return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
+  return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'entries'));
 }
 
 function sizeOf(caveats: readonly Caveat[]): number {

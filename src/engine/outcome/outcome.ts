@@ -31,12 +31,7 @@ export function outcomeOf(
   const caveats = caveatsOf(run, checkResults, delivery);
   const violatedChecks = checkResults.checks.filter(({ violations }) => violations > 0);
   const evaluatedChecks = checkResults.checks.filter(({ evaluations }) => evaluations > 0);
-  const excusedChecks = evaluatedChecks
-    .filter(
-      ({ id, violations }) =>
-        violations === 0 && caveats.some(({ kind, check }) => kind === 'damage' && check === id),
-    )
-    .map(({ id }) => id);
+  const { possibleCauses } = checkResults;
   const service = run.watch.service.report(run.world);
   const gaps = service.gaps.map((gap) => weighted(gap, run.scenario));
   const parts = {
@@ -45,7 +40,7 @@ export function outcomeOf(
       judged: evaluatedChecks.length,
       violated: violatedChecks.map(({ id }) => id),
       noticed: violatedChecks.filter(({ noticeable }) => noticeable).map(({ id }) => id),
-      ...(excusedChecks.length > 0 && { excused: excusedChecks }),
+      ...(possibleCauses.length > 0 && { possibleCauses }),
     },
     service: { ...service, gaps, waits: writeWaitCauses(ctx), lost: lostWriteCount(caveats) },
     ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, ctx) }),

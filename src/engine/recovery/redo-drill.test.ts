@@ -43,10 +43,14 @@ describe('into the second cluster', () => {
     expect(run.type('recover way=redo', 0)).toContain('cf-1 is not paused');
     run.until('run.drained');
     expect(run.accounts('recovery')).toEqual(run.accounts('upstream'));
-    expect([run.violated, run.all('recovery.served'), run.engine.report().recovery]).toEqual([[], [], null]);
+    expect([run.violated, run.all('recovery.served'), run.engine.report().recovery]).toEqual([
+      ['point-in-time'],
+      [],
+      null,
+    ]);
     // The syncpoint of 4 s was written after the tool had passed it.
-    expect(run.engine.report().damage).toMatchObject([
-      { check: 'point-in-time', cause: expect.stringContaining('recover way=redo') },
+    expect(run.engine.violations[0]?.possibleCauses).toMatchObject([
+      { says: expect.arrayContaining(['redo']) },
     ]);
   });
 });

@@ -82,7 +82,7 @@ export function lightWorkloadOf(spec: WorkloadSpec): WorkloadSpec {
 
 /**
  * Plays a careless operator: any action with any parameters, in any order, repeated, or several at one instant. Unlike the nemesis, it does
- * not spare the cluster. Each action must be refused, be harmless, or cause damage that the report attributes to it.
+ * not spare the cluster. A failure is a bug, unless it names a possible cause: then it takes a person to decide.
  */
 export class RandomActionMix implements FaultInjector {
   readonly untilUs: SimTime;

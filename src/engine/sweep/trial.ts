@@ -64,6 +64,8 @@ export interface SeedTrialResult extends Pick<Report, 'damage' | 'notJudged'> {
   readonly marks: readonly CoverageHit[];
   /** True if the run became idle and recovered, or failed. False if it ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
+  /** The commands, as text, that gave up a guarantee before the failure. */
+  readonly possibleCauses: readonly string[];
   /** The refused commands, as text. */
   readonly refused: readonly string[];
   readonly fingerprint: string;
@@ -139,6 +141,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
     ...{
       seed: scenario.seed,
       failure,
+      possibleCauses: report.checks.find(({ id }) => id === failure?.id)?.first?.possibleCauses ?? [],
       result,
       notJudged,
       damage: report.damage,

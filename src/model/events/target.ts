@@ -10,6 +10,8 @@ export type TargetEvent =
       process: ProcessId;
       changefeed: ChangefeedId;
       topic: string;
+      /** The request's id, as in `sink.sent`. */
+      request?: number;
       partition: number;
       offset: number;
       messages: number;
@@ -34,6 +36,8 @@ export type TargetEvent =
       kind: 'sql.committed';
       process: ProcessId;
       changefeed: ChangefeedId;
+      /** The request's id, as in `sink.sent`. */
+      request?: number;
       statements: number;
       /** The process that sent the statements, and the text of each. */
       from: ProcessId;
@@ -54,6 +58,8 @@ export type TargetEvent =
       /** For a file with a sink's rows: the process that wrote it, and its contents. */
       from?: ProcessId;
       body?: string;
+      /** The id of the sink's flush that the file belongs to, as in `sink.sent`. */
+      request?: number;
       keys: readonly string[];
       tss: readonly Ts[];
     };

@@ -3,7 +3,6 @@ import { countWithNoun, formatRoundedMs } from './amounts.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 import type { RecoveryToolError } from './tools.ts';
-import type { ViolationStatement } from './violations/index.ts';
 
 /**
  * Messages for data damaged by the user's actions, and for what the checks could not judge (`verdict.ts`). Each is a clause that follows
@@ -12,7 +11,9 @@ import type { ViolationStatement } from './violations/index.ts';
 export type CaveatSentences = {
   'damage.disaster': [lost: number, torn: number];
   'damage.unrecovered': [lost: number, torn: number, why: RecoveryToolError];
-  'damage.findings': [check: string, count: number, first: ViolationStatement];
+  'damage.entries-forgotten': [process: string, entries: number];
+  'damage.changes-forgotten': [changefeed: string, server: string, changes: number, keys: string];
+  'damage.not-backed-up': [writes: number, keys: string];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
   'damage.ddl-skipped': [changefeed: string, count: number, changes: string];
@@ -46,8 +47,12 @@ const describeLostTxns = (lost: number, torn: number) =>
 export const caveatWords: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => describeLostTxns(lost, torn),
   'damage.unrecovered': (lost, torn, why) => `${describeLostTxns(lost, torn)}; the recovery gave up: ${why}`,
-  'damage.findings': (check, count, first) =>
-    `${check} no longer holds (${countWithNoun(count, 'finding')}): ${first}`,
+  'damage.entries-forgotten': (process, entries) =>
+    `${process} panics: its disk forgot ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
+  'damage.changes-forgotten': (changefeed, server, changes, keys) =>
+    `the disk of ${server} forgot ${countWithNoun(changes, 'change')} that changefeed ${changefeed} had delivered (${keys})`,
+  'damage.not-backed-up': (writes, keys) =>
+    `the restored backup lacks ${countWithNoun(writes, 'write')} that took effect only after it began (${keys})`,
   'damage.left-behind': (count, keys) =>
     `${countWithNoun(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
   'damage.skipped': (changefeed, changes, count, keys) =>

@@ -93,6 +93,7 @@ export class ObjectStoreActor implements Actor {
       ctx.trace({
         ...{ kind: 'storage.put', process: ctx.self, changefeed, path, bytes: body.length },
         ...(SINK_FILE.test(path) ? { from, body } : {}),
+        ...(request.flush === undefined ? {} : { request: request.flush }),
         keys: changes.map(({ key }) => key),
         tss: changes.map(({ ts }) => ts),
       });

@@ -14,6 +14,8 @@ export interface PutObject extends Message {
   readonly body: string;
   /** The key and commit ts of each change in the file, for the trace. */
   readonly changes: readonly { readonly key: string; readonly ts: Ts }[];
+  /** Set if a span's sink writes the file: the id of its flush, for the trace. */
+  readonly flush?: number;
   /** Set if the file is a checkpoint: every change up to this ts has been written. */
   readonly upToTs?: Ts;
   /** Set if the file is the table definition that results from this schema change. */

@@ -338,7 +338,7 @@ export class SqlServerActor implements Actor {
     for (const row of unlockedRows) this.versions.set(row, this.committed.length);
     ctx.trace({
       ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
-      ...{ from, texts },
+      ...{ request: request.id, from, texts },
       keys: changes.map(({ key }) => key),
       tss: changes.map(({ ts }) => ts),
     });

@@ -12,7 +12,8 @@ import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
-import { isLockWaitGap, heldCount } from '../../model/outcome.ts';
+import { isLockWaitGap } from '../../model/outcome.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 
 /** A scenario with the checks and the outcome of its run. Both a frame and a report can supply `checks` and `outcome`. */
 export interface RunWithOutcome {
@@ -78,14 +79,12 @@ function tellRealWait({ what, cause }: WaiterWithCause, scenario: ScenarioDoc): 
 
 function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {
   const words = say.outcome;
-  if (safety.violated.length === 0)
-    return [
-      safety.excused === undefined
-        ? words.held(safety.judged)
-        : words.excused(heldCount(safety), safety.excused.length),
-    ];
+  if (safety.violated.length === 0) return [words.held(safety.judged)];
   const violationLines = checks
     .filter(({ id }) => safety.violated.includes(id))
     .map(({ id, title = id }) => words.violated(translateCheck(id, title)));
-  return safety.noticed.length === 0 ? [...violationLines, words.unnoticed] : violationLines;
+  const causeLines = (safety.possibleCauses ?? []).map(({ at, says }) =>
+    words.possibleCause(formatTimeToMs(at), tell(says)),
+  );
+  return [...violationLines, ...(safety.noticed.length === 0 ? [words.unnoticed] : []), ...causeLines];
 }

@@ -121,6 +121,7 @@ export type CaptureViolations = {
     instead: DownstreamFinding,
     more: number,
   ];
+  'downstream-equality.spoiled': [changefeed: ChangefeedId, difference: KeyDifference];
   'downstream-equality.differs': [
     different: number,
     keys: number,
@@ -244,6 +245,8 @@ export const captureViolations: TranslationsFor<
   'instead.unknown-value': 'has a value there that came from nowhere',
   'instead.version': (ts) => `shows its version of ${formatTs(ts)}`,
 
+  'downstream-equality.spoiled': (changefeed, difference) =>
+    `A write to the downstream cluster left a key wrong behind the checkpoint of ${changefeed}: ${difference}`,
   'downstream-equality.differs': (different, keys, missing, stale, extra, example) => {
     const parts = [
       ...(missing > 0 ? [`${missing} missing`] : []),

@@ -46,6 +46,7 @@ type CulpritSentences = {
   'culprit.none': [];
   'culprit.truncated': [];
   'culprit.format': [];
+  'culprit.other-changefeed': [changefeed: ChangefeedId];
   'culprit.former-writer': [process: ProcessId, at: SimTime];
   'culprit.overwritten': [process: ProcessId, path: string, at: SimTime];
 };
@@ -68,6 +69,7 @@ export const targetWords: TranslationsFor<TargetSentences> = {
   'mistake.old-value': 'its old value is not the row that upstream had before',
   'culprit.none': ': no late or overwriting write explains it',
   'culprit.format': ': the sink’s format carries only tables',
+  'culprit.other-changefeed': (changefeed) => `: changefeed ${changefeed} wrote it last`,
   'culprit.truncated': ': a TRUNCATE removed it after it was written',
   'culprit.former-writer': (process, at) =>
     `: a statement from ${process} arrived at ${formatTimeToMs(at)}, after another capture had taken over`,

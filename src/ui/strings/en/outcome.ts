@@ -29,8 +29,7 @@ export const outcomeStringsEn = {
     },
     held: (judged: number) =>
       judged === 0 ? 'No check has judged anything yet.' : `${checks(judged)} judged this run, and held.`,
-    excused: (held: number, excused: number) =>
-      `${checks(held)} held. ${checks(excused)} did not, which the damage explains.`,
+    possibleCause: (time: string, command: string) => `Possible cause, at ${time}: ${command}.`,
     violated: (title: string) => `Violated: ${title}.`,
     unnoticed: 'No client or target noticed.',
     withoutService: (ms: number, ofMs: number) =>

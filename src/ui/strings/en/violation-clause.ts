@@ -82,7 +82,7 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
       marked`the downstream cluster is [[|ahead of the redo log]], which could not make it consistent now.`,
   ),
   violationCase(
-    ['downstream-equality.differs'],
+    ['downstream-equality.differs', 'downstream-equality.spoiled'],
     () => marked`the downstream cluster ends up [[|with different data]].`,
   ),
   violationCase(

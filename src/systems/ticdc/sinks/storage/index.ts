@@ -56,6 +56,8 @@ export class StorageSink extends ServerSink {
   private knownSchemaPaths = new Set<string>();
   private jobs: readonly Job[] = [];
   private flushedAtUs = -1;
+  /** The id of the flush that `jobs` belong to. */
+  private flushId = 0;
 
   constructor(
     scope: SpanScope,
@@ -77,7 +79,8 @@ export class StorageSink extends ServerSink {
     this.inFlightRows = this.rows;
     this.rows = [];
     this.jobs = this.jobsFor(this.inFlightRows, context.ctx.wallMs());
-    this.traceSent(requestNumber(context), context);
+    this.flushId = requestNumber(context);
+    this.traceSent(this.flushId, context);
     this.next(context);
   }
 
@@ -110,6 +113,7 @@ export class StorageSink extends ServerSink {
     copy.knownSchemaPaths = new Set(this.knownSchemaPaths);
     copy.jobs = this.jobs;
     copy.flushedAtUs = this.flushedAtUs;
+    copy.flushId = this.flushId;
     return copy;
   }
 
@@ -191,7 +195,7 @@ export class StorageSink extends ServerSink {
       job.do === 'put'
         ? {
             ...{ kind: 's3.put', bytes: REQUEST_BYTES + job.body.length, id, changefeed },
-            ...{ path: job.path, body: job.body, changes: job.changes },
+            ...{ path: job.path, body: job.body, changes: job.changes, flush: this.flushId },
           }
         : { kind: 's3.get', bytes: REQUEST_BYTES, id, path: this.pathOf(job) };
     this.request.send(request, context);

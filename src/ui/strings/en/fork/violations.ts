@@ -89,6 +89,12 @@ export const violationStringsEn: readonly ViolationMatchCase<(names: ForkFormatt
         `Replication has ended, and ${n.key(key)} differs between the two clusters`,
   ),
   violationCase(
+    ['downstream-equality.spoiled'],
+    ([, , [, key]]) =>
+      (n) =>
+        `The checkpoint has passed ${n.key(key)}, and it differs between the two clusters`,
+  ),
+  violationCase(
     ['single-writer.former-holder'],
     ([, former, key, , , holder]) =>
       (n) =>

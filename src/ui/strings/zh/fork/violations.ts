@@ -88,6 +88,12 @@ export const violationStringsZh: readonly ViolationMatchCase<(names: ForkFormatt
         `同步已经结束，而 ${n.key(key)} 在两个集群中不一致`,
   ),
   violationCase(
+    ['downstream-equality.spoiled'],
+    ([, , [, key]]) =>
+      (n) =>
+        `checkpoint 已越过 ${n.key(key)}，而它在两个集群中不一致`,
+  ),
+  violationCase(
     ['single-writer.former-holder'],
     ([, former, key, , , holder]) =>
       (n) =>

@@ -26,7 +26,7 @@ export const outcomeStringsZh: TranslationOf<typeof english> = {
       commands: '命令',
     },
     held: (judged) => (judged === 0 ? '还没有检查得出结论。' : `${judged} 项检查全部通过。`),
-    excused: (held, excused) => `${held} 项检查通过，${excused} 项因操作造成的损坏而未通过。`,
+    possibleCause: (time, command) => `可能的原因（${time}）：${command}。`,
     violated: (title) => `未通过：${title}。`,
     unnoticed: '客户端和下游都没有察觉。',
     withoutService: (ms, ofMs) => `${formatRoundedMs(ofMs)} 中有 ${formatRoundedMs(ms)} 服务中断。`,

@@ -65,7 +65,10 @@ const VIOLATION_CLAUSES: readonly ViolationMatchCase<string>[] = [
     ['redo-coverage.outrun'],
     () => marked`下游集群[[|进度超过 redo log]]，已无法靠日志恢复一致。`,
   ),
-  violationCase(['downstream-equality.differs'], () => marked`下游集群最终的[[|数据不一致]]。`),
+  violationCase(
+    ['downstream-equality.differs', 'downstream-equality.spoiled'],
+    () => marked`下游集群最终的[[|数据不一致]]。`,
+  ),
   violationCase(
     ['tso-monotonic.granted-again'],
     (statement) => marked`${statement[1]} 会分配[[|过去的时间戳]]。`,

@@ -94,6 +94,8 @@ export const captureZh: TranslationsFor<
   'instead.unknown-value': '下游的值来源不明',
   'instead.version': (ts) => `下游仍是 ${formatTs(ts)} 的版本`,
 
+  'downstream-equality.spoiled': (changefeed, difference) =>
+    `对下游集群的一次写入使 ${changefeed} 的 checkpoint 已越过的 key 出错：${difference}`,
   'downstream-equality.differs': (different, keys, missing, stale, extra, example) => {
     const parts = [
       ...(missing > 0 ? [`缺少 ${missing} 个`] : []),

@@ -17,6 +17,7 @@ export const targetsZh: TranslationsFor<TargetSentences> = {
   'mistake.old-value': '旧值与上游变更前的数据不符',
   'culprit.none': '：不是迟到或覆盖的写入造成的',
   'culprit.format': '：该 sink 的格式只能承载表数据',
+  'culprit.other-changefeed': (changefeed) => `：最后写入它的是 changefeed ${changefeed}`,
   'culprit.truncated': '：写入后被 TRUNCATE 清除',
   'culprit.former-writer': (process, at) =>
     `：来自 ${process} 的语句在 ${formatTimeToMs(at)} 到达，那时另一个 capture 已经接管`,
