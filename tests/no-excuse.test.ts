@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { must } from '../src/base/assert.ts';
 import { Rng } from '../src/base/rng.ts';
-import { CheckBase } from '../src/checks/check.ts';
+import { NoopCheck } from '../src/checks/check.ts';
 import { cli } from '../src/cli/testing.ts';
 import { storyOf } from '../src/engine/testing.ts';
 import type { Report } from '../src/model/report.ts';
@@ -105,7 +105,8 @@ afterEach(() => vi.restoreAllMocks());
 
 test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120_000 }, async (run) => {
   // Count the findings where the checks make them, before anything can drop one.
-  const findings = vi.spyOn(CheckBase.prototype as unknown as { violation(): unknown }, 'violation');
+  const everyCheck = Object.getPrototypeOf(NoopCheck.prototype) as { violation(): unknown };
+  const findings = vi.spyOn(everyCheck, 'violation');
   const seeds = Array.from({ length: drawsOf(3) }, (_, i) => i + 1);
   const kinds = Object.keys(DESTRUCTIVE_COMMANDS);
   let foundCount = 0;
