@@ -88,6 +88,7 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
     const words = ONE_TERM.test(normalizedQuery)
       ? [wordsOf(normalizedQuery).join('')]
       : wordsOf(normalizedQuery);
+    if (words.length === 0 && normalizedQuery !== '') return [];
     const fullMatches = entries.flatMap((entry) => matchOf(entry, words) ?? []);
     const isPartial = fullMatches.length === 0;
     return (isPartial ? partialMatches(entries, words) : fullMatches)

@@ -82,6 +82,16 @@ describe('the glossary', () => {
     ['P99', 'p99'],
     ['deadlock', 'deadlock'],
     ['tide', 'tide'],
+    ['ReadIndex', 'read-index'],
+    ['prevote', 'pre-vote'],
+    ['resolved_ts', 'resolved-ts'],
+    ['safepoint', 'safe-point'],
+    ['2pc', 'percolator'],
+    ['MVCC', 'mvcc'],
+    ['领导者', 'leader'],
+    ['Raft', 'raft'],
+    ['TiKV', 'tikv'],
+    ['TiCDC', 'ticdc'],
   ])('lists the term that is named %s first', (text, id) => {
     expect(searchTerms(text)[0]?.id).toBe(id);
   });

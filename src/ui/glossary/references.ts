@@ -7,6 +7,14 @@ export interface TermReference {
 }
 
 export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
+  raft: {
+    source: 'Raft paper (Ongaro and Ousterhout, extended version)',
+    see: ['leader', 'election', 'quorum'],
+  },
+  tikv: { source: 'TiKV’s README', see: ['store', 'region', 'pd'] },
+  tidb: { source: 'TiKV’s README', see: ['tikv', 'percolator'] },
+  ticdc: { source: 'tiflow’s README of TiCDC', see: ['capture', 'changefeed', 'cdc'] },
+  mvcc: { source: 'Percolator paper (Peng and Dabek, OSDI 2010)', see: ['start-ts', 'safe-point'] },
   leader: {
     source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
     see: ['follower', 'term', 'election'],

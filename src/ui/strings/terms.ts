@@ -7,10 +7,11 @@ export type GlossaryArea = (typeof GLOSSARY_AREAS)[number];
  * sentences, and its `zh` names in Chinese ones. Definitions are in each language's `glossary.ts`, and sources in `glossary/references.ts`.
  */
 export const TERMS = [
-  { id: 'leader', area: 'raft', names: ['leader', 'leaders', 'leadership'] },
-  { id: 'follower', area: 'raft', names: ['follower', 'followers'] },
-  { id: 'candidate', area: 'raft', names: ['candidate', 'candidates'] },
-  { id: 'learner', area: 'raft', names: ['learner', 'learners'] },
+  { id: 'raft', area: 'raft', names: ['Raft'], also: ['consensus', '共识'], plain: true },
+  { id: 'leader', area: 'raft', names: ['leader', 'leaders', 'leadership'], also: ['领导者', '主节点'] },
+  { id: 'follower', area: 'raft', names: ['follower', 'followers'], also: ['跟随者', '追随者'] },
+  { id: 'candidate', area: 'raft', names: ['candidate', 'candidates'], also: ['候选者', '候选人'] },
+  { id: 'learner', area: 'raft', names: ['learner', 'learners'], also: ['学习者'] },
   { id: 'voter', area: 'raft', names: ['voter', 'voters'] },
   { id: 'role', area: 'raft', names: ['role'], plain: true },
   { id: 'term', area: 'raft', names: ['term', 'terms'], zh: ['任期'] },
@@ -32,6 +33,8 @@ export const TERMS = [
   { id: 'read-index', area: 'raft', names: ['read index'] },
   { id: 'hibernate', area: 'raft', names: ['hibernate', 'hibernated', 'hibernates'], zh: ['静默'] },
   { id: 'agent', area: 'raft', names: ['agent', 'agents'] },
+  { id: 'tikv', area: 'region', names: ['TiKV'], plain: true },
+  { id: 'tidb', area: 'region', names: ['TiDB'], plain: true },
   { id: 'store', area: 'region', names: ['store', 'stores'] },
   { id: 'region', area: 'region', names: ['Region', 'Regions'] },
   { id: 'peer', area: 'region', names: ['peer', 'peers', 'replica', 'replicas'], zh: ['副本'] },
@@ -39,7 +42,7 @@ export const TERMS = [
   { id: 'split', area: 'region', names: ['split', 'splits'], zh: ['分裂'] },
   { id: 'merge', area: 'region', names: ['merge', 'merges', 'merged'], zh: ['合并'] },
   { id: 'prepare-merge', area: 'region', names: ['PrepareMerge', 'CommitMerge', 'RollbackMerge'] },
-  { id: 'az', area: 'region', names: ['zone', 'zones', 'availability zone'], zh: ['可用区'] },
+  { id: 'az', area: 'region', names: ['zone', 'zones', 'availability zone'], zh: ['可用区'], also: ['AZ'] },
   { id: 'pd', area: 'region', names: ['PD', 'placement driver'] },
   { id: 'operator', area: 'region', names: ['operator', 'operators'] },
   { id: 'fsync', area: 'region', names: ['fsync'] },
@@ -58,11 +61,29 @@ export const TERMS = [
   { id: 'flush', area: 'time', names: ['flush', 'flushes', 'flushed'] },
   { id: 'hlc', area: 'time', names: ['HLC', 'hybrid logical clock'], zh: ['混合逻辑时钟'] },
   { id: 'region-max-ts', area: 'time', names: ['Region-Max-TS', 'Region Max TS'] },
-  { id: 'safe-point', area: 'time', names: ['safe point', 'GC safe point'] },
+  {
+    id: 'safe-point',
+    area: 'time',
+    names: ['safe point', 'GC safe point'],
+    also: ['GC', 'garbage collection', '安全点', '垃圾回收'],
+  },
+  {
+    id: 'mvcc',
+    area: 'write',
+    names: ['MVCC', 'multi-version concurrency control'],
+    also: ['多版本并发控制'],
+    plain: true,
+  },
   { id: 'rawkv', area: 'write', names: ['RawKV', 'API V2'] },
   { id: 'memory-lock', area: 'write', names: ['memory lock', 'memory locks'], zh: ['内存锁'] },
   { id: 'latch', area: 'write', names: ['latch', 'latches'] },
-  { id: 'percolator', area: 'write', names: ['Percolator', 'two-phase commit'], zh: ['两阶段提交'] },
+  {
+    id: 'percolator',
+    area: 'write',
+    names: ['Percolator', 'two-phase commit'],
+    zh: ['两阶段提交'],
+    also: ['2PC', 'prewrite', 'transaction', '事务'],
+  },
   { id: 'primary', area: 'write', names: ['primary', 'primary key'] },
   { id: 'start-ts', area: 'write', names: ['start ts', 'commit ts'] },
   { id: 'async-commit', area: 'write', names: ['async commit'], zh: ['异步提交'] },
@@ -82,6 +103,7 @@ export const TERMS = [
   { id: 'safe-ts', area: 'cdc', names: ['safe ts'] },
   { id: 'stale-read', area: 'cdc', names: ['stale read', 'stale reads', 'DataIsNotReady'] },
   { id: 'follower-read', area: 'cdc', names: ['follower read', 'follower reads'] },
+  { id: 'ticdc', area: 'ticdc', names: ['TiCDC'], plain: true },
   { id: 'capture', area: 'ticdc', names: ['capture', 'captures'] },
   { id: 'owner', area: 'ticdc', names: ['owner'] },
   { id: 'changefeed', area: 'ticdc', names: ['changefeed', 'changefeeds'], zh: ['同步任务'] },
@@ -146,7 +168,9 @@ interface TermNames {
   readonly area: GlossaryArea;
   readonly names: readonly [string, ...string[]];
   readonly zh?: readonly string[];
-  /** Set if the term is also an everyday word, and so is not marked in sentences. */
+  /** Further words under which the glossary's search finds the term. */
+  readonly also?: readonly string[];
+  /** Set if the term is an everyday word or occurs everywhere, and so is not marked in sentences. */
   readonly plain?: true;
 }
 

@@ -2,6 +2,7 @@ import { Search } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
+import type { PathStepRef } from '../../../scenario/library/paths.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { localizedStorySearch } from '../../base/story-search.ts';
@@ -12,6 +13,7 @@ import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/canvas-layer.tsx';
 import { GalleryOverview } from './overview.tsx';
+import { searchLessons } from './search-lessons.ts';
 import { StoryList } from './story-list.tsx';
 import './gallery.css';
 
@@ -27,12 +29,17 @@ export function StoriesDialog() {
   const [search] = useState(localizedStorySearch);
   const [query, setQuery] = useState('');
   const matches = useMemo(() => search(query), [search, query]);
+  const lessons = searchLessons(query);
   const action = actionNamedBy(query);
   const isSearching = query.trim() !== '';
   const close = () => page.store.setState({ dialog: null });
   const openStory = (story: string) => {
     close();
     page.openStory(story);
+  };
+  const openLesson = ({ design, step }: PathStepRef) => {
+    close();
+    page.openStep({ design, step });
   };
   const openBug = (story: string) => {
     close();
@@ -56,7 +63,9 @@ export function StoriesDialog() {
             // While an input method is composing text, such as Chinese, Enter belongs to the input method.
             if (event.key !== 'Enter' || event.nativeEvent.isComposing || !isSearching) return;
             event.preventDefault();
-            if (matches[0] !== undefined) openStory(matches[0].id);
+            const [[story], [lesson]] = [matches, lessons];
+            if (lesson !== undefined && story?.isPartial !== false) openLesson(lesson);
+            else if (story !== undefined) openStory(story.id);
           }}
           className="field"
           spellCheck={false}
@@ -81,6 +90,20 @@ export function StoriesDialog() {
       <div ref={body} className="gallery">
         {/* This live region is always rendered, since a screen reader announces changes only in a region that already exists. */}
         <output className="sr-only">{isSearching && say.stories.found(matches.length)}</output>
+        {lessons.length > 0 && (
+          <section aria-labelledby="lessons-title" className="mb-4">
+            <div className="gallery-heading">
+              <h3 id="lessons-title">{say.course.found(lessons.length)}</h3>
+            </div>
+            <div className="flex flex-wrap gap-1.5">
+              {lessons.map((lesson) => (
+                <button key={lesson.name} type="button" className="btn" onClick={() => openLesson(lesson)}>
+                  {lesson.name}
+                </button>
+              ))}
+            </div>
+          </section>
+        )}
         {isSearching ? (
           <section aria-labelledby="found-title" className="gallery-found">
             <div className="gallery-heading">

@@ -7,6 +7,7 @@ export const courseStringsEn = {
       question: 'How do three servers act as one?',
       about: 'A write, an election, a split and a merge. No prior knowledge is needed.',
     },
+    found: (count: number) => `${count} ${count === 1 ? 'lesson' : 'lessons'}`,
     begin: 'Begin the course',
     progress: (done: number, all: number) => `${done} of ${all} steps finished`,
     next: (lesson: string) => `Next lesson: ${lesson}`,

@@ -2,6 +2,12 @@ import type { TermId } from '../terms.ts';
 
 /** The English definition of each glossary term. */
 const meanings: Readonly<Record<TermId, string>> = {
+  raft: 'A consensus protocol. The replicas of a group elect a leader, which copies its log to the others, so that all apply the same writes in the same order. The group works while a majority does.',
+  tikv: 'A distributed key-value store. It divides its keys into Regions, and replicates each Region with Raft.',
+  tidb: 'A distributed SQL database. It keeps its rows in TiKV, and is the client that runs transactions there.',
+  ticdc:
+    'The tool that replicates TiDB’s changes to another database, a message queue or storage. It reads them from TiKV.',
+  mvcc: 'Multi-version concurrency control. A write adds a version with a timestamp instead of replacing the value, so that a read can see the data as of any recent timestamp.',
   leader:
     'The one peer of a Raft group that accepts proposals in a term. It appends them to its log and replicates them. An entry is committed once a majority has it on disk. Each term has at most one leader.',
   follower:

@@ -10,6 +10,7 @@ export const courseStringsZh: TranslationOf<typeof english> = {
       question: '三台服务器如何协同工作？',
       about: '写入、选举、分裂与合并。无需预备知识。',
     },
+    found: (count) => `${count} 节课`,
     begin: '开始课程',
     progress: (done, all) => `已完成 ${done} 步，共 ${all} 步`,
     next: (lesson) => `下一课：${lesson}`,

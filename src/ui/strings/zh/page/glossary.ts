@@ -2,6 +2,11 @@ import type { TermId } from '../../terms.ts';
 
 /** The Chinese definition of each glossary term. */
 const meanings: Readonly<Record<TermId, string>> = {
+  raft: '一种共识协议。一组副本选出 leader，由它把日志复制给其他副本，使所有副本按相同顺序执行相同的写入。只要多数副本正常，这个组就能工作。',
+  tikv: '分布式键值存储。它把 key 划分为多个 Region，并用 Raft 复制每个 Region。',
+  tidb: '分布式 SQL 数据库。它把数据行存放在 TiKV 中，并作为客户端在 TiKV 上执行事务。',
+  ticdc: '把 TiDB 的数据变更同步到其他数据库、消息队列或存储服务的工具。它从 TiKV 读取这些变更。',
+  mvcc: '多版本并发控制。写入不覆盖原值，而是添加一个带时间戳的版本，因此读取可以看到最近任一时间戳上的数据。',
   leader:
     'Raft 组中负责接收提议的 peer。leader 将提议追加到日志并复制给其他副本，多数派落盘后日志即提交。每个任期最多有一个 leader。',
   follower: '从 leader 复制日志并参与投票的 peer。如果在选举超时内没有收到 leader 的消息，就会发起选举。',
