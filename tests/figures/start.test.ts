@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { createEngineCore } from '../../src/engine/core.ts';
 import { storyWithoutCommands, changedScenario, playToEnd } from '../../src/engine/outcome/testing.ts';
 import { withLighterLoad, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
@@ -33,6 +35,16 @@ describe('the worst lag', () => {
     ['starts late', ['0s fault id=f fault=slow-disk process=mysql-1 addUs=1s', '1.5s heal id=f'], 2_000],
   ])('has the wait of a changefeed that %s', (_, script, leastMs) => {
     expect(worstLagMs(lightBank(script))).toBeGreaterThanOrEqual(leastMs);
+  });
+
+  test('of a range from time 0 is given both ways, one of them that of a trade-off', () => {
+    const scenario = withLighterLoad(storyWithoutCommands('capture-joins', 4), 4);
+    const built = createEngineCore(scenario, { history: true });
+    const engine = must(built.ok ? built.value : null, 'an engine');
+    engine.advance(scenario.untilUs);
+    const range = engine.measureRange({ from: 0, to: scenario.untilUs });
+    expect(range.worstLagOnceStartedMs).toBe(worstLagMs(scenario));
+    expect(range.worstLagMs).toBeCloseTo(tracedMs(scenario, 0), -1);
   });
 
   test('has the wait of a changefeed that is created later', () => {

@@ -14,6 +14,7 @@ export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange
   const measurements = measurementsInRange(recorded, from, to, meter.changefeeds);
   const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } =
     computeFigures(measurements);
+  const onceStartedMs = from > 0 ? null : computeFigures(meter.stretch(run, from, to)).worstLagMs;
   const { answered, abortedAttempts, failed, waiting, latency } = measurements.writes;
   const { reads, carried } = analysis.observations;
   const perSecond = (count: number) => (to > from ? (count * US_PER_S) / (to - from) : null);
@@ -33,6 +34,7 @@ export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange
     cdcP99Ms,
     medianLagMs,
     worstLagMs,
+    ...(onceStartedMs !== null && onceStartedMs !== worstLagMs && { worstLagOnceStartedMs: onceStartedMs }),
     medianAtRiskMs,
     worstAtRiskMs: msOf(measurements.observed.atRisk.worstUs),
     crossZoneBytes: trafficOf(recorded, from, to),

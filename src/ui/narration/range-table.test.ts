@@ -98,3 +98,10 @@ test('reads get a row where they are asked for, and there are any', () => {
   ];
   expect(tables.map((table) => table['Reads a second'])).toEqual([['2.5'], undefined, undefined]);
 });
+
+test('the lag of a changefeed’s start has a row of its own', () => {
+  expect(tableOf([{ ...BUSY, worstLagMs: 1_700, worstLagOnceStartedMs: 700 }, BUSY])).toMatchObject({
+    'CDC p99 · worst lag': ['717 ms · 0.7 s', '717 ms · 2.5 s'],
+    'Lag while starting': ['1.7 s', '–'],
+  });
+});

@@ -87,7 +87,15 @@ export function timeRangeTableRows(
     ...rowIf(
       ({ worstLagMs }) => hasCdc || worstLagMs !== null,
       hasCdc ? words.cdc : say.designs.rows.worstLag,
-      (each) => [...(hasCdc ? [p99(each.cdcP99Ms, each.cdcCount)] : []), formatAge(each.worstLagMs)],
+      (each) => [
+        ...(hasCdc ? [p99(each.cdcP99Ms, each.cdcCount)] : []),
+        formatAge(each.worstLagOnceStartedMs ?? each.worstLagMs),
+      ],
+    ),
+    ...rowIf(
+      ({ worstLagOnceStartedMs }) => worstLagOnceStartedMs !== undefined,
+      words.startLag,
+      (each) => [formatAge(each.worstLagOnceStartedMs === undefined ? null : each.worstLagMs)],
     ),
     ...(design === null ? [] : designRows[design]()),
   ];

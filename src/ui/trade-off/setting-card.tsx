@@ -26,7 +26,7 @@ import {
 import { usePage } from '../state/context.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
-import { seconds } from '../strings/format.ts';
+import { seconds, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
@@ -205,6 +205,7 @@ function FieldSearch({
       </Command.List>
       {chosenField && (
         <small>
+          {nameOf(shown) !== '' && <b>{sentenceCase(nameOf(shown))}. </b>}
           {chosenField.meaning}{' '}
           {chosenField.setting && words.inProduction(fieldText(shown, chosenField.setting.real))}
         </small>

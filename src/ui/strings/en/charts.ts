@@ -30,6 +30,7 @@ export const chartStringsEn = {
       latency: 'Median · p99',
       reads: 'Reads a second',
       cdc: 'CDC p99 · worst lag',
+      startLag: 'Lag while starting',
       atRisk: 'At risk: median · worst',
       viewAge: (cluster: string | null) => `${cluster ?? 'Views'}: middle · oldest`,
     },

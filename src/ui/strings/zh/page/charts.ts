@@ -29,6 +29,7 @@ export const chartStringsZh: TranslationOf<typeof english> = {
       latency: '中位数 · p99',
       reads: '每秒读取',
       cdc: 'CDC p99 · 最大延迟',
+      startLag: '启动时的延迟',
       atRisk: 'RPO：中位数 · 最大',
       viewAge: (cluster) => `${cluster ?? '视图'}：居中 · 最旧`,
     },
