@@ -18,7 +18,9 @@ import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
 import { isButtonDisabled, type ActionButtonVerbId } from '../../src/ui/narration/verbs.ts';
 import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
+import { shownPictureOf } from '../../src/ui/pictures/shown-picture.ts';
 import { targetBarWords } from '../../src/ui/stage/target-bar-words.ts';
+import { chooseStoryViewContents } from '../../src/ui/state/story-view-contents.ts';
 import { briefDuration, secondsWithTenths } from '../../src/ui/strings/format.ts';
 import { drawsOf, partOf } from '../matrix.ts';
 import { openTab, type TestTab } from '../page/tab.ts';
@@ -91,13 +93,17 @@ function expectOneLoss(tab: TestTab): void {
       event.commitTs > claimedTs,
   ).length;
   expect(targetBarWords({ frame, scenario: documentOf(tab), changefeed: null }, undefined).join('')).toBe(
-    `${briefDuration(lostUs)} lost: ${lost} transaction${lost === 1 ? '' : 's'}`,
+    lost === 0
+      ? 'nothing lost'
+      : `${briefDuration(lostUs)} lost: ${lost} transaction${lost === 1 ? '' : 's'}`,
   );
   const table = tableOf(tab);
   const nameOf = { undo: 'undo', flashback: 'flashback', redo: 'redo log' } as const;
   expect(table[nameOf[way]]?.['atRiskMs']).toBe(formatMetric('atRiskMs', lostUs / US_PER_MS));
   if (tab.state.episode?.isMine === true && frame.recovery?.rtoMs !== null)
-    expect(sentenceOf(tab)).toContain(`The last ${briefDuration(lostUs)}`);
+    expect(sentenceOf(tab)).toContain(
+      lost === 0 ? 'No transaction is lost.' : `The last ${briefDuration(lostUs)}`,
+    );
   const drill = DisasterDrill.of(documentOf(tab), []);
   const forecast = runToCompletion(must(drill.ok ? drill.value : null, 'a drill').survey()).findLast(
     ({ at }) => at <= disasterAt,
@@ -140,6 +146,77 @@ async function expectOneFigure(tab: TestTab): Promise<void> {
   }
   await tab.controller.seek(cursor);
 }
+
+function pictureOf({ state }: TestTab) {
+  const frame = must(state.frame, 'a frame');
+  const { subject, changefeed } = chooseStoryViewContents(must(state.scenario, 'a scenario'), frame, state);
+  return shownPictureOf(state, subject, frame, changefeed);
+}
+
+/** The picture has the Region of the buttons, and gives each server the role that the trace last gave it. */
+function expectRolesOfTrace(tab: TestTab): void {
+  const picture = pictureOf(tab);
+  const events = traceOf(tab, must(tab.state.frame, 'a frame').at).map(({ event }) => event);
+  const isDown = (process: string) =>
+    events.findLast(
+      (event) =>
+        (event.kind === 'process.crashed' || event.kind === 'process.started') && event.process === process,
+    )?.kind === 'process.crashed';
+  if (picture.is === 'relay') {
+    for (const { action } of buttonsOf(tab))
+      if (action !== null && 'region' in action) expect(action.region).toBe(picture.region);
+    const changes = events.flatMap((event) =>
+      event.kind === 'raft.role-changed' && event.region === picture.region ? event : [],
+    );
+    const stores = picture.zones.flatMap((zone) => zone.stores);
+    const leads = (id: number) =>
+      !isDown(`store-${id}`) && changes.findLast(({ store }) => store === id)?.role === 'leader';
+    expect(stores.map(({ id, role, health }) => [id, role === 'leader', health === 'down'])).toEqual(
+      stores.map(({ id }) => [id, leads(id), isDown(`store-${id}`)]),
+    );
+    expect(picture.copies.filter(({ from, isPaid }) => isPaid && !leads(from))).toEqual([]);
+  } else if (picture.is === 'spans') {
+    const { captures, columns } = picture;
+    const owner = events.findLast((event) => event.kind === 'owner.elected');
+    expect(captures.map(({ process, health, isOwner }) => [process, health === 'down', isOwner])).toEqual(
+      captures.map(({ process }) => [
+        process,
+        isDown(process),
+        !isDown(process) && owner?.process === process,
+      ]),
+    );
+    for (const { holdings } of columns)
+      expect(captures.filter(({ process }, i) => holdings[i] === 'writes' && isDown(process))).toEqual([]);
+  } else if (picture.is === 'histories') {
+    const began = events.findLast((event) => event.kind === 'recovery.began');
+    expect([picture.isLost, picture.way === 'flashback', picture.way === null]).toEqual([
+      isDown('store-1'),
+      began?.way === 'flashback',
+      began === undefined,
+    ]);
+  } else expect.unreachable(`no roles are known for the picture ${picture.is}`);
+}
+
+const BUTTON_PAIRS = [3, 0, 1, 2].flatMap((first) => [0, 1, 2, 3].map((second) => [first, second] as const));
+
+// The other two designs draw the frame's own rows, on the stage and on the board.
+describe.each(['fr-vs-leader', 'capture-joins', 'dr-undo'])('the picture of %s', (story) => {
+  const pairs = story === 'dr-undo' ? BUTTON_PAIRS.filter(([first]) => first === 0) : BUTTON_PAIRS;
+  test.each(partOf(pairs, story === 'dr-undo' ? 3 : 5))(
+    'has the roles of the trace after the buttons %i and %i',
+    async (...places) => {
+      const tab = await openTab(`#/${story}?t=2s`);
+      tab.controller.pause();
+      for (const place of places) {
+        const verb = must(buttonsOf(tab)[place], 'a button');
+        if (!isButtonDisabled(verb)) await press(tab, verb.id);
+        await wait(tab, 400);
+        expectRolesOfTrace(tab);
+      }
+    },
+    60_000,
+  );
+});
 
 const CLICKS = fc.array(
   fc.record({
@@ -196,6 +273,20 @@ describe('the undo design', () => {
     await press(tab, 'flashback');
     await wait(tab, 2_000);
     expect(sentenceOf(tab)).toMatch(/^Recovered by flashback/);
+  });
+
+  test('names the wait for the command, and the wait for a lock', async () => {
+    const tab = await openTab('#/dr-undo?t=4.9s');
+    await press(tab, 'disaster');
+    await wait(tab, 500);
+    await press(tab, 'roll-back');
+    await wait(tab, 1_000);
+    expect(pictureOf(tab)).toMatchObject({ awaitsLock: true });
+    await wait(tab, 4_000);
+    expect(pictureOf(tab)).not.toHaveProperty('awaitsLock');
+    expect(sentenceOf(tab)).toMatch(
+      /^Recovered by undo after [\d.]+ s, 500 ms of it waiting for the command\./,
+    );
   });
 
   test('says why nothing can be recovered after a disaster that was forced too early, and leads on', async () => {

@@ -91,6 +91,15 @@ export function missingOrLostLabel(recovery: RecoveryReport): 'missing' | 'lost'
   return hasRecoveryUnderWayOrDone(recovery) ? 'lost' : 'missing';
 }
 
+/** True if a disaster has cost a load of transactions nothing. The RPO can still be above 0, if none was committed in that time. */
+export function lacksNoTransaction({ recovery, transactions, outcome }: Frame): boolean {
+  return (
+    recovery !== null &&
+    transactions !== null &&
+    recovery.lostTxns + recovery.tornTxns + outcome.service.lost === 0
+  );
+}
+
 /** The chosen changefeed if it still exists, else the first. */
 export function chosenOrFirstChangefeed({ changefeeds }: Frame, chosen: string | null) {
   return changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0];

@@ -12,7 +12,6 @@ const DURATION_METRICS: ReadonlySet<FigureId> = new Set<FigureId>([
   'atRiskMs',
   'medianAtRiskMs',
   'rpoMs',
-  'rtoMs',
   'othersAgeMs',
 ]);
 

@@ -8,7 +8,7 @@ import type { Delivery } from '../../model/outcome.ts';
 import { hasRecoveryUnderWayOrDone } from '../../model/report.ts';
 import type { WaiterStatement, WaitStatement } from '../../model/words/causes.ts';
 import { describeCause } from '../base/cause-text.ts';
-import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { lacksNoTransaction, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { viewsWaitingOnSlowViewText } from './design-effects.ts';
 import { markUpEntityNames } from './markup.ts';
@@ -199,13 +199,21 @@ function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed
 }
 
 /** Describes a disaster and the recovery from it as one event, however many processes went down; null if there was none. */
-export function disasterRecoveryText({ recovery }: Frame): string | null {
+export function disasterRecoveryText(frame: Frame): string | null {
+  const { recovery } = frame;
   if (recovery === null) return null;
   const words = say.story.recovery;
   const { way, rpoMs, rtoMs, lostTxns, tornTxns } = recovery;
   if (way === 'switchover') return rtoMs === null ? words.switching : words.switched(rtoMs * 1_000, lostTxns);
+  const isWhole = lacksNoTransaction(frame);
   if (way === null || !hasRecoveryUnderWayOrDone(recovery))
-    return words.lost(rpoMs * 1_000, lostTxns + tornTxns);
+    return isWhole ? words.lacksNothing : words.lost(rpoMs * 1_000, lostTxns + tornTxns);
   if (rtoMs === null) return words.recovering(words.ways[way]);
-  return words.recovered(words.ways[way], rtoMs * 1_000, rpoMs * 1_000, lostTxns);
+  const waitedMs = recovery.phases.reduce((sum, { name, ms }) => (name === 'wait' ? sum + ms : sum), 0);
+  // A wait of a twentieth of the total or less is not worth a clause.
+  const waitedUs = waitedMs > rtoMs / 20 ? waitedMs * 1_000 : null;
+  return [
+    words.recovered(words.ways[way], rtoMs * 1_000, waitedUs),
+    isWhole ? words.noneLost : words.lastLost(rpoMs * 1_000, lostTxns),
+  ].join(say.story.space);
 }

@@ -1,13 +1,14 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
-import { pictureDataAt } from '../subjects/picture.ts';
+import type { PictureData } from '../subjects/picture.ts';
 import { spansPictureWithoutThroughput } from '../subjects/spans.ts';
 import { CaptureClickTargets } from './capture-click-targets.tsx';
 import { InteractiveDdlBarrierDiagram } from './interactive-ddl-barrier.tsx';
 import { CommitHistoriesDiagram } from './commit-histories-diagram.tsx';
 import { CaptureList, RegionList } from './lists.tsx';
 import { LessonReplicationRoutes, ReplicationRouteComparison } from './replication-route-comparison.tsx';
+import { shownPictureOf } from './shown-picture.ts';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { InteractiveSpansPicture } from './interactive-spans-picture.tsx';
 import { SizedContainer, StoryDiagram } from './story-diagram.tsx';
@@ -25,10 +26,10 @@ export function InteractiveStoryDiagram({
   state,
   staging: { ribbons, lists, conceals = [] },
 }: StageRowProps) {
-  const records = state.subjectRecords;
+  const { subjectRecords: records, selection, lastRegion } = state;
   const picture = useMemo(
-    () => pictureDataAt(subject, frame, records, changefeed),
-    [subject, frame, records, changefeed],
+    () => shownPictureOf({ subjectRecords: records, selection, lastRegion }, subject, frame, changefeed),
+    [subject, frame, records, changefeed, selection, lastRegion],
   );
   const evidence = useMemo(
     () =>
@@ -70,7 +71,7 @@ function WithHandles({
   frame,
   conceals,
 }: {
-  picture: ReturnType<typeof pictureDataAt>;
+  picture: PictureData;
   frame: Frame;
   conceals: readonly DetailHiddenInLesson[];
 }) {

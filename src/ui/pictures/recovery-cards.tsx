@@ -24,14 +24,14 @@ const ROWS_MAX = 5;
  */
 export function RecoveryCards(props: Props) {
   const {
-    picture: { way, undo, refusal },
+    picture: { way, undo, refusal, awaitsLock },
     layout: { em, left, lineX, isNarrow },
     box,
   } = props;
   const words = say.histories;
   const x = isNarrow ? box.x + 1 : lineX + 0.55 * em;
   const area = { ...box, x, w: box.x + box.w - x - 1 };
-  const notes = { waits: words.waits, reads: words.reads, none: '' };
+  const notes = { waits: words.waits, reads: awaitsLock ? words.awaitsLock : words.reads, none: '' };
   const note =
     refusal === null
       ? notes[firstTrueKey({ waits: way === null, reads: undo?.phase === 'reads' }, 'none')]

@@ -33,7 +33,10 @@ export function ReplicationRouteComparison({
     const baseline = compared?.baseline ?? null;
     return compared === null || baseline === null
       ? [alone, null]
-      : [replicationRoutePictureAt(compared.own.frame), replicationRoutePictureAt(baseline.frame)];
+      : [
+          replicationRoutePictureAt(compared.own.frame, alone.region),
+          replicationRoutePictureAt(baseline.frame, alone.region),
+        ];
   }, [compared, alone]);
   const words = say.pictures.relay;
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
@@ -115,7 +118,8 @@ export function LessonReplicationRoutes({
   );
   return (
     <div className="subject-pair max-[700px]:flex-col">
-      {ribbons !== 'own' && half(baseline && replicationRoutePictureAt(baseline), words.direct)}
+      {ribbons !== 'own' &&
+        half(baseline && replicationRoutePictureAt(baseline, picture.region), words.direct)}
       {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}
     </div>
   );

@@ -29,7 +29,7 @@ const CARD_ROOM_EM = 8.4;
  * other zone.
  */
 export function ReplicationRouteDetails({ picture: measured, frame, area, detail }: Props) {
-  const relayRow = frame.replication?.relaying;
+  const relayRow = relayRowOf(frame, measured);
   const picture = relayRow === undefined ? measured : withPresentWork(measured, relayRow);
   const { w, h } = area;
   const isNarrow = w < 46 * area.em;
@@ -181,4 +181,9 @@ function Envelope({ x, y, em }: Point & { em: number }) {
       <path d={`M0 0H${w}V${h}H0V0L${w / 2} ${0.6 * h}L${w} 0`} data-tone="ink" />
     </g>
   );
+}
+
+/** Returns what the picture's Region is relaying. The frame has that only for the first Region. */
+function relayRowOf({ regions, replication }: Frame, { region }: Props['picture']) {
+  return region === regions[0]?.id ? replication?.relaying : undefined;
 }

@@ -124,7 +124,7 @@ export function ReplicationRouteDiagram({
       name={usdPerMonth === null ? (title ?? '') : words.name(paid.length, usd(usdPerMonth))}
     >
       <Text x={0} y={0.7 * em} tone="ink" size={1.1} isBold>
-        {title}
+        {titleOf(picture, drawingArea, title)}
       </Text>
       {zones.map(({ zone }, index) => {
         const area = areas[index] ?? rect(0, 0, 0, 0);
@@ -183,6 +183,10 @@ export function ReplicationRouteDiagram({
       {children}
     </SvgFigure>
   );
+}
+
+function titleOf({ isOneOfSeveral, region }: Picture, { hasLabels }: DrawingArea, title = ''): string {
+  return isOneOfSeveral && hasLabels ? say.pictures.relay.ofRegion(region, title) : title;
 }
 
 /** Returns the path of a ribbon between zones. The bend ends at x = `gate`, before the far zones, so that no ribbon crosses a store. */

@@ -1,5 +1,6 @@
 import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { RecoveryReport } from '../../model/report.ts';
 import { isCheckpointProvenWrong } from '../../model/proven-wrong.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -9,6 +10,7 @@ import {
   changefeedDeliveryOf,
   awaitsFirstCheckpoint,
   changefeedLagUs,
+  lacksNoTransaction,
   missingOrLostLabel,
 } from '../base/lookup.ts';
 import { lateBacklogOf, waitsForTargetFault } from '../base/sink-trouble.ts';
@@ -25,11 +27,7 @@ export function targetBarWords(
   const delivery = changefeedDeliveryOf(frame, changefeed);
   const lagUs = changefeedLagUs(frame, changefeed);
   if (delivery === undefined || lagUs === null) {
-    if (recovery !== null)
-      return [
-        words[missingOrLostLabel(recovery)](recovery.rpoMs * 1_000),
-        words.lostMeans(recovery.lostTxns, recovery.tornTxns),
-      ];
+    if (recovery !== null) return lossWords(frame, recovery);
     if (delivery !== undefined)
       return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
     // At the very start of a run, the scenario's changefeeds have not been created yet.
@@ -54,6 +52,15 @@ export function targetBarWords(
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
   return [words.behind(lagUs), isMostlyRawKv ? words.rawKvAdds(cachedUs, safeIntervalUs) : words.behindMeans];
+}
+
+function lossWords(frame: Frame, recovery: RecoveryReport): [string, string] {
+  const words = say.story.stage;
+  if (lacksNoTransaction(frame)) return [words.nothingLost, ''];
+  return [
+    words[missingOrLostLabel(recovery)](recovery.rpoMs * 1_000),
+    words.lostMeans(recovery.lostTxns, recovery.tornTxns),
+  ];
 }
 
 /** A cause names the one Region that holds the checkpoint back most, but the changefeed waits for every Region without a leader. */

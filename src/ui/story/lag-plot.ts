@@ -8,6 +8,7 @@ import {
   changefeedDeliveryOf,
   awaitsFirstCheckpoint,
   changefeedLagUs,
+  lacksNoTransaction,
   missingOrLostLabel,
 } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
@@ -174,7 +175,7 @@ function lagLabel(
       ),
     ];
   }
-  if (frame.recovery === null) return [];
+  if (frame.recovery === null || lacksNoTransaction(frame)) return [];
   const rpoText = briefDuration(frame.recovery.rpoMs * 1_000);
   return playheadValueShapes(
     context,

@@ -56,6 +56,8 @@ export interface CommitHistoriesPicture {
   readonly isLost: boolean;
   readonly way: UndoMode | 'flashback' | 'redo' | null;
   readonly undo: UndoRecoveryRow | null;
+  /** Set while an undo must wait for a lock, before it can read all changes. */
+  readonly awaitsLock?: true;
   readonly refusal: RecoveryToolError | null;
 }
 
@@ -96,6 +98,10 @@ export function commitHistoriesPictureAt(
     .map((txn): UpstreamTxn => (tool.isBack ? { ...txn, state: 'missing' } : txn));
   const dueTs = composeTs(physicalMs(pair.primaryTs) + Math.floor(intervalUs / US_PER_MS), 0);
   const shownCommits = foldCommits(commits, pair, undo);
+  // After a disaster nothing else writes downstream, so a lock there is one that the dead changefeed left behind.
+  const awaitsLock = frame.regions
+    .flatMap(({ cluster, inFlight }) => (cluster === 'recovery' && undo?.phase === 'reads' ? inFlight : []))
+    .some(({ lock }) => lock === 'transaction');
   return {
     pairs: pairs.slice(-2),
     dueTs: !isUpstreamLost && laterTxns.some(({ ts }) => ts > dueTs) ? dueTs : null,
@@ -116,6 +122,7 @@ export function commitHistoriesPictureAt(
     isLost: isUpstreamLost,
     way: tool.way,
     undo,
+    ...(awaitsLock && { awaitsLock }),
     refusal: tool.refusal,
   };
 }

@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import {
   accountsPictureAt,
@@ -23,13 +24,14 @@ export type PictureDataOfKind<Is extends PictureData['is']> = Extract<PictureDat
 
 /**
  * Returns the data of a story's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
- * Without a `changefeed`, the first is drawn.
+ * Without a `changefeed` or a `region`, a picture of one draws the first.
  */
 export function pictureDataAt(
   subject: StoryDiagramSubject,
   frame: Frame,
   records: readonly TraceRecord[],
   changefeed: string | null = null,
+  region?: RegionId,
 ) {
   const { at } = frame;
   switch (subject.is) {
@@ -58,7 +60,7 @@ export function pictureDataAt(
     case 'spans':
       return { is: subject.is, ...spansPictureAt(frame, changefeed, records) };
     case 'relay':
-      return { is: subject.is, ...replicationRoutePictureAt(frame) };
+      return { is: subject.is, ...replicationRoutePictureAt(frame, region) };
     case 'alerts':
       return { is: subject.is, gauges: frame.alertGauges };
     case 'copies':

@@ -12,9 +12,11 @@ export interface ReplicationRouteStore {
   readonly role: 'leader' | 'relay' | 'follower' | 'learner' | 'empty';
 }
 
-/** The route that the first Region's Raft entries take between stores and zones. */
+/** The route that one Region's Raft entries take between stores and zones. */
 export interface ReplicationRoutePicture {
   readonly region: RegionId;
+  /** Set if there are other Regions, so that the picture must say which one it shows. */
+  readonly isOneOfSeveral?: true;
   /** The zones with their stores, the leader's zone first. */
   readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly ReplicationRouteStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
@@ -22,8 +24,10 @@ export interface ReplicationRoutePicture {
   readonly state: 'led' | 'noMajority' | 'noLeader';
 }
 
-export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture {
-  const [region] = upstreamRegions(frame.regions);
+/** Returns the picture of the Region `wanted`, or else of the first. */
+export function replicationRoutePictureAt(frame: Frame, wanted?: RegionId): ReplicationRoutePicture {
+  const regions = upstreamRegions(frame.regions);
+  const region = regions.find(({ id }) => id === wanted) ?? regions[0];
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const zoneOf = (store: StoreId | undefined) => stores.find(({ id }) => id === store)?.az;
   const allCopies = frame.replication?.copies ?? [];
@@ -33,7 +37,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     frame.links.some((link) => link.cut && link.from === zoneOf(from) && link.to === zoneOf(to));
   // The traffic rates are those of the last second. Drop those that cannot be current: without a leader, or across a network cut, nothing
   // flows.
-  const hasLeader = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
+  const hasLeader = stores.some(({ id }) => id === region?.leader);
   const recentCopies = (hasLeader ? allCopies : [])
     .filter(
       ({ from, to, bytesPerS }) =>
@@ -46,8 +50,17 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
     !leads(from) && (leads(to) || recentCopies.some((other) => other.to === to && other.from !== from));
   const isRelay = (id: StoreId) =>
     frame.peers.some((peer) => peer.store === id && peer.region === region?.id && peer.note === 'relaying');
+  // Traffic is measured between stores, for all Regions together.
+  const sendsForOthers = (store: StoreId) =>
+    !leads(store) &&
+    frame.peers.some(
+      (peer) =>
+        peer.store === store &&
+        peer.region !== region?.id &&
+        (peer.role === 'leader' || peer.note === 'relaying'),
+    );
   const copies = recentCopies.filter(
-    ({ from, to, isPaid }) => (!isPaid && isRelay(from)) || !isReplaced(from, to),
+    ({ from, to, isPaid }) => (!isPaid && isRelay(from)) || (!isReplaced(from, to) && !sendsForOthers(from)),
   );
   const roleOf = (store: StoreId): ReplicationRouteStore['role'] => {
     const peer = frame.peers.find((each) => each.store === store && each.region === region?.id);
@@ -76,6 +89,7 @@ export function replicationRoutePictureAt(frame: Frame): ReplicationRoutePicture
   const state = firstTrueKey({ noMajority: 2 * votersUp.length <= voters, noLeader: !hasLeader }, 'led');
   return {
     region: region?.id ?? 0,
+    ...(regions.length > 1 && { isOneOfSeveral: true }),
     zones,
     copies,
     state,

@@ -90,6 +90,8 @@ export const designLessonStringsEn = {
       redo: ['Redo', 'adds the commits', 'that its log has'],
     },
     reads: 'It reads the changes since the syncpoint …',
+    awaitsLock:
+      'It waits for a lock that the changefeed left in the middle of a commit. The lock is removed once it expires.',
     waits: 'No recovery has begun.',
     card: (number: number) => `Undo ${number}`,
     states: { next: 'next', running: 'running', done: '✓ done' },

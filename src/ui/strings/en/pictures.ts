@@ -97,6 +97,7 @@ export const pictureStringsEn = {
         `${countWithNoun(paid, 'paid copy', 'paid copies')}, $${usd} a month`,
       direct: 'The leader sends every copy',
       relayed: 'Relayed within each zone',
+      ofRegion: (region: number, title: string) => `Region ${region}${title === '' ? '' : ` · ${title}`}`,
       against: (title: string, usd: string) => `${title} (otherwise $${usd})`,
       roles: {
         leader: 'leader',

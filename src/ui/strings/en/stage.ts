@@ -61,7 +61,7 @@ export const stageStringsEn = {
     restart: 'restart',
     resume: 'resume',
     cutOff: 'cut off',
-    toClients: (roundTrip: string) => `↓ ${roundTrip} to clients`,
+    toClients: (roundTrip: string) => `↓ ${roundTrip} away`,
     away: (roundTrip: string) => `A round trip from the clients takes ${roundTrip}.`,
     reconnect: 'cut off · reconnect',
     resolvedTs: 'Resolved ts',
@@ -106,6 +106,7 @@ export const stageStringsEn = {
     noChangefeed: 'no changefeed',
     lost: (us: number) => `${briefDuration(us)} lost`,
     missing: (us: number) => `lacks ${briefDuration(us)}`,
+    nothingLost: 'nothing lost',
     noTimestamps: 'no ts left',
     lostMeans: (lost: number, torn: number) =>
       `: ${lost} transaction${lost === 1 ? '' : 's'}${torn === 0 ? '' : `, and parts of ${torn} more`}`,

@@ -90,6 +90,7 @@ export const designLessonStringsZh: TranslationOf<typeof english> = {
       redo: ['Redo', '补上 redo log 中', '记录的提交'],
     },
     reads: '正在读取 syncpoint 之后的变更 …',
+    awaitsLock: '正在等待 changefeed 提交到一半时留下的锁。锁过期后才会被清理。',
     waits: '恢复尚未开始。',
     card: (number) => `Undo ${number}`,
     states: { next: '待执行', running: '执行中', done: '✓ 完成' },

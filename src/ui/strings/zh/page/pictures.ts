@@ -92,6 +92,7 @@ export const pictureStringsZh: TranslationOf<typeof english> = {
       name: (paid, usd) => `${paid} 份跨区流量，每月 $${usd}`,
       direct: '全由 leader 发送',
       relayed: '在可用区内转发',
+      ofRegion: (region, title) => `Region ${region}${title === '' ? '' : ` · ${title}`}`,
       against: (title, usd) => `${title}（否则为 $${usd}）`,
       roles: { leader: 'leader', relay: 'agent', follower: 'follower', learner: 'learner', empty: '无副本' },
       paid: (copies) => `${copies} 份跨区流量`,
