@@ -219,3 +219,18 @@ test('a story of reads opens with its readers and commands, and runs the same', 
   await expect(button(page, 'reader far asks the nearest replica, 1.5 s ago')).toBeVisible();
   await expect(button(page, 'At 6 s: let reader far read as of 5 s ago')).toBeVisible();
 });
+
+test('an edit says what else it removed, and which command it made impossible', async ({ page }) => {
+  await open(page, '#/new');
+  await ran(page);
+  await click(page, 'split');
+  await page
+    .getByRole('menuitem', { name: /Region 6/ })
+    .first()
+    .click();
+  await click(page, 'Fewer Regions');
+  await expect(page.locator('[data-toast]')).toContainText(/made “split Region 6 .* impossible/);
+  await expect(page.locator('.builder-change [data-refused]')).toBeVisible();
+  await click(page, 'Kafka');
+  await expect(page.locator('[data-toast]')).toContainText('That also removed the downstream cluster.');
+});

@@ -30,6 +30,7 @@ test('the presets are there without a run, and a cell is watched with its figure
   expect(Math.round((await frameOf(page)).outcome.service.withoutServiceMs / 1_000)).toBe(stopS);
   await page.goBack();
   await expect(sentence(page)).toContainText('Only Three cities');
+  await expect(first).toBeInViewport();
 });
 
 test('a layout of the builder is run beside two presets, and its link opens elsewhere @full', async ({

@@ -13,6 +13,7 @@ import { applyEdit, type ScenarioEdit } from '../../src/scenario/builder/edits.t
 import { withoutFaults } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { suggestFieldToVary, variableFieldsOf } from '../../src/scenario/trade-off/fields.ts';
+import { sideEffectsOf } from './side-effects.ts';
 
 const DEAD = 9;
 
@@ -87,4 +88,13 @@ test('a baseline keeps a Down store dead, and Trade-off does not take its death 
   const fields = variableFieldsOf(start);
   expect(fields.filter(({ path }) => path.startsWith('commands.'))).toEqual([]);
   expect(suggestFieldToVary(start, fields).path).toBe('config.net.crossAzUs');
+});
+
+test('a notice names stores by their real ids', () => {
+  const before = edited(pasted(), {
+    do: 'addCommand',
+    command: { at: US_PER_S, do: 'kill', process: 'store-2' },
+  });
+  const edit = { do: 'removeServer', kind: 'store', index: 1 } as const;
+  expect(sideEffectsOf(edit, before, edited(before, edit))).toContain('removed “kill store 12” at 1.000 s');
 });

@@ -8,7 +8,8 @@ import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { valueOf } from '../page/tab.ts';
+import { describeNewlyRefused } from '../../src/ui/builder/refused-commands.ts';
+import { startEngine, valueOf } from '../page/tab.ts';
 import { sideEffectsOf } from './side-effects.ts';
 
 const after = (start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc =>
@@ -188,4 +189,15 @@ test('the downstream site of a new scenario is a city of its own, as far away as
       .cluster.azs.map(({ city }) => city)
       .join(''),
   ).toBe('aaabc');
+});
+
+test('a command that an edit makes impossible is named, once', async () => {
+  const engine = startEngine();
+  const six = after(plain, { do: 'addCommand', command: { at: US_PER_S, do: 'splitRegion', region: 6 } });
+  const four = after(six, { do: 'regions', value: 4 });
+  expect(await describeNewlyRefused(engine, six, four)).toMatch(
+    /^That also made “split Region 6 .* there is no Region 6\.$/,
+  );
+  expect(await describeNewlyRefused(engine, four, after(four, { do: 'regions', value: 3 }))).toBeNull();
+  engine.close();
 });

@@ -77,6 +77,9 @@ test('finished chapters count, and a step is finished at its last stop', async (
   vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
   await goToLessonStop(tab.controller, 2);
   expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
+  // Back from the next step leads to the last stop without playing it.
+  await goToLessonStop(tab.controller, Infinity);
+  expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
   await goToLessonStop(tab.controller, 3);
   expect(LEARNING_PATH_IDS.flatMap(stepsOfLearningPath).filter(isLessonFinished)).toEqual([
     ...stepsOfLearningPath('basics').slice(0, 5),

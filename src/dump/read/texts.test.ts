@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
@@ -212,6 +213,23 @@ describe('tiup cluster display', () => {
       (zone) => cluster.azs.find(({ id }) => id === zone)?.name,
     );
     expect(names).toEqual(['quay', 'quay', 'moor']);
+  });
+
+  test('keeps a dead member of PD dead, also in a layout', () => {
+    const members = display(
+      [
+        [1, 'Up|L'],
+        [3, 'Down'],
+        [4, 'Up'],
+      ],
+      UP,
+    );
+    const { scenario } = scenarioOfImportedCluster(
+      clusterFromTexts(members, pdCtlStoreOutput(SKETCH), pdCtlRegionOutput(SKETCH)),
+    );
+    expect(reduceToLayout(must(scenario, 'a scenario'))).toMatchObject({
+      value: { commands: [{ at: 0, do: 'kill', process: 'pd-2' }] },
+    });
   });
 
   test('does not take stores for dead when PD cannot be asked', () => {

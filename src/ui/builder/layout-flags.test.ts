@@ -32,3 +32,13 @@ test('more flags at one time than rows stand side by side', () => {
     '0 right bare +25',
   ]);
 });
+
+test('two flags of a row keep their words if there is room on both sides', () => {
+  expect(placed(400, 200, 200, 200, 200, 200)).toEqual([
+    '0 right',
+    '1 right',
+    '2 right',
+    '3 right',
+    '0 left',
+  ]);
+});

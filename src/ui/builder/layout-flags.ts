@@ -22,23 +22,38 @@ interface Pole {
 
 /**
  * Lays out the flags of commands, given from left to right, within `width` and `height` pixels. Flags that are close together take a row
- * each, and share rows without labels if there are too few. A label is also omitted if it fits on neither side of its pole.
+ * each. If there are too few rows, two share one back to back, or else without labels. A label is also omitted if it fits on neither side of its pole.
  */
 export function layoutFlags(poles: readonly Pole[], width: number, height: number): FlagLayout[] {
   const rowCount = Math.max(1, Math.floor(height / FLAG_ROW_HEIGHT_PX));
   const takenTo = new Map<number, number>();
+  /** The rows of the current pile that have one flag on each side of the pole. */
+  const backToBack = new Set<number>();
   return poles.map(({ x, name }, index) => {
     const earlierPoles = poles.slice(0, index);
     const isNear = (other: Pole) => Math.abs(x - other.x) < UNLABELLED_WIDTH_PX;
     const place = earlierPoles.filter(isNear).length;
     const row = place % rowCount;
-    const flagsInRow = Math.ceil((poles.filter(isNear).length - row) / rowCount);
+    const inRow = poles.filter(isNear).filter((_, i) => i % rowCount === row);
+    const flagsInRow = inRow.length;
     const left = Math.max(
       takenTo.get(row) ?? 0,
       earlierPoles.findLast((other) => x - other.x >= UNLABELLED_WIDTH_PX)?.x ?? 0,
     );
     const right = poles.find((other) => other.x - x >= UNLABELLED_WIDTH_PX)?.x ?? width;
-    const labelledWidthPx = PADDING_PX + textWidth(name, FONT);
+    const widthOf = (pole: Pole) => PADDING_PX + textWidth(pole.name, FONT);
+    const labelledWidthPx = widthOf({ x, name });
+    const isFirstInRow = place < rowCount;
+    if (isFirstInRow) {
+      const [, second] = inRow;
+      if (second && flagsInRow === 2 && x + labelledWidthPx <= right && second.x - widthOf(second) >= left)
+        backToBack.add(row);
+      else backToBack.delete(row);
+    }
+    if (backToBack.has(row)) {
+      if (isFirstInRow) takenTo.set(row, x + labelledWidthPx);
+      return { name, row, opens: isFirstInRow ? 'right' : 'left', hasWords: true, shift: 0 };
+    }
     const hasWords = flagsInRow === 1 && labelledWidthPx <= Math.max(right - x, x - left);
     const rowWidthPx = hasWords ? labelledWidthPx : flagsInRow * (UNLABELLED_WIDTH_PX + 1) - 1;
     const opens = x + rowWidthPx <= right ? 'right' : 'left';

@@ -14,6 +14,9 @@ const GAP_X = 72;
 /** The horizontal gap between view cards in a narrow picture, where the pipes are short and have no labels. */
 const SHORT_GAP_X = 36;
 const GAP_Y = 18;
+/** The vertical gap if a pipe skips a column and so runs between two rows, and the least height of a row that can spare it. */
+const PIPED_GAP_Y = 48;
+const PIPED_ROW_MIN = 170;
 const FLAGS_MAX = { long: 5, short: 2 };
 /** The height that a pipe needs, with barrier flags above it and a label below. */
 const LABELLED_PIPE_PX = 31;
@@ -43,13 +46,18 @@ export function ClusterPicture({
   const places = boxes.flatMap((box) => box.places);
   const columns = Math.max(2, ...places.map(({ column }) => column + 1));
   const rows = Math.max(1, ...places.map(({ row }) => row + 1));
-  const cellPitch = { x: w / columns, y: (h + GAP_Y) / rows };
+  const sourceOf = (pipe: InputQueueRow) => places.find(({ view }) => view.name === pipe.from);
+  const skippedTo = places.flatMap(({ view, column }) =>
+    view.inputs.some((pipe) => (sourceOf(pipe)?.column ?? column) < column - 1) ? column : [],
+  );
+  const gapY = skippedTo.length > 0 && h / rows >= PIPED_ROW_MIN ? PIPED_GAP_Y : GAP_Y;
+  const cellPitch = { x: w / columns, y: (h + gapY) / rows };
   const gap = cellPitch.x >= CARD_MIN + GAP_X || columns < 3 ? GAP_X : SHORT_GAP_X;
   const isWide = cellPitch.x >= CARD_MIN + gap;
-  const isTall = isWide && cellPitch.y - GAP_Y >= TALL_EM * emSize.h;
+  const isTall = isWide && cellPitch.y - gapY >= TALL_EM * emSize.h;
   const grid = {
     gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
-    gap: `${GAP_Y}px ${gap}px`,
+    gap: `${gapY}px ${gap}px`,
     paddingLeft: gap,
   };
   return (
@@ -88,7 +96,7 @@ export function ClusterPicture({
         <svg aria-hidden="true" className="streams-pipes">
           {places.flatMap((to) =>
             to.view.inputs
-              .map((pipe) => ({ pipe, from: places.find(({ view }) => view.name === pipe.from) }))
+              .map((pipe) => ({ pipe, from: sourceOf(pipe) }))
               .sort((a, b) => arrivesIn(a.from, to) - arrivesIn(b.from, to))
               .map(({ pipe, from }, i) => (
                 <Pipe
@@ -99,6 +107,8 @@ export function ClusterPicture({
                   share={(i + 0.5) / to.view.inputs.length}
                   step={cellPitch}
                   gap={gap}
+                  gapY={gapY}
+                  isCrowded={skippedTo.includes(to.column)}
                 />
               )),
           )}
@@ -130,6 +140,8 @@ function Pipe({
   share,
   step,
   gap,
+  gapY,
+  isCrowded,
 }: {
   pipe: InputQueueRow;
   from: ViewGridCell | undefined;
@@ -137,18 +149,22 @@ function Pipe({
   share: number;
   step: { x: number; y: number };
   gap: number;
+  gapY: number;
+  /** True if a pipe that skips a column also turns in the gap before `to`. */
+  isCrowded: boolean;
 }) {
   const hasFullGap = gap === GAP_X;
-  const height = step.y - GAP_Y;
+  const height = step.y - gapY;
   const x = to.column * step.x + gap;
   const y = to.row * step.y + height * share;
   // If a join view's card is short, its upper input pipe gets no label, since the barrier flags on the lower pipe would cover it.
   const hasLabel = hasFullGap && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
   let pathStart = `M${x - gap} ${y}`;
   if (from !== undefined) {
-    const bendOffset = 15 + (from.row % 2) * 4;
-    const gutterY = Math.max(1, to.row) * step.y - GAP_Y / 2;
-    const detourPath = to.column > from.column + 1 ? `V${gutterY}H${x - gap + 9}` : '';
+    const skips = to.column > from.column + 1;
+    const bendOffset = (isCrowded && hasFullGap && !skips ? 36 : 15) + (from.row % 2) * 4;
+    const gutterY = Math.max(1, to.row) * step.y - gapY / 2;
+    const detourPath = skips ? `V${gutterY}H${x - gap + (hasFullGap ? 20 : 9)}` : '';
     pathStart = `M${(from.column + 1) * step.x} ${from.row * step.y + height / 2}h${bendOffset}${detourPath}V${y}`;
   }
   return (

@@ -1,10 +1,11 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { SqlAnswer, StreamRow } from '../../model/streaming/rows.ts';
 import { parseSql } from '../../model/streaming/sql.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { reveal } from '../base/reveal.ts';
+import { useUi } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 import { usePerformAction } from './use-perform-action.ts';
 
@@ -13,10 +14,17 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
   const performAction = usePerformAction();
   const [line, setLine] = useState('');
   const [error, setError] = useState<SqlError | null>(null);
+  const answers = useRef<HTMLDivElement>(null);
+  const isOwnQuery = useUi(
+    ({ episode }) => episode?.isMine === true && episode.commands.at(-1)?.do === 'sql',
+  );
+  const progress = streams.map(({ answer, running }) => `${running} ${answer?.at}`).join();
+  // In a low window the answers lie below the clusters, out of view.
+  useEffect(() => reveal(isOwnQuery && progress !== '' ? answers.current : null), [isOwnQuery, progress]);
   const example = `SELECT * FROM ${streams[0]?.views.at(-1)?.name ?? 'accounts'}`;
   return (
     <section className="streams-sql" aria-label="SQL">
-      <div aria-live="polite" className="streams-answers">
+      <div ref={answers} aria-live="polite" className="streams-answers">
         {streams.map(({ id, answer, running }) =>
           answer === null && running === '' ? null : (
             <div key={id}>
