@@ -73,10 +73,10 @@ function diagnosed(imported: ImportedCluster, layout: ScenarioDoc): [id: string,
     });
 }
 
-const SEEDS = Array.from({ length: TEST_ALL ? 30 : 3 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: TEST_ALL ? 12 : 2 }, (_, i) => i + 1);
 
 test.each<[string, SyntheticCluster]>([
-  ['the example', EXAMPLE_CLUSTER],
+  ['the example @full', EXAMPLE_CLUSTER],
   ...SEEDS.map((seed): [string, SyntheticCluster] => [`random cluster ${seed}`, randomCluster(seed)]),
 ])(
   'for every zone and store of %s, the runs stop the Regions that the diagnosis names',

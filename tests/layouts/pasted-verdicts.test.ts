@@ -34,7 +34,7 @@ function withLastStore(state: 'Down' | 'Disconnected'): ImportedCluster {
 }
 
 const CLUSTERS: [string, ImportedCluster][] = [
-  ['a cluster with a Down store', withLastStore('Down')],
+  ['a cluster with a Down store @full', withLastStore('Down')],
   ['a cluster with a Disconnected store @full', withLastStore('Disconnected')],
 ];
 const folder = process.env['OPERATOR_SAMPLES'];

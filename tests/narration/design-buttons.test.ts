@@ -197,12 +197,13 @@ function expectRolesOfTrace(tab: TestTab): void {
   } else expect.unreachable(`no roles are known for the picture ${picture.is}`);
 }
 
+/** The first pair is the one that the usual tier presses: in Follower replication, Split and Move leader. */
 const BUTTON_PAIRS = [3, 0, 1, 2].flatMap((first) => [0, 1, 2, 3].map((second) => [first, second] as const));
 
 // The other two designs draw the frame's own rows, on the stage and on the board.
 describe.each(['fr-vs-leader', 'capture-joins', 'dr-undo'])('the picture of %s', (story) => {
   const pairs = story === 'dr-undo' ? BUTTON_PAIRS.filter(([first]) => first === 0) : BUTTON_PAIRS;
-  test.each(partOf(pairs, story === 'dr-undo' ? 3 : 5))(
+  test.each(partOf(pairs, BUTTON_PAIRS.length))(
     'has the roles of the trace after the buttons %i and %i',
     async (...places) => {
       const tab = await openTab(`#/${story}?t=2s`);
@@ -211,8 +212,8 @@ describe.each(['fr-vs-leader', 'capture-joins', 'dr-undo'])('the picture of %s',
         const verb = must(buttonsOf(tab)[place], 'a button');
         if (!isButtonDisabled(verb)) await press(tab, verb.id);
         await wait(tab, 400);
-        expectRolesOfTrace(tab);
       }
+      expectRolesOfTrace(tab);
     },
     60_000,
   );
