@@ -7,6 +7,7 @@ import {
 } from '../../src/engine/flow/index.ts';
 import { performClickedAction } from '../../src/engine/free-play.ts';
 import type { Action } from '../../src/model/command.ts';
+import type { MessageFlow, MessageFlowArrow } from '../../src/model/flow.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
@@ -78,4 +79,24 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   while (!recorder.advance(messageRecordingEndTime(action.spec), 10_000));
   const flow = buildMessageFlow(action.spec, recorder.recording);
   return { action, flow, diagram: buildFlowDiagram(action, flow) };
+}
+
+/** Responses on a stream, which are drawn as what they carry: PD's orders, etcd's events, and a capture's reports. */
+const PUSHED = ['RegionHeartbeatResponse', 'WatchResponse', 'MsgHeartbeatResponse'];
+
+/** The replies that no earlier arrow has asked for, judged by the real names of the messages. */
+export function unaskedIn({ arrows }: MessageFlow): string[] {
+  const stemOf = (name: string) =>
+    name.replace(/(Resp|Response|Request)$/, '').replace('Broadcast', 'Append');
+  const asksFor = (reply: MessageFlowArrow, { from, to, at, content: { name } }: MessageFlowArrow) =>
+    // An entry that came by an agent is acknowledged to the leader.
+    (from === reply.to || stemOf(name) === 'MsgAppend') &&
+    to === reply.from &&
+    at < reply.at &&
+    name !== reply.content.name &&
+    stemOf(name) === stemOf(reply.content.name);
+  return arrows
+    .filter(({ content: { name } }) => /Resp(onse)?$/.test(name) && !PUSHED.includes(name))
+    .filter((reply) => !arrows.some((request) => asksFor(reply, request)))
+    .map(({ at, from, to, content }) => `${content.name} from ${from} to ${to} at ${at}`);
 }

@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { isFlowWorthDrawing } from '../../src/ui/messages/flow/action.ts';
 import type { FlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { flowToMermaid } from '../../src/ui/messages/flow/mermaid.ts';
-import { acted, buttonsOf, clickButton, flowAt } from './acted.ts';
+import { acted, buttonsOf, clickButton, flowAt, unaskedIn } from './acted.ts';
 import { partOf } from '../matrix.ts';
 
 const [MS, S] = [1_000, 1_000_000];
@@ -122,6 +122,7 @@ describe.each(partOf(DESIGNS, 2))('in %s', (id, at, buttons) => {
       expect(text).toMatch(new RegExp((needs ?? []).join('[^]*')));
       expect(text).not.toMatch(/client|append: (write|transaction)|store_\d->>capture_.: row/);
       expect(lanesEndingOnErrors(found.flow)).toEqual([]);
+      expect(unaskedIn(found.flow)).toEqual([]);
     },
   );
 });

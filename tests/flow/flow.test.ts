@@ -17,7 +17,7 @@ import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
 import { flowToMermaid } from '../../src/ui/messages/flow/mermaid.ts';
 import { defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
 import { TEST_ALL } from '../matrix.ts';
-import { acted, flowAt } from './acted.ts';
+import { acted, flowAt, unaskedIn } from './acted.ts';
 
 const [MS, S] = [1_000, 1_000_000];
 /** `FLOWS=20 npx vitest run tests/flow/flow.test.ts` draws more clicks. */
@@ -205,6 +205,7 @@ function expectComplete(
   expectInTrace(engine, flow);
   expectOrdered(diagram);
   expectVotes(flow);
+  expect(unaskedIn(flow), text).toEqual([]);
   expectLegible(diagram);
 }
 
@@ -261,20 +262,6 @@ test('an unfinished flow shows the steps that are expected, and a disaster gives
     'a flow',
   );
   expect(isFlowWorthDrawing(lost.action, lost.flow)).toBe(false);
-});
-
-test('a transaction has no flow, since the workload’s messages would be drawn among its own', () => {
-  const story = storyOf('txn-follow');
-  const { at } = must(
-    story.commands.find((command) => 'txn' in command),
-    'a statement',
-  );
-  expect(
-    flowAt(
-      acted(story, 0, () => [], at + 20 * MS),
-      story,
-    ),
-  ).toBeNull();
 });
 
 test('a visitor’s key is text in Mermaid', () => {

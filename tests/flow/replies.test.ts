@@ -19,7 +19,7 @@ const CLAIMS: Readonly<Record<string, RegExp>> = {
   value: /"value":"/,
   'not found': /"(value|body)":null/,
   locked: /^(?!.*"commitTs":[1-9]).*"kind":"kv.(prewrite|pessimistic-lock)-response"/,
-  'locked with conflict': /"lockTs":[1-9]/,
+  'locked with conflict': /"hasConflict":true/,
   'still locked': /"lock":{/,
   committed: /"kv.commit-response"|"commitTs":[1-9]/,
   'committed in one phase': /"commitTs":[1-9]/,

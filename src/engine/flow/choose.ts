@@ -2,8 +2,9 @@ import type { MessageFlowSpec } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
 import { messageSummarizer } from './content.ts';
-import { entitiesNamedIn } from './named-entities.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 import { messagePartsOf } from './parts.ts';
 import type { MessagePart } from './parts.ts';
 import type { RecordedQueueItem } from './recorder.ts';
@@ -49,8 +50,36 @@ export function chooseMessagesOfProcesses(
   to: SimTime,
 ): MessagePart[] {
   const choice = new Choice(items, subject, from);
-  choice.addAllOf(processes, to);
+  choice.addMatching((part) => part.at <= to && [part.from, part.to].some((id) => processes.includes(id)));
   return choice.parts.filter(({ kind }) => !/^pd\.(tso|scan-regions)/.test(kind));
+}
+
+/**
+ * Chooses the messages of one transaction, which its start ts tells from the workload's: its client's requests with their replies, the log
+ * entries that they become, and the timestamps that it waits for.
+ */
+export function chooseMessagesOfTxn(
+  items: readonly RecordedQueueItem[],
+  subject: MessageFlowScope,
+  anchors: readonly TraceRecord[],
+  startTs: Ts,
+  from: SimTime,
+): MessagePart[] {
+  const choice = new Choice(items, subject, from);
+  choice.addMatching((part) => startTsValuesIn(part).includes(startTs));
+  choice.addTimestamps([...anchors.map(({ item }) => item), ...choice.parts.map(({ item }) => item.cause)]);
+  choice.addReplies(Infinity);
+  choice.addCopies(subject.learners ?? []);
+  return withoutStrays(choice.parts);
+}
+
+/** The transactions for which a message works. One that only looks at a lock, or resolves it, names a transaction of somebody else. */
+function startTsValuesIn({ kind, raft, item }: MessagePart): unknown[] {
+  const changes = valuesAtFieldPath(raft?.message, 'entries', 'data', 'changes');
+  if (raft !== null)
+    return [...valuesAtFieldPath(changes, 'startTs'), ...valuesAtFieldPath(changes, 'lock', 'startTs')];
+  const field = /^kv\.detect(-response)?$/.test(kind) ? 'waiterTs' : 'startTs';
+  return /^kv\.(?!check|resolve)/.test(kind) ? valuesAtFieldPath(item.sent?.delivery.message, field) : [];
 }
 
 const isUnrelated = ({ names }: MessagePart) => names === 'other-key' || names === 'other-region';
@@ -60,6 +89,13 @@ const isReplyTo = (reply: MessagePart, request: MessagePart) =>
   reply.call === request.call &&
   reply.from === request.to &&
   reply.to === request.from;
+const isVoteReply = ({ raft }: MessagePart) => raft?.message.type.endsWith('VoteResp') === true;
+const isVoteReplyTo = (reply: MessagePart, request: MessagePart) =>
+  reply.raft?.group === request.raft?.group &&
+  reply.raft?.message.type === `${request.raft?.message.type}Resp` &&
+  reply.from === request.to &&
+  reply.to === request.from &&
+  request.dueAt <= reply.at;
 const isAppend = ({ raft, isSilent }: MessagePart) => !isSilent && (raft?.message.entries.length ?? 0) > 0;
 const isAck = ({ label }: MessagePart) => label === 'MsgAppResp';
 const isError = ({ content }: MessagePart) => content.what === 'error';
@@ -192,10 +228,14 @@ class Choice {
     }
   }
 
-  addAllOf(processes: readonly ProcessId[], to: SimTime): void {
-    for (const part of this.all)
-      if (part.at <= to && (processes.includes(part.from) || processes.includes(part.to)))
-        this.chosenParts.add(part);
+  addMatching(isWanted: (part: MessagePart) => boolean): void {
+    for (const part of this.all) if (isWanted(part)) this.chosenParts.add(part);
+  }
+
+  /** Adds to the diagram those of the queue items `seqs` that bring timestamps from PD, with their requests. */
+  addTimestamps(seqs: readonly number[]): void {
+    for (const reply of seqs.flatMap((seq) => this.partsBySeq.get(seq) ?? []))
+      if (reply.kind === 'pd.tso-response') this.chosenParts.add(reply).add(this.requestOf(reply) ?? reply);
   }
 
   /** Adds to the diagram each attempt of a client to write `key`, with its reply. */
@@ -251,8 +291,10 @@ class Choice {
     }
   }
 
-  /** For each vote request that the diagram draws, adds the answers that decided the vote: the grants up to a majority, or else all answers. */
+  /** For each vote that the diagram touches, adds its requests, and the answers that decided it: the grants up to a majority, or else all. */
   addVotes(): void {
+    for (const reply of this.parts.filter(isVoteReply))
+      this.chosenParts.add(this.all.findLast((request) => isVoteReplyTo(reply, request)) ?? reply);
     for (const { raft, from, at } of this.parts.filter(({ label }) => label.endsWith('Vote'))) {
       const isOfRound = (part: MessagePart, type: string) =>
         part.raft?.group === raft?.group && part.raft?.message.type === type && part.at >= at;
@@ -345,6 +387,7 @@ function withoutStrays(parts: readonly MessagePart[]): MessagePart[] {
     }
     if (isAppend(part)) unacked.add(`${part.to} ${part.from}`);
     if (isAck(part)) return unacked.delete(`${part.from} ${part.to}`);
+    if (isVoteReply(part)) return parts.some((request) => isVoteReplyTo(part, request));
     return !isReply(part) || part.call === undefined || parts.some((request) => isReplyTo(part, request));
   });
 }

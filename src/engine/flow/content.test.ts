@@ -81,8 +81,10 @@ test('a reply is read beside its own request', () => {
   ask('b', { kind: 'raw.write', pairs: [{ value: 'v' }, { value: 'w' }] });
   const names = ['a', 'b', 'c'].map((to) => answer(to, { kind: 'raw.write-response' }).name);
   expect(names).toEqual(['RawDeleteResponse', 'RawBatchPutResponse', '']);
-  ask('a', { kind: 'kv.pessimistic-lock', forUpdateTs: 5 });
-  const labels = [5, 6].map((lockTs) => answer('a', { kind: 'kv.pessimistic-lock-response', lockTs }).what);
+  // The request of a lock may have waited since before the time in view.
+  const labels = [false, true].map(
+    (hasConflict) => answer('a', { kind: 'kv.pessimistic-lock-response', hasConflict }).what,
+  );
   expect(labels).toEqual(['kv.pessimistic-lock-response', 'locked-with-conflict']);
   const outcomes = ['s3.put', 's3.get'].map((kind) => {
     ask('a', { kind });

@@ -102,7 +102,7 @@ function gistOf(message: Known, spans: readonly string[], request: Known | undef
       return tableStatus === undefined ? [message.kind] : ['span', tableStatus.state];
     }
     default:
-      return [outcomeOfStoreReply(message, request) ?? message.kind];
+      return [outcomeOfStoreReply(message) ?? message.kind];
   }
 }
 
@@ -121,7 +121,7 @@ function confirmationOf(confirmed: number, request: Known | undefined): string |
 }
 
 /** The outcome of a client's request to a store, if it is not the usual one for that kind of reply. */
-function outcomeOfStoreReply(reply: Known, request: Known | undefined): string | null {
+function outcomeOfStoreReply(reply: Known): string | null {
   switch (reply.kind) {
     case 'raw.get-response':
     case 'kv.get-response':
@@ -131,9 +131,7 @@ function outcomeOfStoreReply(reply: Known, request: Known | undefined): string |
     case 'kv.prewrite-response':
       return (reply.commitTs ?? 0) > 0 ? 'one-phase' : null;
     case 'kv.pessimistic-lock-response':
-      return request?.kind === 'kv.pessimistic-lock' && (reply.lockTs ?? 0) > request.forUpdateTs
-        ? 'locked-with-conflict'
-        : null;
+      return reply.hasConflict === true ? 'locked-with-conflict' : null;
     case 'kv.check-txn-status-response':
       if (reply.commitTs > 0) return 'kv.commit-response';
       if (reply.rolledBack) return 'kv.rollback-response';

@@ -3,7 +3,8 @@ import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { chooseMessagesOfProcesses, chooseMessagesToDraw } from './choose.ts';
+import type { Ts } from '../../model/ts.ts';
+import { chooseMessagesOfProcesses, chooseMessagesOfTxn, chooseMessagesToDraw } from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
@@ -62,11 +63,15 @@ function flowAlong(
 
   const anchors = [...own.filter((record) => record !== null), ...like];
   const tools = processes.filter(({ kind }) => kind === 'recovery-tool').map(({ id }) => id);
-  const chosenParts =
-    action.do === 'recover'
-      ? chooseMessagesOfProcesses(items, subject, tools, from, to)
-      : chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
-  const parts = chosenParts.filter((part) => {
+  const chooseParts = () => {
+    if (action.do === 'recover') return chooseMessagesOfProcesses(items, subject, tools, from, to);
+    if (!('txn' in action)) return chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
+    const startTs = startTsOf(action.txn, recording);
+    const ofTxn = startTs === undefined ? [] : chooseMessagesOfTxn(items, subject, anchors, startTs, from);
+    // A transaction of many Regions is drawn without their log entries.
+    return ofTxn.length > ARROWS_MAX ? ofTxn.filter(({ raft }) => raft === null) : ofTxn;
+  };
+  const parts = chooseParts().filter((part) => {
     const endLanes = [laneIds.get(part.from), laneIds.get(part.to)];
     // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessagesToDraw` cannot tell which belong to the
     // command.
@@ -110,6 +115,13 @@ function flowAlong(
   }));
   const sent = items.filter((item) => item.sent !== null && item.sent.delivery.sentAt >= from).length;
   return { lanes, arrows, marks, sent };
+}
+
+function startTsOf(txn: string, { before, records }: MessageFlowRecording): Ts | undefined {
+  const begun = records.flatMap(({ event }) =>
+    event.kind === 'txn.begun' && event.says[0] === 'bank.named' && event.says[1] === txn ? event : [],
+  );
+  return (begun[0] ?? before.transactions?.open.find(({ name }) => name === txn))?.startTs;
 }
 
 function learnersOf(regions: readonly RegionId[], { stores, peers }: Frame): ProcessId[] {

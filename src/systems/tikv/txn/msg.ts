@@ -172,10 +172,10 @@ export interface KvPessimisticLock extends KvRequest {
 export interface KvPessimisticLockResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-lock-response';
   readonly values: readonly (string | null)[];
-  /**
-   * With fair locking: the lock's for-update ts, as of which the value was read. If it is above the request's, there was a write conflict.
-   */
+  /** With fair locking: the lock's for-update ts, as of which the value was read. */
   readonly lockTs?: Ts;
+  /** With fair locking: true if there was a write conflict, so that `lockTs` is above the request's for-update ts. */
+  readonly hasConflict?: boolean;
 }
 
 interface KvCleanup extends KvRequest {

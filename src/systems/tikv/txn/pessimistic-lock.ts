@@ -44,7 +44,12 @@ export function acquire(
   return {
     modifies: acquiredLocks.map(({ key, lock }) => ({ cf: 'lock', key, value: encodeLock(lock) })),
     changes: acquiredLocks.map(({ key }) => ({ type: 'lock', key, startTs })),
-    body: { kind, keyError: null, values, ...(isFair && { lockTs }) },
+    body: {
+      kind,
+      keyError: null,
+      values,
+      ...(isFair && { lockTs, hasConflict: lockTs > message.forUpdateTs }),
+    },
     memoryLocks: [],
     acquired: acquiredLocks,
   };

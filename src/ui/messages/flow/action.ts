@@ -25,16 +25,9 @@ export interface DescribedAction {
   readonly isFinished: boolean;
 }
 
-/**
- * True if this action's messages cannot be picked out from the others: a transaction's look like the workload's, and a streaming cluster's
- * name no Region, span or key.
- */
+/** True if this action's messages cannot be picked out from the others: a streaming cluster's name no Region, span or key. */
 function isBeyondRule(action: Action): boolean {
-  return (
-    'txn' in action ||
-    'view' in action ||
-    ('process' in action && computeNodeNumberOf(action.process) !== undefined)
-  );
+  return 'view' in action || ('process' in action && computeNodeNumberOf(action.process) !== undefined);
 }
 
 /**
@@ -73,10 +66,11 @@ export function describeLastAction(
 
 /** True if an action's sequence diagram has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
 export function isFlowWorthDrawing(
-  { isFinished }: DescribedAction,
+  { isFinished, spec }: DescribedAction,
   flow: MessageFlow | null,
 ): flow is MessageFlow {
   if (flow === null || flow.arrows.length > ARROW_COUNT_RANGE.most || flow.lanes.length > LANES_MAX)
     return false;
-  return flow.arrows.length >= ARROW_COUNT_RANGE.least || !isFinished;
+  // A transaction's statement may well be one request and its reply.
+  return flow.arrows.length >= ('txn' in spec.action ? 2 : ARROW_COUNT_RANGE.least) || !isFinished;
 }
