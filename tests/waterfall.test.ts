@@ -190,8 +190,18 @@ test('a write without a majority waits, and then fails', () => {
 test('a slow link to PD is blamed only for the steps that ask PD', () => {
   const { core } = open('stuck-lock', 1);
   core.advance(9 * S);
-  const hindered = slowest(core).rows.filter(({ obstacle }) => obstacle !== null);
+  const hindered = slowest(core).rows.filter(({ obstacles }) => obstacles.length > 0);
   expect(hindered.map(({ phase }) => phase)).toEqual(['start-ts', 'read', 'commit-ts']);
+});
+
+test('a wait in a fair queue names each holder, with its time', () => {
+  const { core } = open('txn-fair-queue', 1);
+  core.advance(3.2 * S);
+  const holders = slowest(core).rows.flatMap(({ obstacles }) => obstacles.filter(({ us }) => us > 0.1 * S));
+  expect(holders.map(({ says, us }) => [says[1], (us / S).toFixed(1)])).toEqual([
+    ['holder', '1.0'],
+    ['older', '0.6'],
+  ]);
 });
 
 test('a conflict is shown at the prewrite, not at the rollback', () => {

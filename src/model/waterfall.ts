@@ -38,8 +38,8 @@ export interface WaterfallRow {
   readonly count: number;
   readonly stores: readonly ProcessId[];
   readonly bars: readonly WaitBar[];
-  /** The cause that blocked this step of the write longest. */
-  readonly obstacle: BlockingCause | null;
+  /** The causes that blocked this step of the write, the longest first. */
+  readonly obstacles: readonly BlockingCause[];
 }
 
 /** A breakdown of one write's latency. The bars of all rows cover `at` to `to`, without a gap or an overlap. */

@@ -82,7 +82,7 @@ test('a write that is given up before any attempt has one failed attempt', () =>
   expect([rows(), attempts.obstacle]).toEqual([[[null, NO_ROUTE, 1, '']], null]);
 });
 
-test('the obstacle of a row, or of the write, is the one that lasted longest in all', () => {
+test('a row has each of its obstacles, and the write the one that lasted longest in all', () => {
   const { attempts, spend } = write();
   const [a, b] = [createObstacle(['cause.down', 'a'], []), createObstacle(['cause.down', 'b'], [])];
   spend('read', ['request'], { found: b, stores: ['store-2'] });
@@ -92,7 +92,10 @@ test('the obstacle of a row, or of the write, is the one that lasted longest in 
   expect(attempts.rows[0]).toMatchObject({
     stores: ['store-1', 'store-2'],
     bars: [{ from: 0, to: 40 }],
-    obstacle: { says: a.says, us: 20 },
+    obstacles: [
+      { says: a.says, us: 20 },
+      { says: b.says, us: 10 },
+    ],
   });
   expect(attempts.obstacle).toMatchObject({ says: b.says, us: 30 });
 });

@@ -59,13 +59,13 @@ export class WriteAttempts {
         count: attempts.length,
         stores: [...new Set(own.flatMap(({ stores }) => stores))].sort(),
         bars: barsOf(own),
-        obstacle: longestObstacle(own),
+        obstacles: obstaclesOf(own),
       }));
     });
   }
 
   get obstacle(): BlockingCause | null {
-    return longestObstacle(this.all.flatMap(({ stretches }) => stretches));
+    return obstaclesOf(this.all.flatMap(({ stretches }) => stretches))[0] ?? null;
   }
 
   private begin(phase: TxnPhase | null): Attempt {
@@ -85,7 +85,7 @@ function barsOf(stretches: Attempt['stretches']): WaitBar[] {
   return bars;
 }
 
-function longestObstacle(stretches: Attempt['stretches']): BlockingCause | null {
+function obstaclesOf(stretches: Attempt['stretches']): BlockingCause[] {
   const obstacleWaits = stretches.flatMap(({ found, from, to }) =>
     found === null ? [] : { says: found.says, chain: found.chain, us: to - from },
   );
@@ -94,7 +94,7 @@ function longestObstacle(stretches: Attempt['stretches']): BlockingCause | null 
     ...group[0],
     us: group.reduce((sum, { us }) => sum + us, 0),
   }));
-  return totalsByCause.sort((a, b) => b.us - a.us)[0] ?? null;
+  return totalsByCause.sort((a, b) => b.us - a.us);
 }
 
 /** Groups items by key, in the order of each group's first member. */

@@ -170,7 +170,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
             <i data-playhead="" style={{ left: percentOf(now - whole.from) }} />
           )}
         </span>
-        <span className="waterfall-reason">{reason}</span>
+        <span className="waterfall-reason whitespace-pre-line">{reason}</span>
       </button>
     </li>
   );

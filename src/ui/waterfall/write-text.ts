@@ -57,18 +57,22 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
 }
 
 /**
- * Describes a step's obstacle, or returns '' if the obstacle neither failed the step nor took a notable time. A slow disk, for example,
- * does not explain a step that took no time.
+ * Describes the obstacles that failed a step or took a notable time, with their times if there are several. A slow disk, for example, does
+ * not explain a step that took no time.
  */
 export function waterfallRowReason(
-  { obstacle, error }: WaterfallRow,
+  { obstacles, error }: WaterfallRow,
   { at, to }: WriteLatencyWaterfall,
   names: Names,
 ): string {
-  if (obstacle === null) return '';
-  return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
-    ? describeCause(obstacle.says, names)
-    : '';
+  const notable = obstacles.filter(
+    ({ us }, i) => (i === 0 && error !== null) || us > (1 - WHOLE_SHARE) * (to - at),
+  );
+  return notable
+    .map(({ says, us }) =>
+      waterfallStrings().hindered(notable.length > 1 ? briefDuration(us) : null, describeCause(says, names)),
+    )
+    .join('\n');
 }
 
 export function waterfallRowName({ phase, error, bars }: WaterfallRow): string {
