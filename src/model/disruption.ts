@@ -5,6 +5,8 @@ import type { BlockingCause } from './waterfall.ts';
 export interface DisruptionCause extends BlockingCause {
   /** When this cause of an outage or lag spike first applied. */
   readonly from: SimTime;
+  /** When this cause last applied; absent if it lasted to the end of the outage or lag spike. */
+  readonly until?: SimTime;
   /** True if the cause of the outage or lag spike is something broken or stopped, rather than a recovery step or ordinary work. */
   readonly isFailure: boolean;
 }

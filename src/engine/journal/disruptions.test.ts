@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Disruption } from '../../model/disruption.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { outagesOf, lagSpikesOf } from './disruptions.ts';
+import { outagesOf, lagSpikesOf, withEndsOfCauses } from './disruptions.ts';
 import { HEALTHY_CHECKPOINT_STEPS, fakeLagHistory } from './testing.ts';
 import type { FakeWaitCausePeriod, CheckpointStep } from './testing.ts';
 
@@ -88,6 +88,7 @@ test('an outage is the same, however much of it is shown', () => {
   const from = (ms: number) => outagesOf(track, ms * MS, 4_000 * MS);
   expect(named(from(0))).toEqual([['cause.down a']]);
   expect([from(2_700), from(3_100)]).toEqual([from(0), []]);
+  expect(from(2_700).map((cost) => withEndsOfCauses(cost, track).causes[0]?.until)).toEqual([2_500 * MS]);
 });
 
 test('an outage lasts from its first cause to its last, and a pause of more than one sample ends it', () => {

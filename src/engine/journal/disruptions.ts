@@ -105,6 +105,15 @@ export function lagSpikesOf(
   return spikes.filter((spike) => spike.to > from);
 }
 
+/** Adds the end of each cause that was over before its outage or spike was. */
+export function withEndsOfCauses(cost: Disruption, track: WaitCauseTrack): Disruption {
+  const causes = cost.causes.map((cause) => {
+    const until = track.between(cause.from, cost.to).findLast((each) => haveSameRoot(each, cause))?.to;
+    return until !== undefined && until < cost.to ? { ...cause, until } : cause;
+  });
+  return { ...cost, causes };
+}
+
 /** Returns how far a lag peak exceeds the normal lag, as a multiple of the threshold for a spike. Above 1 the peak counts as abnormal. */
 function heightOf(track: WaitCauseTrack, peak: LagPoint): number {
   const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? STARTUP_LAG_MAX_US : 0);

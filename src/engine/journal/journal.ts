@@ -15,7 +15,7 @@ import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import { lagBreakdownRows } from '../waterfall/lag.ts';
 import { WaitCauseLog } from './cause-log.ts';
 import type { WaitCauseTrack } from './cause-log.ts';
-import { outagesOf, lagSpikesOf } from './disruptions.ts';
+import { outagesOf, lagSpikesOf, withEndsOfCauses } from './disruptions.ts';
 import { slowestWritesCurve } from './slowest.ts';
 
 /** With more writes than this, the chart gets only a sample of them. More dots would merge into a band anyway. */
@@ -139,7 +139,8 @@ export class WriteAndLagJournal {
   costs(from: SimTime, to: SimTime): Disruption[] {
     return this.causes.tracks.flatMap((track) => {
       const log = this.lagOf(track);
-      return log === undefined ? outagesOf(track, from, to) : lagSpikesOf(track, log, from, to);
+      const costs = log === undefined ? outagesOf(track, from, to) : lagSpikesOf(track, log, from, to);
+      return costs.map((cost) => withEndsOfCauses(cost, track));
     });
   }
 

@@ -103,8 +103,8 @@ function dotLayers(
 }
 
 /**
- * Draws the run to compare with: its slowest writes as a dashed line and, for each write made in both runs, its latency there as a hollow
- * dot.
+ * Draws the run to compare with: its slowest writes as a dashed line and, for each write made in both runs, its latency there as a grey
+ * dot. Only a failed write is hollow.
  */
 function twinLayers(
   { slowest }: WriteAndLagWindow,
@@ -116,7 +116,7 @@ function twinLayers(
     const sampleWithout = { at, value: withoutUs };
     return [
       { is: 'curve', samples: [sampleWith, sampleWithout], colour: colours.accent, width: 1.2 },
-      { is: 'dots', samples: [sampleWithout], radius: 3.2, colour: colours.panel, outline: colours.ink2 },
+      { is: 'dots', samples: [sampleWithout], radius: 2.6, colour: colours.ink2 },
       { is: 'dots', samples: [sampleWith], radius: 3.2, colour: colours.accent },
     ];
   };

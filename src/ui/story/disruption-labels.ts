@@ -36,6 +36,8 @@ interface Known {
 /** The tolerance for normal variation between the sawtooth peaks of the data at risk. */
 const SAWTOOTH_TOLERANCE_US = 500_000;
 
+const SHARE_IN_VIEW_MIN = 1 / 4;
+
 /**
  * Returns the outages and spikes that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming cluster
  * has its own plot.
@@ -92,6 +94,20 @@ export function disruptionCauseLabels(
     (label) =>
       costCausePairs.find(({ words, cost }) => words === label.words && isDuring(cost, label.cost)) === label,
   );
+}
+
+/**
+ * True if a cause's label would be read rightly in this window. The label of a cause that began before the window lies at its left edge, and
+ * over what came after the cause unless that lasts for a good part of the window.
+ */
+export function appliesInWindow(
+  { cost, cause, from }: DisruptionCauseLabel,
+  window: TimeInterval,
+  now: SimTime,
+): boolean {
+  const until = cause.until ?? cost.to;
+  const reach = window.from + (Math.min(now, window.to) - window.from) * SHARE_IN_VIEW_MIN;
+  return from < window.to && (from >= window.from || until >= reach);
 }
 
 /**

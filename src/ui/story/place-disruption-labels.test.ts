@@ -19,7 +19,7 @@ import {
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
-import { disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
+import { appliesInWindow, disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
 import { placeDisruptionLabels } from './place-disruption-labels.ts';
 
 const FRAME = { azs: [] } as Partial<Frame> as Frame;
@@ -32,6 +32,24 @@ function spike(from: number, to: number, says: CauseStatement, isFailure = true)
     causes: [{ says, chain: [], from: from * ONE_SECOND_IN_US, us: ONE_SECOND_IN_US, isFailure }],
   };
 }
+
+test('a cause that began before the window is labelled only while it fills a good part of it', () => {
+  const window = { from: 10 * ONE_SECOND_IN_US, to: 14 * ONE_SECOND_IN_US };
+  const applies = (fromS: number, untilS: number) =>
+    disruptionCauseLabels([spike(fromS, 14, down('pd-1'))], FRAME).map((label) =>
+      appliesInWindow(
+        { ...label, cause: { ...label.cause, until: untilS * ONE_SECOND_IN_US } },
+        window,
+        window.to,
+      ),
+    );
+  expect([applies(2, 4), applies(2, 10.5), applies(2, 12), applies(10.2, 10.5)].flat()).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
+});
 
 test('each root has a label, and one that two costs share at a time is told once', () => {
   const both = spike(1, 3, ['cause.several', [down('pd-1'), ['cause.paused', 'pd-2']]]);

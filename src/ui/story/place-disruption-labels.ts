@@ -5,13 +5,14 @@ import { clamp, contains, inflateRect, overlaps, rect } from '../base/geometry.t
 import type { Point, Rect } from '../base/geometry.ts';
 import { truncateToWidth, penTextWidth } from '../base/pen.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
+import { samplesFromTime } from '../chart/lag.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { roundedPanelShape, text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
-import { disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
+import { appliesInWindow, disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
 import type { DisruptionCauseLabel, PlotMetric } from './disruption-labels.ts';
 
 const ROW_PX = 15;
@@ -19,6 +20,7 @@ const PADDING_PX = 3;
 /** A label keeps this far from the middle of a dot. */
 const DOT_PX = 2;
 const PEAK_REACH_PX = 12;
+const CURVE_STEP_PX = 4;
 
 /** A clickable area of the chart that opens the waterfall of a lag spike. */
 export interface LagSpikeHitArea {
@@ -50,6 +52,7 @@ export function placeDisruptionLabels(
       labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
         ? requestPointsOf(plot, axis)
         : [];
+    const lagPoints = labels.length > 0 && curvePoints.length === 0 ? pointsAlongCurves(plot, axis) : [];
     const placeLabel = (label: DisruptionCauseLabel, siblingLabels: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
       const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, textStyle);
@@ -59,8 +62,11 @@ export function placeDisruptionLabels(
       const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
       const placeAt = (xs: readonly number[]) => placeOf(freeArea, w, xs, texts, curvePoints);
       // A label starts where its cause starts, or ends where its outage or spike ends. Among requests it may have to stand next to them.
+      const ownXs = [start, Math.min(start, end - w)];
+      // A low plot may have no row that its curve leaves free.
       const box =
-        placeAt([start, Math.min(start, end - w)]) ??
+        placeOf(freeArea, w, ownXs, texts, [...curvePoints, ...lagPoints]) ??
+        placeAt(ownXs) ??
         (curvePoints.length === 0
           ? undefined
           : placeAt([
@@ -70,7 +76,8 @@ export function placeDisruptionLabels(
             ]));
       return box === undefined ? [] : [{ cost, words, box }];
     };
-    for (const cause of new Set(labels.map((label) => label.cause))) {
+    const labelsInView = labels.filter((label) => appliesInWindow(label, axis.window, now));
+    for (const cause of new Set(labelsInView.map((label) => label.cause))) {
       const causeLabels = labels.filter((label) => label.cause === cause);
       const fittedLabels = causeLabels.reduce<Placed[]>(
         (labelsSoFar, label) => [...labelsSoFar, ...placeLabel(label, labelsSoFar)],
@@ -154,6 +161,17 @@ function placeOf(
   return Array.from({ length: Math.floor((room.h - 2) / ROW_PX) }, (_, row) => room.y + 2 + row * ROW_PX)
     .flatMap((y) => xs.map((x) => rect(clamp(x, room.x + 2, room.x + room.w - w - 2), y, w, ROW_PX - 1)))
     .find(isFree);
+}
+
+/** Returns points all along a plot's curves, whose samples may be far apart. */
+function pointsAlongCurves(plot: Plot, axis: TimeAxis): Point[] {
+  const { from, to } = axis.window;
+  const steps = Math.ceil(plot.box.w / CURVE_STEP_PX);
+  const times = Array.from({ length: steps }, (_, i) => from + ((to - from) * i) / steps);
+  return plot.layers
+    .flatMap((layer) => (layer.is === 'curve' ? [samplesFromTime(from, layer.samples)] : []))
+    .flatMap((samples) => [...samples, ...times.flatMap((at) => samplesFromTime(at, samples).slice(0, 1))])
+    .map(({ at, value }) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) }));
 }
 
 /** Returns where a plot draws the dots of requests, and the rising curves of those that wait. */
