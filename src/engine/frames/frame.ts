@@ -1,3 +1,4 @@
+import { blocksUntilUserActs } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
@@ -101,7 +102,7 @@ export function frameOf(run: Run): Frame {
         ? []
         : markLateViews(streamRows(scenario, world), outcome.delivery),
     workloads: clientActors(world).flatMap((client) => client.status()),
-    load: loadOf(run),
+    load: { ...loadOf(run), ...(areAllBlocked(regions, outcome) && { writesPerS: 0 }) },
     sinkBacklogs: checkResults.backlogs,
     reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, causeContext) : null,
     transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
@@ -134,6 +135,14 @@ export function frameOf(run: Run): Frame {
             ...(relayedRegion && { relaying: followerRelayRowOf(world, relayedRegion) }),
           },
   };
+}
+
+/** True if no Region takes a write until somebody acts. The mean rate of writes would need a while to show that. */
+function areAllBlocked(regions: readonly RegionRow[], { service }: Frame['outcome']): boolean {
+  const blocked = new Set(
+    service.waits.flatMap((wait) => (blocksUntilUserActs(wait.cause) ? wait.regions : [])),
+  );
+  return blocked.size > 0 && regions.every(({ id, cluster }) => cluster !== 'upstream' || blocked.has(id));
 }
 
 export function loadOf({ scenario, schedule: { load }, watch }: Run): LoadRow {

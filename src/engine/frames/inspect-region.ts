@@ -18,6 +18,7 @@ import { frameOf } from './frame.ts';
 import {
   inspectorFact,
   inspectorLabel,
+  asKnownTo,
   importedClusterFacts,
   untranslatedText,
   yesOrNo,
@@ -107,8 +108,8 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   }
   if (peerRow.note !== '') facts.push(inspectorFact('raft', 'now', peerRow.note));
   facts.push(...safeTsFacts(region, store, run));
-  if (detail !== null)
-    facts.push(...detailFacts(detail, peerRow.role === 'leader'), ...relayFacts(detail, run));
+  const details =
+    detail === null ? [] : [...detailFacts(detail, peerRow.role === 'leader'), ...relayFacts(detail, run)];
   const actions = [
     buildOfferedAction(
       `lead Region ${region} from store ${store}`,
@@ -120,7 +121,11 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     ref: `peer:${region}@${store}`,
     title: ['inspect.peer', region, store],
     subtitle: row === undefined ? peerRow.role : `${peerRow.role}, ${row.startWords} … ${row.endWords}`,
-    facts,
+    // The frame has a dead store's replica as a follower of nobody, whatever it last was.
+    facts: [
+      ...(process.health === 'down' ? facts : asKnownTo(process, facts)),
+      ...asKnownTo(process, details),
+    ],
     log: row === undefined ? null : logMatrix(row, detailsOf(row, run), run),
     actions:
       row?.cluster === 'upstream'

@@ -19,7 +19,7 @@ export function storeFacts(process: Process, run: Run): InspectionFact[] {
     ...statusFacts(process, run),
     inspectorFact('disk', 'slowScore', store.slowScore),
     inspectorFact('store', 'peers', store.peers, 'peer'),
-    inspectorFact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
+    inspectorFact('store', 'leaders', store.leaders, 'leader'),
     inspectorFact('store', 'diskQueue', store.raftLogQueue),
     inspectorFact('store', 'applyQueue', store.applyQueue, 'applied'),
     inspectorFact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),

@@ -72,3 +72,21 @@ test('a leader shows no lease once it has given it up for a merge, or has died',
   expect(leaseOf(dead)).toBeUndefined();
   expect(dead.frame().peers.find(({ region, store }) => region === 1 && store === 1)?.leaseUntil).toBe(0);
 });
+
+test('what a dead or frozen server believes is named so, and a total outage has no rate of writes', () => {
+  const engine = engineOf(storyOf('a-store-dies'));
+  engine.advance(1_000_000);
+  const leaderGroupOf = (ref: string) =>
+    engine.inspect(ref)?.facts.find(({ term }) => term === 'leader')?.group;
+  expect(leaderGroupOf('process:pd-1')).toBe('TSO');
+  expect(engine.frame().load.writesPerS).toBeGreaterThan(10);
+  engine.act({ do: 'kill', process: 'store-1' });
+  engine.act({ do: 'kill', process: 'store-2' });
+  engine.advance(1_010_000);
+  expect(engine.frame().load.writesPerS).toBe(0);
+  engine.act({ do: 'pause', process: 'pd-1' });
+  expect(['process:pd-1', 'store:1'].map(leaderGroupOf)).toEqual([
+    'TSO, when it stopped',
+    'store, when it stopped',
+  ]);
+});

@@ -10,7 +10,7 @@ import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { sinkTargetRows } from '../servers/targets.ts';
 import { changefeedRows, sqlTablesRowOf } from './frame.ts';
 import { messageFamilyOf, messageSeqOfRowId, messageLabelOf } from '../servers/in-flight-messages.ts';
-import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
+import { asKnownTo, inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 import { offeredStoreActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { realNameOf } from '../servers/message-names.ts';
@@ -77,7 +77,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   for (const [lane, { depth, asideDepth }] of process.lanes)
     facts.push(inspectorFact('lanes', untranslatedText(lane), ['inspect.lane', depth, asideDepth]));
   if (process.held.length > 0) facts.push(inspectorFact('process', 'heldWhilePaused', process.held.length));
-  facts.push(...SERVER_INSPECTORS[kind].facts(process, run));
+  facts.push(...asKnownTo(process, SERVER_INSPECTORS[kind].facts(process, run)));
   const store = isStore(process) ? storeActor(process).status(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [

@@ -1,6 +1,7 @@
 import type { InspectionFact } from '../../model/inspection.ts';
 import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import type { InspectorLabelId } from '../../model/words/inspection.ts';
+import type { Process } from '../../sim/process.ts';
 
 /**
  * Builds one line of the inspector. `group` and `name` are each a label's id or a statement. `term` is the glossary entry that explains the
@@ -18,6 +19,26 @@ export function inspectorFact(
     value: typeof value === 'number' ? String(value) : value,
     term,
   };
+}
+
+/** The groups of a server's facts that others know, or that are on its disk. They stay current while it does not run. */
+const CURRENT_GROUPS: ReadonlySet<unknown> = new Set<InspectorLabelId>([
+  'pd',
+  'realCluster',
+  'stillThere',
+  'disk',
+]);
+
+/** Marks the facts from the memory of a process that is down or paused as what it last knew. */
+export function asKnownTo(
+  { health }: Pick<Process, 'health'>,
+  facts: readonly InspectionFact[],
+): InspectionFact[] {
+  return facts.map((fact) =>
+    health === 'up' || CURRENT_GROUPS.has(fact.group[1])
+      ? fact
+      : { ...fact, group: ['inspect.when-stopped', fact.group] },
+  );
 }
 
 export const inspectorLabel = (id: InspectorLabelId): Statement => ['inspect.label', id];

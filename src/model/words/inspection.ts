@@ -8,7 +8,7 @@ const TXN_STATES = {
   open: 'open',
   committed: 'committed',
   aborted: 'rolled back',
-  unknown: 'outcome unknown',
+  unknown: 'its client never learnt the outcome',
   abandoned: 'its client is gone, and its locks stay',
 };
 
@@ -245,6 +245,7 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 export const inspectionWords = {
   'inspect.label': (id: InspectorLabelId) => LABELS[id],
   'inspect.verbatim': (text: string) => text,
+  'inspect.when-stopped': (group: string) => `${group}, when it stopped`,
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
     `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside of the TiKV clusters' : `${cluster} cluster`}, ${health}`,
   'inspect.txn-state': (state: keyof typeof TXN_STATES) => TXN_STATES[state],

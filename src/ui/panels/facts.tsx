@@ -31,7 +31,7 @@ export function InspectorFacts({
   ]);
   const groups = new Map<string, Fact[]>();
   for (const fact of inspection.facts) {
-    if (fact.group === shownElsewhere) continue;
+    if (fact.group.startsWith(shownElsewhere)) continue;
     groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
   }
   const oldValues = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));

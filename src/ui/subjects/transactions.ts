@@ -118,11 +118,12 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
 
 /**
  * Returns the lock wait that closed a deadlock cycle. The store refuses such a request at once, but the cycle is shown until the victim's
- * locks are gone.
+ * locks are gone, or its client is.
  */
 function closingWaitOf(timeline: TxnTimeline | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
   const wait = timeline?.waits.find(({ deadlockAt }) => deadlockAt !== null);
   if (timeline === undefined || wait === undefined || locks.length === 0) return undefined;
+  if (timeline.end?.is === 'abandoned') return undefined;
   return { startTs: timeline.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
 }
 

@@ -243,6 +243,7 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 export const inspectionZh: typeof inspectionWords = {
   'inspect.label': (id) => LABELS[id],
   'inspect.verbatim': (text) => text,
+  'inspect.when-stopped': (group) => `${group}（停止时）`,
   'inspect.process': (kind, cluster, health) => {
     const clusterName = cluster === 'upstream' ? '上游集群' : '下游集群';
     return `${SERVERS[kind]}，${serverTraitsOf(kind).apart === true ? '在 TiKV 集群之外' : clusterName}，${health}`;
@@ -252,7 +253,7 @@ export const inspectionZh: typeof inspectionWords = {
       open: '进行中',
       committed: '已提交',
       aborted: '已回滚',
-      unknown: '结果未知',
+      unknown: '客户端未得知结果',
       abandoned: '客户端已退出，锁仍在',
     })[state],
   'inspect.txn-lock': (count, kind, store) =>
