@@ -4,6 +4,10 @@ import type { TraceRecord } from './trace.ts';
 export interface LogLine {
   readonly record: TraceRecord;
   readonly count: number;
+  /** How many other requests, or senders, the similar records are about. */
+  readonly others?: number;
+  /** For a deadlock: the names of its transactions, in the order of the cycle. One of a workload has none. */
+  readonly txnNames?: readonly (string | null)[];
 }
 
 export interface LogWindow {

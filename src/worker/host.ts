@@ -331,7 +331,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const log = (isFolded ? notableLines : allLogLines)(search, filter);
     return {
       ...log,
-      lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
+      lines: log.lines.map((line) => ({ ...line, record: withoutBytes(line.record, false) })),
     };
   };
   impossible: EngineCalls['impossible'] = async (actions) =>

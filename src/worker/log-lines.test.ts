@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../engine/testing.ts';
 import { withDisplayNames } from '../model/log.ts';
-import { allLogLines, notableLines } from './log-lines.ts';
+import { allLogLines, foldRepeats, notableLines } from './log-lines.ts';
 
 const engine = engineOf(storyOf('a-store-dies'));
 engine.seek(4_600_000);
@@ -23,12 +23,29 @@ test('what matters has the crash among its last lines, and counts the retries th
   expect(matched).toBe(allLogLines(search, filter).matched);
 });
 
-test('a search also finds routine lines, and a Region keeps only its own', () => {
+test('a search also finds routine lines, and a Region keeps only its own, and the commands', () => {
   expect(notableLines(search, { ...filter, text: 'raft.applied' }).lines.length).toBeGreaterThan(0);
-  const regions = notableLines(search, { ...filter, region: 3 }).lines.map(
-    ({ record: { event } }) => 'region' in event && event.region,
+  const regions = notableLines(search, { ...filter, region: 3 }).lines.map(({ record: { event } }) =>
+    'region' in event ? event.region : event.kind,
   );
-  expect([...new Set(regions)]).toEqual([3]);
+  expect([...new Set(regions)]).toEqual([3, 'command.applied']);
+});
+
+test('a line that stands for several requests says so', () => {
+  const retries = (...requests: number[]) =>
+    foldRepeats(
+      search({ ...filter, kinds: ['client.retried'], limit: 1 }).records.flatMap((record) =>
+        requests.map((request) => ({ ...record, event: { ...record.event, request } })),
+      ),
+    ).map(({ count, others }) => [count, others]);
+  expect([retries(7, 7, 7), retries(7, 8, 7, 9)]).toEqual([[[3, undefined]], [[4, 2]]]);
+});
+
+test('a deadlock names its transactions, the one that fails first', () => {
+  const bank = engineOf(storyOf('txn-deadlock'));
+  bank.seek(2_600_000);
+  const { lines } = notableLines(bank.trace.bind(bank), { ...filter, before: 2_600_000 });
+  expect(lines.flatMap(({ txnNames }) => txnNames ?? [])).toEqual(['west', 'east']);
 });
 
 test('processes get the names of the stage, but not inside a command or another id', () => {

@@ -3,6 +3,9 @@ import type { VoterRefusalReason, QuorumRoundKind } from '../waits.ts';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
+/** The log of a replica that is created whole, as at a cluster's start or by a split, begins after this index. A snapshot that is sent has a later one. */
+export const INITIAL_LOG_INDEX = 5;
+
 export const REGION_CHANGES = [
   'split',
   'prepare-merge',

@@ -3,6 +3,7 @@ import type { LogLine } from '../../model/log.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
+import { formatTs, shortenTimestampsInText } from '../../model/ts.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
@@ -59,9 +60,10 @@ export function LogPanel() {
   );
 }
 
-function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
+function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { isNow: boolean }) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
+  const line = withTxnNames(lineOfRecord(record, store.getState()), record.event, txnNames);
   const goToEvent = () => {
     controller.pause();
     void controller.seek(record.at);
@@ -79,7 +81,8 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {capitaliseWithServerNames(withIds(lineOfRecord(record, store.getState())))}
+        {capitaliseWithServerNames(withIds(line))}
+        {others !== undefined && say.log.others['request' in record.event ? 'requests' : 'senders'](others)}
       </span>
       {times > 1 && (
         <span
@@ -106,6 +109,15 @@ function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiStat
   return say.log[addedCommands.length === 0 ? 'byScript' : authorLabelKey](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
   );
+}
+
+/** Replaces the start timestamps in a deadlock's line with the names of their transactions. */
+function withTxnNames(line: string, event: TraceEvent, names: LogLine['txnNames'] = []): string {
+  if (event.kind !== 'txn.deadlock') return line;
+  return event.cycle.reduce((text, ts, i) => {
+    const name = names[i] ?? null;
+    return name === null ? text : text.replace(shortenTimestampsInText(formatTs(ts)), () => `“${name}”`);
+  }, line);
 }
 
 function Filters() {

@@ -1,4 +1,5 @@
 import { unreachable } from '../../../base/assert.ts';
+import { INITIAL_LOG_INDEX } from '../../events/raft.ts';
 import type { RaftEvent } from '../../events/raft.ts';
 import type { EventOf } from '../../trace.ts';
 import type { VoterRefusalReason } from '../../waits.ts';
@@ -24,7 +25,9 @@ export const raftLogLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.snapshot-sent': ({ region, store, to, bytes, index }) =>
     `Region ${region}: store ${store} sends store ${to} a snapshot of ${formatByteCount(bytes, 'bytes')}, up to entry ${index}`,
   'raft.snapshot-applied': ({ region, store, index }) =>
-    `Region ${region}: store ${store} applies a snapshot up to entry ${index}; its log starts behind that`,
+    index === INITIAL_LOG_INDEX
+      ? `Region ${region}: store ${store} creates its replica; the log starts behind entry ${index}`
+      : `Region ${region}: store ${store} applies a snapshot up to entry ${index}; its log starts behind that`,
   'raft.log-compacted': ({ region, store, index }) =>
     `Region ${region}: store ${store} compacts its log up to entry ${index}`,
   'raft.recovered': ({ region, store, term, last, applied }) =>

@@ -1,3 +1,4 @@
+import { INITIAL_LOG_INDEX } from '../../../model/events/raft.ts';
 import { must } from '../../../base/assert.ts';
 import { IdMap } from '../../../base/id-map.ts';
 import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../../../base/lists.ts';
@@ -162,7 +163,7 @@ export interface PendingConfChange {
 }
 
 /** TiKV's initial log position: a bootstrapped or split-off Region begins after it. */
-export const INIT_INDEX = 5;
+export const INIT_INDEX = INITIAL_LOG_INDEX;
 export const INIT_TERM = 5;
 
 /**

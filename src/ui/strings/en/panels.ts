@@ -49,6 +49,12 @@ export const panelStringsEn = {
     every: (lines: string) => `All ${lines} lines`,
     wholeCluster: 'Whole cluster',
     times: (times: string) => `${times} times`,
+    others: {
+      requests: (count: number) =>
+        `; likewise for ${count === 1 ? 'one other request' : `${count} other requests`}`,
+      senders: (count: number) =>
+        `; likewise for ${count === 1 ? 'one other sender' : `${count} other senders`}`,
+    },
     filter: 'Filter by words',
     families: 'Kind of event',
     anyKind: 'Any kind',

@@ -1,4 +1,5 @@
 import { unreachable } from '../../../../base/assert.ts';
+import { INITIAL_LOG_INDEX } from '../../../../model/events/raft.ts';
 import type { RaftEvent } from '../../../../model/events/raft.ts';
 import type { EventOf } from '../../../../model/trace.ts';
 import { formatByteCount, peerName } from '../../../../model/words/formats.ts';
@@ -23,7 +24,9 @@ export const raftLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.snapshot-sent': ({ region, store, to, bytes, index }) =>
     `Region ${region}：store ${store} 向 store ${to} 发送 ${formatByteCount(bytes, '字节')} 的快照，到第 ${index} 条为止`,
   'raft.snapshot-applied': ({ region, store, index }) =>
-    `Region ${region}：store ${store} apply 到第 ${index} 条为止的快照，日志从下一条开始`,
+    index === INITIAL_LOG_INDEX
+      ? `Region ${region}：store ${store} 创建副本，日志从第 ${index + 1} 条开始`
+      : `Region ${region}：store ${store} apply 到第 ${index} 条为止的快照，日志从下一条开始`,
   'raft.log-compacted': ({ region, store, index }) =>
     `Region ${region}：store ${store} 压缩到第 ${index} 条为止的日志`,
   'raft.recovered': ({ region, store, term, last, applied }) =>

@@ -51,6 +51,10 @@ export const panelStringsZh: TranslationOf<typeof english> = {
     every: (lines) => `全部 ${lines} 行`,
     wholeCluster: '整个集群',
     times: (times) => `${times} 次`,
+    others: {
+      requests: (count) => `；另有 ${count} 个请求也是如此`,
+      senders: (count) => `；另有 ${count} 个发送方也是如此`,
+    },
     filter: '按关键词过滤',
     families: '事件类别',
     anyKind: '不限类别',
