@@ -50,7 +50,7 @@ test('a pill is inspected, locks another row and kills its own client', async ({
   await choose('Lock a row …');
   await page.getByLabel('Account', { exact: true }).fill('9');
   await page.keyboard.press('Enter');
-  await expect(sentence(page)).toContainText('You updated account 9 in “east”');
+  await expect(sentence(page)).toContainText('You asked “east” to update account 9');
   await seek(page, '1.9s');
   await choose('Kill its client');
   await expect(sentence(page)).toContainText('You killed client-2');

@@ -5,7 +5,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { isReadClientEffect } from '../../model/outcome.ts';
 import { describeCause } from '../base/cause-text.ts';
-import { isEffectForTheWorse } from './effect.ts';
+import { isEffectForTheWorse, isLastingReadEffect } from './effect.ts';
 import type { MeasuredExperiment } from './effect.ts';
 
 const CAUSES_MAX = 2;
@@ -13,7 +13,7 @@ const CAUSES_MAX = 2;
 /** Describes the known causes of the waits and the lag that a comparison of the runs with and without a click has found. */
 export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: Frame): string[] {
   const worstDisruptions = effects
-    .filter(isEffectForTheWorse)
+    .filter((effect) => isEffectForTheWorse(effect) && !isLastingReadEffect(effect, frame))
     .flatMap((effect) => worstDisruptionsFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // Rank the causes: first the main cause of each worsened metric, then the secondary causes.
   const rankedCauses = [0, 1].flatMap((place) =>

@@ -1,3 +1,4 @@
+import { typedActionText } from '../../model/actions/raw.ts';
 import type { Action, ActionOf } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { say, tell } from '../strings/index.ts';
@@ -137,7 +138,8 @@ function answersTo(txn: string, data: CommandNarrationData): TimedEvent<'client.
 }
 
 function answerTo(action: Statement, data: CommandNarrationData): TimedEvent<'client.answered'> | undefined {
-  return answersTo(action.txn, data).find((answer) => isOf(action.do, answer));
+  // An earlier statement of the same kind may still be waiting, and be answered first.
+  return answersTo(action.txn, data).find(({ typed }) => typed === typedActionText(action));
 }
 
 function isOf(kind: Statement['do'], { typed }: TimedEvent<'client.answered'>): boolean {

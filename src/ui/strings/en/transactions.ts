@@ -159,7 +159,7 @@ export const transactionStringsEn = {
       txnCommit: (txn: string) => `asked ${txnLink(txn)} to commit`,
       txnRollback: (txn: string) => `asked ${txnLink(txn)} to roll back`,
       update: (txn: string, first: number, rows: number) =>
-        `updated ${formatAccounts(first, rows)} in ${txnLink(txn)}`,
+        `asked ${txnLink(txn)} to update ${formatAccounts(first, rows)}`,
       transfer: (txn: string, amount: number, from: number, to: number) =>
         `asked ${txnLink(txn)} to move ${amount} from account ${from} to ${to}`,
       hold: (txn: string, first: number, rows: number) =>
