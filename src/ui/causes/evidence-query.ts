@@ -49,6 +49,7 @@ const COPY_KINDS: readonly TraceKind[] = [
   'changefeed.checkpoint',
   'syncpoint.written',
   'recovery.ended',
+  'check.violated',
 ];
 
 /**

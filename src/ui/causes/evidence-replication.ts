@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { parseAccountBalance } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { formatTs, shortenTimestampsInText, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { valueEqualityEvidence } from './evidence-data.ts';
 import type { KeyComparisonRow, RowComparisonEvidence, ValueComparisonEvidence } from './evidence-data.ts';
@@ -69,6 +69,32 @@ function boundsOf(
   return bounds;
 }
 
+/** Returns the latest write that a check has found missing behind the changefeed's checkpoint, and when it did. */
+function lackingWriteOf(claim: ClustersEqualClaim, records: readonly TraceRecord[], now: SimTime) {
+  return records
+    .flatMap(({ at, event }) => {
+      if (claim.is !== 'checkpoint' || at > now || event.kind !== 'check.violated') return [];
+      const { says } = event;
+      return says[0] === 'checkpoint-soundness.lacks' && says[1] === claim.changefeed
+        ? { key: says[3], ts: says[4], at }
+        : [];
+    })
+    .at(-1);
+}
+
+/** A missing write may repeat its key's value, or delete the key again. Then only the versions show that it is missing. */
+function rowOfVersions(
+  { key, ts }: Pick<Write, 'key' | 'ts'>,
+  copy: Write | undefined,
+  value: string | null,
+): KeyComparisonRow {
+  const promised = shortenTimestampsInText(formatTs(ts));
+  if (copy === undefined) return { key, promised, found: null, status: 'missing' };
+  return copy.sourceTs < ts
+    ? { key, promised, found: shortenTimestampsInText(formatTs(copy.sourceTs)), status: 'stale' }
+    : { key, promised: value, found: value, status: 'equal' };
+}
+
 /**
  * Compares upstream and downstream for every key that `claim` says is replicated, and for replicated keys that only downstream has, in key
  * order.
@@ -78,7 +104,11 @@ export function compareReplicatedKeys(
   records: readonly TraceRecord[],
   now: SimTime,
 ): KeyComparisonRow[] {
-  const writes = writesOf(records, now);
+  const lacking = lackingWriteOf(claim, records, now);
+  // When the check looks, the copy may be proposed, but not yet applied.
+  const isOnItsWay = ({ cluster, key, sourceTs }: Write) =>
+    cluster === 'recovery' && key === lacking?.key && sourceTs >= lacking.ts && now <= lacking.at;
+  const writes = writesOf(records, now).filter((write) => !isOnItsWay(write));
   const [upTo, asOf] = boundsOf(claim, records, now);
   const [upstreamWrites, recoveryWrites] = [
     newest(writes, 'upstream', upTo),
@@ -96,6 +126,8 @@ export function compareReplicatedKeys(
       const isCopyNewer =
         claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
       const expectedValue = isCopyNewer ? copiedValue : (original?.value ?? null);
+      if (key === lacking?.key && expectedValue === copiedValue)
+        return [rowOfVersions(lacking, copy, copiedValue)];
       const statusIfPresent = expectedValue === null ? 'extra' : 'stale';
       const mismatchStatus = copiedValue === null ? 'missing' : statusIfPresent;
       return [
