@@ -12,6 +12,8 @@ export interface DrawingArea extends Size {
 /** The largest font size of a picture's labels, in pixels. A picture reaches it in full-screen mode. */
 export const LABEL_FONT_MAX_PX = 30;
 
-export function drawingAreaOf({ w, h }: Size, hasLabels: boolean): DrawingArea {
+export function drawingAreaOf(size: Size, hasLabels: boolean): DrawingArea {
+  // Layouts divide by these.
+  const [w, h] = [Math.max(1, size.w), Math.max(1, size.h)];
   return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, LABEL_FONT_MAX_PX) : w / 30 };
 }

@@ -150,10 +150,14 @@ export function firstTooltipLine({
 /** Returns a fake canvas context that records each call, with the opacity at that time. */
 export function recordingCanvas() {
   const calls: { name: string; args: unknown[]; alpha: number }[] = [];
-  const ctx = new Proxy({ globalAlpha: 1 } as CanvasContext, {
-    get: (brush, name: keyof CanvasContext) =>
-      brush[name] ?? ((...args: unknown[]) => calls.push({ name, args, alpha: brush.globalAlpha })),
-  });
+  const gradient = { addColorStop: () => undefined };
+  const ctx = new Proxy(
+    fromPartial<CanvasContext>({ globalAlpha: 1, createLinearGradient: () => gradient }),
+    {
+      get: (brush, name: keyof CanvasContext) =>
+        brush[name] ?? ((...args: unknown[]) => calls.push({ name, args, alpha: brush.globalAlpha })),
+    },
+  );
   return { ctx, calls };
 }
 

@@ -52,7 +52,7 @@ export function ReplicatedKeysPicture({
     },
   ];
   const sideW = w * 0.44;
-  const [top, bottom] = hasLabels ? [1.9 * em, h - 1.9 * em] : [0, h];
+  const [top, bottom] = hasLabels ? [1.9 * em, Math.max(2 * em, h - 1.9 * em)] : [0, h];
   const maxCells = Math.max(24, ...sides.map(({ tones }) => tones.length));
   const columns = Math.ceil(Math.sqrt((maxCells * sideW) / (bottom - top)));
   const cellPitch = Math.min(sideW / columns, (bottom - top) / Math.ceil(maxCells / columns));

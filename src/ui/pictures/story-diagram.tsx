@@ -2,23 +2,9 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { PictureData } from '../subjects/picture.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { AccountsPicture } from './accounts-picture.tsx';
-import { AlertsPicture } from './alerts-picture.tsx';
-import { ClocksPicture } from './clocks-picture.tsx';
-import { ReplicatedKeysPicture } from './replicated-keys-picture.tsx';
 import { drawingAreaOf } from '../base/drawing-area.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { DdlBarrierDiagram } from './ddl-barrier-diagram.tsx';
-import { CommitHistoriesDiagram } from './commit-histories-diagram.tsx';
-import { RaftLogPicture } from './raft-log-picture.tsx';
-import {
-  SimplifiedClusterPicture,
-  SimplifiedResolvedTsPicture,
-  SimplifiedViewAgeBars,
-} from './simplified-pictures.tsx';
-import { ReplicationRouteDiagram } from './replication-route-diagram.tsx';
-import { SinkPicture } from './sink-picture.tsx';
-import { SpansPicture } from './spans-picture.tsx';
+import { drawPicture } from './draw-picture.tsx';
 import './drawing.css';
 import './subject.css';
 
@@ -27,7 +13,7 @@ import './subject.css';
  * screen, and as a thumbnail.
  */
 export function StoryDiagram({ picture, hasLabels = true }: { picture: PictureData; hasLabels?: boolean }) {
-  return <SizedContainer hasLabels={hasLabels}>{(area) => drawn(picture, area)}</SizedContainer>;
+  return <SizedContainer hasLabels={hasLabels}>{(area) => drawPicture(picture, area)}</SizedContainer>;
 }
 
 export function SizedContainer({
@@ -44,35 +30,4 @@ export function SizedContainer({
       {size.w > 0 && size.h > 0 && children(drawingAreaOf(size, hasLabels))}
     </div>
   );
-}
-
-function drawn(picture: PictureData, area: DrawingArea): ReactNode {
-  switch (picture.is) {
-    case 'accounts':
-      return <AccountsPicture picture={picture} />;
-    case 'log':
-      return <RaftLogPicture picture={picture} area={area} />;
-    case 'clocks':
-      return <ClocksPicture picture={picture} area={area} />;
-    case 'sink':
-      return <SinkPicture picture={picture} area={area} />;
-    case 'gate':
-      return <DdlBarrierDiagram picture={picture} area={area} />;
-    case 'spans':
-      return <SpansPicture picture={picture} area={area} />;
-    case 'relay':
-      return <ReplicationRouteDiagram picture={picture} area={area} />;
-    case 'alerts':
-      return <AlertsPicture gauges={picture.gauges} area={area} />;
-    case 'copies':
-      return <ReplicatedKeysPicture picture={picture} area={area} />;
-    case 'histories':
-      return <CommitHistoriesDiagram picture={picture} area={area} />;
-    case 'cluster':
-      return <SimplifiedClusterPicture picture={picture} area={area} />;
-    case 'tide':
-      return <SimplifiedResolvedTsPicture picture={picture} area={area} />;
-    case 'views':
-      return <SimplifiedViewAgeBars picture={picture} area={area} />;
-  }
 }
