@@ -76,11 +76,11 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   const causes = stuckColumns.filter(
     ({ hold }, i) => stuckColumns.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
+  const stalenessUs = requestedStalenessUs(reader);
+  if (stalenessUs !== null) paintStaleReads(context, box, reader, columns, yOf(stalenessUs), stalenessUs);
   const tagBoxes: Rect[] = [];
   for (const start of causes.slice(0, CAUSE_LINES_MAX))
     paintLineToRootCause(context, box, [start], start.hold, tagBoxes);
-  const stalenessUs = requestedStalenessUs(reader);
-  if (stalenessUs !== null) paintStaleReads(context, box, reader, columns, yOf(stalenessUs), stalenessUs);
   paintNames(context, box, reader, columns, stalenessUs === null ? null : yOf(stalenessUs));
 }
 

@@ -56,7 +56,8 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
   const { store } = usePage();
   const ref = refTo.process(reader.process);
   const [name, state] = [readPolicyName(reader, false), stateWords(reader)];
-  const textRoomPx = pill.w - 52 * layout.unit;
+  // The padding, the dot, the chevron and the gaps of `reads.css`.
+  const textRoomPx = pill.w - 16 - 50 * layout.unit;
   const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
   // The state text has a minimum width, so that the name does not change whenever the number does.
   const stateW = Math.max(widthOf('00.0 ms'), widthOf(state));

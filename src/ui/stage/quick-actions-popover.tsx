@@ -48,7 +48,10 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
   const verbs = verbsAbout(target, store.getState());
   const isTxn = txnOfRef(target) !== null;
   const formOffer = checkedOffers.find(
-    (offer) => !isOneClickAction(offer) && offer.action.do === (isTxn ? 'txnUpdate' : 'splitRegion'),
+    (offer) =>
+      offer.impossible === '' &&
+      !isOneClickAction(offer) &&
+      offer.action.do === (isTxn ? 'txnUpdate' : 'splitRegion'),
   );
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;

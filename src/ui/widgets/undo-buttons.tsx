@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 
 /**
  * Undo and Redo. A button with nothing to do stays, so that neither moves under the pointer or loses the focus. Where room is short,
- * `isBrief` shows only Undo's word and Redo's icon.
+ * `isBrief` shows only Undo's word and Redo's icon, and on a phone two icons.
  */
 export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
   const { controller } = usePage();
@@ -22,8 +22,9 @@ export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
       aria-disabled={!availableSteps[step]}
       onClick={() => void controller[step]()}
     >
-      {(!isBrief || step === 'redo') && <Icon size={13} aria-hidden="true" />}
-      {(!isBrief || step === 'undo') && say.timeline[step]}
+      <Icon size={13} aria-hidden="true" className={isBrief && step === 'undo' ? 'min-[701px]:hidden' : ''} />
+      {!isBrief && say.timeline[step]}
+      {isBrief && step === 'undo' && <span className="max-[700px]:hidden">{say.timeline.undo}</span>}
     </button>
   );
   return (
