@@ -86,16 +86,18 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('d');
     await idle(page);
 
-    // Acting in the past keeps the former future, to be gone back to.
+    // Another action at an earlier moment is kept as a try, which Enter opens again.
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
-    const former = page.getByRole('button', { name: /^Switch to the other branch/ }).first();
-    await tabTo(page, former);
-    await page.keyboard.press('Enter');
-    await idle(page);
+    await page.keyboard.press('l');
+    for (const name of ['Try something else', /^Write m\b/i]) {
+      await tabTo(page, page.getByRole('button', { name }).first());
+      await page.keyboard.press('Enter');
+      await idle(page);
+    }
     await expect
       .poll(() => page.evaluate(async () => (await window.raftide.commands()).map(({ action }) => action)))
-      .toContain('put key=g value=hello');
+      .toContain('put key=m value=other');
   });
 
   test('acting: split, merge, transfer, kill and restart, pause and resume, a cut zone and its healing @full', async ({

@@ -38,7 +38,7 @@ const strip = (page: Page) => page.getByRole('slider', { name: 'Moment of the ru
 /** The seconds at the run strip's end. */
 const horizonOf = async (page: Page) => Number(await strip(page).getAttribute('max')) / 1_000;
 
-test('acting in the past keeps the former future as a branch, and a click goes back to it', async ({
+test('acting in the past keeps the former future as a branch, and a script goes back to it', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -53,7 +53,7 @@ test('acting in the past keeps the former future as a branch, and a click goes b
   await seek(page, '6s');
   expect((await momentOf(page)).fingerprint).not.toBe(former.fingerprint);
 
-  await page.getByRole('button', { name: /^Switch to the other branch: kill store 1/ }).click();
+  await page.evaluate(() => window.raftide.openBranch(0));
   await expect.poll(() => commands(page)).toMatchObject([{ at: 2, action: 'kill process=store-1' }]);
   await page.evaluate(() => window.raftide.idle());
   expect(await momentOf(page)).toEqual(former);

@@ -63,7 +63,7 @@ const UI_ROWS = [
   ['story'],
   ['breaking'],
   ['lesson'],
-  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'waterfall'],
+  ['messages', 'rules', 'compare', 'tries', 'script', 'servers', 'heat', 'waterfall'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));

@@ -52,6 +52,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): 
     'do',
     'link',
     'selectRange',
+    'tries',
   ] as const) {
     const call: (...args: never[]) => Promise<unknown> = api[name].bind(api);
     Object.assign(api, {
@@ -167,6 +168,17 @@ function editingCalls(page: Page, order: ApiCallQueue) {
         return at.ok
           ? withMoment(page, await editCommand(controller, commandIndex, at.value, command.action))
           : at;
+      }),
+    tries: (wanted) =>
+      order.onArrival(async () => {
+        const [at, until] = [readTime(wanted?.at ?? 0), readTime(wanted?.until ?? 0)];
+        if (!at.ok) return at;
+        if (!until.ok) return until;
+        const { compareTries } = await import('./scripted-tries.ts');
+        return compareTries(
+          page,
+          wanted && { texts: wanted.tries, at: at.value, until: until.value || null },
+        );
       }),
     branches: () =>
       order.onArrival(async () => {

@@ -37,6 +37,7 @@ export function withArgumentChecks(api: RaftideApi): RaftideApi {
         ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),
       ),
     selectRange: (range) => ifGood(rangeOrNull('range', range), (good) => api.selectRange(good)),
+    tries: (wanted) => ifGood(wantedTries('wanted', wanted), (good) => api.tries(good)),
     // The calls below return no `Result`, so a bad argument rejects their promise.
     play: async (rate) => await api.play(orThrow(playRate('rate', rate)) ?? undefined),
     step: async (what) => await api.step(orThrow(stepKind('what', what))),
@@ -101,6 +102,13 @@ const wantedRange = fieldsValidator({ from: seconds, to: seconds, zoom: optional
 /** Accepts a time range, or null to clear the selected range. A missing argument is an error. */
 const rangeOrNull: Validator<RangeSelection | null> = (name, input) =>
   input === null ? ok(null) : wantedRange(name, input);
+
+const tryTexts = makeValidator('a list of actions such as ["evictLeader store=3"]', (input) =>
+  Array.isArray(input) && input.every((each) => typeof each === 'string') ? input : undefined,
+);
+const wantedTries = nullableValidator(
+  fieldsValidator({ at: seconds, tries: tryTexts, until: nullableValidator(seconds) }),
+);
 
 const selectionOrNull = makeValidator('something like region:3, or null', (input) =>
   input === null || (typeof input === 'string' && SELECTION_PATTERN.test(input)) ? input : undefined,

@@ -60,6 +60,7 @@ const API_METHOD_NAMES = [
   'redo',
   'selectRange',
   'range',
+  'tries',
 ] as const satisfies readonly (keyof RaftideApi)[];
 
 const EVENT_EVERY_MS = 100;

@@ -22,6 +22,7 @@ import { SERVE_COMMAND } from './serve-page.ts';
 import { SHOW_COMMAND } from './show.ts';
 import { SWEEP_COMMAND } from './sweep/sweep.ts';
 import { TRACE_COMMAND } from './trace.ts';
+import { TRIES_COMMAND } from './tries.ts';
 import { URL_COMMAND } from './url.ts';
 import { LAYOUTS_COMMAND } from './layouts.ts';
 import { VARY_COMMAND } from './vary.ts';
@@ -42,6 +43,7 @@ export const COMMANDS: readonly CliCommand[] = [
   OPEN_COMMAND,
   RAFT_INTERACTION_COMMAND,
   COMPARE_COMMAND,
+  TRIES_COMMAND,
   VARY_COMMAND,
   SWEEP_COMMAND,
   HUNT_COMMAND,

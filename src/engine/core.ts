@@ -27,6 +27,7 @@ import type { RefusalStatement } from '../model/words/refusals.ts';
 import {
   isContinueRunCommand,
   keepsRunFromFinishing,
+  lastCommandAt,
   interactiveEndTime,
 } from '../scenario/document/continuation.ts';
 import { slowWriteThresholdUs } from '../scenario/document/distances.ts';
@@ -716,10 +717,4 @@ export class EngineCore implements Omit<
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
     };
   }
-}
-
-/** The time of the last command that the run must carry out before it can drain; −1 if there is none. */
-function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
-  const end = commands.findIndex((command) => command.at > untilUs || !keepsRunFromFinishing(command));
-  return commands[(end < 0 ? commands.length : end) - 1]?.at ?? -1;
 }

@@ -6,6 +6,14 @@ import type { Effect } from './outcome.ts';
 import type { RangeTable } from './range.ts';
 import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
+import type { TriesComparison } from './tries.ts';
+
+/** The times are as for `seek`. */
+export interface WantedTries {
+  readonly at: string | number;
+  readonly tries: readonly string[];
+  readonly until?: string | number | null;
+}
 
 /**
  * `window.raftide`: the page for scripts, tests and embedders. Every call answers with a promise of plain data;
@@ -79,6 +87,11 @@ export interface RaftideApi {
   selectRange(range: RangeSelection | null): Promise<Result<RangeTable | null>>;
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
   range(): Promise<RangeTable | null>;
+  /**
+   * Plays remedies side by side from the time `at`, and shows them in the Tries tool. Each is one or more commands, as for
+   * `raftide tries --try`. Without an argument, it resolves with the tries that the page has.
+   */
+  tries(wanted?: WantedTries | null): Promise<Result<TriesComparison>>;
   report(): Promise<Report>;
   link(): Promise<Result<string>>;
   frame(): Promise<WordedFrame | null>;
@@ -95,7 +108,7 @@ export interface ShowOptions {
    */
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
-    | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant')
+    | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant' | 'tries')
     | ('script' | 'servers' | 'heat' | 'recovery' | 'console');
   /** Text that replaces the page's description of the run, until it is set to null or another run is opened. */
   readonly caption?: string | null;

@@ -129,6 +129,8 @@ const VIEW_PARAMS = [
   'vary',
   'point=own:5ms',
   'clicks=2-3',
+  'captioned=2',
+  'tries={"at":1,"timers":"fast","kept":[["","at=1s%20resignPd"]]}',
   'edit',
   'hunt',
 ];

@@ -12,6 +12,9 @@ import { linkBaseUrl } from '../headless/link-base.ts';
 import type { SeedRange, Shard, SweepReport } from '../headless/sweep-report.ts';
 import { SweepTotals } from '../headless/sweep-report.ts';
 import { runSweepTask, sweepFindingsOfTrial, sweepReport, sweepTasks } from '../headless/sweep.ts';
+import { triesComparison } from '../headless/tries.ts';
+import type { TriesComparison } from '../model/tries.ts';
+import { parseTryTexts } from '../scenario/actions/parse-try.ts';
 import { checkedVaryPlan, varyReportInEnglish } from '../headless/vary.ts';
 import type { CompareReport, ComparedVariant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
@@ -79,6 +82,16 @@ export interface VaryOptions extends Overrides {
   /** The alternative configuration to run at each value, written like `b` of {@link compare}. */
   readonly against?: Partial<VariantChanges> | string;
   /** The URL that the link to each value's run begins with. */
+  readonly base?: string;
+}
+
+export interface TriesOptions extends Overrides {
+  readonly seed?: number;
+  /** The moment from which the tries differ. */
+  readonly at: Time;
+  /** Each try's commands, as for `--try`. */
+  readonly tries?: readonly string[];
+  /** The URL that the link to each try's run begins with. */
   readonly base?: string;
 }
 
@@ -161,6 +174,21 @@ export async function vary(scenario: Scenario, options: VaryOptions = {}): Promi
   return plan.ok
     ? ok(await varyReportInEnglish(plan.value, plan.value.runs.map(simulateTradeOffPoint), base))
     : plan;
+}
+
+/** Plays several remedies from one moment, beside doing nothing, and ranks them. */
+export async function tries(scenario: Scenario, options: TriesOptions): Promise<Result<TriesComparison>> {
+  const parsedOptions = readArgument('options', shape.triesOptionsSchema, withoutUndefined(options));
+  if (!parsedOptions.ok) return parsedOptions;
+  const { at, seed, base = null, until = null, ...overrides } = parsedOptions.value;
+  const found = find(scenario);
+  if (!found.ok) return found;
+  const start = overridden({ ...found.value, seed: seed ?? found.value.seed }, overrides);
+  if (!start.ok) return start;
+  const all = parseTryTexts(overrides.tries, at);
+  if (!all.ok) return all;
+  const compared = await triesComparison({ scenario: start.value, at, until, tries: all.value, base });
+  return compared.ok ? ok(compared.value.report) : compared;
 }
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */

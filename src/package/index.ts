@@ -3,6 +3,7 @@ export type { Violation } from '../checks/index.ts';
 export type { EngineOptions, Refusal, WrittenFile } from '../engine/api.ts';
 export type { InspectReport } from '../headless/inspect.ts';
 export type { FailureReport, LayoutReport, LayoutsReport } from '../headless/layouts.ts';
+export type { ComparedTry, TriesComparison } from '../model/tries.ts';
 export type { VaryPoint, VaryReport } from '../scenario/trade-off/report.ts';
 export { checkList, faultList, type CheckEntry, type FaultEntry } from '../headless/lists.ts';
 export type { FailedSeed, SweepReport } from '../headless/sweep-report.ts';
@@ -58,6 +59,8 @@ export {
   inspect,
   layouts,
   sweep,
+  tries,
+  type TriesOptions,
   withTimers,
   type CompareOptions,
   type InspectOptions,

@@ -120,6 +120,7 @@ export const STEP_ARGUMENTS = {
   ],
   select: [ref],
   selectRange: [parsedLater, parsedLater, fields({ zoom: checkBoolean })],
+  tries: [parsedLater, parsedLater, fields({ until: parsedLater })],
   flow: [],
   next: [],
   why: [],

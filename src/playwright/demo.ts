@@ -7,6 +7,7 @@ import type { ShowOptions } from '../model/page-api.ts';
 import type { RangeTable } from '../model/range.ts';
 import { formatTimeToMs } from '../model/time.ts';
 import type { CurveKind } from '../model/trade-off.ts';
+import type { TriesComparison } from '../model/tries.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
@@ -230,6 +231,15 @@ export class Demo {
     const table = unwrapOrThrow('selectRange', await this.raftide.selectRange(range));
     await this.controls.rangeDrawn();
     return must(table, 'the table of a range');
+  }
+
+  /** Plays remedies side by side from the time `at`, each written as for `raftide tries --try`, and returns their ranking. */
+  async tries(
+    at: string,
+    tries: readonly string[],
+    { until }: { readonly until?: string } = {},
+  ): Promise<TriesComparison> {
+    return unwrapOrThrow('tries', await this.raftide.tries({ at, tries, until: until ?? null }));
   }
 
   /**

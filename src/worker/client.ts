@@ -121,6 +121,8 @@ class Client implements EngineClient {
   compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
   findFork: Calls['findFork'] = (...args) => this.call(async () => this.remote.findFork(...args));
   findRule: Calls['findRule'] = (...args) => this.call(async () => this.remote.findRule(...args));
+  tries: Calls['tries'] = (...args) =>
+    this.call(async (): ReturnType<Calls['tries']> => this.remote.tries(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
   flow: Calls['flow'] = (...args) => this.call(async () => this.remote.flow(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));

@@ -43,6 +43,9 @@ import type {
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
+import type { Fork } from '../engine/tries/fork.ts';
+import type { TriesProgress } from '../model/tries.ts';
+import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
 import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
 import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
@@ -85,6 +88,8 @@ function noWork() {
     recorders: new LastComputationCache<MessageFlowRecorder>(),
     forks: new LastComputationCache<Search<ForkExplanation>>(),
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
+    triesForks: new LastComputationCache<Result<Fork>>(),
+    tries: new LastComputationCache<ReturnType<Fork['compare']>>(),
     comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
 }
@@ -242,6 +247,22 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       state: 0,
     });
     return goOn(this.work.ruleSearches.get(null, [scenario, given], startRuleSearch), budgetMs);
+  }
+
+  async tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>> {
+    const { Fork } = await import('../engine/tries/fork.ts');
+    const { scenario, at, ...continuations } = request;
+    const fork = this.work.triesForks.get(null, [scenario, at], () => Fork.of(scenario, at));
+    if (!fork.ok) return fork;
+    const work = this.work.tries.get(fork, continuations, () => fork.value.compare(continuations));
+    const deadlineMs = performance.now() + budgetMs;
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done === true) {
+        this.work.tries = new LastComputationCache();
+        return ok({ done: 1, report: step.value });
+      }
+      if (performance.now() >= deadlineMs) return ok(step.value);
+    }
   }
 
   async followWrite(

@@ -36,8 +36,10 @@ import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { PointResults } from '../model/trade-off.ts';
+import type { TriesProgress } from '../model/tries.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
+import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnTimeline } from '../model/txn-timeline.ts';
@@ -191,6 +193,11 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     given: string | null,
     budgetMs: number,
   ): Promise<PreventingRuleResult | number>;
+  /**
+   * Plays and ranks tries for about `budgetMs`, independently of the loaded run. Call again until `done` is 1. A later request with the same
+   * fork plays only the tries that are new.
+   */
+  tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**
@@ -285,6 +292,7 @@ export type SpareEngine = Pick<
   | 'compare'
   | 'findFork'
   | 'findRule'
+  | 'tries'
 > & {
   close(): void;
 };

@@ -39,6 +39,7 @@ export class SpareEnginePool {
       trace: async (...args) => requireEngine().trace(...args),
       findFork: async (...args) => requireEngine().findFork(...args),
       findRule: async (...args) => requireEngine().findRule(...args),
+      tries: async (...args) => engine?.tries(...args) ?? fail(ENGINE_CLOSED_ERROR),
       compare: async (...args) => requireEngine().compare(...args),
     };
   };

@@ -42,7 +42,9 @@ function startWorker(onCrash: (error: string) => void) {
   };
   const own = {
     crash,
-    failLoad: (error: string) => void (loadFailure = error),
+    failLoad(error: string) {
+      loadFailure = error;
+    },
     get status() {
       return failure === null ? 'idle' : 'failed';
     },

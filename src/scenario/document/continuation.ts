@@ -29,6 +29,12 @@ export function keepsRunFromFinishing(command: ScenarioCommand): boolean {
   return command.do !== 'continueRun' || command.script !== undefined;
 }
 
+/** The time of the last command that the run must carry out before it can drain; −1 if there is none. */
+export function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
+  const end = commands.findIndex((command) => command.at > untilUs || !keepsRunFromFinishing(command));
+  return commands[(end < 0 ? commands.length : end) - 1]?.at ?? -1;
+}
+
 /** Returns the end time of a run on the page. A run with `continueRun` lasts as long as allowed, since the user ends it by leaving. */
 export function interactiveEndTime({
   commands,

@@ -19,6 +19,7 @@ import { queryString, releaseInParams, routeOf, splitParams } from './route.ts';
 import type { QueryParam, Route } from './route.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 import { formatLinkFingerprint, parseLinkFingerprint } from './fingerprint.ts';
+import { formatTries, parseTries } from './tries.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
 import { isPageMode, isTool, NO_VIEWPOINT, SELECTION_PATTERN, EXPLAIN_ANY_VIOLATION } from './viewpoint.ts';
 import { didYouMean } from '../nearest-spelling.ts';
@@ -85,7 +86,7 @@ export async function encodeLink(
       : formatLinkFingerprint(fingerprint, seededId(scenario));
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
     const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
-    return ok(
+    return withinLimit(
       `#/${scenario.id}${queryString([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...releaseParams])}`,
     );
   }
@@ -95,7 +96,10 @@ export async function encodeLink(
     : [...viewpointParams(viewpoint), ...releaseParams];
   const payload = await encodePayload(scenario, story, { fp, ...packedFields });
   if (!payload.ok) return payload;
-  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(urlParams)}`;
+  return withinLimit(`#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(urlParams)}`);
+}
+
+function withinLimit(link: string): Result<string> {
   return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
 }
 
@@ -325,9 +329,14 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   const time = name === 'upto' ? parseDuration(value) : null;
   if (time !== null && time > 0 && time <= LIMITS.untilUs) return { comparedUntil: time };
   if (name === 'edit' || name === 'hunt') return { opens: name };
+  return readVisitorsWork(name, value);
+}
+
+function readVisitorsWork(name: string, value: string): Partial<Viewpoint> | null {
   if ((name === 'clicks' || name === 'captioned') && /^\d{1,6}(-\d{1,6})*$/.test(value))
     return { [name]: value.split('-').map(Number) };
-  return null;
+  const tries = name === 'tries' ? parseTries(value) : null;
+  return tries && { tries };
 }
 
 export function viewpointParams(viewpoint: Viewpoint): string[] {
@@ -343,6 +352,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.brokenRule === undefined ? [] : [`break=${escapeParam(viewpoint.brokenRule)}`]),
     ...varyParams(viewpoint),
     ...clicksParam(viewpoint),
+    ...(viewpoint.tries === undefined ? [] : [`tries=${escapeParam(ascii(formatTries(viewpoint.tries)))}`]),
     ...(viewpoint.opens === undefined ? [] : [viewpoint.opens]),
   ];
 }

@@ -1,5 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { KeptTries } from '../document/tries.ts';
 import type { PartialDisplayChoices } from './display-choices.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 
@@ -22,6 +23,7 @@ export const TOOL_PANEL_IDS = [
   'inspector',
   'rules',
   'variant',
+  'tries',
   'script',
   'servers',
   'heat',
@@ -64,6 +66,7 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly clicks?: readonly number[];
   /** Those of `clicks` that the captions were written for. */
   readonly captioned?: readonly number[];
+  readonly tries?: KeptTries;
 }
 
 /** The value of `brokenRule` that shows the run as it is, with whichever rule or commands break it. */

@@ -9,7 +9,7 @@ import { say, tell, translateRule } from '../strings/index.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
-const KINDS: readonly Kind[] = ['seed', 'off', 'on', 'generation', 'replication', 'set', 'do'];
+const KINDS: readonly Kind[] = ['seed', 'off', 'on', 'generation', 'replication', 'set'];
 const FIELDS = ['off', 'on', 'set', 'do'] as const;
 
 /** The form that collects the changes that make a run's variant. Each change is validated before it is added. */
@@ -81,7 +81,7 @@ export function CompareForm({
         <input
           aria-label={say.compare.value[kind]}
           className={`field num min-w-0 ${kind === 'seed' ? 'w-[80px]' : 'flex-1 basis-[150px]'}`}
-          placeholder={kind === 'seed' ? String(otherSeed(scenario)) : say.compare.examples[kind]}
+          placeholder={kind === 'seed' ? String(otherSeed(scenario)) : say.compare.example.setting}
           value={text}
           onChange={(event) => setText(event.target.value)}
           spellCheck={false}

@@ -16,7 +16,11 @@ export function Splitter() {
   const { store } = usePage();
   const line = useRef<HTMLHRElement>(null);
   const preferredHeightPx = useUi((state) => state.dockPx);
-  const { px, min, max } = dockHeights(preferredHeightPx, useWindowSize());
+  const { px, min, max } = dockHeights(
+    preferredHeightPx,
+    useWindowSize(),
+    useUi((state) => state.tool),
+  );
   const to = (height: number | null) => resizeDock(store, height === null ? null : clamp(height, min, max));
 
   useListeners(line, {

@@ -24,6 +24,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   inspector: Inspector,
   rules: lazyWithPrefetch(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
   variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).CompareWithVariantTool),
+  tries: lazyWithPrefetch(async () => (await import('../tries/tries-tool.tsx')).TriesTool),
   script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
   servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
   heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
@@ -32,7 +33,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
 };
 
 /** The tools that stay mounted while the document is run again, and so keep their search text and focus. */
-const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
+const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector', 'tries'];
 
 /** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
 export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {

@@ -9,7 +9,7 @@ import { say, tell } from '../strings/index.ts';
  */
 const CLAUSES_MAX = 3;
 
-/** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */
+/** Describes how the second of two runs differs beyond chance. A mixed result is called neither better nor worse. */
 export function describeRunDifference(
   effects: readonly Effect[],
   who: 'variant' | 'edit',
@@ -21,15 +21,10 @@ export function describeRunDifference(
   const betterEffects = effects.filter(({ a, b }) => b < a);
   const needsRepeatedRuns = !effects.some(isConclusiveAfterOnePair);
   const pairs = needsRepeatedRuns && who === 'variant' ? RUN_PAIRS_TO_CONFIRM : null;
-  return worseEffects.length === 0
-    ? words.verdict(words.who[who], false, pairs, listOf(betterEffects), null)
-    : words.verdict(
-        words.who[who],
-        true,
-        pairs,
-        listOf(worseEffects),
-        betterEffects.length === 0 ? null : listOf(betterEffects),
-      );
+  const [gain, price] = [listOf(betterEffects), listOf(worseEffects)];
+  if (betterEffects.length === 0) return words.verdict(words.who[who], true, pairs, price);
+  if (worseEffects.length === 0) return words.verdict(words.who[who], false, pairs, gain);
+  return words.mixed(words.who[who], pairs, gain, price);
 }
 
 function listOf(effects: readonly Effect[]): string {

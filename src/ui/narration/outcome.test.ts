@@ -66,7 +66,7 @@ test.each<[readonly Effect[], string]>([
   [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
   [
     [FASTER, OUTAGE],
-    'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s (but writes take 2.1 ms on average, not 3.5 ms).',
+    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average, not 3.5 ms. The price: 9.9 s without service, not 0 s.',
   ],
   [
     [{ figure: 'violation', subject: 'causality', a: 0, b: 2 }],

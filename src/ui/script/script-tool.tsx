@@ -1,16 +1,13 @@
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { absentCommandPredicate, userAddedPredicate } from '../../scenario/document/commands.ts';
+import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionsValidUntil } from '../narration/caption-validity.ts';
-import { switchToAbandonedBranch, removeCommand } from '../state/command-edits.ts';
+import { removeCommand } from '../state/command-edits.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
-import { divergenceTimeOf, type AbandonedBranch, type Commands } from '../state/history.ts';
-import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
@@ -20,7 +17,7 @@ import { CaptionsForm } from './captions-form.tsx';
 import { SuggestedActionButton } from './suggested-action-button.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 
-/** The dock's Script tool: the run's commands, its abandoned branches, and its captions. */
+/** The dock's Script tool: the run's commands and its captions. */
 export function ScriptTool() {
   const { isPhone } = useDisplayMode();
   const scenario = useUi((state) => state.scenario);
@@ -37,7 +34,6 @@ export function ScriptTool() {
           <Head />
           <div className="px-[14px]">
             <CommandList />
-            <Branches />
           </div>
         </div>
         <div className="contents *:mx-[14px] *:mb-4 *:self-start *:not-first:col-span-full">
@@ -138,54 +134,4 @@ function CommandList() {
       })}
     </ol>
   );
-}
-
-/** Lists the branches of the run that an action or an edit has abandoned, the newest first. */
-function Branches() {
-  const { controller } = usePage();
-  const { branches = [], commands } = useUi((state) => ({
-    branches: state.history?.present.branches,
-    commands: state.commands,
-  }));
-  const withIds = useRealIds();
-  if (branches.length === 0) return null;
-  return (
-    <>
-      <h3 className="mt-3 mb-1 text-sm font-semibold">{say.timeline.branches}</h3>
-      <ul>
-        {branches.toReversed().map((branch) => {
-          const branchLabel = withDisplayNames(withIds(describeBranch(branch, commands)));
-          const forkTimeLabel = formatTimeToMs(divergenceTimeOf(branch, commands));
-          return (
-            <li key={branches.indexOf(branch)} className={ROW_CLASS}>
-              <span className="num shrink-0 text-2xs text-ink-3">{forkTimeLabel}</span>
-              <span className="min-w-0 flex-1 break-words">{sentenceCase(branchLabel)}</span>
-              <button
-                type="button"
-                className="btn min-h-[24px]"
-                aria-label={say.timeline.branch(branchLabel, forkTimeLabel)}
-                onClick={() => void switchToAbandonedBranch(controller, branch)}
-              >
-                {say.script.switchTo}
-              </button>
-            </li>
-          );
-        })}
-      </ul>
-    </>
-  );
-}
-
-/** Describes the first thing that a branch does and the present run does not. */
-function describeBranch(branch: AbandonedBranch, now: Commands): string {
-  const isOnlyInBranch = absentCommandPredicate(now);
-  const firstBranchCommand = branch.commands.find(
-    (command) => isOnlyInBranch(command) && !isContinueRunCommand(command),
-  );
-  return firstBranchCommand === undefined
-    ? say.timeline.branchWithout
-    : say.timeline.branchWith(
-        commandLabel(firstBranchCommand, branch.commands),
-        formatTimeToMs(firstBranchCommand.at),
-      );
 }

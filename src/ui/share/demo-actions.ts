@@ -51,6 +51,12 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
   const isContinued = (index: number) => !continues || (continueIndex >= 0 && index > continueIndex);
   const actions = new Map<ScenarioCommand, DemoAction>();
   const coveredCommands = new Set<ScenarioCommand>();
+  const designVerbOf = (command: ScenarioCommand) => {
+    const click = clicks.get(command)?.designClick;
+    return click?.also.every((each) => actions.has(each)) === true
+      ? ({ method: 'verb', ...click } as const)
+      : null;
+  };
   for (const [index, command] of [...commands.entries()].reverse()) {
     const next = commands[index + 1];
     // An action that the demo performs is added after all other commands with the same time. So only the last commands of a moment can be
@@ -60,10 +66,7 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
     if (isContinueRunCommand(command)) {
       if (continues && next?.at === command.at) coveredCommands.add(command);
     } else if (clicks.has(command) && isContinued(index)) {
-      const click = clicks.get(command)?.designClick;
-      const hasAllClickActions = click?.also.every((each) => actions.has(each)) === true;
-      const verb =
-        verbOf(command, run) ?? (hasAllClickActions ? ({ method: 'verb', ...click } as const) : null);
+      const verb = verbOf(command, run) ?? designVerbOf(command);
       for (const each of verb?.method === 'verb' ? verb.also : []) actions.delete(each);
       const write = verb === null ? undefined : testWriteOf(command, commands);
       actions.set(command, { command, verb });

@@ -111,6 +111,7 @@ class FakeEngine implements SpareEngine {
 
   findFork = async () => 0;
   findRule = async () => 0;
+  tries = async () => ({ ok: true, value: { done: 1, report: null } }) as const;
 
   async compare(): ReturnType<SpareEngine['compare']> {
     return ++this.comparisons < 3 ? 'pending' : { ok: true, value: [EFFECT] };

@@ -51,7 +51,7 @@ interface Change extends Pick<Edit, 'names' | 'moment'> {
   readonly history: History;
 }
 
-interface LoadOptions extends Omit<OpenRunRequest, 'scenario'>, Partial<Authorship> {
+interface LoadOptions extends Omit<OpenRunRequest, 'scenario'>, Partial<Authorship>, Pick<History, 'tries'> {
   readonly play?: boolean;
   readonly history?: History | undefined;
 }
@@ -97,7 +97,7 @@ export class Controller {
    */
   load(
     scenario: ScenarioDoc,
-    { play, history, ...view }: LoadOptions,
+    { play, history, tries, ...view }: LoadOptions,
     signal?: AbortSignal,
   ): Promise<Result<unknown>> {
     const opening = { ...view, scenario };
@@ -109,7 +109,9 @@ export class Controller {
       if (signal?.aborted === true) return ok(true);
       const { clicks, captioned = [] } = view;
       const authorship = clicks ? { clicks, captioned } : authorshipAgainst(original, scenario.commands);
-      this.store.setState({ history: continued ?? historyOf({ document: scenario, ...authorship }) });
+      this.store.setState({
+        history: continued ?? { ...historyOf({ document: scenario, ...authorship }), tries },
+      });
       return this.build(request, opening, original);
     });
     this.recorded = this.turns.settled();
@@ -135,7 +137,8 @@ export class Controller {
     const { scenario, at, origin } = opening;
     this.run.close();
     this.store.setState((state) => ({ ...stateOfUnbuiltRun(state, opening), original }));
-    const run = (this.run = new Run(this.services, this.turns, this.run.nextSpare));
+    const run = new Run(this.services, this.turns, this.run.nextSpare);
+    this.run = run;
     const to = run.moment;
     const fingerprint = origin?.linkFingerprint ?? null;
     const loadResult = await this.engine.load(scenario, fingerprint, traceKindsToKeep(scenario), at ?? 0);

@@ -1,11 +1,13 @@
 import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { browserStorage } from '../storage/storage.ts';
-import type { UiStore } from './store.ts';
+import type { UiState, UiStore } from './store.ts';
 
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
 const DEFAULT_HEIGHT_PX = 268;
+/** The tries have a chart, a sentence and a table of five rows. */
+const TRIES_HEIGHT_PX = 274;
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -18,11 +20,17 @@ const STORAGE_KEY = 'raftide.dock';
  * Returns the height of the open tool panel (dock) in a window, and the limits for dragging it. `wished` is null until the user has dragged
  * it.
  */
-export function dockHeights(wished: number | null, { w, h }: Size) {
+export function dockHeights(wished: number | null, { w, h }: Size, tool: UiState['tool'] = null) {
   const isPhone = w <= PHONE_BREAKPOINT_PX;
   const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
   const usual = isPhone ? 0.36 * h : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
-  return { px: Math.round(clamp(wished ?? usual, MIN_HEIGHT_PX, max)), min: MIN_HEIGHT_PX, max };
+  return {
+    px: Math.round(
+      clamp(wished ?? (tool === 'tries' ? Math.max(usual, TRIES_HEIGHT_PX) : usual), MIN_HEIGHT_PX, max),
+    ),
+    min: MIN_HEIGHT_PX,
+    max,
+  };
 }
 
 export function storedDockHeight(): number | null {

@@ -11,13 +11,14 @@ import { firstDifferingTime } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
+import type { KeptTries } from '../../scenario/document/tries.ts';
 import { groupCommandsByUserClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 
 /** The most changes that can be undone. */
 export const UNDO_MAX = 100;
-/** The most branches (abandoned lists of commands) that are kept and drawn. */
+/** The most branches (abandoned lists of commands) that are kept for `window.raftide.branches()`. */
 export const BRANCHES_MAX = 8;
 
 /** A continuation of the run that an edit abandoned. Its commands fully determine it. */
@@ -46,6 +47,8 @@ export interface History {
   readonly past: readonly Version[];
   readonly present: Version;
   readonly future: readonly Version[];
+  /** They are beside the versions, so Undo does not forget them. */
+  readonly tries?: KeptTries | undefined;
 }
 
 /** A change of the user's work. */
@@ -57,6 +60,8 @@ export interface Edit {
   readonly authorship?: Authorship;
   /** Successive edits with the same token are one step of undo, as are the commands of one click. */
   readonly gesture?: object | undefined;
+  /** The tries after the edit; null for none. By default they stay. */
+  readonly tries?: KeptTries | null;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
 }
@@ -95,7 +100,8 @@ export function historyOf(opened: AuthoredDocument): History {
 }
 
 /** Returns the history after an edit that was made with the playhead at `now`, in a run that was computed up to `newest`. */
-export function withEdit(history: History, edit: Edit, now: SimTime, newest: SimTime): History {
+export function withEdit(former: History, edit: Edit, now: SimTime, newest: SimTime): History {
+  const history = edit.tries === undefined ? former : { ...former, tries: edit.tries ?? undefined };
   const { past, present } = history;
   if (isDeepEqual(edit.document, present.document)) return history;
   const { gesture, authorship } = edit;
@@ -104,7 +110,7 @@ export function withEdit(history: History, edit: Edit, now: SimTime, newest: Sim
   const isSameStep = gesture !== undefined && gesture === present.gesture;
   const steps = isSameStep ? past : [...past, { ...present, leftAt: now }];
   return {
-    id: history.id,
+    ...history,
     isCut: history.isCut || steps.length > UNDO_MAX,
     past: steps.slice(-UNDO_MAX),
     present: { document, clicks, captioned, gesture, branches: branchesAfter(present, document, newest) },

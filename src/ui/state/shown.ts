@@ -34,7 +34,14 @@ export function shownOf(state: UiState): Shown | null {
       : { address: { kind: 'layouts', request: screen.request }, run: null };
   if (history === null || screen === BUILDER_LOADING_SCREEN) return null;
   const { document, clicks, captioned } = history.present;
-  const viewpoint = { clicks, captioned, ...viewStateForLink(state), ...tradeOff?.runner?.viewpoint };
+  const { tries } = history;
+  const viewpoint = {
+    clicks,
+    captioned,
+    ...(tries && { tries }),
+    ...viewStateForLink(state),
+    ...tradeOff?.runner?.viewpoint,
+  };
   const runAddress = (view: Partial<Viewpoint>, scenario = document) =>
     ({ kind: 'run', scenario, viewpoint: { ...viewpoint, ...view }, linkFingerprint: null }) as const;
   if (screen.kind === 'hunt')
@@ -43,7 +50,8 @@ export function shownOf(state: UiState): Shown | null {
     const at = builderMomentOf(screen, document);
     return { address: runAddress({ at, opens: 'edit' }), run: { document, clicks, captioned, at } };
   }
-  const address = lessonAddress(state) ?? runAddress({}, tradeOff?.runner?.scenario);
+  // A lesson's address has no room for tries.
+  const address = (tries ? null : lessonAddress(state)) ?? runAddress({}, tradeOff?.runner?.scenario);
   if (brokenRuleOf(screen) !== null) return { address, run: brokenRun && { ...brokenRun, ...NO_CLICKS } };
   return { address, run: { document, clicks, captioned, at: viewpoint.at ?? momentOf(state) } };
 }

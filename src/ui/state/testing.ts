@@ -225,6 +225,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  tries() {
+    return Promise.resolve(ok({ done: 1, report: null }));
+  }
+
   findRule() {
     return Promise.resolve({ first: null, rule: null, remaining: [], tried: [], untried: 0 });
   }

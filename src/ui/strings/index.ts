@@ -15,6 +15,7 @@ import type { BugStrings } from './en/bugs.ts';
 import type { ForkStrings } from './en/fork/index.ts';
 import type { MenuStrings } from './en/menu.ts';
 import type { MessageStrings } from './en/messages.ts';
+import type { TriesStrings } from './en/tries.ts';
 import type { WaterfallStrings } from './en/waterfall.ts';
 import type { FormStrings } from './form-strings.ts';
 
@@ -51,6 +52,7 @@ export interface Translations {
   readonly form: FormStrings;
   readonly bugs: BugStrings;
   readonly menu: MenuStrings;
+  readonly tries: TriesStrings;
   story(id: string, text: string): string | undefined;
 }
 
@@ -112,10 +114,9 @@ export function translateStory(id: string | undefined, text: string): string {
  * Returns the strings of a lazily loaded part of the page, in the current language. The caller passes the English strings, so that a first
  * visit need not load them.
  */
-export function lazyStrings<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'waterfall'>(
-  part: Part,
-  inEnglish: Translations[Part],
-): Translations[Part] {
+export function lazyStrings<
+  Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'tries' | 'waterfall',
+>(part: Part, inEnglish: Translations[Part]): Translations[Part] {
   return catalogues?.[part] ?? inEnglish;
 }
 

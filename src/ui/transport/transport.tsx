@@ -1,10 +1,12 @@
-import { Pause, Play, RotateCcw } from 'lucide-react';
+import { GitFork, Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { canContinueRun } from '../base/playable.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { hasSteps } from '../state/history.ts';
 import { PLAYBACK_RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
@@ -139,13 +141,30 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
 }
 
 /**
- * Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
+ * Try something else, Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
  * go. Script has a pair of its own.
  */
-export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
-  if (history === null || history.past.length + history.future.length === 0 || tool === 'script') return null;
+export function HistoryButtons({ state }: { state: UiState }) {
+  const { controller } = usePage();
+  const { history, tool, lesson, embed } = state;
+  if (history === null || !hasSteps(history) || tool === 'script') return null;
+  const { document, clicks } = history.present;
+  const hasActed = document.commands.some((each, i) => clicks.includes(i) && !isContinueRunCommand(each));
+  const tryElse = async () => (await import('../state/tries.ts')).trySomethingElse(controller);
   return (
     <span className="story-history">
+      {(hasActed || history.tries !== undefined) && embed === null && lesson?.isOpen !== true && (
+        <button
+          type="button"
+          className="btn"
+          title={say.timeline.tryElseHint}
+          aria-label={say.timeline.tryElse}
+          onClick={() => void tryElse()}
+        >
+          <GitFork size={13} aria-hidden="true" className="min-[701px]:hidden" />
+          <span className="whitespace-nowrap max-[700px]:hidden">{say.timeline.tryElse}</span>
+        </button>
+      )}
       <UndoButtons isBrief />
     </span>
   );

@@ -39,8 +39,8 @@ export function useWindowSize(): Size {
 /** Returns the height in pixels that the tool panel (dock) takes from the window. */
 export function useDockPx(): number {
   const size = useWindowSize();
-  const { isOpen, dockPx } = useUi((state) => ({ isOpen: state.tool !== null, dockPx: state.dockPx }));
-  return isOpen ? dockHeights(dockPx, size).px : DOCK_TAB_BAR_PX;
+  const { tool, dockPx } = useUi((state) => ({ tool: state.tool, dockPx: state.dockPx }));
+  return tool === null ? DOCK_TAB_BAR_PX : dockHeights(dockPx, size, tool).px;
 }
 
 /**

@@ -13,7 +13,6 @@ export const compareStringsEn = {
       replication: 'replication between zones',
       seed: 'another seed',
       set: 'another setting',
-      do: 'one more command',
     },
     rule: 'Rule',
     generation: { hlc: 'hybrid clocks, as first proposed', 'batch-tso': 'batches from PD, as shipped' },
@@ -25,13 +24,13 @@ export const compareStringsEn = {
       leader: 'the leader serves every replica, as TiKV does',
     },
     example: {
+      setting: 'workload.threads=8',
       off: (rule: string) => `What breaks without ${rule}?`,
       on: (rule: string) => `What changes with ${rule}?`,
       fairLocking: (isOn: boolean) => `What changes ${isOn ? 'with' : 'without'} fair locking?`,
       slowDisks: (ms: number) => `What if every disk were ${ms} ms slower?`,
     },
-    value: { seed: 'Seed', set: 'Setting', do: 'Command' },
-    examples: { set: 'workload.threads=8', do: 'at=5s kill process=store-2' },
+    value: { seed: 'Seed', set: 'Setting' },
     add: 'Add',
     remove: (words: string) => `Remove ${words}`,
     changes: {

@@ -13,6 +13,7 @@ export const dockStringsEn = {
       inspector: 'Inspector',
       rules: 'Rules',
       variant: 'Compare',
+      tries: 'Tries',
       script: 'Script',
       servers: 'Servers',
       heat: 'Heatmap',
@@ -73,6 +74,5 @@ export const dockStringsEn = {
     testWrite: 'test write',
     edit: (words: string) => `Edit: ${words}`,
     remove: (words: string) => `Remove: ${words}`,
-    switchTo: 'Switch',
   },
 } as const;

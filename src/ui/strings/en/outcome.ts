@@ -4,6 +4,8 @@ import { bytes, formatCount, sentenceCase } from '../format.ts';
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
 const times = (many: number) => (many === 1 ? 'once' : `${formatCount(many)} times`);
 
+const inPairs = (pairs: number | null) => (pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`);
+
 /** English strings for the badge with a run's result, and for the differences between two runs. Times are in ms. */
 export const outcomeStringsEn = {
   outcome: {
@@ -88,8 +90,10 @@ export const outcomeStringsEn = {
      * Says that a run is better or worse. `pairs` is the number of pairs of repeated runs that confirm this, or null if the claim needs no
      * repetition.
      */
-    verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
-      `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,
+    verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string) =>
+      `${who} is ${isWorse ? 'worse' : 'better'}${inPairs(pairs)}: ${clauses}.`,
+    mixed: (who: string, pairs: number | null, gain: string, price: string) =>
+      `${who} has a gain and a price${inPairs(pairs)}. The gain: ${gain}. The price: ${price}.`,
     none: 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.',
     tooSoon: 'Too soon to tell: the run ends before the change can show. Make it longer.',
     pending: 'Repeating both runs, to rule out chance …',

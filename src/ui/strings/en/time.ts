@@ -34,11 +34,9 @@ export const timeControlStringsEn = {
     nothingToRedo: 'There is nothing to redo.',
     noCommand: 'There is no such command any more.',
     noBranch: 'There is no such branch any more.',
-    branches: 'Other branches',
-    branch: (words: string, at: string) =>
-      `Switch to the other branch: ${words}. It leaves this run at ${at}`,
-    branchWith: (words: string, at: string) => `${words} at ${at}`,
-    branchWithout: 'without what was done here',
+    tryElse: 'Try something else',
+    tryElseHint: 'Go back to the moment of your action, and keep it as a try to compare',
+    triesFull: (count: number) => `At most ${count} tries can be kept. Remove one first.`,
     edit: {
       action: 'Action',
       at: 'Moment',

@@ -12,6 +12,7 @@ import { waterfallZh } from './waterfall.ts';
 import { formZh } from './form.ts';
 import { menuZh } from './menu.ts';
 import { messagesZh } from './messages.ts';
+import { triesZh } from './tries.ts';
 
 export { eventLogLinesZh } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -25,6 +26,7 @@ export const translationsZh: Translations = {
   bugs: bugsZh,
   menu: menuZh,
   messages: messagesZh,
+  tries: triesZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

@@ -15,7 +15,6 @@ export const compareStringsZh: TranslationOf<typeof english> = {
       replication: '跨可用区复制方式',
       seed: '换一个随机种子',
       set: '修改参数',
-      do: '增加命令',
     },
     rule: '规则',
     generation: { hlc: '混合时钟（最初的提案）', 'batch-tso': '从 PD 批量获取（实际采用）' },
@@ -27,13 +26,13 @@ export const compareStringsZh: TranslationOf<typeof english> = {
       leader: 'leader 直接发给每个副本（TiKV 的现行做法）',
     },
     example: {
+      setting: 'workload.threads=8',
       off: (rule) => `关闭 ${rule} 会出什么问题？`,
       on: (rule) => `开启 ${rule} 会有什么变化？`,
       fairLocking: (isOn) => `${isOn ? '开启' : '关闭'}公平锁会有什么变化？`,
       slowDisks: (ms) => `如果每块磁盘都慢 ${ms} ms 会怎样？`,
     },
-    value: { seed: '随机种子', set: '设置', do: '命令' },
-    examples: { set: 'workload.threads=8', do: 'at=5s kill process=store-2' },
+    value: { seed: '随机种子', set: '设置' },
     add: '添加',
     remove: (words) => `移除 ${words}`,
     changes: {

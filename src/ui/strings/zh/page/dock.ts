@@ -13,6 +13,7 @@ export const dockStringsZh: TranslationOf<typeof english> = {
       inspector: '检视',
       rules: '规则',
       variant: '比较',
+      tries: '尝试',
       script: '脚本',
       servers: '服务器',
       heat: '热力图',
@@ -72,6 +73,5 @@ export const dockStringsZh: TranslationOf<typeof english> = {
     testWrite: '测试写入',
     edit: (words) => `修改：${words}`,
     remove: (words) => `删除：${words}`,
-    switchTo: '切换',
   },
 };

@@ -69,8 +69,10 @@ export const outcomeStringsZh: TranslationOf<typeof english> = {
     more: (many) => `另有 ${many} 项`,
     list: (clauses) => clauses.join('；'),
     who: { variant: '变体', edit: '从修改处起，结果' },
-    verdict: (who, isWorse, pairs, clauses, better) =>
-      `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}${better === null ? '' : `（但 ${better}）`}。`,
+    verdict: (who, isWorse, pairs, clauses) =>
+      `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}${isWorse ? '更差' : '更好'}：${clauses}。`,
+    mixed: (who, pairs, gain, price) =>
+      `${who}${pairs === null ? '' : `在 ${pairs} 对运行中都`}有得有失。收益：${gain}。代价：${price}。`,
     none: '服务、写入延迟、同步延迟、视图重启和跨可用区流量的差异都在随机波动范围内。',
     tooSoon: '还无法判断：修改的影响尚未显现，运行就结束了。请延长运行时间。',
     pending: '正在重复两次运行，以排除随机波动 …',

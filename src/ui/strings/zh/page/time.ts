@@ -34,10 +34,9 @@ export const timeControlStringsZh: TranslationOf<typeof english> = {
     nothingToRedo: '没有可重做的操作。',
     noCommand: '这条命令已不存在。',
     noBranch: '这个分支已不存在。',
-    branches: '其他分支',
-    branch: (words, at) => `切换到另一分支：${words}。分叉点在 ${at}`,
-    branchWith: (words, at) => `${words}，在 ${at}`,
-    branchWithout: '不含此处的操作',
+    tryElse: '换个办法',
+    tryElseHint: '回到操作的那一刻，并把它保留为一次尝试以便比较',
+    triesFull: (count) => `最多保留 ${count} 次尝试。请先移除一个。`,
     edit: { action: '操作', at: '时刻', save: '保存', remove: '删除', cancel: '取消' },
   },
   until: {

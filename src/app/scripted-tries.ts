@@ -1,0 +1,58 @@
+import { fail, ok, type Result } from '../base/result.ts';
+import type { SimTime } from '../model/time.ts';
+import type { TriesComparison } from '../model/tries.ts';
+import { parseTryTexts } from '../scenario/actions/parse-try.ts';
+import { openTriesOf } from '../scenario/document/kept-tries.ts';
+import { defaultTriesEnd, whyUnplayable } from '../scenario/document/tries.ts';
+import { comparisonOfTries } from '../scenario/link/compared-tries.ts';
+import type { Page } from '../ui/state/page.ts';
+import { setTries } from '../ui/state/tries.ts';
+import { say } from '../ui/strings/index.ts';
+import { TriesRunner } from '../ui/tries/runner.ts';
+import { refusalInEnglish } from './in-english.ts';
+
+interface Wanted {
+  readonly texts: readonly string[];
+  readonly at: SimTime;
+  readonly until: SimTime | null;
+}
+
+/** `window.raftide.tries`. */
+export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
+  const shown = wanted ? await show(page, wanted) : ok(true);
+  if (!shown.ok) return shown;
+  const { history } = page.store.getState();
+  if (history?.tries === undefined) return fail('the page has no tries; expected { at, tries }');
+  const { request, incident, tries, all } = openTriesOf(history.present, history.tries);
+  const runner = TriesRunner.of(page);
+  await runner.play(request);
+  const { done, report, error } = runner.store.getState();
+  if (done < 1 || report === null) return fail(error ?? 'the tries were cancelled or changed');
+  const link = await page.link();
+  return ok(
+    await comparisonOfTries(
+      report,
+      incident,
+      { ...tries, kept: all },
+      link.ok ? link.value.replace(/#.*/, '') : '',
+    ),
+  );
+}
+
+async function show({ store, controller }: Page, { texts, at, until }: Wanted): Promise<Result<true>> {
+  const scenario = store.getState().history?.present.document;
+  if (scenario === undefined) return fail(say.errors.notReady);
+  const parsed = parseTryTexts(texts, at);
+  if (!parsed.ok) return parsed;
+  const kept = parsed.value;
+  const tries = kept.map(({ commands }) => commands);
+  const problem = whyUnplayable({
+    scenario,
+    at,
+    tries,
+    until: until ?? defaultTriesEnd(scenario, at, tries),
+  });
+  if (problem !== null) return fail(problem);
+  const result = await setTries(controller, { at, kept, ...(until !== null && { until }) });
+  return result.ok ? result : fail(refusalInEnglish(result.error));
+}

@@ -1,0 +1,70 @@
+import { ok, type Result } from '../../base/result.ts';
+import { compareTries } from '../../engine/tries/fork.ts';
+import { orThrow } from '../../model/arguments.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { scenarioOfTry, type TriesRequest } from '../../scenario/document/tries.ts';
+import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
+import { cpuMs } from '../cpu-time.ts';
+import type { CliDependencies } from '../dependencies.ts';
+import type { Io } from '../io.ts';
+import { median } from './stats.ts';
+
+const AT = 60 * US_PER_S;
+const REMEDIES: readonly ScenarioCommand[] = [
+  { at: AT, do: 'drainCapture', process: 'capture-b' },
+  { at: AT, do: 'evictLeader', store: 3 },
+  { at: AT, do: 'kill', process: 'capture-b' },
+  { at: AT, do: 'addCapture', az: 'az-1' },
+];
+/** The first screen, where capture B loses its link to store 3. With doing nothing, these are five tries of 10 s. */
+const REQUEST: TriesRequest = {
+  scenario: {
+    ...aStoreDiesStory,
+    commands: [
+      { at: 0, do: 'continueRun' },
+      {
+        at: AT - 2 * US_PER_S,
+        do: 'fault',
+        id: 'cut',
+        fault: 'cut-link',
+        with: { from: 'capture-b', to: 'store-3' },
+      },
+    ],
+  },
+  at: AT,
+  until: AT + 10 * US_PER_S,
+  tries: REMEDIES.map((command) => [command]),
+};
+
+/** `bench tries`: the CPU time of five tries from their fork, against five replays from time 0. */
+export async function benchTries(
+  json: boolean,
+  io: Io,
+  deps: CliDependencies,
+  runs: number,
+): Promise<Result<number>> {
+  const timed = (work: () => unknown) => {
+    const startMs = cpuMs();
+    work();
+    return cpuMs() - startMs;
+  };
+  const replay = (commands: readonly ScenarioCommand[]) =>
+    orThrow(deps.createEngine(scenarioOfTry(REQUEST, commands), { history: false })).advance(REQUEST.until);
+  // The first round compiles the code and is not counted.
+  const [, ...rounds] = Array.from({ length: runs + 1 }, () => ({
+    forked: timed(() => orThrow(compareTries(REQUEST))),
+    replayed: timed(() => [[], ...REQUEST.tries].map(replay)),
+  }));
+  const [forkedMs, replayedMs] = [
+    median(rounds.map(({ forked }) => forked)),
+    median(rounds.map(({ replayed }) => replayed)),
+  ];
+  const ratio = median(rounds.map(({ forked, replayed }) => forked / replayed));
+  await io.out(
+    json
+      ? `${JSON.stringify({ forkedMs, replayedMs, ratio })}\n`
+      : `five tries of 10 s from 60 s: ${forkedMs.toFixed(0)} ms of CPU time; five replays: ${replayedMs.toFixed(0)} ms; ratio ${ratio.toFixed(2)}\n`,
+  );
+  return ok(0);
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { isWithinLuck, isWorseThanNothing, rankTries, type Contender } from './rank.ts';
+
+const ELECTION_MS = 1_000;
+const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Contender => ({
+  ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], stopsProcess: false },
+  ...more,
+});
+
+test.each<[string, Contender[], number[], number]>([
+  ['the sooner wins', [tried(0, null), tried(1, 3_000), tried(2, 1_000)], [2, 1, 0], 1],
+  ['a small lead over waiting is a tie, which waiting wins', [tried(0, 1_700), tried(1, 1_500)], [0, 1], 2],
+  [
+    'a tie goes to the gentler',
+    [tried(0, null), tried(1, 1_000, { stopsProcess: true }), tried(2, 1_400)],
+    [2, 1, 0],
+    2,
+  ],
+  [
+    'an outage outweighs a lead',
+    [tried(0, null), tried(1, 2_300, { withoutServiceMs: 1_300 }), tried(2, 3_800)],
+    [2, 1, 0],
+    1,
+  ],
+  ['none is best if none recovers', [tried(0, null, { worstLagMs: 9_000 }), tried(1, null)], [1, 0], 0],
+  [
+    'removing what lags does not lead',
+    [tried(0, null), tried(1, null, { worstLagMs: null, prices: [{ is: 'stopped', changefeed: 'cf-1' }] })],
+    [0, 1],
+    0,
+  ],
+])('%s', (_, tries, order, best) => {
+  const ranked = rankTries(tries, ELECTION_MS);
+  expect([ranked.order.map(({ index }) => index), ranked.best]).toEqual([order, best]);
+});
+
+test('a try with a gain and a price is not worse than doing nothing', () => {
+  const [untouched, outage] = [tried(0, 5_000), { withoutServiceMs: 1_000 }];
+  expect(isWorseThanNothing(tried(1, 2_000, outage), untouched, ELECTION_MS)).toBe(false);
+  expect(isWorseThanNothing(tried(1, 5_000, outage), untouched, ELECTION_MS)).toBe(true);
+});
+
+test('only a lead of up to two election timeouts may be luck', () => {
+  const isLuck = (otherMs: number | null) => isWithinLuck(tried(1, 1_000), tried(0, otherMs), ELECTION_MS);
+  expect([2_000, 3_000, 3_100, null].map(isLuck)).toEqual([true, true, false, false]);
+});

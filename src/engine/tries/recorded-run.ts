@@ -1,0 +1,55 @@
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { RunAnalysis } from '../analysis/analysis.ts';
+import { violationEvent } from '../analysis/check-runner.ts';
+import { RunMeter } from '../figures/meter.ts';
+import { HealthLog } from '../outcome/health.ts';
+import type { Run } from '../run/run.ts';
+
+/** A run with its checks, its meter and its health, which can be forked as a whole. */
+export class RecordedRun {
+  readonly analysis: RunAnalysis;
+  readonly meter: RunMeter;
+  readonly health: HealthLog;
+  /** True if an election timeout, which is random, has expired since the run started or was forked. */
+  hasTimedOut = false;
+
+  constructor(
+    readonly run: Run,
+    from?: RecordedRun,
+  ) {
+    const analysis = from?.analysis.clone() ?? new RunAnalysis(run.scenario, false);
+    this.analysis = analysis;
+    this.meter = new RunMeter(run, from?.meter);
+    this.health = from?.health.clone() ?? new HealthLog();
+    run.checker = {
+      observe: (record, complete) => analysis.observe(record, complete).map(violationEvent),
+      sample: () => analysis.sample(run),
+      checkResults: () => analysis.checkResults(run.world.now),
+    };
+    run.listener = (record) => {
+      const { event } = record;
+      this.meter.note(record);
+      this.hasTimedOut ||=
+        event.kind === 'pd.elected' || (event.kind === 'raft.role-changed' && event.role === 'pre-candidate');
+    };
+    run.onWrite = (event) => {
+      this.meter.writes.note(event);
+      this.health.noteWrite(event);
+    };
+    run.onStep = () => this.meter.onStep(run);
+    run.onSampled = () => this.health.sample(run);
+  }
+
+  /** Returns a copy that goes on with another document. Its meter counts writes from here on. */
+  fork(scenario: ScenarioDoc): RecordedRun {
+    return new RecordedRun(Object.assign(this.run.clone(), { scenario }), this);
+  }
+
+  /** Plays up to `until`, and yields the run's time every few queue items. */
+  *playTo(until: SimTime): Generator<SimTime, void> {
+    while (this.run.advance(until, SLICE_ITEMS) >= SLICE_ITEMS) yield this.run.world.now;
+  }
+}
+
+const SLICE_ITEMS = 256;

@@ -1,0 +1,118 @@
+import type { Price, TriesReport, TryResult } from '../tries.ts';
+import { countWithNoun, formatRoundedMs } from './amounts.ts';
+
+const listed = (parts: readonly string[]) =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+const usualAfter = (ms: number) =>
+  ms === 0 ? 'all is usual at once' : `all is usual again after ${formatRoundedMs(ms)}`;
+
+/** The English of the verdict on some tries, for the page and the command line. */
+export const triesWordsEn = {
+  nothing: 'Do nothing',
+  quote: (name: string) => `“${name}”`,
+  sentences: (parts: readonly string[]) => parts.join(' '),
+  stays: 'Nothing is amiss: all stays usual if nothing is done.',
+  heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
+  lasts: (ms: number) => `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
+  noneHelps: (ms: number) => `No try brings everything back to usual within ${formatRoundedMs(ms)}.`,
+  waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} by itself.`,
+  waitingTies: (ms: number) => `No try beats waiting: ${usualAfter(ms)} by itself.`,
+  best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
+  tie: (names: readonly string[], ms: number) => `${listed(names)} tie. With the first, ${usualAfter(ms)}.`,
+  isFree: 'That costs nothing else.',
+  costs: (parts: readonly string[]) => `The price: ${listed(parts)}.`,
+  withoutService: (ms: number) => `${formatRoundedMs(ms)} more without service`,
+  failedWrites: (count: number) => `${countWithNoun(count, 'more failed write')}`,
+  violated: (checks: readonly string[]) => `${listed(checks)} violated`,
+  lost: (count: number) => `${countWithNoun(count, 'change')} lost`,
+  down: (process: string) => `${process} stays down`,
+  stopped: (changefeed: string) => `${changefeed} stays stopped`,
+  lessLoad: (times: number) => `the load stays at × ${times}`,
+  notCarriedOut: (why: string) => `not carried out: ${why}`,
+  worse: 'worse than doing nothing',
+  never: 'not yet',
+  columns: {
+    name: 'Try',
+    recovered: 'Usual again after',
+    lag: 'Worst lag',
+    outage: 'Without service',
+    failed: 'Failed writes',
+    price: 'Other price',
+  },
+};
+
+export type TriesWords = typeof triesWordsEn;
+
+export function describePrice(price: Price, words: TriesWords): string {
+  switch (price.is) {
+    case 'violated':
+      return words.violated(price.checks);
+    case 'lost':
+      return words.lost(price.count);
+    case 'down':
+      return words.down(price.process);
+    case 'stopped':
+      return words.stopped(price.changefeed);
+    case 'less-load':
+      return words.lessLoad(price.times);
+  }
+}
+
+/** Says which try is best and what it costs, or that several tie. `nameOf` names a try other than doing nothing. */
+export function describeTries(
+  report: TriesReport,
+  nameOf: (index: number) => string,
+  words: TriesWords,
+): string {
+  const { tries, best, atMs, untilMs } = report;
+  const untouched = tries.find(({ index }) => index === 0);
+  const [winner] = tries;
+  if (untouched === undefined || winner === undefined) return '';
+  const waitMs = untouched.recoveredAfterMs;
+  const waiting = waitMs === null ? words.lasts(untilMs - atMs) : words.heals(waitMs);
+  if (waitMs === 0) return words.stays;
+  if (tries.length === 1) return waiting;
+  if (winner.recoveredAfterMs === null) return words.noneHelps(untilMs - atMs);
+  const leaders = tries.slice(0, best);
+  if (waitMs !== null && leaders.includes(untouched))
+    return best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs);
+  const names = leaders.map(({ index }) => words.quote(nameOf(index)));
+  const verdict =
+    best === 1
+      ? words.best(names.join(''), winner.recoveredAfterMs)
+      : words.tie(names, winner.recoveredAfterMs);
+  const costs = costsOf(winner, untouched, words);
+  return words.sentences([verdict, costs.length === 0 ? words.isFree : words.costs(costs), waiting]);
+}
+
+function costsOf(result: TryResult, untouched: TryResult, words: TriesWords): string[] {
+  const outageMs = result.withoutServiceMs - untouched.withoutServiceMs;
+  const failures = result.failedWrites - untouched.failedWrites;
+  return [
+    ...(outageMs >= 1 ? [words.withoutService(outageMs)] : []),
+    ...(failures > 0 ? [words.failedWrites(failures)] : []),
+    ...result.prices.map((price) => describePrice(price, words)),
+  ];
+}
+
+/** Returns a try's cells of the table, from its recovery to its price. `tell` puts the engine's reason into words. */
+export function cellsOfTry(
+  result: TryResult,
+  words: TriesWords,
+  tell: (why: NonNullable<TryResult['notCarriedOut']>) => string,
+): string[] {
+  const { recoveredAfterMs, worstLagMs, withoutServiceMs, failedWrites, prices, notCarriedOut, isWorse } =
+    result;
+  const remarks = [
+    ...(notCarriedOut === null ? [] : [words.notCarriedOut(tell(notCarriedOut))]),
+    ...(isWorse ? [words.worse] : []),
+    ...prices.map((price) => describePrice(price, words)),
+  ];
+  return [
+    recoveredAfterMs === null ? words.never : formatRoundedMs(recoveredAfterMs),
+    worstLagMs === null ? '—' : formatRoundedMs(worstLagMs),
+    formatRoundedMs(withoutServiceMs),
+    String(failedWrites),
+    remarks.join('; '),
+  ];
+}

@@ -1,0 +1,75 @@
+import type { SimTime } from '../../model/time.ts';
+import { authorshipAfter, authorsOf, type AuthoredDocument } from './authorship.ts';
+import { isContinueRunCommand } from './continuation.ts';
+import type { ScenarioCommand, ScenarioDoc } from './document.ts';
+import { operationOfTestWrite } from './test-write.ts';
+import { timersInUseOf } from './timers.ts';
+import { defaultTriesEnd, type KeptTries, type TriesRequest, type Try } from './tries.ts';
+import { firstDifferingTime } from './commands.ts';
+import { scaleTimeToTimers, withTimers } from './with-timers.ts';
+
+type Commands = readonly ScenarioCommand[];
+
+/** Returns the tries with their times on a document's timers, which may have been switched since they were kept. */
+export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTries {
+  const { timers } = timersInUseOf(document);
+  if (timers === tries.timers) return tries;
+  const former = withTimers(document, tries.timers);
+  const scale = (at: SimTime) => scaleTimeToTimers(former, timers, at);
+  return {
+    ...{ at: scale(tries.at), after: tries.after, timers },
+    ...(tries.until !== undefined && { until: scale(tries.until) }),
+    kept: tries.kept.map((each) => ({
+      ...each,
+      commands: withTimers({ ...former, commands: each.commands }, timers).commands,
+    })),
+  };
+}
+
+/** Returns the commands of the try that a document has: the visitor's, from the fork on. `continueRun` is for all tries. */
+export function commandsOfOpenTry(
+  authored: AuthoredDocument,
+  { at, after }: Pick<KeptTries, 'at' | 'after'>,
+): Commands {
+  const { commands } = authored.document;
+  const authors = authorsOf(authored);
+  const own = commands.filter((command, i) => authors[i] !== 'script' && !isContinueRunCommand(command));
+  const causeOf = (command: ScenarioCommand) => operationOfTestWrite(command, commands) ?? command;
+  const incident = own.filter((command) => command.at === at).slice(0, after);
+  return own.filter((command) => causeOf(command).at >= at && !incident.includes(causeOf(command)));
+}
+
+export function haveSameCommands(a: Pick<Try, 'commands'>, b: Pick<Try, 'commands'>): boolean {
+  return firstDifferingTime(a.commands, b.commands) === Infinity;
+}
+
+/** The tries of a document, ready to be played. */
+export interface OpenTries {
+  readonly tries: KeptTries;
+  /** The kept tries, and the document's own if that is not among them. */
+  readonly all: readonly Try[];
+  /** The index in `all` of the document's own try; −1 if it does nothing. */
+  readonly open: number;
+  /** The document without its own try. */
+  readonly incident: AuthoredDocument;
+  readonly request: TriesRequest;
+}
+
+export function openTriesOf(authored: AuthoredDocument, stored: KeptTries): OpenTries {
+  const { document } = authored;
+  const tries = triesOnTimersOf(document, stored);
+  const own = { name: '', commands: commandsOfOpenTry(authored, tries) };
+  const isNew = own.commands.length > 0 && !tries.kept.some((each) => haveSameCommands(each, own));
+  const all = isNew ? [...tries.kept, own] : tries.kept;
+  const scenario = {
+    ...document,
+    commands: document.commands.filter((each) => !own.commands.includes(each)),
+  };
+  const lists = all.map(({ commands }) => commands);
+  const { at, until = defaultTriesEnd(scenario, at, lists) } = tries;
+  return {
+    ...{ tries, all, open: all.findIndex((each) => haveSameCommands(each, own)) },
+    incident: { document: scenario, ...authorshipAfter(authored, scenario.commands, 'click') },
+    request: { scenario, at, until, tries: lists },
+  };
+}

@@ -1,0 +1,54 @@
+import { US_PER_MS } from '../../model/time.ts';
+import type { ComparedTry, TriesComparison, TriesReport } from '../../model/tries.ts';
+import { english } from '../../model/words/index.ts';
+import { formatStatement } from '../../model/words/statement.ts';
+import { describeTries, triesWordsEn } from '../../model/words/tries.ts';
+import { formatAction, formatTimedCommand } from '../actions/index.ts';
+import { authorshipAfter, type AuthoredDocument } from '../document/authorship.ts';
+import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
+import type { ScenarioCommand } from '../document/document.ts';
+import { scenarioOfTry, type KeptTries } from '../document/tries.ts';
+import { runAddress, writeAddress } from './address.ts';
+
+/** Returns the name of the try at an index of a report, for programs: the one that it was given, or its commands as they are typed. */
+export function typedNameOfTry({ at, kept }: KeptTries, index: number): string {
+  const textOf = (action: ScenarioCommand) =>
+    action.at === at ? formatAction(action) : formatTimedCommand({ at: action.at, action });
+  const each = kept[index - 1];
+  return each === undefined ? triesWordsEn.nothing : each.name || each.commands.map(textOf).join('; ');
+}
+
+/** Returns a report as programs get it: in English, and with a link to each try. `incident` is the run in which nothing is done. */
+export async function comparisonOfTries(
+  report: TriesReport,
+  incident: AuthoredDocument,
+  tries: KeptTries,
+  baseUrl: string,
+): Promise<TriesComparison> {
+  const { atMs, untilMs, best } = report;
+  const nameOf = (index: number) => typedNameOfTry(tries, index);
+  const request = { scenario: incident.document, at: tries.at, until: Math.round(untilMs * US_PER_MS) };
+  const compared = report.tries.map(
+    async ({ index, curveMs: _curveMs, notCarriedOut, ...figures }): Promise<ComparedTry> => {
+      const commands = tries.kept[index - 1]?.commands ?? [];
+      const run = scenarioOfTry(request, commands);
+      const authorship = authorshipAfter(incident, run.commands, 'click');
+      const at = linkTimeToReplayWholeRun(run) ?? tries.at;
+      const link = await writeAddress(
+        runAddress(run, { at, selection: null, tool: 'tries', ...authorship, tries }),
+      );
+      return {
+        ...{ name: nameOf(index), commands, ...figures },
+        notCarriedOut: notCarriedOut && formatStatement(notCarriedOut, english),
+        link: link.ok ? baseUrl + link.value : null,
+      };
+    },
+  );
+  return {
+    atMs,
+    untilMs,
+    best,
+    verdict: describeTries(report, nameOf, triesWordsEn),
+    tries: await Promise.all(compared),
+  };
+}

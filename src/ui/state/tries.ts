@@ -1,0 +1,140 @@
+import { fail, ok, type Result } from '../../base/result.ts';
+import { TRIES_MAX } from '../../model/tries.ts';
+import { authorshipAfter, authorsOf } from '../../scenario/document/authorship.ts';
+import { sameCommand, sortCommands } from '../../scenario/document/commands.ts';
+import { interactiveEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { haveSameCommands, openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
+import { timersInUseOf } from '../../scenario/document/timers.ts';
+import type { KeptTries, Try } from '../../scenario/document/tries.ts';
+import type { RefusalReason } from '../../worker/protocol.ts';
+import { groupCommandsByUserClick } from '../narration/episode.ts';
+import { say } from '../strings/index.ts';
+import type { Controller } from './controller.ts';
+import type { Commands, Edit, History, Version } from './history.ts';
+import { showTool } from './tools.ts';
+import { momentOf } from './viewpoint.ts';
+
+type Done = Promise<Result<true, RefusalReason>>;
+
+/** Keeps what the visitor has done as a try, and goes back to the moment before it. */
+export async function trySomethingElse(controller: Controller): Done {
+  controller.pause();
+  showTool(controller, 'tries');
+  const result = await controller.edit((present, state) => {
+    const tries = state.history && triesAfterAction(state.history, momentOf(state));
+    return tries === null ? fail(say.timeline.noCommand) : switchingTo([], openTriesOf(present, tries));
+  });
+  return told(controller, result);
+}
+
+/** Plays a try on the stage, from the fork on. Without commands it is doing nothing. */
+export async function openTry(controller: Controller, commands: Commands): Done {
+  return told(
+    controller,
+    await controller.playAfter(editTries(controller, (open) => switchingTo(commands, open))),
+  );
+}
+
+export async function renameTry(controller: Controller, renamed: Try): Done {
+  const result = await editTries(controller, ({ tries, all }, { document }) => {
+    const kept = all.map((each) => (haveSameCommands(each, renamed) ? renamed : each));
+    return withinLimit({ document, names: [], tries: { ...tries, kept } });
+  });
+  return told(controller, result);
+}
+
+/** Removes a try. If it is on the stage, its commands go too. The last one ends the comparison. */
+export function removeTry(controller: Controller, removed: Try): Done {
+  return editTries(controller, ({ tries, all, open, incident }, present) => {
+    const kept = tries.kept.filter((each) => !haveSameCommands(each, removed));
+    const { document, ...authorship } =
+      all.findIndex((each) => haveSameCommands(each, removed)) === open ? incident : present;
+    return ok({
+      document,
+      authorship,
+      names: ['commands'],
+      tries: kept.length === 0 ? null : { ...tries, kept },
+    });
+  });
+}
+
+/** Plays the tries for twice as long. */
+export function lengthenTries(controller: Controller): Done {
+  return editTries(controller, ({ tries, request: { at, until } }, { document }) =>
+    ok({ document, names: [], tries: { ...tries, until: Math.min(LIMITS.untilUs, 2 * until - at) } }),
+  );
+}
+
+/** Replaces the tries, as a script does. What the visitor has done from their moment on is one more try. */
+export function setTries(controller: Controller, tries: Pick<KeptTries, 'at' | 'until' | 'kept'>): Done {
+  controller.pause();
+  showTool(controller, 'tries');
+  return controller.edit((present) =>
+    switchingTo(
+      [],
+      openTriesOf(present, { ...tries, after: 0, timers: timersInUseOf(present.document).timers }),
+    ),
+  );
+}
+
+function editTries(controller: Controller, plan: (open: OpenTries, present: Version) => Result<Edit>): Done {
+  return controller.edit((present, { history }) =>
+    history?.tries === undefined
+      ? fail(say.timeline.noCommand)
+      : plan(openTriesOf(present, history.tries), present),
+  );
+}
+
+/** Returns the edit that keeps the open try, and puts `commands` in its place. The run lasts at least as long as the tries. */
+function switchingTo(commands: Commands, { tries, all, incident, request }: OpenTries): Result<Edit> {
+  const next = sortCommands([...incident.document.commands, ...commands]);
+  const untilUs =
+    interactiveEndTime(incident.document) < request.until ? request.until : incident.document.untilUs;
+  return withinLimit({
+    ...{ document: { ...incident.document, commands: next, untilUs }, names: ['commands', 'untilUs'] },
+    ...{
+      authorship: authorshipAfter(incident, next, 'click'),
+      tries: { ...tries, kept: all },
+      moment: () => tries.at,
+    },
+  });
+}
+
+function withinLimit(edit: Edit & { tries: KeptTries }): Result<Edit> {
+  return edit.tries.kept.length > TRIES_MAX ? fail(say.timeline.triesFull(TRIES_MAX)) : ok(edit);
+}
+
+function told(controller: Controller, result: Awaited<Done>): Awaited<Done> {
+  if (!result.ok && result.error === say.timeline.triesFull(TRIES_MAX))
+    controller.toast('problem', result.error);
+  return result;
+}
+
+/**
+ * Returns the tries that the visitor's action belongs to. The first time, their fork is the last click up to the playhead. It moves only if a
+ * click has just been made before it.
+ */
+function triesAfterAction({ past, present, future, tries }: History, now: number): KeptTries | null {
+  const { commands } = present.document;
+  const authors = authorsOf(present);
+  const own = commands.filter((command, i) => authors[i] !== 'script' && !isContinueRunCommand(command));
+  const clicks = groupCommandsByUserClick(
+    own.filter((command) => !isTestWrite(command, commands)),
+    (command) => command,
+  );
+  const [first] =
+    clicks.findLast(([command]) => command !== undefined && command.at <= now) ?? clicks[0] ?? [];
+  if (first === undefined) return tries ?? null;
+  const after = own.filter(({ at }) => at === first.at).indexOf(first);
+  const fork = { at: first.at, after, timers: timersInUseOf(present.document).timers };
+  if (tries === undefined) return { ...fork, kept: [] };
+  const { tries: current } = openTriesOf(present, tries);
+  const previous = past.at(-1);
+  const isSame = (command: ScenarioCommand) => sameCommand(command, first);
+  const isNew =
+    future.length === 0 && previous?.leftAt !== undefined && !previous.document.commands.some(isSame);
+  return isNew && first.at < current.at ? { ...current, ...fork } : current;
+}

@@ -1,0 +1,93 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import { withDisplayNames } from '../../model/log.ts';
+import type { TriesReport, TryResult } from '../../model/tries.ts';
+import { cellsOfTry, describeTries } from '../../model/words/tries.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
+import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
+import type { Try } from '../../scenario/document/tries.ts';
+import { withZoneNames } from '../base/zone-name.ts';
+import { commandLabel } from '../narration/command-labels.ts';
+import { triesEn } from '../strings/en/tries.ts';
+import { sentenceCase } from '../strings/format.ts';
+import { lazyStrings, tell } from '../strings/index.ts';
+import { withRealIds } from '../subjects/imported.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { PlayedTries } from './runner.ts';
+
+export const triesStrings = () => lazyStrings('tries', triesEn);
+
+const COLOURS = ['s1', 's2', 's3', 's4', 's5', 's6'] as const;
+
+/** One try as the table and the chart show it. */
+export interface TryRow {
+  /** Null for doing nothing. */
+  readonly kept: Try | null;
+  readonly name: string;
+  readonly colour: keyof Palette;
+  readonly isOpen: boolean;
+  readonly isBest: boolean;
+  /** Null until it has been played. */
+  readonly result: TryResult | null;
+  /** Its figures and its price, in words. */
+  readonly cells: readonly string[];
+}
+
+export interface ShownTries {
+  /** Best first, and then those that have not been played. */
+  readonly rows: readonly TryRow[];
+  readonly report: TriesReport | null;
+  /** Null until all tries have been played. */
+  readonly verdict: string | null;
+}
+
+/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. */
+export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTries): ShownTries {
+  const words = triesStrings();
+  const { scenario } = request;
+  const report = isDeepEqual({ ...played.request, tries: request.tries }, request) ? played.report : null;
+  const isComplete = played.done === 1 && isDeepEqual(played.request, request);
+  const results = report?.tries ?? [];
+  const rows = [null, ...all].map((kept, index) => {
+    const place = results.findIndex((each) =>
+      haveSameCommands({ commands: played.request?.tries[each.index - 1] ?? [] }, kept ?? { commands: [] }),
+    );
+    const result = results[place] ?? null;
+    return {
+      ...{ kept, result, place: place < 0 ? results.length : place, isOpen: index - 1 === open },
+      name: kept === null ? words.nothing : kept.name || nameOf(kept, scenario),
+      colour: kept === null ? 'ink3' : (COLOURS[(index - 1) % COLOURS.length] ?? 's1'),
+      isBest: isComplete && all.length > 0 && place < (report?.best ?? 0),
+      cells: result === null ? [] : cellsOfTry(result, words, tell).map((cell) => asOnStage(cell, scenario)),
+    } as const;
+  });
+  const down = (process: string) => asOnStage(words.down(process), scenario);
+  return {
+    ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
+    verdict:
+      isComplete && report
+        ? describeTries(report, (index) => rows[index]?.name ?? '', { ...words, down })
+        : null,
+  };
+}
+
+function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
+  const actions = commands.filter((command) => !isTestWrite(command, commands));
+  const all = [...scenario.commands, ...commands];
+  return sentenceCase(triesStrings().then(actions.map((command) => labelOf(command, all, scenario))));
+}
+
+export function labelOf(
+  command: ScenarioCommand,
+  all: readonly ScenarioCommand[],
+  scenario: ScenarioDoc,
+): string {
+  return asOnStage(commandLabel(command, all), scenario);
+}
+
+/** Names servers, zones and Regions as the stage does. */
+function asOnStage(text: string, scenario: ScenarioDoc): string {
+  const named = withZoneNames(text, scenario.cluster);
+  return withDisplayNames(isImportedScenario(scenario) ? withRealIds(named, scenario) : named);
+}

@@ -1,0 +1,81 @@
+import { createStore } from 'zustand';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import { fail } from '../../base/result.ts';
+import type { TriesProgress } from '../../model/tries.ts';
+import type { TriesRequest } from '../../scenario/document/tries.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
+import type { Page } from '../state/page.ts';
+
+/** The worker's time budget per call: short enough that the progress moves and Cancel is noticed. */
+const BUDGET_MS = 150;
+
+export interface PlayedTries extends TriesProgress {
+  /** What `report` is about. */
+  readonly request: TriesRequest | null;
+  readonly isCancelled: boolean;
+  readonly error: string | null;
+}
+
+const NOTHING_PLAYED: PlayedTries = { request: null, done: 0, report: null, isCancelled: false, error: null };
+const runners = new WeakMap<Page, TriesRunner>();
+
+/**
+ * Plays a page's tries on a spare engine. It keeps that engine for as long as the tries exist, since the engine keeps the run at their fork,
+ * and each try that it has played.
+ */
+export class TriesRunner {
+  readonly store = createStore(() => NOTHING_PLAYED);
+  private lent: { readonly engine: SpareEngine; readonly owner: AbortController } | null = null;
+  private current: { readonly request: TriesRequest; ended?: Promise<void> } | null = null;
+
+  static of(page: Page): TriesRunner {
+    const runner = runners.get(page) ?? new TriesRunner(page);
+    runners.set(page, runner);
+    return runner;
+  }
+
+  private constructor(private readonly page: Page) {
+    page.store.subscribe(({ history }) => {
+      if (history?.tries !== undefined || this.lent === null) return;
+      this.giveBack();
+      this.store.setState(NOTHING_PLAYED);
+    });
+  }
+
+  /** Resolves when the request has been played, has failed, or was cancelled or replaced. */
+  async play(request: TriesRequest): Promise<void> {
+    if (!isDeepEqual(this.current?.request, request)) {
+      this.current = { request };
+      this.current.ended = this.work(this.current);
+    }
+    await this.current?.ended;
+  }
+
+  cancel(): void {
+    this.current = null;
+    this.store.setState({ isCancelled: true });
+  }
+
+  private async work(job: { readonly request: TriesRequest }): Promise<void> {
+    const owner = new AbortController();
+    this.lent ??= { engine: this.page.startSpareEngine(owner.signal), owner };
+    const { engine } = this.lent;
+    const { request } = job;
+    this.store.setState({ done: 0, isCancelled: false, error: null });
+    while (this.store.getState().done < 1) {
+      const reply = await engine.tries(request, BUDGET_MS).catch((error: Error) => fail(error.message));
+      if (this.current !== job) return;
+      if (!reply.ok) {
+        this.giveBack();
+        return this.store.setState({ ...NOTHING_PLAYED, error: reply.error });
+      }
+      this.store.setState({ request, ...reply.value });
+    }
+  }
+
+  private giveBack(): void {
+    this.lent?.owner.abort();
+    this.lent = null;
+    this.current = null;
+  }
+}

@@ -1,0 +1,85 @@
+import { useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { formatTimeToMs } from '../../model/time.ts';
+import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import { ShapesSvg } from '../chart/chart-svg.tsx';
+import { useColours } from '../chart/use-colours.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { lengthenTries } from '../state/tries.ts';
+import { useSize } from '../widgets/canvas-layer.tsx';
+import { triesFigure } from './figure.ts';
+import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
+import { TriesRunner } from './runner.ts';
+import { saveTriesPage } from './saved-page.tsx';
+import { TriesTable } from './tries-table.tsx';
+import './tries.css';
+
+/** The dock's Tries tool: one curve and one row for each try, and which is best. */
+export function TriesTool() {
+  const history = useUi((state) => state.history);
+  const open = useMemo(() => history?.tries && openTriesOf(history.present, history.tries), [history]);
+  if (open === undefined)
+    return (
+      <p className="tool-empty chart-voice" data-view="tries">
+        {triesStrings().empty}
+      </p>
+    );
+  return <Comparison open={open} />;
+}
+
+function Comparison({ open }: { open: OpenTries }) {
+  const page = usePage();
+  const runner = TriesRunner.of(page);
+  const played = useStore(runner.store);
+  const { request } = open;
+  useEffect(() => void runner.play(request), [runner, request]);
+  const words = triesStrings();
+  const shown = shownTriesOf(open, played);
+  const { verdict } = shown;
+  const problem = played.error ?? (played.isCancelled ? words.cancelled : null);
+  const button = (label: string, act: () => unknown) => (
+    <button type="button" className="btn" onClick={() => void act()}>
+      {label}
+    </button>
+  );
+  return (
+    <div className="tries" data-view="tries" aria-busy={verdict === null && problem === null}>
+      <div>
+        <Figure shown={shown} />
+        <section>
+          <output className="chart-voice">
+            {verdict ?? problem ?? words.working(Math.floor((100 * played.done) % 100))}
+          </output>
+          <TriesTable rows={shown.rows} />
+          <footer>
+            <span>
+              {words.sentences([
+                words.span(formatTimeToMs(request.at), formatTimeToMs(request.until)),
+                ...(open.open < 0 ? [words.next(formatTimeToMs(request.at))] : []),
+              ])}
+            </span>
+            {verdict === null && problem === null && button(words.cancel, () => runner.cancel())}
+            {verdict === null && problem !== null && button(words.resume, () => runner.play(request))}
+            {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
+            {verdict !== null && button(words.save, () => saveTriesPage(page, open, shown))}
+            {button(words.link, () => page.copyLink())}
+          </footer>
+        </section>
+      </div>
+    </div>
+  );
+}
+
+function Figure({ shown: { report, rows } }: { shown: ShownTries }) {
+  const area = useRef<HTMLElement>(null);
+  const size = useSize(area);
+  const colours = useColours();
+  const words = triesStrings();
+  return (
+    <figure ref={area} aria-label={words.figure(words.plotted[report?.plotted ?? 'lag'])}>
+      {report !== null && size.w > 0 && (
+        <ShapesSvg size={size} shapes={triesFigure(report, rows, size, colours)} />
+      )}
+    </figure>
+  );
+}

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { triesComparison } from '../../src/headless/tries.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import { parseTry } from '../../src/scenario/actions/parse-try.ts';
+import { incidentOn, type IncidentName } from './incidents.ts';
+
+/** Remedies that one figure alone would rank wrongly. */
+
+async function ranked(name: IncidentName, ...texts: string[]) {
+  const { scenario, at } = incidentOn(name);
+  const tries = texts.map((text) => orThrow(parseTry(text, at)));
+  const { report } = orThrow(await triesComparison({ scenario, at, tries, until: null, base: null }));
+  return { ...report, order: report.tries.map((each) => [each.name, each.recoveredAfterMs !== null]) };
+}
+
+test('removing the changefeed or the load is no recovery, and an outage counts against a quicker one', async () => {
+  const texts = [
+    'kill process=store-3',
+    'removeChangefeed changefeed=cf-1',
+    'setLoad times=0',
+    'kill process=capture-b',
+  ];
+  const { order, tries, verdict } = await ranked('cut link', ...texts);
+  expect(order.slice(0, 3)).toEqual([
+    [texts[3], true],
+    [texts[0], true],
+    ['Do nothing', false],
+  ]);
+  expect(order.slice(3).map(([, recovers]) => recovers)).toEqual([false, false]);
+  expect(tries[1]?.recoveredAfterMs).toBeLessThan(tries[0]?.recoveredAfterMs ?? 0);
+  expect(verdict).toMatch(/^“kill process=capture-b” is best: .* The price: capture-b stays down\./);
+});
+
+test('a slow disk is not usual, although the lag looks so', async () => {
+  expect((await ranked('slow disk', 'evictLeader store=2')).order).toEqual([
+    ['evictLeader store=2', true],
+    ['Do nothing', false],
+  ]);
+});
+
+test('a dead store has not recovered before its lag has had time to grow, and a useless remedy ties with waiting', async () => {
+  const { tries, verdict } = await ranked('dead store', 'restart process=store-2', 'deleteStore store=2');
+  expect(tries[0]).toMatchObject({
+    name: 'Do nothing',
+    recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,
+  });
+  expect(verdict).toMatch(/^No try beats waiting/);
+  expect(tries.at(-1)?.notCarriedOut).toMatch(/would leave 2 stores/);
+});
+
+test('a sink that follows with a growing backlog has not recovered', async () => {
+  const { order } = await ranked('slow sink', 'addCapture az=az-1', 'splitSpans changefeed=cf-1');
+  expect(order).toEqual([
+    ['splitSpans changefeed=cf-1', true],
+    ['Do nothing', false],
+    ['addCapture az=az-1', false],
+  ]);
+});
+
+test('a bulk load before the trouble does not count as the usual rate', async () => {
+  const { tries } = await ranked('starved scan', 'pauseChangefeed changefeed=cf-new');
+  expect(tries[0]?.recoveredAfterMs).toBeLessThan(2_000);
+  expect(tries[0]?.prices).toEqual([{ is: 'stopped', changefeed: 'cf-new' }]);
+});

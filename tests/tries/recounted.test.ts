@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { Rng } from '../../src/base/rng.ts';
+import { timeThresholdsOf } from '../../src/engine/outcome/thresholds.ts';
+import { troubleStartOf } from '../../src/engine/outcome/usual.ts';
+import { compareTries } from '../../src/engine/tries/fork.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import type { Action } from '../../src/model/command.ts';
+import type { TraceRecord } from '../../src/model/trace.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { scenarioOfTry } from '../../src/scenario/document/tries.ts';
+import { about, LAG_SLACK_US, recorded } from '../figures/ranges.ts';
+import { countWrites, recountWorstLagUs, recountWorstViewAgeUs, writesOf } from '../figures/recount.ts';
+import { withLightLoad } from '../light.ts';
+import { partOf, TEST_ALL } from '../matrix.ts';
+import { RUN_KINDS } from '../run-kinds.ts';
+
+/** Holds the figures of random tries against each try's own run from time 0, and against its trace. */
+
+const MS = 1_000;
+const SAMPLE_US = 100 * MS;
+
+function drawnActions({ cluster }: ScenarioDoc, rng: Rng): Action[] {
+  const store = 1 + rng.below(cluster.stores.length);
+  const captures = cluster.captures.length === 0 ? [] : (['kill', 'drainCapture'] as const);
+  return [
+    { do: 'kill', process: `store-${store}` },
+    { do: 'evictLeader', store },
+    { do: 'transferLeader', region: 1, store },
+    { do: 'kill', process: 'pd-1' },
+    ...captures.map((kind) => ({ do: kind, process: 'capture-a' })),
+  ];
+}
+
+/** Returns the lag above which the first changefeed is not usual; null if it had not settled before the trouble. */
+function lagLimitUs(
+  scenario: ScenarioDoc,
+  records: readonly TraceRecord[],
+  troubleAt: number,
+): number | null {
+  const { electionUs } = timeThresholdsOf(scenario);
+  const id = scenario.cluster.changefeeds[0]?.id;
+  if (id === undefined || troubleAt < 3 * electionUs) return null;
+  const lags = Array.from({ length: electionUs / SAMPLE_US }, (_, i) => troubleAt - i * SAMPLE_US).map((at) =>
+    recountWorstLagUs(records, id, at, at),
+  );
+  return 1.5 * must(lags.toSorted((a, b) => a - b)[lags.length >> 1], 'a lag') + 0.3 * electionUs;
+}
+
+const CASES = partOf(RUN_KINDS).flatMap((kind) =>
+  (TEST_ALL ? [1, 2] : [1]).map((seed) => ({ ...kind, seed })),
+);
+
+test.each(CASES)(
+  'the figures of random tries are those of their own runs: $name, seed $seed',
+  ({ name, busy, seed, ...kind }) => {
+    const rng = Rng.fromSeed(seed * 1_000 + name.length);
+    const scenario = withLightLoad(kind.scenario, 20);
+    const { electionUs, waitsUs } = timeThresholdsOf(scenario);
+    const at = busy.from + rng.below((busy.to - busy.from) / 2);
+    const until = at + 7 * electionUs;
+    const actions = drawnActions(scenario, rng);
+    const drawn = (afterUs: number) => ({
+      at: at + afterUs,
+      ...must(actions[rng.below(actions.length)], 'an action'),
+    });
+    const request = { scenario, at, until, tries: [[drawn(0)], [drawn(0), drawn(rng.below(electionUs))]] };
+    const report = orThrow(compareTries(request));
+    expect(report.tries.map(({ index }) => index).toSorted((a, b) => a - b)).toEqual([0, 1, 2]);
+    for (const result of report.tries) {
+      const commands = request.tries[result.index - 1] ?? [];
+      const where = JSON.stringify({ at, commands });
+      const { engine, records } = recorded(scenarioOfTry(request, commands));
+      const outageMs = () => engine.frame().outcome.service.withoutServiceMs;
+      engine.advance(at);
+      const outageBeforeMs = outageMs();
+      engine.advance(until);
+      const end = engine.at;
+      const writes = writesOf(records);
+      const disasterAt = scenario.commands.find((command) => command.do === 'disaster')?.at ?? Infinity;
+      const lagsUs = [
+        ...scenario.cluster.changefeeds.map(({ id }) => recountWorstLagUs(records, id, at, end)),
+        ...(scenario.cluster.streaming ?? []).map(() => recountWorstViewAgeUs(records, at, end) ?? 0),
+      ];
+      expect(result, where).toMatchObject({
+        fingerprint: engine.frame().fingerprint,
+        withoutServiceMs: expect.closeTo(outageMs() - outageBeforeMs, 0) as unknown,
+        worstLagMs: lagsUs.length === 0 ? null : about(Math.max(...lagsUs), LAG_SLACK_US),
+        ...(end < disasterAt && { failedWrites: countWrites(writes, at, end, waitsUs).failed }),
+      });
+      if (result.recoveredAfterMs === null) continue;
+      // From its recovery on, no write waits for an election, and the lag stays usual.
+      const from = at + result.recoveredAfterMs * MS;
+      const slowest = Math.max(
+        0,
+        ...writes.flatMap((write) => (write.at > from ? (write.until ?? end) - write.at : [])),
+      );
+      if (!name.includes('deadlock') && !name.includes('statement'))
+        expect(slowest, where).toBeLessThan(electionUs);
+      const limitUs = lagLimitUs(scenario, records, troubleStartOf(scenario, at));
+      const id = scenario.cluster.changefeeds[0]?.id ?? '';
+      if (limitUs !== null && end < disasterAt)
+        expect(recountWorstLagUs(records, id, from, end), where).toBeLessThan(1.1 * limitUs + SAMPLE_US);
+    }
+  },
+  300_000,
+);
