@@ -31,5 +31,7 @@ export function useLink(isLesson: boolean, shown: Shown | null): SharedLink {
 
 async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
   await page.controller.recorded;
-  return isLesson ? page.linkTo(await addressAsLesson(page)) : page.link();
+  // While another run opens there is no document, which `link` reports.
+  const hasRun = page.store.getState().history !== null;
+  return isLesson && hasRun ? page.linkTo(await addressAsLesson(page)) : page.link();
 }
