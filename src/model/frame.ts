@@ -1,6 +1,7 @@
 import type { Catalogue } from './catalogue.ts';
 import type { Cause } from './cause.ts';
-import type { PdSchedulerName } from './config.ts';
+import type { PdConfig, PdSchedulerName } from './config.ts';
+import type { StoreOptionValues } from './settings/store-options.ts';
 import type { ImportedRegionCounts } from './imported-counts.ts';
 import type {
   ZoneId,
@@ -149,6 +150,8 @@ export interface StoreRow {
   readonly cdcQueue: number;
   /** The share of the store's CDC memory quota that is used by changes waiting to be sent to captures. */
   readonly cdcQuotaUsed: number;
+  /** The settings that `storeConfig` has changed on this store. The others are the scenario's. */
+  readonly changedOptions?: StoreOptionValues;
   readonly leaders: number;
   readonly peers: number;
   /**
@@ -317,6 +320,8 @@ export interface PdRow {
   readonly unheard?: readonly RegionId[];
   /** PD's schedulers and checkers that are on. Present only on the upstream PD member that serves requests. */
   readonly schedulers?: readonly PdSchedulerName[];
+  /** The settings that `pdConfig` has changed. Present only if there are any, on the same member as `schedulers`. */
+  readonly changedSettings?: Partial<PdConfig>;
 }
 
 export interface EtcdRow {

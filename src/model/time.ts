@@ -62,3 +62,9 @@ export function formatDuration(us: number): string {
   const seconds = Math.round(us / 1_000_000);
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
+
+/** A length of time as a server's configuration writes it, without rounding: `200ms`, `1.5s`, `30m`. */
+export function exactDurationText(us: number): string {
+  if (us < US_PER_S) return `${us / US_PER_MS}ms`;
+  return us % (60 * US_PER_S) === 0 ? `${us / (60 * US_PER_S)}m` : `${us / US_PER_S}s`;
+}

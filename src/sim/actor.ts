@@ -32,6 +32,8 @@ export interface QueuedWork {
   readonly kind: string;
 }
 
+export type NewCost = (work: QueuedWork, leftUs: number) => number;
+
 /**
  * A simulated server. It handles one event at a time and affects the world only through the {@link ActorContext} it is handed. Its state is
  * plain data: `clone()` copies containers and shares frozen records. Its durable state is whatever `afterCrash()` keeps.
@@ -85,6 +87,11 @@ export interface ActorContext {
    * order per lane. A `tag` such as `region:3` lets a fault stall only that tag's work; the order then holds per tag.
    */
   enqueue(lane: string, work: QueuedWork, costUs: number, tag?: string): void;
+  /**
+   * Changes the service time of the unfinished work on a lane. `costOf` gets each piece of work with the time that it still needs, and
+   * returns the time that it needs from now on. A delay that a fault has added stays.
+   */
+  retime(lane: string, costOf: NewCost): void;
   /** How the active faults make this process refuse writes, the oldest fault first. */
   refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;

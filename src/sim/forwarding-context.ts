@@ -5,7 +5,7 @@ import type { LimitId } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { ActorContext, Message, Timer, QueuedWork } from './actor.ts';
+import type { ActorContext, Message, NewCost, Timer, QueuedWork } from './actor.ts';
 
 /** An `ActorContext` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
 export class ForwardingContext implements ActorContext {
@@ -45,6 +45,10 @@ export class ForwardingContext implements ActorContext {
 
   enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.ctx.enqueue(lane, work, costUs, tag);
+  }
+
+  retime(lane: string, costOf: NewCost): void {
+    this.ctx.retime(lane, costOf);
   }
 
   trace(event: TraceEvent): void {

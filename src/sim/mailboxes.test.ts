@@ -26,6 +26,29 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
   expect((moments[1] ?? 0) - (moments[0] ?? 0)).toBeGreaterThanOrEqual(300);
 });
 
+test('a new cost reaches the work in service and the work behind it, and leaves a fault’s delay alone', () => {
+  const world = toyWorld(1);
+  runWorldUntil(world, 0);
+  const a = world.process('a');
+  world.external(() => {
+    world.beginFault('slow', [{ type: 'lane-slow', process: 'a', lane: 'cdc', addUs: 5_000 }]);
+    for (const n of [1, 2]) world.enqueue(a, 'apply', toyMessage(n), 1_000);
+    world.enqueue(a, 'cdc', toyMessage(3), 1_000);
+    world.enqueue(a, 'other', toyMessage(4), 1_000);
+  });
+  runWorldUntil(world, 600);
+  world.external(() => {
+    for (const lane of ['apply', 'cdc']) world.retime(a, lane, (_, leftUs) => leftUs / 4);
+  });
+  runWorldUntil(world, S);
+  expect(toyActorOf(world, 'a').log.slice(1)).toEqual([
+    '700 apply 1',
+    '950 apply 2',
+    '1000 other 4',
+    '5250 cdc 3',
+  ]);
+});
+
 test('with group commit, writes that arrive during an fsync share the next one, and a crash loses them together', () => {
   const world = toyWorld(1);
   runWorldUntil(world, 0);

@@ -80,6 +80,14 @@ export class Mailbox {
     this.head = 0;
   }
 
+  /** Gives every unfinished item a new cost, including those set aside by a stall. */
+  changeCosts(costOf: (entry: MailboxEntry) => number): void {
+    const changed = (entry: MailboxEntry) => ({ ...entry, cost: costOf(entry) });
+    this.queue = this.queue.slice(this.head).map(changed);
+    this.head = 0;
+    this.aside = this.aside.map(changed);
+  }
+
   shift(): QueuedWork {
     return this.take().work;
   }

@@ -6,7 +6,7 @@ import { type LimitId, serverLimitValue } from '../model/server-limits.ts';
 import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
-import type { ActorContext, Message, Timer, QueuedWork } from './actor.ts';
+import type { ActorContext, Message, NewCost, Timer, QueuedWork } from './actor.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
@@ -62,6 +62,10 @@ export class WorldContext implements ActorContext {
 
   enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.world.enqueue(this.mine, lane, work, costUs, tag);
+  }
+
+  retime(lane: string, costOf: NewCost): void {
+    this.world.retime(this.mine, lane, costOf);
   }
 
   trace(event: TraceEvent): void {

@@ -297,6 +297,22 @@ describe('memory of the event feeds', () => {
       'Store 2 keeps 120000 bytes for captures that do not take them, with a quota of 100000',
     ]);
   });
+
+  it('lets what was buffered under a higher quota drain, but not grow', () => {
+    const violationsOf = (...uses: number[]) => {
+      const change = { store: 2, name: 'cdc.sink-memory-quota', value: 10_000, was: 100_000 } as const;
+      const trace = new TraceBuilder().add({ kind: 'store.configured', ...change });
+      for (const bytes of uses)
+        trace.add({ kind: 'cdc.sink-memory', store: 2, used: bytes, quota: 10_000, largest: 1_000 });
+      return runCheck(sinkMemoryQuotaCheck, trace).words.length;
+    };
+    expect(violationsOf(90_000, 50_000, 0, 10_500)).toBe(0);
+    expect([
+      violationsOf(90_000, 99_000),
+      violationsOf(90_000, 50_000, 60_000),
+      violationsOf(90_000, 0, 20_000),
+    ]).toEqual([1, 1, 1]);
+  });
 });
 
 describe('order of the sink', () => {

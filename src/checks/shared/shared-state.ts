@@ -71,8 +71,8 @@ export class SharedCheckState {
   readonly hasPoints: boolean;
   /** The greatest staleness of any read client in the scenario; null if there are no read clients. */
   stalenessUs: number | null = null;
-  /** How long a deadlock between transactions may last. Infinity if the lock wait is no longer than two of the longest round trips. */
-  deadlockUs = 2 * TXN_SETTINGS.lockWaitUs.real;
+  /** The lock wait with which stores start, and the longest round trip. They decide how long a deadlock may last. */
+  lockTimes = { waitUs: TXN_SETTINGS.lockWaitUs.real, roundTripUs: 0 };
   /**
    * True if the stores take timestamps from a cache or a hybrid logical clock, and fetch batches at least as large as the defaults of the
    * fast (`watchable`) timers.
@@ -109,7 +109,7 @@ export class SharedCheckState {
     }
     this.stalenessUs = from.stalenessUs;
     this.hasUsualCache = from.hasUsualCache;
-    this.deadlockUs = from.deadlockUs;
+    this.lockTimes = from.lockTimes;
     this.keys = from.keys;
     this.rows = from.rows.clone();
     this.writes = from.writes.clone(this.rows);
@@ -147,7 +147,7 @@ export class SharedCheckState {
     );
     sharedState.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
     sharedState.stalenessUs = stalenessUs;
-    sharedState.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
+    sharedState.lockTimes = { waitUs: txn.lockWaitUs, roundTripUs: longestRoundTripUs };
     return sharedState;
   }
 

@@ -1,14 +1,16 @@
+import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 
 const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks are resolved',
   words:
-    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice `lockWaitUs`. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
+    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice `lockWaitUs`. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires. Nothing is checked while the stores differ in that setting.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',
@@ -28,6 +30,7 @@ const INFO = {
     'raft.role-changed',
     'net.waiting',
     'net.dropped',
+    'store.configured',
   ],
 } as const satisfies CheckInfo;
 
@@ -59,16 +62,17 @@ class DeadlockEnds extends CheckBase {
   /** The active faults and the stopped processes. */
   private faults: readonly string[] = [];
   private recoveredAt: SimTime = 0;
+  /** The lock wait in force on each upstream store. */
+  private waitUsOf = new Map<ProcessId, number>();
+  /** The longest that a deadlock may last; Infinity if there is no limit. */
+  private boundUs: number;
 
-  /**
-   * `boundUs` is the longest that a deadlock may last. It is Infinity, which disables the limit, if a store's lock wait may time out within
-   * two round trips.
-   */
   constructor(
-    private readonly boundUs: number,
+    private readonly times: SharedCheckState['lockTimes'],
     private readonly electionUs: number,
   ) {
     super(INFO);
+    this.boundUs = this.boundFor([times.waitUs]);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -107,25 +111,52 @@ class DeadlockEnds extends CheckBase {
       case 'process.paused':
         this.onFault(event.process, true, at);
         return;
+      case 'store.configured':
+        if (event.name !== 'pessimistic-txn.wait-for-lock-timeout') return;
+        this.setWait(`store-${event.store}`, event.value);
+        // The waits under way keep their old timeout.
+        this.recoveredAt = Math.max(this.recoveredAt, at + event.was);
+        this.waitsOf.clear();
+        return;
       case 'process.started':
+        if (event.process.startsWith('store-') && !this.waitUsOf.has(event.process))
+          this.setWait(event.process, this.times.waitUs);
+        this.onFault(event.process, false, at);
+        return;
       case 'process.resumed':
         this.onFault(event.process, false, at);
     }
   }
 
   clone(): DeadlockEnds {
-    const copy = new DeadlockEnds(this.boundUs, this.electionUs);
+    const copy = new DeadlockEnds(this.times, this.electionUs);
     copy.evaluations = this.evaluations;
     copy.optimistic = new Map(this.optimistic);
     copy.waitsOf = new Map(this.waitsOf);
+    copy.waitUsOf = new Map(this.waitUsOf);
+    copy.boundUs = this.boundUs;
     copy.faults = this.faults;
     copy.recoveredAt = this.recoveredAt;
     return copy;
   }
 
+  private setWait(store: ProcessId, waitUs: number): void {
+    this.waitUsOf.set(store, waitUs);
+    this.boundUs = this.boundFor([...this.waitUsOf.values()]);
+  }
+
+  /**
+   * There is no limit if a wait may time out within two round trips. Nor is there one if the stores differ: the detector forgets a wait
+   * after a time that follows from its own store's setting.
+   */
+  private boundFor([waitUs = 0, ...others]: readonly number[]): number {
+    const isBounded = 2 * this.times.roundTripUs < waitUs && others.every((each) => each === waitUs);
+    return isBounded ? 2 * waitUs : Infinity;
+  }
+
   private onFault(id: string, holds: boolean, at: SimTime): void {
     // The processes that start at time 0 are not recovering from anything.
-    if (at > 0) this.recoveredAt = at + RECOVERY_ELECTIONS * this.electionUs;
+    if (at > 0) this.recoveredAt = Math.max(this.recoveredAt, at + RECOVERY_ELECTIONS * this.electionUs);
     this.faults = [...this.faults.filter((each) => each !== id), ...(holds ? [id] : [])];
     this.waitsOf.clear();
   }
@@ -188,5 +219,5 @@ function bounded<K, V>(map: Map<K, V>): Map<K, V> {
 
 export const deadlockEndsCheck: CheckSpec = {
   ...INFO,
-  create: ({ deadlockUs, electionUs }) => new DeadlockEnds(deadlockUs, electionUs),
+  create: ({ lockTimes, electionUs }) => new DeadlockEnds(lockTimes, electionUs),
 };

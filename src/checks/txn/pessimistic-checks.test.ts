@@ -96,6 +96,20 @@ describe('deadlock-ends', () => {
     expect(runCheck(deadlockEndsCheck, trace).words).toEqual([]);
   });
 
+  test('judges by the lock wait in force, and only while all stores have the same', () => {
+    const changed = (value: number, ...stores: number[]) => {
+      const trace = started();
+      for (const store of [1, 2])
+        trace.add({ kind: 'process.started', process: `store-${store}`, incarnation: 1 });
+      const name = 'pessimistic-txn.wait-for-lock-timeout';
+      for (const store of stores) trace.add({ kind: 'store.configured', store, name, value, was: 1_000_000 });
+      return trace;
+    };
+    expect(waiting(5, [20, 10], changed(5_000_000, 1, 2))).toBe(0);
+    expect(waiting(5, [20, 10], changed(900_000, 1))).toBe(0);
+    expect(waiting(5, [20, 10], changed(900_000, 1, 2))).toBe(1);
+  });
+
   test('does not judge while a process is down', () => {
     expect(waiting(5, [20, 10], started().add({ kind: 'process.crashed', process: 'store-1' }))).toBe(0);
   });

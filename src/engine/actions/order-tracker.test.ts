@@ -105,6 +105,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
     line: 'rollingRestart',
     happened: ({ has }) => has('process.started', ({ process }) => process === 'store-4'),
   },
+  storeConfig: null,
   removeFailedStores: null,
   loseDisk: toProcess('loseDisk store=3', 'process.crashed'),
   kill: toProcess('kill process=store-3', 'process.crashed'),

@@ -1,20 +1,23 @@
+import { must } from '../../base/assert.ts';
 import type { ZoneId, StoreId } from '../../model/ids.ts';
 import { labelOf, parseLabels } from '../../model/placement/labels.ts';
+import { readStoreOption, storeOptionSpec, storeOptionText } from '../../model/settings/store-options.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { handAddressOver } from '../../sim/connections.ts';
 import type { World } from '../../sim/world.ts';
 import type { RemoveFailedStores } from '../../systems/pd/msg.ts';
+import type { SetStoreConfig } from '../../systems/tikv/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { joinStore, storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { zoneIds } from '../servers/zones.ts';
 import type { ActionHandlers } from './handler.ts';
 import { ADMIN_MESSAGE_BYTES, tell } from './orders.ts';
-import { whyPdIsUnavailable } from './refusals.ts';
+import { whyPdIsUnavailable, whyProcessIsNotUp } from './refusals.ts';
 import { beginRollingRestart } from './rolling-restart.ts';
 import { labelsWithCity } from '../../scenario/document/cities.ts';
 
-/** Handlers of the actions that add, remove and restart stores, as `pd-ctl` and `tiup` do. */
+/** Handlers of the actions that add, remove, configure and restart stores, as `pd-ctl` and `tiup` do. */
 export const STORE_HANDLERS = {
   deleteStore: {
     whyNot: ({ store }, { world }) => whyPdIsUnavailable(world) ?? pdOf(world).state.whyNotLeave(store),
@@ -67,6 +70,32 @@ export const STORE_HANDLERS = {
     },
     perform: ({ store, state }, { give }) => give(['evict', store, state !== 'off']),
   },
+  storeConfig: {
+    whyNot: ({ name, value, store }, { world }) => {
+      if (readStoreOption(name, value) === null) {
+        const { min, max } = storeOptionSpec(name);
+        return ['no.store-option-value', name, value, storeOptionText(name, min), storeOptionText(name, max)];
+      }
+      if (store === undefined)
+        return storeIds(world).some((id) => isUp(id, world)) ? null : ['no.store-runs'];
+      return storeIds(world).includes(store)
+        ? whyProcessIsNotUp(storeProcess(store), world)
+        : ['no.store', store];
+    },
+    says: ({ name, value, store = null }, world) => {
+      const missedBy = storeIds(world).filter((id) => !isUp(id, world) && !storeOf(world, id).diskLost);
+      return ['do.set-store-option', name, value, store, store === null ? missedBy : []];
+    },
+    // Like TiDB, it calls each store once, and keeps nothing for those that do not answer.
+    perform: ({ name, value, store }, { world }) => {
+      const request: SetStoreConfig = {
+        ...{ kind: 'kv.set-config', bytes: ADMIN_MESSAGE_BYTES, name },
+        value: must(readStoreOption(name, value), 'a value that was judged'),
+      };
+      for (const id of store === undefined ? storeIds(world) : [store])
+        if (isUp(id, world)) tell(storeProcess(id), request, world);
+    },
+  },
   rollingRestart: {
     whyNot: (_, { world, commandState }) =>
       commandState.rolling === null ? whyPdIsUnavailable(world) : ['no.rolling-twice'],
@@ -94,6 +123,10 @@ export const STORE_HANDLERS = {
     perform: ({ store }, { world }) => wipe(store, world),
   },
 } satisfies Partial<ActionHandlers>;
+
+function isUp(store: StoreId, world: World): boolean {
+  return world.process(storeProcess(store)).health === 'up';
+}
 
 function wipe(store: StoreId, world: World): void {
   const process = world.process(storeProcess(store));

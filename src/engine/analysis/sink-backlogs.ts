@@ -17,6 +17,7 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { captureProcesses } from '../servers/captures.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
+import { minTsIntervalInForceUs } from '../servers/stores.ts';
 
 /** A backlog's trend is over the last second. */
 const TREND_SAMPLES = US_PER_S / SAMPLE_INTERVAL_US;
@@ -80,7 +81,11 @@ export class SinkBacklogs {
       const now = { added: backlog.added, changes: backlog.waiting.size };
       const [first = now] = backlog.samples;
       backlog.samples = [...backlog.samples.slice(1 - TREND_SAMPLES), now];
-      const limitUs = checkpointLagLimitUs(scenario, infoOfChangefeed(changefeed, world));
+      const limitUs = checkpointLagLimitUs(
+        scenario,
+        minTsIntervalInForceUs(run),
+        infoOfChangefeed(changefeed, world),
+      );
       const exceedsAgeLimit = ts !== TS_ZERO && ageUs > limitUs;
       const last = backlog.latePeriods.at(-1);
       if (exceedsAgeLimit && last?.until !== null)

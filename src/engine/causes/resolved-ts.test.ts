@@ -44,7 +44,7 @@ describe('the range of Region 1 at capture-a', () => {
 
   test('is late by the age of its resolved ts, and without one by the age of its subscription', () => {
     const ctx = after();
-    const lateAt = NOW - spanLagLimitUs(ctx.run.scenario);
+    const lateAt = NOW - spanLagLimitUs(ctx.run.scenario, ctx.run.scenario.config.cdc.minTsIntervalUs);
     const isLate = (changes: Parameters<typeof rangeOf>[0]) =>
       isSubscriptionLagging(rangeOf(changes, ctx), ctx);
     expect([-100, 100].map((ms) => isLate({ resolved: composeTs(lateAt / MS + ms, 0) }))).toEqual([

@@ -12,6 +12,7 @@ import { pdObstacle } from '../causes/pd.ts';
 import type { CauseSearchContext } from '../causes/search-context.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
+import { minTsIntervalInForceUs } from '../servers/stores.ts';
 
 /**
  * Flags the late Regions, changefeeds, captures and views in a snapshot of the run (a frame), so that the page needs no thresholds of its
@@ -33,7 +34,7 @@ export function markLateRegions(
   coveringCause: (row: RegionRow) => Cause | null,
   ctx: CauseSearchContext,
 ): RegionRow[] {
-  const lagLimitUs = regionLagLimitUs(ctx.run.scenario);
+  const lagLimitUs = regionLagLimitUs(ctx.run.scenario, minTsIntervalInForceUs(ctx.run));
   let explainedCount = 0;
   return rows.map((row) => {
     const isSubscribed = physicalMs(row.resolvedTs) > 0;
@@ -81,7 +82,7 @@ export function markLateCaptures(
   waiting: ReadonlyMap<ChangefeedId, Cause>,
   ctx: CauseSearchContext,
 ): CaptureRow[] {
-  const lagLimitUs = spanLagLimitUs(ctx.run.scenario);
+  const lagLimitUs = spanLagLimitUs(ctx.run.scenario, minTsIntervalInForceUs(ctx.run));
   return rows.map((row) => ({
     ...row,
     spans: row.spans.map((span) => {

@@ -17,6 +17,7 @@ import type { RunMeter } from '../figures/meter.ts';
 import { changefeedLags, viewPositionsOf } from '../outcome/delivery.ts';
 import { readClientWaitCauses } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
+import { minTsIntervalInForceUs } from '../servers/stores.ts';
 
 /** The normal lag is the median of the last `most` healthy peaks, and is unknown with fewer than `least`. */
 const USUAL_PEAKS = { least: 2, most: 9 };
@@ -170,13 +171,7 @@ export class WaitCauseLog {
       if (obstacle !== null && (isLagElevated || blocksAllProgress(obstacle)))
         noteLag(track, causeOfObstacle(obstacle, 0), excessUs);
       if (log !== undefined)
-        track.notePeaks(
-          log,
-          previous,
-          now,
-          changefeedLagLimitUs(id, ctx),
-          run.scenario.config.cdc.minTsIntervalUs,
-        );
+        track.notePeaks(log, previous, now, changefeedLagLimitUs(id, ctx), minTsIntervalInForceUs(run));
     }
     for (const view of viewPositionsOf(run)) {
       const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];

@@ -167,10 +167,15 @@ export function pdRows(world: World): PdRow[] {
                 leaderStore === 0 || world.process(storeProcess(leaderStore)).health !== 'up',
             )
         : [];
+      const settings = pd.state.changedSettings();
       return {
         ...row,
         ...(unreportedRoutes.length > 0 && { unheard: unreportedRoutes.map(({ region }) => region.id) }),
-        ...(row.leader && id !== RECOVERY_PD && { schedulers: pd.state.schedulers() }),
+        ...(row.leader &&
+          id !== RECOVERY_PD && {
+            schedulers: pd.state.schedulers(),
+            ...(Object.keys(settings).length > 0 && { changedSettings: settings }),
+          }),
       };
     });
 }

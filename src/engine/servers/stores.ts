@@ -104,9 +104,29 @@ export function joinStore(
   const process = storeProcess(storeId);
   const builder = new WorldBuilder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);
-  const actor = storeOf(world, ids[0] ?? 0).createJoiningStore({ ...place, process, storeId, rng });
+  const actor = storeOf(world, ids[0] ?? 0).createJoiningStore({
+    ...place,
+    process,
+    storeId,
+    rng,
+    config: scenario.config,
+  });
   builder.add(process, 'store', 'upstream', place.zone, actor);
   return process;
+}
+
+/**
+ * The longest `cdc.min-ts-interval` in force on an upstream store that is not down. A changefeed advances at the pace of its slowest
+ * store.
+ */
+export function minTsIntervalInForceUs({ scenario, world }: { scenario: ScenarioDoc; world: World }): number {
+  // Changefeeds in both directions also read the downstream stores, whose settings never change.
+  const isBothWays = scenario.cluster.changefeeds.some(({ bdrMode }) => bdrMode === true);
+  let longestUs = 0;
+  for (const process of world.allProcesses())
+    if (isStore(process) && process.health !== 'down' && (process.cluster === 'upstream' || isBothWays))
+      longestUs = Math.max(longestUs, storeActor(process).minTsIntervalUs(world.now));
+  return longestUs === 0 ? scenario.config.cdc.minTsIntervalUs : longestUs;
 }
 
 /** False for a store whose disk is lost, which cannot restart; true for any other process. */

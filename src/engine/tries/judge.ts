@@ -5,6 +5,7 @@ import { viewDelayUs } from '../../scenario/document/observation.ts';
 import { checkpointLagLimitUs } from '../causes/lateness.ts';
 import { maxIgnoringNulls, START_TS_TOLERANCE_US } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
+import { minTsIntervalInForceUs } from '../servers/stores.ts';
 import { lastTroubleOf, recoveredAt, usualLagLimitUs, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { usualBefore } from '../outcome/usual.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
@@ -143,10 +144,11 @@ function criteriaOf(
   const { run, meter } = start;
   const { thresholds } = run.watch;
   const { electionUs } = thresholds;
+  const roundUs = minTsIntervalInForceUs(run);
   const healthyLimitUs = (id: string) =>
     meter.views.has(id)
-      ? checkpointLagLimitUs(run.scenario, null) + viewDelayUs(run.scenario)
-      : checkpointLagLimitUs(run.scenario, infoOfChangefeed(id, run.world) ?? null);
+      ? checkpointLagLimitUs(run.scenario, roundUs, null) + viewDelayUs(run.scenario)
+      : checkpointLagLimitUs(run.scenario, roundUs, infoOfChangefeed(id, run.world) ?? null);
   // Until its first checkpoint a lag grows from zero, which would pass for a low one.
   const hasStarted = (id: string, lagUs: number, now: SimTime) =>
     now - lagUs > START_TS_TOLERANCE_US && lagUs <= healthyLimitUs(id);

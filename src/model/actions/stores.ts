@@ -1,9 +1,10 @@
 import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
+import { STORE_OPTIONS } from '../settings/store-options.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** Actions that add, remove or restart whole stores, or evict their leaders. */
+/** Actions that add, remove or restart whole stores, evict their leaders, or change their settings. */
 
 const PD_CTL = 'pd: tools/pd-ctl/pdctl/command';
 const TIUP = 'tiup: components/cluster/command';
@@ -53,6 +54,19 @@ export const STORE_ACTIONS = {
     example: 'evictLeader store=2',
     source: `${PD_CTL}/scheduler.go`,
   }),
+  storeConfig: declareAction({
+    words:
+      'Change one of TiKV’s settings while the cluster runs (SET CONFIG tikv). The change outlives a restart, and a store that is down or frozen misses it.',
+    params: {
+      name: choiceParam(STORE_OPTIONS, `one of ${STORE_OPTIONS.join(', ')}`),
+      value: param('text', 'a number, a time such as 200ms, or a size such as 64MiB; 0 lifts a speed limit'),
+      store: optional(param('store', 'the store; all upstream stores when omitted')),
+    },
+    says: ({ name, value, store = null }) => ['do.set-store-option', name, value, store, []],
+    hashedAsTyped: true,
+    example: 'storeConfig name=cdc.incremental-scan-speed-limit value=256MiB',
+    source: 'tikv: src/config/mod.rs',
+  }),
   rollingRestart: declareAction({
     words: 'Restart every store, one after the other, each without leaders (tiup cluster reload).',
     params: {
@@ -88,6 +102,7 @@ export type StoreActionSentences = {
   'do.add-store-at': [store: StoreId];
   'do.let-lead': [store: StoreId];
   'do.evict-leaders': [store: StoreId];
+  'do.set-store-option': [name: string, value: string, store: StoreId | null, missedBy: readonly StoreId[]];
   'do.rolling-restart': [];
   'do.remove-failed-stores': [stores: string];
   'do.lose-disk': [store: StoreId];
@@ -100,6 +115,9 @@ export const storeActionWords: TranslationsFor<StoreActionSentences> = {
   'do.add-store-at': (store) => `add a store at the address of store ${store}`,
   'do.let-lead': (store) => `let store ${store} lead again`,
   'do.evict-leaders': (store) => `evict leaders from store ${store}`,
+  'do.set-store-option': (name, value, store, missedBy) =>
+    `set ${name} to ${value} on ${store === null ? 'all stores' : `store ${store}`}` +
+    (missedBy.length === 0 ? '' : ` but ${missedBy.map((id) => `store ${id}`).join(', ')} (not running)`),
   'do.rolling-restart': 'restart every store, one after the other',
   'do.remove-failed-stores': (stores) => `give the stores ${stores} up as lost for good`,
   'do.lose-disk': (store) => `lose the disk of store ${store}`,

@@ -1,5 +1,6 @@
 import type { ActionKind } from '../command.ts';
-import type { ProcessId } from '../ids.ts';
+import type { ProcessId, StoreId } from '../ids.ts';
+import type { StoreOption } from '../settings/store-options.ts';
 import type { ActionStatement } from '../actions/index.ts';
 import type { FaultStatement } from '../words/faults.ts';
 import type { RefusalStatement } from '../words/refusals.ts';
@@ -12,6 +13,8 @@ export type ProcessEvent =
   | { kind: 'process.crashed'; process: ProcessId; panic?: string }
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
+  /** A running store took a new value, in µs, in bytes or as a count, for one of its settings. */
+  | { kind: 'store.configured'; store: StoreId; name: StoreOption; value: number; was: number }
   | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: MessageLossReason }
   /** A message is held up in the network. It arrives after `net.resumed`, or is dropped when its connection ends. */
   | { kind: 'net.waiting'; from: ProcessId; to: ProcessId; message: string }

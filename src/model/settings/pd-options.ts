@@ -1,5 +1,5 @@
 import type { PdConfig } from '../config.ts';
-import { parseDuration } from '../time.ts';
+import { exactDurationText, parseDuration } from '../time.ts';
 import { PD_SETTINGS } from './pd.ts';
 import { MIB } from './setting.ts';
 
@@ -42,6 +42,19 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
 export function pdOptionTimeBounds(option: PdOption): { readonly min: number; readonly max: number } | null {
   const { kind } = PD_SETTINGS[OPTIONS[option][0]];
   return kind.type === 'time' ? kind : null;
+}
+
+/** Returns the path of an option's setting in a document. */
+export function pdOptionPath(option: PdOption): string {
+  return `config.pd.${OPTIONS[option][0]}`;
+}
+
+/** Writes an option's value in `config` as `pdConfig` takes it. A size is rounded up to whole MiB. */
+export function pdOptionText(option: PdOption, config: PdConfig): string {
+  const [setting, unit] = OPTIONS[option];
+  const value = config[setting];
+  if (unit === 'duration') return exactDurationText(value);
+  return String(unit === 'MiB' ? Math.ceil(value / MIB) : value);
 }
 
 function parseWhole(text: string): number | null {

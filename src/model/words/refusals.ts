@@ -100,6 +100,8 @@ export type RefusalSentences = {
   'no.store-failed': [store: StoreId];
   'no.stores-named': [];
   'no.option-value': [name: string, value: string];
+  'no.store-option-value': [name: string, value: string, min: string, max: string];
+  'no.store-runs': [];
   'no.label-change': [store: StoreId, zone: string];
 
   'no.pd-leader': [];
@@ -314,6 +316,9 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.stores-named': 'specify the stores, as in stores=2,3',
   'no.rolling-twice': 'a rolling restart is under way',
   'no.option-value': (name, value) => `${name} cannot be ${JSON.stringify(value)}`,
+  'no.store-option-value': (name, value, min, max) =>
+    `${name} cannot be ${JSON.stringify(value)}: expected a value from ${min} to ${max}`,
+  'no.store-runs': 'no store is running',
   'no.store-leads': (store) =>
     `removing store ${store} would leave no store for leaders: they are being evicted from all the others`,
 

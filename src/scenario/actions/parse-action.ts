@@ -91,6 +91,7 @@ const ACTION_BY_ALIAS: Readonly<Record<string, string>> = {
   'scaleout|scale-out|joinstore': 'addStore',
   'evict|evictleaders|evict-leader-scheduler': 'evictLeader',
   'setconfig|config|configset|config-set': 'pdConfig',
+  'tikvconfig|modify-tikv-config|setstoreconfig': 'storeConfig',
   'unsaferecover|unsaferecovery|unsafe|recover': 'removeFailedStores',
   'reload|restartall|rollingupgrade': 'rollingRestart',
 };

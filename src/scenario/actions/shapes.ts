@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Action, ActionKind } from '../../model/command.ts';
 import { storageFolderOf } from '../../model/recovery.ts';
+import { STORE_OPTIONS } from '../../model/settings/store-options.ts';
 import { splitRules } from '../../model/table-filter.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { parseRealTso } from '../../model/wire-time.ts';
@@ -21,6 +22,7 @@ import {
   integerSchema,
   withFilterRuleCheck,
 } from '../document/schema-parts.ts';
+import { whyNotStoreOption } from './store-option-names.ts';
 import type { Param, ParamValueKind, ParamValueTypes } from '../../model/actions/declaration.ts';
 import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 
@@ -139,6 +141,16 @@ const VALUES: {
   faultParams: () => faultParams,
 };
 
+const storeOptionName = v.pipe(
+  v.unknown(),
+  v.metadata({ enum: STORE_OPTIONS }),
+  v.rawCheck(({ dataset: { value }, addIssue }) => {
+    if (typeof value === 'string' && !STORE_OPTIONS.some((option) => option === value))
+      addIssue({ message: whyNotStoreOption(value.slice(0, LIMITS.nameChars)) });
+  }),
+  enumSchema(STORE_OPTIONS),
+);
+
 const tsoText = scalarSchema(
   'a timestamp as sinks write it',
   (input) => (typeof input === 'string' && parseRealTso(input) !== null ? input : undefined),
@@ -158,7 +170,8 @@ function orTso(plain: v.GenericSchema): v.GenericSchema {
 export function actionFieldSchemas(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(ACTION_DECLARATIONS[kind].params).map(([field, param]) => {
-      const valueSchema = VALUES[param.type](param);
+      const valueSchema =
+        kind === 'storeConfig' && field === 'name' ? storeOptionName : VALUES[param.type](param);
       const value = param.tso === true ? orTso(valueSchema) : valueSchema;
       return [field, param.optional ? v.exactOptional(value) : value];
     }),

@@ -98,6 +98,8 @@ test.each([
   ['createChangefeed changefeed=late startTs=500ms', { startTs: 5 * US_PER_S }],
   ['createChangefeed changefeed=late startTs=beginning', { startTs: 'beginning' }],
   ['pdConfig name=max-store-down-time value=1500ms', { value: '15s' }],
+  ['storeConfig name=cdc.min-ts-interval value=100ms', { value: '500ms' }],
+  ['storeConfig name=cdc.sink-memory-quota value=1MB', { value: '1MB' }],
   ['pdConfig name=max-replicas value=5', { value: '5' }],
 ])('the durations in `%s` are stretched', (action, fields) => {
   const real = withTimers(changed({ ...FIRST, commands: [] }, { do: [`at=1s ${action}`] }), 'real');

@@ -3,6 +3,7 @@ import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { StoreLimits } from '../../model/placement/store-spec.ts';
 import { pdOptionTimeBounds } from '../../model/settings/pd-options.ts';
+import { readStoreOption, storeOptionSpec, storeOptionText } from '../../model/settings/store-options.ts';
 import type { SimTime } from '../../model/time.ts';
 import { parseDuration, parseSignedDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
@@ -158,6 +159,7 @@ function commandOn(command: ScenarioCommand, timers: TimerPreset): ScenarioComma
   const at = scaled(command.at, timers);
   if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
   if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
+  if (command.do === 'storeConfig') return { ...command, at, value: storeOptionOn(command, timers) };
   // Do not scale `slowView`'s time per row with the timers: it is relative to the workload's rate, which stays the same.
   if (command.do === 'slowView') return { ...command, at };
   let next = { ...command, at };
@@ -194,6 +196,18 @@ function pdOptionOn(
   const range = pdOptionTimeBounds(name);
   const durationUs = parseDuration(value);
   return range === null || durationUs === null ? value : `${scaled(durationUs, timers, range) / US_PER_S}s`;
+}
+
+/** Scales a time as its setting's default is scaled, so that a change which raised the setting still raises it. */
+function storeOptionOn(
+  { name, value }: Extract<ScenarioCommand, { do: 'storeConfig' }>,
+  timers: TimerPreset,
+): string {
+  const { min, max, ...defaults } = storeOptionSpec(name);
+  const given = readStoreOption(name, value);
+  if (given === null || defaults.real === defaults.watchable) return value;
+  const scaledUs = Math.round((given * defaults[timers]) / defaults[otherPreset(timers)]);
+  return storeOptionText(name, Math.min(max, Math.max(min, scaledUs)));
 }
 
 /**

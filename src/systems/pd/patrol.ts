@@ -50,6 +50,10 @@ export class Patrol {
     this.picture = picture;
   }
 
+  get changedSettings(): Partial<PdConfig> {
+    return this.picture.schedule.settings;
+  }
+
   /** The enabled schedulers, in the order of {@link PD_SCHEDULERS}. */
   get on(): readonly PdSchedulerName[] {
     return PD_SCHEDULERS.filter((name) => this.picture.isOn(name));

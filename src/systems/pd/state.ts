@@ -239,6 +239,11 @@ export class PdState {
     return this.patrol.on;
   }
 
+  /** Returns the settings that were changed at run time. */
+  changedSettings(): Patrol['changedSettings'] {
+    return this.patrol.changedSettings;
+  }
+
   operators(): readonly OperatorStatement[] {
     return this.scheduler.operators().map(({ says }) => says);
   }

@@ -3,7 +3,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { RequestEvent } from '../../model/request.ts';
 import { type LimitId, serverLimitValue, type LoweredLimits } from '../../model/server-limits.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
-import type { ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
+import type { ActorContext, Message, NewCost, Timer, QueuedWork } from '../../sim/actor.ts';
 
 /**
  * An {@link ActorContext} for testing one actor without a world. It records every effect, and time advances only when the test moves it.
@@ -65,6 +65,11 @@ export class FakeContext implements ActorContext {
 
   enqueue(lane: string, work: QueuedWork, costUs: number, tag = ''): void {
     this.queued.push({ lane, work, costUs, tag });
+  }
+
+  retime(lane: string, costOf: NewCost): void {
+    for (const [i, entry] of this.queued.entries())
+      if (entry.lane === lane) this.queued[i] = { ...entry, costUs: costOf(entry.work, entry.costUs) };
   }
 
   refusals(): readonly [] {

@@ -1,5 +1,6 @@
 import type { CaptureId, ChangefeedId, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
+import type { StoreOption } from '../../model/settings/store-options.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { BusyReason, ClientFailure } from '../../model/words/clients.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
@@ -7,6 +8,15 @@ import type { Message } from '../../sim/actor.ts';
 import type { TxnMessage } from './txn/msg.ts';
 
 /** The messages that a TiKV store receives and sends. */
+
+/* ---- from an operator -------------------------------------------------------------------------------- */
+
+/** `POST /config` on the store's status port, which `SET CONFIG tikv` sends. `value` is in µs, in bytes or a count. */
+export interface SetStoreConfig extends Message {
+  readonly kind: 'kv.set-config';
+  readonly name: StoreOption;
+  readonly value: number;
+}
 
 /* ---- between stores ---------------------------------------------------------------------------------- */
 
@@ -452,6 +462,7 @@ export interface CheckStalePeer extends Message {
 }
 
 export type TikvMessage =
+  | SetStoreConfig
   | TxnMessage
   | RaftBatch
   | WantRollback

@@ -73,6 +73,7 @@ export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreSta
       applyQueue: s.applyQueued,
       cdcQueue: cdc.queued,
       cdcQuotaUsed: cdc.waitingBytes / s.options.config.cdc.sinkMemoryQuotaBytes,
+      ...(s.options.changedOptions && { changedOptions: s.options.changedOptions }),
       leaders,
       peers: s.peers.size,
       clockTs: clock?.now ?? provider.nextTs ?? provider.lastTs,

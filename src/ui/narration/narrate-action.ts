@@ -205,6 +205,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: ({ az: zone }, data) => say.balance.added(zoneLink(zone, data)),
     steps: whatFollows,
   },
+  storeConfig: DEFAULT_NARRATION,
   rollingRestart: DEFAULT_NARRATION,
   loseDisk: {
     opening: ({ store }) => actions().lostDisk(store),

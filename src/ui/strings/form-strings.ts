@@ -13,9 +13,17 @@ export type ActionFormStrings = readonly [
 export interface FormStrings {
   /** The title, field labels and search terms of each form, by the id of its action or fault. */
   readonly kinds: Readonly<Record<ActionKind, ActionFormStrings> & Record<string, ActionFormStrings>>;
+  /** A line above the form, by the id of its action or fault, or by an action and a setting's name with a space between them. */
   readonly notes: Readonly<Record<string, string>>;
   /** Labels for a field's choices. A choice without a label is a name in the real system, such as `balance-leader`, and is shown unchanged. */
   readonly choices: Readonly<Record<string, string>>;
+  /** A setting's value in force, and its rows in the palette. */
+  readonly settings: {
+    readonly now: (value: string) => string;
+    readonly except: (value: string, stores: readonly string[]) => string;
+    readonly change: (name: string) => string;
+    readonly vary: (name: string) => string;
+  };
   readonly submit: string;
   readonly asText: string;
   readonly healNow: string;

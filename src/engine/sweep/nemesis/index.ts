@@ -19,6 +19,7 @@ import { healAll, repairActionsOf } from './healing.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
+import { changesStoreSettings, drawStoreSetting } from './store-settings.ts';
 import { drawStreamingFaults } from './streams.ts';
 import type { SwarmFaultSelection } from './swarm.ts';
 import { drawSwarmFaultSelection } from './swarm.ts';
@@ -145,6 +146,7 @@ export class Nemesis implements FaultInjector {
       });
     this.planSchemaChanges();
     this.planLoadChanges(rng.fork('load changes'));
+    this.planSettingChanges(rng.fork('setting changes'));
     this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
@@ -368,6 +370,13 @@ export class Nemesis implements FaultInjector {
     if (this.givenScenario.commands.some((command) => command.do === 'setLoad'))
       this.repeat(this.lengthUs / 2, (engine) =>
         engine.act({ do: 'setLoad', times: oneOf(LOAD_FACTORS, rng) }),
+      );
+  }
+
+  private planSettingChanges(rng: Rng): void {
+    if (changesStoreSettings(this.givenScenario))
+      this.repeat(this.lengthUs / 4, (engine) =>
+        engine.act(drawStoreSetting(this.scenario.config, engine.frame(), rng)),
       );
   }
 

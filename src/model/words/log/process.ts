@@ -1,4 +1,5 @@
 import type { ProcessEvent } from '../../events/process.ts';
+import { storeOptionText } from '../../settings/store-options.ts';
 import { countWithNoun } from '../amounts.ts';
 import type { LogLinesFor } from './lines.ts';
 
@@ -12,6 +13,8 @@ export const processLogLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.paused': ({ process }) =>
     `${process} freezes: it does nothing, but the others still take it for running`,
   'process.resumed': ({ process }) => `${process} goes on where it was frozen`,
+  'store.configured': ({ store, name, value, was }) =>
+    `Store ${store} changes ${name} from ${storeOptionText(name, was)} to ${storeOptionText(name, value)}`,
   'net.dropped': ({ message, from, to, reason }) => `${message} from ${from} to ${to} is lost: ${reason}`,
   'net.waiting': ({ message, from, to }) => `${message} from ${from} waits: ${to} cannot be reached`,
   'net.resumed': ({ from, to, messages }) =>

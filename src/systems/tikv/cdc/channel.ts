@@ -34,7 +34,7 @@ interface Channel {
  */
 export class Channels {
   private readonly store: StoreId;
-  private readonly config: CdcConfig;
+  private config: CdcConfig;
   private readonly rules: CdcRules;
   private byStream = new Map<StreamId, Channel>();
   /** Bytes in all channels. */
@@ -83,8 +83,18 @@ export class Channels {
     const previousQuotaEighths = Math.floor((this.used * 8) / quota);
     this.used += bytes;
     if (Math.floor((this.used * 8) / quota) === previousQuotaEighths) return;
-    const { store, used, largest } = this;
-    ctx.trace({ kind: 'cdc.sink-memory', store, used, quota, largest });
+    this.traceUse(ctx);
+  }
+
+  private traceUse(ctx: ActorContext): void {
+    const { store, used, largest, config } = this;
+    ctx.trace({ kind: 'cdc.sink-memory', store, used, quota: config.sinkMemoryQuotaBytes, largest });
+  }
+
+  /** Takes a new memory quota. Messages that are queued stay, even if they exceed it. */
+  onQuotaChanged(config: CdcConfig, ctx: ActorContext): void {
+    this.config = config;
+    this.traceUse(ctx);
   }
 
   /** Adds the bytes that the capture has consumed to the stream's credit, and sends queued messages while credit remains. */

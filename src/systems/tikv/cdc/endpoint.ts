@@ -1,5 +1,6 @@
 import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
+import type { StoreOption } from '../../../model/settings/store-options.ts';
 import type { RaftRole, RegionChange } from '../../../model/trace.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ActorContext, Timer, QueuedWork } from '../../../sim/actor.ts';
@@ -25,7 +26,7 @@ import { publish, withoutPendingTasks } from './publish.ts';
 import { onCaptureFailed, onCaptureReady, register } from './register.ts';
 import { Rounds } from '../resolved-ts/rounds.ts';
 import type { Resolved } from '../resolved-ts/rounds.ts';
-import { initialize, onScan } from './scanner.ts';
+import { initialize, onScan, onScanSpeedChanged } from './scanner.ts';
 import { CdcState } from './state.ts';
 import { CHECK_LEADER_LANE } from './tasks.ts';
 import type { CheckLeaderWork, QueuedTask, ScanWork } from './tasks.ts';
@@ -62,7 +63,28 @@ export class CdcEndpoint implements RaftstoreObserver {
     return copy;
   }
 
+  /** Passes a changed setting on to the work under way (tikv: components/cdc/src/endpoint.rs, `on_change_cfg`). */
+  onConfigured(name: StoreOption, was: number, ctx: ActorContext): void {
+    const { c } = this;
+    if (name === 'cdc.incremental-scan-speed-limit') onScanSpeedChanged(c, was, ctx);
+    if (name === 'cdc.incremental-scan-concurrency') c.renewScanSemaphore();
+    if (name === 'cdc.sink-memory-quota') c.channels.onQuotaChanged(c.s.options.config.cdc, ctx);
+    if (name !== 'cdc.min-ts-interval') return;
+    // The timer that is running keeps the old interval, and the lag needs another while to come down.
+    const nowUs = ctx.monotonicUs();
+    const us = Math.max(was, nowUs < c.formerInterval.untilUs ? c.formerInterval.us : 0);
+    c.formerInterval = { us, untilUs: nowUs + 2 * us };
+  }
+
   /* ---- views ------------------------------------------------------------------------------------------------ */
+
+  minTsIntervalUs(nowUs: number): number {
+    const { formerInterval, s } = this.c;
+    return Math.max(
+      s.options.config.cdc.minTsIntervalUs,
+      nowUs < formerInterval.untilUs ? formerInterval.us : 0,
+    );
+  }
 
   get lastRound(): RoundResult {
     return this.rounds.last;
@@ -79,7 +101,7 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   get isScanning(): boolean {
-    return this.c.scanThreads.size + this.c.scanQueue.length > 0;
+    return this.c.scanThreads.size + this.c.scansQueued > 0;
   }
 
   subscriptions(region: RegionId): readonly Downstream[] {
@@ -93,7 +115,9 @@ export class CdcEndpoint implements RaftstoreObserver {
     for (const each of c.waiting.values()) if (each === region) taskCount++;
     return {
       tasks: taskCount,
-      scansAhead: c.scanQueue.findIndex(({ downstream }) => downstream === key),
+      scansAhead: Math.max(
+        ...c.scanSemaphores.map(({ queue }) => queue.findIndex(({ downstream }) => downstream === key)),
+      ),
       messages: c.channels.waitingFor(stream),
     };
   }

@@ -62,7 +62,11 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
     ...intersection(peer.region, message),
     ...(message.filterLoop === undefined ? {} : { filterLoop: message.filterLoop }),
   });
-  c.scanQueue.push({ region, downstream: key, version: message.epoch.version });
+  must(c.scanSemaphores.at(-1), 'scan semaphore').queue.push({
+    region,
+    downstream: key,
+    version: message.epoch.version,
+  });
   startScans(c, ctx);
 }
 
@@ -73,7 +77,7 @@ function refusalOf(
   message: CdcRegister,
   peer: Peer | undefined,
 ): CdcError | null {
-  if (c.scanQueue.length >= c.s.options.config.cdc.scanQueueMax) return { type: 'ServerIsBusy' };
+  if (c.scansQueued >= c.s.options.config.cdc.scanQueueMax) return { type: 'ServerIsBusy' };
   if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound' };
   if (!peer.isLeader) return { type: 'NotLeader', leaderStore: peer.leaderStore };
   const { downstreams } = c.delegates.get(message.region) ?? { downstreams: [] };

@@ -2,11 +2,12 @@ import { workerTaskTagOfRegion } from '../../../model/fault-effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import { readIndex } from '../raftstore/reads.ts';
+import { waitAtNewSpeedUs } from '../speed-limit.ts';
 import type { Scan } from './delegate.ts';
 import { rowBytes, sendRows, sendTxnRows, txnBytes } from './event-feed.ts';
 import { hasCommits, readChunk } from './scan.ts';
 import type { ScanChunk } from './scan.ts';
-import type { CdcState, QueuedScan } from './state.ts';
+import type { CdcState, QueuedScan, ScanSemaphore } from './state.ts';
 import { rowsForDownstream, sendLocks } from './txn-event-feed.ts';
 import { SCAN_LANE } from './tasks.ts';
 import type { ScanWork } from './tasks.ts';
@@ -19,9 +20,12 @@ const NO_ROOM_RETRY_US = 5_000;
  * are held at a time, and none for long (tikv: components/cdc/src/initializer.rs).
  */
 export function startScans(c: CdcState, ctx: ActorContext): void {
-  const { scanConcurrency } = c.s.options.config.cdc;
-  while (c.scanQueue.length > 0 && c.scanThreads.size < scanConcurrency) {
-    const { region, downstream, version } = c.scanQueue.shift() as QueuedScan;
+  for (const semaphore of c.scanSemaphores) startScansOf(c, semaphore, ctx);
+}
+
+function startScansOf(c: CdcState, { permits, threads, queue }: ScanSemaphore, ctx: ActorContext): void {
+  while (queue.length > 0 && threads.size < permits) {
+    const { region, downstream, version } = queue.shift() as QueuedScan;
     const peer = c.s.peers.get(region);
     const delegate = c.delegates.get(region);
     // A peer that has stepped down would never complete the read index, and so never release the thread. Its subscriptions are about to
@@ -30,6 +34,7 @@ export function startScans(c: CdcState, ctx: ActorContext): void {
     let thread = 0;
     while (c.scanThreads.has(thread)) thread++;
     c.scanThreads.set(thread, downstream);
+    threads.add(thread);
     readIndex(c.s, peer, { type: 'capture', downstream, version }, ctx);
   }
 }
@@ -51,6 +56,7 @@ export function releaseThread(c: CdcState, downstream: number, ctx: ActorContext
   const thread = threadOf(c, downstream);
   if (thread === null) return;
   c.scanThreads.delete(thread);
+  for (const { threads } of c.scanSemaphores) threads.delete(thread);
   startScans(c, ctx);
 }
 
@@ -96,10 +102,24 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext
   const startUs = c.scanThrottledUntilUs > now ? c.scanThrottledUntilUs : now;
   c.scanThrottledUntilUs = startUs + Math.ceil((read.bytes * 1_000_000) / scanBytesPerS);
   work(
-    { kind: 'scan', scan: { ...scan, cf: read.cf }, chunk: read },
+    { kind: 'scan', scan: { ...scan, cf: read.cf }, chunk: read, isThrottled: true },
     endpointTaskUs + c.scanThrottledUntilUs - now,
     ctx,
   );
+}
+
+/** Applies a new speed limit to the chunks that wait for the old one. */
+export function onScanSpeedChanged(c: CdcState, oldBytesPerS: number, ctx: ActorContext): void {
+  const { scanBytesPerS, endpointTaskUs } = c.s.options.config.cdc;
+  const waitUs = (leftUs: number) => waitAtNewSpeedUs(leftUs, oldBytesPerS, scanBytesPerS);
+  const now = ctx.monotonicUs();
+  c.scanThrottledUntilUs = now + waitUs(c.scanThrottledUntilUs - now);
+  for (const thread of c.scanThreads.keys())
+    ctx.retime(`${SCAN_LANE}/${thread}`, (queued, leftUs) =>
+      (queued as ScanWork).isThrottled === true && leftUs > endpointTaskUs
+        ? endpointTaskUs + waitUs(leftUs - endpointTaskUs)
+        : leftUs,
+    );
 }
 
 function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext): void {

@@ -17,6 +17,15 @@ export interface QueuedScan {
   readonly version: number;
 }
 
+/** The permits of one value of `incremental-scan-concurrency`. A subscription keeps the semaphore that was current when it arrived. */
+export interface ScanSemaphore {
+  readonly permits: number;
+  /** The scan threads that hold a permit. */
+  readonly threads: Set<number>;
+  /** The subscriptions that wait for a permit, oldest first. */
+  readonly queue: QueuedScan[];
+}
+
 /** All of a store's CDC state except the resolved-ts rounds. The behaviour is in functions that take it, one topic per file. */
 export class CdcState {
   readonly s: Store;
@@ -30,17 +39,33 @@ export class CdcState {
   /** The Region of each queued task that has one, by task number, oldest first. A fault may delay one Region's tasks while others pass. */
   waiting = new Map<number, RegionId>();
   private nextTask = 1;
-  /** The subscriptions that wait for a scan thread, oldest first. */
-  scanQueue: QueuedScan[] = [];
+  /** The current semaphore is the last. Earlier ones date from before a change of the setting. */
+  scanSemaphores: ScanSemaphore[] = [];
   /** By scan thread, the id (`Downstream.key`) of the subscription whose incremental scan occupies the thread. */
   scanThreads = new Map<number, number>();
   /** The time (monotonic µs) until which the store's scans have used up their shared speed limit. */
   scanThrottledUntilUs = 0;
+  /** A longer `min-ts-interval` from before a change, and the time (monotonic µs) until which it may show in the lag. */
+  formerInterval = { us: 0, untilUs: 0 };
 
   constructor(store: Store) {
     this.s = store;
     this.rules = cdcRules(store.options.rules);
     this.channels = new Channels(store.storeId, store.options.config.cdc, this.rules);
+    this.renewScanSemaphore();
+  }
+
+  /** Gives later subscriptions a semaphore with the store's present scan concurrency (tikv: components/cdc/src/endpoint.rs, `on_change_cfg`). */
+  renewScanSemaphore(): void {
+    this.scanSemaphores = [
+      ...this.scanSemaphores.filter(({ threads }) => threads.size > 0),
+      { permits: this.s.options.config.cdc.scanConcurrency, threads: new Set(), queue: [] },
+    ];
+  }
+
+  /** The number of subscriptions that wait for a scan thread. */
+  get scansQueued(): number {
+    return this.scanSemaphores.reduce((sum, { queue }) => sum + queue.length, 0);
   }
 
   enqueue(task: Task, ctx: ActorContext): void {
@@ -61,7 +86,12 @@ export class CdcState {
     copy.queued = this.queued;
     copy.waiting = new Map(this.waiting);
     copy.nextTask = this.nextTask;
-    copy.scanQueue = this.scanQueue.slice();
+    copy.scanSemaphores = this.scanSemaphores.map(({ permits, threads, queue }) => ({
+      permits,
+      threads: new Set(threads),
+      queue: queue.slice(),
+    }));
+    copy.formerInterval = this.formerInterval;
     copy.scanThreads = new Map(this.scanThreads);
     copy.scanThrottledUntilUs = this.scanThrottledUntilUs;
     return copy;

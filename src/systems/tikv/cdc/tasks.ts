@@ -50,6 +50,8 @@ export interface ScanWork {
   readonly scan: Scan;
   /** The chunk that was read but not sent yet, or null if this step is to read one. */
   readonly chunk: ScanChunk | null;
+  /** True if the step waits for the store's scan speed limit. */
+  readonly isThrottled?: true;
 }
 
 /** The names of the CDC endpoint's work queues (lanes). Each scan thread has its own: `scan/0`, `scan/1` … */

@@ -1,6 +1,7 @@
 import { MIB } from '../../../model/settings/setting.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { RegionRaftMessage } from '../msg.ts';
+import { waitAtNewSpeedUs } from '../speed-limit.ts';
 import type { Store } from './state.ts';
 
 /**
@@ -10,8 +11,15 @@ import type { Store } from './state.ts';
 
 export interface SnapshotWrittenTimer {
   readonly kind: 'snapshot-written';
-  readonly item: RegionRaftMessage;
 }
+
+/** A snapshot that has arrived, and is handed to Raft once it is written at `writtenUs` (monotonic). */
+export interface ReceivedSnapshot {
+  readonly item: RegionRaftMessage;
+  readonly writtenUs: number;
+}
+
+const WRITTEN: SnapshotWrittenTimer = { kind: 'snapshot-written' };
 
 /** Snapshots below this size are not rate-limited, as they would wait a few milliseconds at most. */
 const PACED_FROM_BYTES = MIB;
@@ -22,22 +30,40 @@ const PACED_FROM_BYTES = MIB;
  */
 export function isHeldByReceiveQueue(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { type, snapshot } = item.message;
-  if (type === 'MsgApp') return s.receivingSnapshots.length > 0 && s.receivingSnapshots.includes(item.region);
+  if (type === 'MsgApp')
+    return (
+      s.receivingSnapshots.length > 0 && s.receivingSnapshots.some((each) => each.item.region === item.region)
+    );
   const bytes = snapshot?.data?.bytes ?? 0;
   if (type !== 'MsgSnap' || bytes < PACED_FROM_BYTES) return false;
   const nowUs = ctx.monotonicUs();
   s.receiveBusyUntilUs = Math.max(nowUs, s.receiveBusyUntilUs + snapshotUs(s, bytes));
   if (s.receiveBusyUntilUs === nowUs) return false;
-  s.receivingSnapshots = [...s.receivingSnapshots, item.region];
-  const timer: SnapshotWrittenTimer = { kind: 'snapshot-written', item };
-  ctx.setTimer(s.receiveBusyUntilUs - nowUs, timer);
+  s.receivingSnapshots = [...s.receivingSnapshots, { item, writtenUs: s.receiveBusyUntilUs }];
+  ctx.setTimer(s.receiveBusyUntilUs - nowUs, WRITTEN);
   return true;
 }
 
-/** Removes a written snapshot from the receive queue, and returns its message. */
-export function dequeueReceivedSnapshot(s: Store, { item }: SnapshotWrittenTimer): RegionRaftMessage {
-  s.receivingSnapshots = s.receivingSnapshots.toSpliced(s.receivingSnapshots.indexOf(item.region), 1);
-  return item;
+/** Removes the oldest snapshot from the receive queue, and returns its message. Null if it is not written yet: its speed limit has changed. */
+export function dequeueReceivedSnapshot(s: Store, nowUs: number): RegionRaftMessage | null {
+  const [oldest, ...others] = s.receivingSnapshots;
+  if (oldest === undefined || oldest.writtenUs > nowUs) return null;
+  s.receivingSnapshots = others;
+  return oldest.item;
+}
+
+/** Applies a new speed limit to the snapshots that are being sent or written. TiKV asks its limiter for every few kilobytes. */
+export function onSnapshotSpeedChanged(s: Store, oldBytesPerS: number, ctx: ActorContext): void {
+  const nowUs = ctx.monotonicUs();
+  const waitUs = (leftUs: number) =>
+    waitAtNewSpeedUs(leftUs, oldBytesPerS, s.options.config.store.snapshotBytesPerS);
+  ctx.retime('snapshot', (_work, leftUs) => waitUs(leftUs));
+  if (s.receiveBusyUntilUs > nowUs) s.receiveBusyUntilUs = nowUs + waitUs(s.receiveBusyUntilUs - nowUs);
+  s.receivingSnapshots = s.receivingSnapshots.map(({ item, writtenUs }) => ({
+    item,
+    writtenUs: nowUs + waitUs(writtenUs - nowUs),
+  }));
+  for (const { writtenUs } of s.receivingSnapshots) ctx.setTimer(writtenUs - nowUs, WRITTEN);
 }
 
 export function snapshotUs(s: Store, bytes: number): number {

@@ -25,6 +25,8 @@ import type {
 import { resolveConfig, startNode } from '../../../raft/index.ts';
 import { PdMembers } from '../../pd/msg.ts';
 import type { Step } from '../../pd/msg.ts';
+import type { StoreOptionValues } from '../../../model/settings/store-options.ts';
+import type { ReceivedSnapshot } from './snapshot-intake.ts';
 import { KvEngine } from '../engine.ts';
 import { ConcurrencyManager } from '../locks.ts';
 import type { RegionRaftMessage } from '../msg.ts';
@@ -54,7 +56,10 @@ export interface StoreOptions {
   readonly storeId: StoreId;
   readonly cluster: ClusterName;
   readonly zone: ZoneId;
+  /** The settings in force. */
   readonly config: SystemConfig;
+  /** The settings that were changed while the store ran. `config` includes them. */
+  readonly changedOptions?: StoreOptionValues | undefined;
   readonly rules: RuleSet;
   readonly limits?: LoweredLimits | undefined;
   readonly pd: ProcessId;
@@ -174,7 +179,8 @@ export const INIT_TERM = 5;
  *                                        └──── written, worked ◀────────┘
  */
 export class Store {
-  readonly options: StoreOptions;
+  /** Replaced whenever an operator changes a setting, so read `config` from it at each use. */
+  options: StoreOptions;
   readonly rules: StoreRules;
   /** The generator from which the store's Raft nodes fork their own random number generators. */
   rng: Rng;
@@ -212,8 +218,8 @@ export class Store {
   writeQueue: readonly RaftWrite[] = SHARED_EMPTY_LIST;
   /** The latest Raft message for each Region that a split has yet to create here. */
   pendingMessages = new Map<RegionId, RegionRaftMessage>();
-  /** The Regions whose received snapshot is queued to be written. */
-  receivingSnapshots: readonly RegionId[] = SHARED_EMPTY_LIST;
+  /** The received snapshots that are queued to be written, oldest first. */
+  receivingSnapshots: readonly ReceivedSnapshot[] = SHARED_EMPTY_LIST;
   /** The time by which all received snapshots will be written (monotonic µs). */
   receiveBusyUntilUs = 0;
   /** Splits that wait for ids from PD, by request id. */

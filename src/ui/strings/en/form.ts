@@ -33,7 +33,11 @@ export const formEn: FormStrings = {
     movePeer: ['Move a replica', { region, from: 'From', to: 'To' }],
     removeOperator: ['Cancel PD’s operator', { region }],
     labelStore: ['Change a store’s zone label', { store, zone: 'Zone' }],
-    pdScheduler: ['Switch a PD scheduler', { name: 'Scheduler', state: 'State' }],
+    pdScheduler: [
+      'Switch a PD scheduler',
+      { name: 'Scheduler', state: 'State' },
+      'evict-slow-store slow store balance rule merge checker',
+    ],
     pdConfig: ['Change a PD setting', { name: 'Setting', value }],
     deleteStore: ['Take a store out of service', { store }, 'scale in'],
     cancelDeleteStore: ['Keep a store in service', { store }],
@@ -48,6 +52,11 @@ export const formEn: FormStrings = {
       'scale out',
     ],
     evictLeader: ['Evict leaders', { store, state: ['Eviction', 'on'] }],
+    storeConfig: [
+      'Change a TiKV setting',
+      { name: 'Setting', value, store: [store, 'all stores'] },
+      'set config online',
+    ],
     rollingRestart: ['Restart every store', { downUs: ['Downtime of each', 'three Raft ticks'] }, 'upgrade'],
     removeFailedStores: ['Give up failed stores', { stores: 'Store numbers' }, 'unsafe recovery'],
     loseDisk: ['Lose a disk', { store }],
@@ -267,6 +276,15 @@ export const formEn: FormStrings = {
     setLoad:
       '0 stops the load. Above about 1,000 writes a second, the page plays more slowly than real time.',
     hotRegion: 'A client sends extra writes to a few keys of the Region.',
+    storeConfig: 'The change outlives a restart. A store that is not running misses it.',
+    'storeConfig cdc.incremental-scan-concurrency':
+      'As in TiKV, scans that are already waiting keep the old limit. Only later subscriptions get the new one.',
+  },
+  settings: {
+    now: (present) => `Now ${present}`,
+    except: (present, stores) => `; ${present} on ${stores.join(', ')}`,
+    change: (name) => `Change ${name} …`,
+    vary: (name) => `Vary ${name} in Trade-off`,
   },
   submit: 'Apply',
   asText: 'As a command',

@@ -1,3 +1,4 @@
+import { storeOptionText } from '../../../../model/settings/store-options.ts';
 import type { ProcessEvent } from '../../../../model/events/process.ts';
 import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
@@ -8,6 +9,8 @@ export const processLines: LogLinesFor<ProcessEvent['kind']> = {
     panic === undefined ? `${process} 崩溃，未落盘的数据丢失` : `${process} panic 退出：“${panic}”`,
   'process.paused': ({ process }) => `${process} 冻结：进程停止处理，但其他节点仍认为其存活`,
   'process.resumed': ({ process }) => `${process} 恢复运行`,
+  'store.configured': ({ store, name, value, was }) =>
+    `store ${store} 把 ${name} 从 ${storeOptionText(name, was)} 改为 ${storeOptionText(name, value)}`,
   'net.dropped': ({ message, from, to, reason }) => `从 ${from} 到 ${to} 的 ${message} 丢失：${reason}`,
   'net.waiting': ({ message, from, to }) => `${from} 的 ${message} 在等待：暂时无法到达 ${to}`,
   'net.resumed': ({ from, to, messages }) => `${from} 重新连通 ${to}，送达 ${messages} 条等待中的消息`,

@@ -36,6 +36,9 @@ export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.evict-leaders': (store) => `驱逐 store ${store} 上的 leader`,
   'do.add-store-at': (store) => `在 store ${store} 的地址上增加一个 store`,
   'do.let-lead': (store) => `停止驱逐 store ${store} 上的 leader`,
+  'do.set-store-option': (name, value, store, missedBy) =>
+    `把${store === null ? '所有 store' : ` store ${store}`} 的 ${name} 设为 ${value}` +
+    (missedBy.length === 0 ? '' : `（store ${missedBy.join('、')} 未运行，未能生效）`),
   'do.rolling-restart': '滚动重启所有 store',
   'do.remove-failed-stores': (stores) => `放弃 store ${stores}，视为永久丢失`,
   'do.lose-disk': (store) => `损毁 store ${store} 的磁盘`,

@@ -107,6 +107,9 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.stores-named': '请指定 store，例如 stores=2,3',
   'no.rolling-twice': '滚动重启正在进行',
   'no.option-value': (name, value) => `${name} 不能设为 ${JSON.stringify(value)}`,
+  'no.store-option-value': (name, value, min, max) =>
+    `${name} 不能设为 ${JSON.stringify(value)}：应在 ${min} 到 ${max} 之间`,
+  'no.store-runs': '没有正在运行的 store',
   'no.store-leads': (store) =>
     `其他 store 都在驱逐 leader，下线 store ${store} 后将没有 store 可以放置 leader`,
 
