@@ -1,6 +1,8 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
+import { PD_OPTIONS, type PdOption, pdOptionPath } from '../../model/settings/pd-options.ts';
+import { STORE_OPTIONS, type StoreOption, storeOptionSpec } from '../../model/settings/store-options.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { formatAction, formatSeconds } from '../actions/index.ts';
@@ -20,7 +22,18 @@ export interface VariableField {
   readonly meaning: string;
   /** The declaration of the field, if it is a server setting. */
   readonly setting?: Setting<unknown>;
+  /** The action that changes the setting while the cluster runs, with the setting's real name; absent if there is none. */
+  readonly online?: OnlineSetting | undefined;
 }
+
+export type OnlineSetting =
+  | { readonly do: 'storeConfig'; readonly name: StoreOption }
+  | { readonly do: 'pdConfig'; readonly name: PdOption };
+
+const ONLINE_BY_PATH = new Map<string, OnlineSetting>([
+  ...STORE_OPTIONS.map((name) => [storeOptionSpec(name).path, { do: 'storeConfig', name }] as const),
+  ...PD_OPTIONS.map((name) => [pdOptionPath(name), { do: 'pdConfig', name }] as const),
+]);
 
 /** The description of each field, by keys such as `raft.tickUs`, `bank.threads` or `changefeed.spans`. */
 const MEANINGS: Readonly<Record<string, string>> = meanings;
@@ -52,6 +65,7 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
         value: Reflect.get(config[group as keyof typeof SETTINGS], name) as VariableField['value'],
         meaning: MEANINGS[`${group}.${name}`] ?? '',
         setting,
+        online: ONLINE_BY_PATH.get(`config.${group}.${name}`),
       })),
   );
   const meaningLookupFor = (kind: string) => (name: string) => MEANINGS[`${kind}.${name}`] ?? '';
@@ -149,20 +163,27 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
     .map((each) => fieldText(path, each));
 }
 
-/** Returns the fields that match every word of the query, best first. `nameOf` gives the page's own name of a field, or ''. */
+/**
+ * Returns the fields that match every word of the query, best first: by their name on the page or in the real system, by their path, or by
+ * their description. `nameOf` gives the page's own name of a field, or ''.
+ */
 export function searchFields(
   fields: readonly VariableField[],
   query: string,
   nameOf: (path: string) => string,
 ): VariableField[] {
-  const words = query.toLowerCase().split(/\s+/);
-  const rankOf = ({ path, meaning }: VariableField) => {
-    const name = nameOf(path);
+  const words = query.trim().toLowerCase().split(/\s+/);
+  const rankOf = ({ path, meaning, online }: VariableField) => {
+    const name = `${nameOf(path)} ${online?.name ?? ''}`.trim();
     return [name, `${name} ${path}`, `${name} ${path} ${meaning}`].findIndex(
       (text) => text !== '' && words.every((word) => text.toLowerCase().includes(word)),
     );
   };
-  return fields.filter((field) => rankOf(field) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
+  const isNamed = ({ path, online }: VariableField) =>
+    [path, online?.name ?? ''].some((name) => `.${name.toLowerCase()}`.endsWith(`.${words.join('-')}`));
+  return fields
+    .filter((field) => rankOf(field) >= 0)
+    .sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)) || rankOf(a) - rankOf(b));
 }
 
 /**
@@ -187,7 +208,9 @@ export function addFieldPathHintToError(
   const name = failingAssignment?.split('=')[0]?.trim() ?? '';
   const endsWithName = (text: string) => `.${text}`.endsWith(`.${name.replace(/^config\./, '')}`);
   const paths = variableFieldsOf(scenario)
-    .filter(({ path, meaning }) => [path, ...(meaning.match(REAL_NAMES) ?? [])].some(endsWithName))
+    .filter(({ path, meaning, online }) =>
+      [path, online?.name ?? path, ...(meaning.match(REAL_NAMES) ?? [])].some(endsWithName),
+    )
     .map(({ path }) => path);
   return paths.length === 0
     ? error

@@ -48,6 +48,9 @@ test('a click that is varied is still left out of the baseline, which is run onc
 
 test.each([
   ['capture lease', 'config.ticdc.sessionTtlUs'],
+  ['pessimistic-txn.wait-for-lock-timeout', 'config.txn.lockWaitUs'],
+  ['scan speed', 'config.cdc.scanBytesPerS'],
+  ['store limit', 'config.pd.storeLimitPerMinute'],
   ['raft-election-timeout', 'config.raft.electionTicks'],
   ['Syncpoint interval', 'cluster.changefeeds.0.syncpointIntervalUs'],
 ])('“%s” finds %s', (words, path) => {

@@ -89,6 +89,8 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
       return [lines.service, labels[action.do]];
     case 'evictLeader':
       return [lines.service, action.state === 'off' ? names.letLead : names.evict];
+    case 'storeConfig':
+      return [lines.service, names.setting];
     case 'loseDisk':
       return [lines.disk, names.lose];
     case 'rollingRestart':

@@ -44,6 +44,30 @@ describe('the row that Enter takes', () => {
     row('Undo after a disaster', 'dr-undo', { group: 'stories' }),
   ];
 
+  it('is a setting only if its name or path is typed; its description lists it', () => {
+    const online = { do: 'storeConfig', name: 'cdc.min-ts-interval' } as const;
+    const field = {
+      path: 'config.cdc.minTsIntervalUs',
+      value: 1,
+      meaning: 'How often a store advances.',
+      online,
+    };
+    const setting = row('Change it …', '', {
+      group: 'settings',
+      setting: { field, name: 'the resolved-ts interval' },
+    });
+    const found = (text: string) =>
+      rankPaletteRows([...ROWS, setting], text, [])
+        .filter((each) => each === setting)
+        .map((each) => isMeant(each, text));
+    expect(['min-ts-interval', 'minTsIntervalUs', 'resolved interval'].map(found)).toEqual([
+      [true],
+      [true],
+      [true],
+    ]);
+    expect(['often advances', 'undo', ''].map(found)).toEqual([[false], [], []]);
+  });
+
   it.each([
     ['restart store 1', ['Restart store 1']],
     ['restart store 3', []],

@@ -1,4 +1,7 @@
+import { searchFields } from '../../scenario/trade-off/fields.ts';
 import { type CommandPaletteRow, searchTextOfPaletteRow } from './palette-rows.ts';
+
+const SETTINGS_SHOWN_MAX = 5;
 
 const wordsOf = (text: string): string[] =>
   text.match(/\d+|\p{Script=Han}|[^\s\d\p{P}\p{S}\p{Script=Han}]+/gu) ?? [];
@@ -35,7 +38,7 @@ function hasInOrder(words: readonly string[], wanted: readonly string[]): boolea
 
 /**
  * Returns the rows that match the search text, best first, so that Enter takes the row that was meant. `stories` are the ids that the
- * library's search has found, best first. They come last.
+ * library's search has found, best first. They come last, after the settings.
  */
 export function rankPaletteRows(
   rows: readonly CommandPaletteRow[],
@@ -43,7 +46,7 @@ export function rankPaletteRows(
   stories: readonly string[],
 ): CommandPaletteRow[] {
   const [commands, library] = [
-    rows.filter(({ group }) => group !== 'stories'),
+    rows.filter(({ group }) => group !== 'stories' && group !== 'settings'),
     rows.filter(({ group }) => group === 'stories'),
   ];
   if (sought.trim() === '')
@@ -53,14 +56,26 @@ export function rankPaletteRows(
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || Number(a.row.impossible !== '') - Number(b.row.impossible !== ''))
     .map(({ row }) => row);
-  return [...rankedRows, ...stories.flatMap((id) => library.filter(({ hint }) => hint === id))];
+  const storyRows = stories.flatMap((id) => library.filter(({ hint }) => hint === id));
+  const settingRows = storyRows.some((row) => isMeant(row, sought)) ? [] : searchSettingRows(rows, sought);
+  return [...rankedRows, ...settingRows, ...storyRows];
+}
+
+function searchSettingRows(rows: readonly CommandPaletteRow[], sought: string): CommandPaletteRow[] {
+  const rowByPath = new Map(rows.flatMap((row) => (row.setting ? [[row.setting.field.path, row]] : [])));
+  const fields = rows.flatMap(({ setting }) => setting?.field ?? []);
+  return searchFields(fields, sought, (path) => rowByPath.get(path)?.setting?.name ?? '')
+    .slice(0, SETTINGS_SHOWN_MAX)
+    .flatMap(({ path }) => rowByPath.get(path) ?? []);
 }
 
 /**
  * True if Enter may take the best row unasked. A story replaces the run, and the library's search finds one for almost any words, so the
- * text must be its title or id.
+ * text must be its title or id. A setting must be found by its name or path, not by its description.
  */
-export function isMeant({ group, words, hint }: CommandPaletteRow, sought: string): boolean {
+export function isMeant({ group, words, hint, setting }: CommandPaletteRow, sought: string): boolean {
+  if (setting !== undefined)
+    return searchFields([{ ...setting.field, meaning: '' }], sought, () => setting.name).length > 0;
   const query = sought.trim().toLowerCase();
   return group !== 'stories' || query === hint || query === words.toLowerCase();
 }

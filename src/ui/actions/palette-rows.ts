@@ -1,6 +1,7 @@
 import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
+import type { VariableField } from '../../scenario/trade-off/fields.ts';
 import {
   isOneClickAction,
   type OfferedMenuAction,
@@ -27,6 +28,8 @@ export interface CommandPaletteRow {
   readonly isRedundant?: boolean;
   readonly group: keyof Strings['palette']['groups'];
   readonly offer?: OfferedMenuAction;
+  /** For the row of a setting: its field and the page's name for it, by which the search of settings finds it. */
+  readonly setting?: { readonly field: VariableField; readonly name: string };
   readonly run: () => void;
 }
 

@@ -23,6 +23,7 @@ import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { PaletteSearchDialog } from './palette-search-dialog.tsx';
 import { type CommandPaletteRow, paletteRowForAction, paletteRowsForActionKinds } from './palette-rows.ts';
+import { paletteRowsForSettings } from './palette-settings.ts';
 import { runActionOrOpenForm } from './run-action-or-open-form.ts';
 import { allActionButtonVerbs, runActionButtonVerb } from './action-button-verbs.ts';
 
@@ -150,6 +151,7 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
     ...otherOffers.map(rowOf),
     ...(frame === null ? [] : paletteRowsForActionKinds(applyOffer, openActionForm)),
+    ...paletteRowsForSettings(page),
     plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
       toggleDock(controller),
     ),

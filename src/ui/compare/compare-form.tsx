@@ -5,7 +5,9 @@ import { ruleHolds, RULES } from '../../scenario/rules/index.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
+import { addFieldPathHintToError } from '../../scenario/trade-off/fields.ts';
 import { say, tell, translateRule } from '../strings/index.ts';
+import { SettingInput } from './setting-input.tsx';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
@@ -41,7 +43,9 @@ export function CompareForm({
     const keptChanges = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
     const next = { ...changes, [field]: [...keptChanges, value] };
     const variantResult = applyVariantChanges(scenario, next);
-    setProblem(variantResult.ok ? '' : tell(variantResult.error));
+    setProblem(
+      variantResult.ok ? '' : addFieldPathHintToError(scenario, next.set, tell(variantResult.error)),
+    );
     if (!variantResult.ok) return;
     setText('');
     onChange(next);
@@ -77,11 +81,12 @@ export function CompareForm({
       {isModeSetting && (
         <span className="min-w-0 flex-1 basis-[150px] text-xs text-ink-2">{opposites[kind].words}</span>
       )}
-      {!byRule && !isModeSetting && (
+      {kind === 'set' && <SettingInput scenario={scenario} text={text} onChange={setText} />}
+      {kind === 'seed' && (
         <input
-          aria-label={say.compare.value[kind]}
-          className={`field num min-w-0 ${kind === 'seed' ? 'w-[80px]' : 'flex-1 basis-[150px]'}`}
-          placeholder={kind === 'seed' ? String(otherSeed(scenario)) : say.compare.example.setting}
+          aria-label={say.compare.value.seed}
+          className="field num w-[80px] min-w-0"
+          placeholder={String(otherSeed(scenario))}
           value={text}
           onChange={(event) => setText(event.target.value)}
           spellCheck={false}

@@ -23,8 +23,7 @@ import { comparisonSideIdOf } from '../subjects/design-comparison.ts';
 import { formatMetric } from './format-metric.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { nameOfField } from './field-name.ts';
 
 /** The state of a trade-off plot, which varies one setting over several runs: the planned runs, the results so far, and the selected point. */
 export interface TradeOffCurves {
@@ -48,15 +47,6 @@ export function tradeOffPointsWithResults({ plan, answers }: TradeOffCurves): Tr
 /** Returns the points at the selected value of the setting, one for each line of the plot. */
 export function pointsAtSelectedValue(curves: TradeOffCurves): TradeOffPointWithResult[] {
   return tradeOffPointsWithResults(curves).filter(({ point }) => point.value === curves.chosen.value);
-}
-
-/** Returns the display name of a scenario field; '' if the field is known only by its path. */
-export function nameOfField({ cluster }: ScenarioDoc, path: string): string {
-  const zonePair = cluster.distances?.[Number(/^cluster\.distances[.[](\d+)/.exec(path)?.[1])]?.between;
-  const [a = '', b = ''] = zonePair?.map((zone) => zoneNameIn(cluster, zone)) ?? [];
-  if (zonePair !== undefined) return say.tradeOff.roundTrip(a, b);
-  const names: Readonly<Record<string, string>> = say.tradeOff.fields;
-  return names[path.replaceAll(/\.\d+|\[\d+\]/g, '')] ?? '';
 }
 
 export function nameOfSetting({ dial, over: [path = ''], runs: [run] }: VaryPlan): string {

@@ -3,7 +3,12 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offerOneClickAction, type OfferedMenuAction, type OfferedOneClickAction } from './offer.ts';
+import {
+  offerFormAction,
+  offerOneClickAction,
+  type OfferedMenuAction,
+  type OfferedOneClickAction,
+} from './offer.ts';
 
 /** Returns the menu actions for operating whole stores, such as taking one out of service, adding one or evicting its leaders. */
 export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] {
@@ -13,6 +18,7 @@ export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] 
   return [
     ...stores.flatMap(offersOf),
     ...offeredPdBalancingActions(frame),
+    ...offeredPdSettings(frame),
     ...(stores.length === 0
       ? []
       : [offerOneClickAction('processes', { do: 'rollingRestart' }, rollingRestart, storeRefs)]),
@@ -50,6 +56,16 @@ export function offeredPdBalancingActions({ pd }: Frame): readonly OfferedOneCli
       also,
     },
   ];
+}
+
+function offeredPdSettings({ pd }: Frame): readonly OfferedMenuAction[] {
+  const memberRefs = pd.flatMap(({ cluster, process }) =>
+    cluster === 'upstream' ? refTo.process(process) : [],
+  );
+  const example: Action = { do: 'pdConfig', name: 'store-limit', value: '15' };
+  return memberRefs.length === 0
+    ? []
+    : [offerFormAction('processes', { do: 'pdConfig' }, 'name', say.offers.pdConfig, memberRefs, example)];
 }
 
 function offersOf({
@@ -92,6 +108,9 @@ function offersOf({
   return [
     removalOffer,
     evictionOffer,
+    offerFormAction('processes', { do: 'storeConfig', store }, 'name', words.storeConfig(store), targetRefs, {
+      ...{ do: 'storeConfig', store, name: 'cdc.min-ts-interval', value: '1s' },
+    }),
     ...reuseOffers,
     offerOneClickAction('processes', { do: 'loseDisk', store }, words.loseDisk(store), targetRefs),
   ];

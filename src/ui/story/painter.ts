@@ -14,6 +14,7 @@ import { paintFollowedWrite, paintWriteTraffic } from '../stage/paint-writes.ts'
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
+import { withSettingFlags } from '../chart/setting-flags.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
 import { lagAxisMaxFor, downwardLagScale } from '../chart/scales.ts';
@@ -263,7 +264,11 @@ function paintChart(
     filledTo: state.newest,
     coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : (layout.timelineCoveredPx ?? 0),
   };
-  const { plots, boxes } = separateOverlappingNotes(context, layout, plotsOn(axis));
+  const { plots, boxes } = separateOverlappingNotes(
+    context,
+    layout,
+    withSettingFlags(context, axis, plotsOn(axis)),
+  );
   const fittedPlots = plots.map((plot) => fitLabels(context, plot, axis, boxes));
   const disruptionLabels = placeDisruptionLabels(context, axis, fittedPlots, [
     ...boxes,

@@ -1,28 +1,20 @@
 import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
-import { US_PER_S } from '../../model/time.ts';
 import { PLOTTED_FIGURE_IDS } from '../../model/trade-off.ts';
-import { headlessEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
   variableFieldsOf,
   fieldText,
   suggestFieldToVary,
-  proposedValues,
   searchFields,
   type VariableField,
 } from '../../scenario/trade-off/fields.ts';
 import { longestRunUs, defaultPlottedMetrics } from '../../scenario/trade-off/plan.ts';
 import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
-import type { VaryRequest } from '../../scenario/trade-off/request.ts';
+import { proposedRequest } from '../../scenario/trade-off/proposed-request.ts';
 import { saveFile } from '../base/file.ts';
 import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
-import {
-  nameOfField,
-  nameOfSetting,
-  describePointReason,
-  formatSettingValue,
-} from '../narration/trade-off.ts';
+import { nameOfSetting, describePointReason, formatSettingValue } from '../narration/trade-off.ts';
+import { nameOfField } from '../narration/field-name.ts';
 import { usePage } from '../state/context.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
@@ -30,24 +22,6 @@ import { seconds, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
-
-/**
- * By default, each run of a trade-off on a long story ends about this long after the last command. Such stories continue uneventfully for
- * minutes, which would only make the user wait.
- */
-const AFTER_SCRIPT_US = 15 * US_PER_S;
-
-function requestFor(scenario: ScenarioDoc, field: VariableField): VaryRequest {
-  const until = Math.ceil((scenario.commands.at(-1)?.at ?? 0) / US_PER_S) * US_PER_S + AFTER_SCRIPT_US;
-  const canShortenRun =
-    !scenario.stopWhenDrained &&
-    until < headlessEndTime(scenario, null) &&
-    !scenario.commands.some(isContinueRunCommand);
-  return {
-    over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`],
-    ...(canShortenRun && { until }),
-  };
-}
 
 /** The form that chooses the setting to vary, its values, and the metrics to plot. */
 export function SettingCard({
@@ -59,7 +33,7 @@ export function SettingCard({
   const words = say.tradeOff.card;
   const fields = useMemo(() => variableFieldsOf(scenario), [scenario]);
   const [request, setRequest] = useState(
-    () => tradeOff.plan?.request ?? requestFor(scenario, suggestFieldToVary(scenario, fields)),
+    () => tradeOff.plan?.request ?? proposedRequest(scenario, suggestFieldToVary(scenario, fields)),
   );
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
@@ -87,7 +61,11 @@ export function SettingCard({
           nameOf={(each) => nameOfField(scenario, each)}
           shown={dial ? nameOfSetting(dial) : path}
           onChoose={(field) =>
-            setRequest({ ...requestFor(scenario, field), figures: request.figures, against: request.against })
+            setRequest({
+              ...proposedRequest(scenario, field),
+              figures: request.figures,
+              against: request.against,
+            })
           }
         />
         <label>
@@ -198,7 +176,7 @@ function FieldSearch({
                 onChoose(field);
               }}
             >
-              <b>{nameOf(field.path) || field.path}</b>
+              <b>{nameOf(field.path) || field.online?.name || field.path}</b>
               <small>{field.meaning}</small>
             </Command.Item>
           ))}

@@ -29,6 +29,7 @@ import {
   actionKindStrings,
 } from './fields.ts';
 import { dropdownOptionsForField } from './options.ts';
+import { useFieldTexts } from './use-field-texts.ts';
 import { parseFieldValue, formatFieldValue } from './values.ts';
 import './form.css';
 
@@ -49,7 +50,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const [frame] = useState(() => frameFor(question, store.getState()));
   const timeField = commandTimeField(say.timeline.edit.at, store.getState().untilUs);
   const [draft, setDraft] = useState(() => withUniqueFaultId(question.action, store.getState().commands));
-  const [entries, setEntries] = useState(() => initialFieldTexts(draft, frame));
+  const { entries, setEntries, edit, present } = useFieldTexts(draft, frame);
   const [when, setWhen] = useState(formatFieldValue(timeField, at ?? 0));
   // The command text that the user typed; null while that text is generated from the fields.
   const [typed, setTyped] = useState<string | null>(null);
@@ -97,7 +98,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   return (
     <ModalDialog
       title={actionKindStrings(draft)[0]}
-      intro={strings.notes[actionOrFaultKind(draft)]}
+      intro={strings.notes[`${draft.do} ${entries['name']}`] ?? strings.notes[actionOrFaultKind(draft)]}
       width="form"
       focus={first}
       onClose={onClose}
@@ -116,11 +117,11 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
             ref={field.name === focusedFieldName ? first : undefined}
             {...{ field, options }}
             text={entries[field.name] ?? ''}
+            note={field.name === 'value' ? present?.words : undefined}
             problem={problems[field.name]}
             onChange={(text) => {
-              setEntries({ ...entries, [field.name]: text });
+              edit(field.name, text).forEach(clearFieldError);
               setTyped(null);
-              clearFieldError(field.name);
             }}
           />
         ))}

@@ -9,13 +9,15 @@ interface Props {
   /** The choices of a dropdown; null for a free-text field. */
   readonly options: readonly DropdownOption[] | null;
   readonly text: string;
+  /** A line below the input, such as a setting's present value. */
+  readonly note?: string | undefined;
   readonly problem: string | undefined;
   readonly ref?: Ref<HTMLInputElement & HTMLSelectElement> | undefined;
   readonly onChange: (text: string) => void;
 }
 
 /** One row of a form: a label, its input, and any validation error. */
-export function FieldRow({ field, options, text, problem, ref, onChange }: Props) {
+export function FieldRow({ field, options, text, note, problem, ref, onChange }: Props) {
   const id = useId();
   const withRealIds = useRealIds();
   const [initial] = useState(text);
@@ -27,7 +29,7 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
     value: text,
     className: 'field',
     'aria-invalid': problem !== undefined,
-    'aria-describedby': `${id}-unit ${id}-problem`,
+    'aria-describedby': `${id}-unit ${id}-note ${id}-problem`,
     onChange: ({ target }: { target: { value: string } }) => onChange(target.value),
   };
   // A command may name something that does not exist at this moment.
@@ -72,6 +74,7 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
         )}
         <span id={`${id}-unit`}>{(text === '' || isBareNumber(text)) && field.unit}</span>
       </div>
+      {note !== undefined && <small id={`${id}-note`}>{withRealIds(note)}</small>}
       <FieldErrorMessage id={`${id}-problem`} words={problem} />
     </div>
   );

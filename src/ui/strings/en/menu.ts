@@ -25,6 +25,7 @@ export const menu = {
     atKey: 'at a key …',
     evict: 'Evict leaders',
     letLead: 'Let it lead again',
+    setting: 'Change a setting …',
     drain: 'Drain',
     rollingRestart: 'Rolling restart',
     lose: 'Lose',

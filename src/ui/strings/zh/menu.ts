@@ -26,6 +26,7 @@ export const menuZh: MenuStrings = {
     atKey: '指定 key …',
     evict: '驱逐 leader',
     letLead: '停止驱逐 leader',
+    setting: '修改配置 …',
     drain: '排空',
     rollingRestart: '滚动重启',
     lose: '损毁',

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { rect } from '../base/geometry.ts';
+import type { Plot } from './chart.ts';
+import { withSettingFlags } from './setting-flags.ts';
+import { ONE_SECOND_IN_US, TEST_TIME_AXIS, testPaintContext } from './testing.ts';
+
+test('each change of a setting that has happened has a flag, and flags that would overlap are stacked', () => {
+  const commands = [
+    { at: 3 * ONE_SECOND_IN_US, do: 'storeConfig', name: 'cdc.min-ts-interval', value: '1s', store: 2 },
+    { at: 3 * ONE_SECOND_IN_US, do: 'pdConfig', name: 'store-limit', value: '60' },
+    { at: 3 * ONE_SECOND_IN_US, do: 'kill' },
+    { at: 4.5 * ONE_SECOND_IN_US, do: 'pdConfig', name: 'max-replicas', value: '5' },
+  ] as const;
+  const marks = commands.map(({ at }, command) => ({ at, command }));
+  const plot = { box: rect(0, 0, 500, 100), layers: [] as Plot['layers'] } as Plot;
+  const [flagged] = withSettingFlags(testPaintContext({ state: { commands, marks } }), TEST_TIME_AXIS, [
+    plot,
+  ]);
+  expect(flagged?.notes?.filter(({ is }) => is === 'text')).toMatchObject([
+    { words: 'store-limit = 60', y: 90.5 },
+    { words: 'min-ts-interval = 1s (store 2)', y: 75.5 },
+  ]);
+});
