@@ -3,6 +3,7 @@ import { Rng } from '../src/base/rng.ts';
 import type { Engine } from '../src/engine/index.ts';
 import { electionTimeoutUsOf, oneOf } from '../src/engine/sweep/nemesis/chance.ts';
 import { healAll } from '../src/engine/sweep/nemesis/healing.ts';
+import { drawLeaderZone } from '../src/engine/sweep/nemesis/leader-zones.ts';
 import { drawStoreSetting } from '../src/engine/sweep/nemesis/store-settings.ts';
 import { engineOf } from '../src/engine/testing.ts';
 import type { Action } from '../src/model/command.ts';
@@ -15,7 +16,10 @@ import { RUN_KINDS } from './run-kinds.ts';
 type Draw = (engine: Engine, rng: Rng) => Action;
 
 /** The changes that an operator makes. Each is made in every run; add a line for another action. */
-const CHANGES: readonly Draw[] = [(engine, rng) => drawStoreSetting(engine.doc.config, engine.frame(), rng)];
+const CHANGES: readonly Draw[] = [
+  (engine, rng) => drawStoreSetting(engine.doc.config, engine.frame(), rng),
+  (engine, rng) => drawLeaderZone(engine.frame(), rng),
+];
 
 function drawStore(engine: Engine, rng: Rng): string {
   const stores = engine.frame().stores.filter(({ cluster }) => cluster === 'upstream');

@@ -63,6 +63,64 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   return { engine, events, operators, at, leadersAt, layoutAt, reasons };
 }
 
+describe('placeLeaders', () => {
+  const BALANCED = { schedulers: ['balance-leader'], tolerantSizeRatio: 1 };
+  const zonesOf = (stores: readonly number[]) => [...new Set(stores.map((store) => Math.ceil(store / 2)))];
+  const refusalOf = ({ engine }: ReturnType<typeof started>, az: string, where: 'in' | 'out' | 'any') =>
+    refusalText(engine.impossible({ do: 'placeLeaders', az, where }));
+
+  it('keeps leaders out of a zone, against a transfer and through a restart of PD, until it is lifted', () => {
+    const { leadersAt, operators } = started(
+      parsed({}, BALANCED),
+      ...['2s placeLeaders az=az-3 where=out', '4s kill process=pd-1', '5s restart process=pd-1'],
+      ...['9s transferLeader region=1 store=5', '12s placeLeaders az=az-3 where=any'],
+      '13s transferLeader region=1 store=5',
+    );
+    expect(zonesOf(leadersAt(1.9))).toEqual([1, 2, 3]);
+    expect(zonesOf(leadersAt(3.5))).toEqual([1, 2]);
+    expect(zonesOf(leadersAt(11.9))).toEqual([1, 2]);
+    expect(operators().filter((each) => !each.includes('leader'))).toEqual([]);
+    expect(zonesOf(leadersAt(18))).toEqual([1, 2, 3]);
+  });
+
+  it('moves no leader while replica-schedule-limit is 0', () => {
+    const { leadersAt } = started(
+      parsed({}, { replicaScheduleLimit: 0 }),
+      ...['1s placeLeaders az=az-2 where=in', '4s pdConfig name=replica-schedule-limit value=64'],
+    );
+    expect(zonesOf(leadersAt(3.9))).toEqual([1, 2, 3]);
+    expect(zonesOf(leadersAt(6))).toEqual([2]);
+  });
+
+  it('overrules leaderAz, and the last of several requests at one instant wins', () => {
+    const { leadersAt, engine } = started(
+      parsed({ leaderAz: 'az-1' }),
+      ...['1s placeLeaders az=az-3 where=in', '1s placeLeaders az=az-2 where=in'],
+      ...['5s placeLeaders az=az-1 where=in', '5s placeLeaders az=az-1 where=out'],
+    );
+    expect(zonesOf(leadersAt(4.9))).toEqual([2]);
+    expect(zonesOf(leadersAt(9))).not.toContain(1);
+    expect(engine.frame().outcome.notCarriedOut.filter(({ state }) => state === 'waiting')).toEqual([]);
+  });
+
+  it('brings leaders back after the zone was down', () => {
+    const { leadersAt } = started(
+      parsed({}),
+      ...['1s killAz az=az-2', '2s placeLeaders az=az-2 where=in', '4s restartAz az=az-2'],
+    );
+    expect(zonesOf(leadersAt(3.9))).not.toContain(2);
+    expect(zonesOf(leadersAt(10))).toEqual([2]);
+  });
+
+  it('is refused as PD refuses it', () => {
+    const run = started(parsed({}), '1s placeLeaders az=az-1 where=out', '1s placeLeaders az=az-2 where=out');
+    expect(zonesOf(run.leadersAt(4))).toEqual([3]);
+    expect(refusalOf(run, 'az-3', 'out')).toMatch(/needs at least one leader or voter/);
+    expect(refusalOf(run, 'az-9', 'in')).toMatch(/rule 'leader' .* can not match any store/);
+    expect(refusalOf(run, 'az-1', 'out')).toMatch(/already kept out of az-1/);
+  });
+});
+
 describe('a zone that should lead', () => {
   it('leads from the start, whatever the balance, and again after an outage', () => {
     const scenario = parsed({ leaderAz: 'az-2' }, { schedulers: ['balance-leader'], tolerantSizeRatio: 1 });

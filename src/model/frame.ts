@@ -13,6 +13,7 @@ import type {
   RegionId,
   StoreId,
 } from './ids.ts';
+import type { LeaderZone } from './placement/leader-zones.ts';
 import type { Outcome } from './outcome.ts';
 import type { Recoverability, UndoMode } from './recovery.ts';
 import type { PeerRole } from './region.ts';
@@ -320,6 +321,8 @@ export interface PdRow {
   readonly unheard?: readonly RegionId[];
   /** PD's schedulers and checkers that are on. Present only on the upstream PD member that serves requests. */
   readonly schedulers?: readonly PdSchedulerName[];
+  /** The zones that `placeLeaders` keeps leaders in or out of. Present only if there are any, beside `schedulers`. */
+  readonly leaderZones?: readonly LeaderZone[];
   /** The settings that `pdConfig` has changed. Present only if there are any, on the same member as `schedulers`. */
   readonly changedSettings?: Partial<PdConfig>;
 }

@@ -88,6 +88,11 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
     { do: 'pdScheduler', name: 'evict-slow-store', state: 'on' },
     'no.scheduler-change',
   ),
+  placeLeaders: known(
+    'placeLeaders az=az-1 where=in',
+    { do: 'placeLeaders', az: 'az-1', where: 'in' },
+    'no.leader-zone-change',
+  ),
   pdConfig: known('pdConfig name=max-replicas value=4', { do: 'deleteStore', store: 4 }, 'no.stores-left'),
   deleteStore: known('deleteStore store=3', { do: 'deleteStore', store: 3 }, 'no.store-stays'),
   cancelDeleteStore: known(

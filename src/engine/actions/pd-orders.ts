@@ -1,13 +1,14 @@
 import { isNoOpChange } from '../../base/no-op-change.ts';
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
+import { whereLeadersAre, zoneWithLeaders } from '../../model/placement/leader-zones.ts';
 import { isInJointConsensus, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { requested } from '../../systems/pd/index.ts';
 import type { PdDisk } from '../../systems/pd/index.ts';
-import type { Order, PdMessage, SetPdConfig, Step } from '../../systems/pd/msg.ts';
+import type { Order, PdMessage, PlaceLeaders, SetPdConfig, Step } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
 import { buildPdAdminRequest, ADMIN_MESSAGE_BYTES as bytes } from './orders.ts';
@@ -36,6 +37,14 @@ export const PD_ADMIN_ORDER_PLANS = {
       { kind: 'pd.switch-scheduler', bytes, name, on },
       ({ schedule }) => schedule?.schedulers.includes(name) === on,
     ),
+  leaders: (zone: string, where: PlaceLeaders['where'], keptInBefore: string | undefined) =>
+    setting(`leaders/${zone}`, { kind: 'pd.place-leaders', bytes, zone, where }, ({ schedule }) => {
+      const saved = schedule?.leaderZones ?? [];
+      // Leaders are kept in only one zone, so a request is also done once a later one for another zone has overtaken it.
+      return where === 'in'
+        ? (zoneWithLeaders(saved) ?? keptInBefore) !== keptInBefore
+        : whereLeadersAre(saved, zone) === where;
+    }),
   config: (name: string, settings: SetPdConfig['settings']) =>
     setting(`config/${name}`, { kind: 'pd.set-config', bytes, settings }, ({ schedule }) =>
       isNoOpChange(schedule?.settings ?? {}, settings),

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { whereLeadersAre, zoneWithLeaders } from '../../model/placement/leader-zones.ts';
 import { readPdOption } from '../../model/settings/pd-options.ts';
 import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
@@ -34,6 +35,22 @@ export const PD_HANDLERS = {
       return isEnabled === (state === 'on') ? ['no.scheduler-change', name, state] : null;
     },
     perform: ({ name, state }, { give }) => give(['scheduler', name, state === 'on']),
+  },
+  placeLeaders: {
+    whyNot: ({ az: zone, where }, { world }) => {
+      const pdRefusal = whyPdIsUnavailable(world);
+      if (pdRefusal !== null) return pdRefusal;
+      const { patrol, stores } = pdOf(world).state;
+      if (whereLeadersAre(patrol.picture.leaderZones, zone) === where)
+        return ['no.leader-zone-change', zone, where];
+      const obstacle =
+        where === 'any' ? null : patrol.picture.leaderZoneObstacle({ zone, where }, stores.all());
+      if (obstacle === 'no-store')
+        return ['no.store-for-rule', zone, where === 'in' ? 'leader' : 'followers'];
+      return obstacle === null ? null : ['no.voter-in-rules', zone];
+    },
+    perform: ({ az: zone, where }, { give, world }) =>
+      give(['leaders', zone, where, zoneWithLeaders(pdOf(world).state.patrol.picture.leaderZones)]),
   },
   pdConfig: {
     whyNot: ({ name, value }, { world }) =>

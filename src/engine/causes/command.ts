@@ -27,6 +27,7 @@ export function adminOrderObstacle(order: AdminOrder, ctx: CauseSearchContext): 
     case 'evict':
     case 'label':
     case 'scheduler':
+    case 'leaders':
     case 'config':
     case 'rolling':
       return pdObstacle(ctx);

@@ -168,12 +168,14 @@ export function pdRows(world: World): PdRow[] {
             )
         : [];
       const settings = pd.state.changedSettings();
+      const { leaderZones } = pd.state.patrol.picture;
       return {
         ...row,
         ...(unreportedRoutes.length > 0 && { unheard: unreportedRoutes.map(({ region }) => region.id) }),
         ...(row.leader &&
           id !== RECOVERY_PD && {
             schedulers: pd.state.schedulers(),
+            ...(leaderZones.length > 0 && { leaderZones }),
             ...(Object.keys(settings).length > 0 && { changedSettings: settings }),
           }),
       };

@@ -23,6 +23,7 @@ import { electionTimeoutUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
+import { placesLeaders } from './nemesis/leader-zones.ts';
 import { changesStoreSettings, drawStoreSetting } from './nemesis/store-settings.ts';
 import { drawStreamingFaults } from './nemesis/streams.ts';
 
@@ -38,8 +39,8 @@ const TWICE_PERCENT = 15;
 const AT_ONCE_PERCENT = 40;
 const DRAWS_MAX = 12;
 
-/** The kinds of action that any run may draw. `storeConfig` is drawn only if the script has one. */
-const COMMON_KINDS = ACTION_KINDS.filter((kind) => kind !== 'storeConfig');
+/** The kinds of action that any run may draw. `storeConfig` and `placeLeaders` are drawn only if the script has one. */
+const COMMON_KINDS = ACTION_KINDS.filter((kind) => kind !== 'storeConfig' && kind !== 'placeLeaders');
 
 /**
  * Groups of actions that depend on each other. A run of random actions takes only a few groups: with all actions at once, no two would
@@ -115,6 +116,7 @@ export class RandomActionMix implements FaultInjector {
       ...OPERATIONS.filter(() => rng.below(OPERATIONS.length) < SINGLE_KINDS),
       ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && scenario.cluster.streaming !== undefined),
       ...(changesStoreSettings(scenario) ? (['storeConfig'] as const) : []),
+      ...(placesLeaders(scenario) ? (['placeLeaders'] as const) : []),
       'fault',
     ];
   }

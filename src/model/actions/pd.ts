@@ -6,7 +6,7 @@ import { declareAction, choiceParam, param } from './declaration.ts';
 
 const REFERENCE_SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
-/** Actions that change PD's operators, store labels, schedulers and settings. */
+/** Actions that change PD's operators, store labels, schedulers, placement rules and settings. */
 export const PD_ACTIONS = {
   removeOperator: declareAction({
     words: 'Make PD forget what it is doing to a Region (pd-ctl operator remove).',
@@ -32,6 +32,18 @@ export const PD_ACTIONS = {
     example: 'pdScheduler name=balance-leader state=on',
     source: REFERENCE_SOURCE,
   }),
+  placeLeaders: declareAction({
+    words:
+      'Keep Region leaders in a zone or out of it, with placement rules (pd-ctl config placement-rules save). It switches the rule checker on.',
+    params: {
+      az: param('az', 'the zone'),
+      where: choiceParam(['in', 'out', 'any'], 'in, out, or any to lift the zone’s rule'),
+    },
+    says: ({ az, where }) => ['do.place-leaders', az, where],
+    hashedAsTyped: true,
+    example: 'placeLeaders az=az-3 where=out',
+    source: 'pd: pkg/schedule/placement/rule_manager.go',
+  }),
   pdConfig: declareAction({
     words: 'Change one of PD’s settings while the cluster runs (pd-ctl config set).',
     params: {
@@ -48,6 +60,7 @@ export type PdActionSentences = {
   'do.remove-operator': [region: RegionId];
   'do.label-store': [store: StoreId, zone: string];
   'do.switch-scheduler': [name: string, state: 'on' | 'off'];
+  'do.place-leaders': [zone: string, where: 'in' | 'out' | 'any'];
   'do.set-pd-option': [name: string, value: string];
 };
 
@@ -55,5 +68,9 @@ export const pdActionWords: TranslationsFor<PdActionSentences> = {
   'do.remove-operator': (region) => `remove PD's operator of Region ${region}`,
   'do.label-store': (store, zone) => `label store ${store} as in ${zone}`,
   'do.switch-scheduler': (name, state) => `switch PD's ${name} ${state}`,
+  'do.place-leaders': (zone, where) =>
+    where === 'any'
+      ? `lift the rule for leaders in ${zone}`
+      : `keep leaders ${where === 'in' ? 'in' : 'out of'} ${zone}`,
   'do.set-pd-option': (name, value) => `set PD's ${name} to ${value}`,
 };

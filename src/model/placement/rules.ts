@@ -78,28 +78,39 @@ export function leaderZoneRules(
   usual: PlacementRule,
   stores: readonly Labelled[],
 ): readonly PlacementRule[] {
-  const capacityByZone = new Map([[zone, 0]]);
-  for (const store of stores.filter((each) => meetsConstraints(each))) {
-    const name = labelOf(store, 'zone');
-    capacityByZone.set(name, usual.isolationLevel === 'zone' ? 1 : (capacityByZone.get(name) ?? 0) + 1);
-  }
-  let replicasInZone = 0;
-  for (let round = 0, replicasLeft = usual.count; round < usual.count; round++)
-    for (const [name, size] of capacityByZone)
-      if (size > round && replicasLeft-- > 0 && name === zone) replicasInZone++;
+  const replicasInZone = evenShareOf(zone, usual, stores, 'first');
   if (replicasInZone === 0) return [usual];
-  const zoneConstraint = (op: 'in' | 'notIn') => [{ key: 'zone', op, values: [zone] }];
+  const inZone = limitedToZone(usual, 'in', zone);
   const rules: PlacementRule[] = [
-    { id: 'leader', role: 'leader', count: 1, constraints: zoneConstraint('in') },
-    { ...usual, id: 'leader-zone', count: replicasInZone - 1, constraints: zoneConstraint('in') },
-    {
-      ...usual,
-      id: 'other-zones',
-      count: usual.count - replicasInZone,
-      constraints: zoneConstraint('notIn'),
-    },
+    { id: 'leader', role: 'leader', count: 1, constraints: inZone.constraints },
+    { ...inZone, id: 'leader-zone', count: replicasInZone - 1 },
+    { ...limitedToZone(usual, 'notIn', zone), id: 'other-zones', count: usual.count - replicasInZone },
   ];
   return rules.filter(({ count }) => count > 0);
+}
+
+/** Returns how many of a rule's replicas a zone gets if they are dealt out to the zones in turn, and this one comes first or last. */
+export function evenShareOf(
+  zone: string,
+  rule: PlacementRule,
+  stores: readonly Labelled[],
+  turn: 'first' | 'last',
+): number {
+  const capacityByZone = new Map([[zone, 0]]);
+  for (const store of stores.filter((each) => meetsConstraints(each, rule.constraints))) {
+    const name = labelOf(store, 'zone');
+    capacityByZone.set(name, rule.isolationLevel === 'zone' ? 1 : (capacityByZone.get(name) ?? 0) + 1);
+  }
+  const turns = turn === 'first' ? [...capacityByZone] : [...capacityByZone].reverse();
+  let share = 0;
+  for (let round = 0, replicasLeft = rule.count; round < rule.count; round++)
+    for (const [name, size] of turns) if (size > round && replicasLeft-- > 0 && name === zone) share++;
+  return share;
+}
+
+/** Returns a rule that also asks for stores in a zone, or outside it. */
+export function limitedToZone(rule: PlacementRule, op: 'in' | 'notIn', zone: string) {
+  return { ...rule, constraints: [...(rule.constraints ?? []), { key: 'zone', op, values: [zone] }] };
 }
 
 /** Sorts rules by group and index, cuts the key space at their bounds and drops what is overridden (pd: pkg/schedule/placement/rule_list.go). */

@@ -12,6 +12,9 @@ export type RefusalSentences = {
   'no.zones-left': [most: number];
   'no.labels': [text: string];
   'no.default-rule': [];
+  'no.leader-zone-change': [zone: string, where: 'in' | 'out' | 'any'];
+  'no.store-for-rule': [zone: string, rule: string];
+  'no.voter-in-rules': [zone: string];
   'no.voter-on-tiflash': [store: StoreId];
   'no.zone': [az: ZoneId, all: string];
   'no.process-health': [process: ProcessId, health: string];
@@ -208,6 +211,14 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.zones-left': (most) => `a run has at most ${most} zones`,
   'no.labels': (text) =>
     `expected labels such as host=h7,engine=tiflash, with no duplicates and no zone label, got ${JSON.stringify(text)}`,
+  'no.leader-zone-change': (zone, where) =>
+    where === 'any'
+      ? `no rule for leaders in ${zone} was added`
+      : `leaders are already kept ${where === 'in' ? 'in' : 'out of'} ${zone}`,
+  'no.store-for-rule': (zone, rule) =>
+    `${zone} has no store for a voter, so PD refuses: rule '${rule}' from rule group 'pd' can not match any store`,
+  'no.voter-in-rules': (zone) =>
+    `no replica outside ${zone} may lead, so PD refuses: needs at least one leader or voter`,
   'no.default-rule':
     'max-replicas sets the count of the placement rule pd/default, but that rule is missing or does not apply to all keys',
   'no.voter-on-tiflash': (store) => `store ${store} is a TiFlash store: it can hold only learners`,

@@ -89,6 +89,7 @@ function readTimed(source: string): Result<TimedCommand> {
 const ACTION_BY_ALIAS: Readonly<Record<string, string>> = {
   'scalein|scale-in|offline|offlinestore|removestore': 'deleteStore',
   'scaleout|scale-out|joinstore': 'addStore',
+  'placement-rules|keepleaders|leaderaz': 'placeLeaders',
   'evict|evictleaders|evict-leader-scheduler': 'evictLeader',
   'setconfig|config|configset|config-set': 'pdConfig',
   'tikvconfig|modify-tikv-config|setstoreconfig': 'storeConfig',

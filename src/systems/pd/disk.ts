@@ -2,6 +2,7 @@ import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { DiskSpec, StoreLimits } from '../../model/placement/store-spec.ts';
+import type { LeaderZone } from '../../model/placement/leader-zones.ts';
 import type { Region } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -40,6 +41,8 @@ export interface Schedule {
   /** Stores to be kept free of leaders (evict-leader-scheduler). */
   readonly evicted: readonly StoreId[];
   readonly settings: Partial<PdConfig>;
+  /** The zones that the placement rules keep leaders in or out of. */
+  readonly leaderZones?: readonly LeaderZone[];
 }
 
 export interface SafePoint {

@@ -238,6 +238,13 @@ export interface EvictLeader extends Message {
   readonly on: boolean;
 }
 
+/** Rewrites the placement rules for a zone's leaders (pd-ctl `config placement-rules save`). */
+export interface PlaceLeaders extends Message {
+  readonly kind: 'pd.place-leaders';
+  readonly zone: string;
+  readonly where: 'in' | 'out' | 'any';
+}
+
 /** Changes PD's settings (pd-ctl `config set`). */
 export interface SetPdConfig extends Message {
   readonly kind: 'pd.set-config';
@@ -411,6 +418,7 @@ export type PdMessage =
   | ValidatePeerResponse
   | SwitchScheduler
   | EvictLeader
+  | PlaceLeaders
   | SetPdConfig
   | SetLeaving
   | RecoveryMessage

@@ -1,4 +1,6 @@
 import type { ZoneId } from '../../model/ids.ts';
+import type { LeaderZone } from '../../model/placement/leader-zones.ts';
+import { withLeaderZones } from '../../model/placement/leader-zones.ts';
 import type { Isolation, RulesByKeyRange } from '../../model/placement/rules.ts';
 import { defaultRule, isDefaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { StoreFacts } from './store-stats.ts';
@@ -33,8 +35,22 @@ export function rulesNow(
         }));
   const baseRule = defaultRule(maxReplicas, isolation);
   if (leaderZone === undefined) return [{ startKey: '', rules: [baseRule] }];
-  const stayingStores = stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
-  return [{ startKey: '', rules: leaderZoneRules(leaderZone, baseRule, stayingStores) }];
+  return [{ startKey: '', rules: leaderZoneRules(leaderZone, baseRule, stayingStores(stores)) }];
+}
+
+/** Returns the rules with the leaders' zones that were set at run time. */
+export function rulesWithLeaderZones(
+  list: RulesByKeyRange,
+  zones: readonly LeaderZone[],
+  stores: readonly StoreFacts[],
+): RulesByKeyRange {
+  if (zones.length === 0) return list;
+  const staying = stayingStores(stores);
+  return list.map((range) => ({ ...range, rules: withLeaderZones(range.rules, zones, staying).rules }));
+}
+
+function stayingStores(stores: readonly StoreFacts[]): readonly StoreFacts[] {
+  return stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
 }
 
 /** True if there is a default rule, whose count max-replicas sets (pd: server/server.go). */

@@ -1,6 +1,8 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { RegionFit } from '../../model/placement/fit.ts';
+import type { LeaderZone, LeaderZoneObstacle } from '../../model/placement/leader-zones.ts';
+import { changedLeaderZones, withLeaderZones } from '../../model/placement/leader-zones.ts';
 import type { RulesByKeyRange } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore } from '../../model/region.ts';
@@ -11,10 +13,10 @@ import type { Schedule, StoreRecord } from './disk.ts';
 import type { SlowStore } from './evict-leaders.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
 import { cachedFit } from './fit-cache.ts';
-import type { RegionHeartbeat, StoreHeartbeat } from './msg.ts';
+import type { PlaceLeaders, RegionHeartbeat, StoreHeartbeat } from './msg.ts';
 import type { PeerChanges } from './placement.ts';
 import type { Placement } from './placement-rules.ts';
-import { rulesNow } from './placement-rules.ts';
+import { rulesNow, rulesWithLeaderZones } from './placement-rules.ts';
 import { RegionFlow } from './region-flow.ts';
 import type { RegionRow } from './operators.ts';
 import type { Scheduler, OperatorContext } from './scheduler.ts';
@@ -188,7 +190,43 @@ export class SchedulingState {
     return facts !== undefined && mayLead(this.rules(stores), region, facts);
   }
 
+  get leaderZones(): readonly LeaderZone[] {
+    return this.schedule.leaderZones ?? [];
+  }
+
+  /** Returns the change that places a zone's leaders. It switches the rule checker on, without which rules move nothing. */
+  withLeadersPlaced({ zone, where }: PlaceLeaders): Partial<Schedule> {
+    const { schedulers } = this.schedule;
+    return {
+      leaderZones: changedLeaderZones(this.leaderZones, zone, where),
+      schedulers: where === 'any' || this.keepsReplicas ? schedulers : [...schedulers, 'rule-checker'],
+    };
+  }
+
+  /**
+   * Returns why PD would refuse the rules for a zone's leaders; null if it would save them. It asks only whether a store has the labels,
+   * and not whether that store is up (pd: pkg/schedule/placement/rule_manager.go, `checkRule`).
+   */
+  leaderZoneObstacle(
+    { zone, where }: LeaderZone,
+    records: readonly StoreRecord[],
+  ): LeaderZoneObstacle | null {
+    const stores = this.facts(records, 0).map((each) => ({ ...each, state: 'up' as const }));
+    const others = this.leaderZones.filter((each) => each.zone !== zone && each.where === 'out');
+    for (const range of this.configuredRules(stores)) {
+      const { rules } = withLeaderZones(range.rules, others, stores);
+      const { obstacle } = withLeaderZones(rules, [{ zone, where }], stores);
+      if (obstacle !== null) return obstacle;
+    }
+    return null;
+  }
+
   private rules(stores: ClusterInfo['stores']): RulesByKeyRange {
+    return rulesWithLeaderZones(this.configuredRules(stores), this.leaderZones, stores);
+  }
+
+  /** The rules of the scenario, with the present max-replicas. */
+  configuredRules(stores: ClusterInfo['stores']): RulesByKeyRange {
     return rulesNow(this.placement, this.maxReplicas, (this.schedule.settings.maxReplicas ?? 0) > 0, stores);
   }
 
@@ -214,7 +252,12 @@ export class SchedulingState {
     const leavingStoreIds = stores.filter((each) => each.leaving).map(({ store }) => store);
     const { splitMergeIntervalUs } = config;
     const fitsByRow = new Map<RegionRow, RegionFit<Member>>();
-    const fitCacheKey = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
+    const fitCacheKey = JSON.stringify([
+      stores,
+      this.maxReplicas,
+      this.schedule.settings.maxReplicas,
+      this.leaderZones,
+    ]);
     const record = (store: StoreId) => recordOf(store, records);
     let load: Load | undefined;
     const info: ClusterInfo = {

@@ -195,6 +195,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
 
   removeOperator: DEFAULT_NARRATION,
   labelStore: DEFAULT_NARRATION,
+  placeLeaders: { opening: askedPd, steps: whatFollows },
   pdScheduler: DEFAULT_NARRATION,
   pdConfig: DEFAULT_NARRATION,
   deleteStore: { opening: askedPd, steps: whatFollows },

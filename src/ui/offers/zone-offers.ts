@@ -1,11 +1,12 @@
 import type { Frame } from '../../model/frame.ts';
+import { whereLeadersAre } from '../../model/placement/leader-zones.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
-/** Returns the menu actions that power a whole zone off and on. */
+/** Returns the menu actions that power a whole zone off and on, and that place its leaders. */
 export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
   return frame.azs.flatMap(({ id }) => {
     const name = zoneInSentence(frame, id);
@@ -21,6 +22,25 @@ export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
         targetRefs,
       ),
       offerOneClickAction('processes', { do: 'restartAz', az: id }, restartZone(name), targetRefs),
+      ...offeredLeaderPlacements(frame, id),
     ];
   });
+}
+
+function offeredLeaderPlacements(frame: Frame, az: string): readonly OfferedMenuAction[] {
+  if (!frame.stores.some((store) => store.az === az && store.cluster === 'upstream')) return [];
+  const present = whereLeadersAre(
+    frame.pd.flatMap(({ leaderZones = [] }) => leaderZones),
+    az,
+  );
+  return (['in', 'out', 'any'] as const)
+    .filter((where) => where !== present)
+    .map((where) =>
+      offerOneClickAction(
+        'processes',
+        { do: 'placeLeaders', az, where },
+        say.offers.placeLeaders[where](zoneInSentence(frame, az)),
+        [refTo.zone(az)],
+      ),
+    );
 }

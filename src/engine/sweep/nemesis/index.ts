@@ -16,6 +16,7 @@ import { isSurvivableAction } from './survivable.ts';
 import { isRenameAcrossFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
 import { inverseAction } from '../../../scenario/actions/inverse.ts';
 import { healAll, repairActionsOf } from './healing.ts';
+import { drawLeaderZone, placesLeaders } from './leader-zones.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
@@ -147,6 +148,7 @@ export class Nemesis implements FaultInjector {
     this.planSchemaChanges();
     this.planLoadChanges(rng.fork('load changes'));
     this.planSettingChanges(rng.fork('setting changes'));
+    this.planLeaderZones(rng.fork('leader zones'));
     this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
@@ -371,6 +373,11 @@ export class Nemesis implements FaultInjector {
       this.repeat(this.lengthUs / 2, (engine) =>
         engine.act({ do: 'setLoad', times: oneOf(LOAD_FACTORS, rng) }),
       );
+  }
+
+  private planLeaderZones(rng: Rng): void {
+    if (placesLeaders(this.givenScenario))
+      this.repeat(this.lengthUs / 4, (engine) => engine.act(drawLeaderZone(engine.frame(), rng)));
   }
 
   private planSettingChanges(rng: Rng): void {

@@ -125,7 +125,10 @@ test('no thread of a long, thin load pauses for so long that it could outlast th
   expect(Math.max(...pauses)).toBe(2 * US_PER_S);
 });
 
-test('stores’ settings are changed only if the script changes one', () => {
+test.each([
+  { at: 0, do: 'storeConfig', name: 'split.qps-threshold', value: '3000' },
+  { at: 0, do: 'placeLeaders', az: 'az-1', where: 'out' },
+] as const)('$do is drawn only if the script has one', (change) => {
   const changesIn = (scenario: ScenarioDoc) => {
     const nemesis = new Nemesis(scenario, true);
     const engine = engineOf(nemesis.scenario, false);
@@ -133,10 +136,9 @@ test('stores’ settings are changed only if the script changes one', () => {
       engine.advance(nemesis.nextAt);
       nemesis.strike(engine);
     }
-    return engine.doc.commands.filter((command) => command.do === 'storeConfig').length;
+    return engine.doc.commands.filter((command) => command.do === change.do).length;
   };
   const story = storyOf('nemesis-tikv', { workload: [] });
-  const change = { at: 0, do: 'storeConfig', name: 'split.qps-threshold', value: '3000' } as const;
   expect(changesIn(story)).toBe(0);
   expect(changesIn({ ...story, commands: [change] })).toBeGreaterThan(3);
 });

@@ -91,6 +91,11 @@ export const userActionStringsEn = {
     deleteStore: (store: number) => `Take store ${store} out of service`,
     cancelDeleteStore: (store: number) => `Keep store ${store} in service`,
     evictLeader: (store: number) => `Evict leaders from store ${store}`,
+    placeLeaders: {
+      in: (name: string) => `Keep leaders in ${name}`,
+      out: (name: string) => `Keep leaders out of ${name}`,
+      any: (name: string) => `Lift the rule for leaders in ${name}`,
+    },
     letLead: (store: number) => `Let store ${store} lead again`,
     storeConfig: (store: number) => `Change a setting of store ${store} …`,
     pdConfig: 'Change a setting of PD …',

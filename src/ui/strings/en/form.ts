@@ -33,6 +33,7 @@ export const formEn: FormStrings = {
     movePeer: ['Move a replica', { region, from: 'From', to: 'To' }],
     removeOperator: ['Cancel PD’s operator', { region }],
     labelStore: ['Change a store’s zone label', { store, zone: 'Zone' }],
+    placeLeaders: ['Keep leaders in a zone, or out of it', { az: 'Zone', where: 'Leaders' }],
     pdScheduler: [
       'Switch a PD scheduler',
       { name: 'Scheduler', state: 'State' },

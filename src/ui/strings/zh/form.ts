@@ -33,6 +33,7 @@ export const formZh: FormStrings = {
     movePeer: ['迁移副本', { region, from: '从', to: '迁移到' }],
     removeOperator: ['取消 PD 的 operator', { region }],
     labelStore: ['修改 store 的可用区标签', { store, zone: '可用区' }],
+    placeLeaders: ['将 leader 限制在可用区之内或之外', { az: '可用区', where: 'leader 位置' }],
     pdScheduler: ['开关 PD 调度器', { name: '调度器', state: '状态' }, '慢节点 均衡'],
     pdConfig: ['修改 PD 配置', { name: '配置项', value }],
     deleteStore: ['下线 store', { store }, '缩容'],

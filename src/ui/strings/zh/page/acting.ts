@@ -89,6 +89,11 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
     deleteStore: (store) => `下线 store ${store}`,
     cancelDeleteStore: (store) => `取消下线 store ${store}`,
     evictLeader: (store) => `驱逐 store ${store} 上的 leader`,
+    placeLeaders: {
+      in: (name) => `将 leader 限制在 ${name} 之内`,
+      out: (name) => `将 leader 限制在 ${name} 之外`,
+      any: (name) => `取消 ${name} 的 leader 规则`,
+    },
     letLead: (store) => `停止驱逐 store ${store} 上的 leader`,
     storeConfig: (store) => `修改 store ${store} 的配置 …`,
     pdConfig: '修改 PD 的配置 …',

@@ -11,6 +11,14 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.zones-left': (most) => `一次运行最多支持 ${most} 个可用区`,
   'no.labels': (text) =>
     `标签格式应如 host=h7,engine=tiflash，不能重复，也不能包含 zone，实际为 ${JSON.stringify(text)}`,
+  'no.leader-zone-change': (zone, where) =>
+    where === 'any'
+      ? `没有为 ${zone} 添加过 leader 规则`
+      : `leader 已被限制在 ${zone} ${where === 'in' ? '之内' : '之外'}`,
+  'no.store-for-rule': (zone, rule) =>
+    `${zone} 没有可放置 voter 的 store，PD 拒绝：rule '${rule}' from rule group 'pd' can not match any store`,
+  'no.voter-in-rules': (zone) =>
+    `${zone} 之外没有可当 leader 的副本，PD 拒绝：needs at least one leader or voter`,
   'no.default-rule': 'max-replicas 设置的是放置规则 pd/default 的副本数，但该规则不存在或未对所有 key 生效',
   'no.voter-on-tiflash': (store) => `store ${store} 是 TiFlash 节点，只能放置 learner`,
   'no.zone': (zone, all) => `可用区 ${JSON.stringify(zone)} 不存在，可选的有 ${all}`,

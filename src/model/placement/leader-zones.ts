@@ -1,0 +1,112 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { ZoneId } from '../ids.ts';
+import type { Labelled } from './labels.ts';
+import { labelOf, meetsConstraints } from './labels.ts';
+import type { PlacementRule } from './rules.ts';
+import { evenShareOf, leaderZoneRules, limitedToZone } from './rules.ts';
+
+/** Rewrites placement rules so that leaders stay in a zone or out of one. The number of replicas stays the same. */
+
+export interface LeaderZone {
+  readonly zone: ZoneId;
+  readonly where: 'in' | 'out';
+}
+
+/** Why PD would refuse the rewritten rules: one of them matches no store, or none is left that may lead. */
+export type LeaderZoneObstacle = 'no-store' | 'no-voter';
+
+type Rules = readonly PlacementRule[];
+
+export function whereLeadersAre(zones: readonly LeaderZone[], zone: ZoneId): LeaderZone['where'] | 'any' {
+  return zones.find((each) => each.zone === zone)?.where ?? 'any';
+}
+
+export function zoneWithLeaders(zones: readonly LeaderZone[]): ZoneId | undefined {
+  return zones.find(({ where }) => where === 'in')?.zone;
+}
+
+/** Returns the zones after a change to one of them. Leaders can be kept out of several zones but in only one, which is listed last. */
+export function changedLeaderZones(
+  zones: readonly LeaderZone[],
+  zone: ZoneId,
+  where: LeaderZone['where'] | 'any',
+): LeaderZone[] {
+  const others = zones.filter((each) => each.zone !== zone);
+  if (where === 'any') return others;
+  return where === 'out'
+    ? [{ zone, where }, ...others]
+    : [...others.filter((each) => each.where === 'out'), { zone, where }];
+}
+
+/** Rewrites the rules of one key range for each zone in turn, and skips those that `stores` cannot serve. `obstacle` is that of the first skipped. */
+export function withLeaderZones(
+  given: Rules,
+  zones: readonly LeaderZone[],
+  stores: readonly Labelled[],
+): { readonly rules: Rules; readonly obstacle: LeaderZoneObstacle | null } {
+  let rules = given;
+  let obstacle: LeaderZoneObstacle | null = null;
+  for (const { zone, where } of zones) {
+    const next = (where === 'in' ? keptIn : keptOut)(rules, zone, stores);
+    if (typeof next === 'string') obstacle ??= next;
+    else rules = next;
+  }
+  return { rules, obstacle };
+}
+
+/** Takes the leader's replica from a rule that has replicas in the zone. */
+function keptIn(given: Rules, zone: ZoneId, stores: readonly Labelled[]): Rules | LeaderZoneObstacle {
+  const rules = withoutLeaderRule(given);
+  const [source] = (['voter', 'follower'] as const).flatMap((role) =>
+    rules.filter((rule) => rule.role === role && matchesIn(rule, zone, stores)),
+  );
+  if (source === undefined) return 'no-store';
+  return [...leaderZoneRules(zone, source, stores), ...rules.filter((rule) => rule !== source)];
+}
+
+/** Makes followers of the replicas in the zone. */
+function keptOut(given: Rules, zone: ZoneId, stores: readonly Labelled[]): Rules | LeaderZoneObstacle {
+  if (!stores.some((store) => labelOf(store, 'zone') === zone)) return 'no-store';
+  const leadsThere = (rule: PlacementRule) => mayLead(rule) && matchesIn(rule, zone, stores);
+  const hasLeaderThere = given.some((rule) => rule.role === 'leader' && leadsThere(rule));
+  const rules = (hasLeaderThere ? withoutLeaderRule(given) : given).flatMap((rule) =>
+    leadsThere(rule) ? splitOffFollowers(rule, zone, stores) : rule,
+  );
+  return rules.some(mayLead) ? rules : 'no-voter';
+}
+
+function splitOffFollowers(rule: PlacementRule, zone: ZoneId, stores: readonly Labelled[]): Rules {
+  const followers = { ...rule, id: 'followers', role: 'follower' } as const;
+  const voters = limitedToZone(rule, 'notIn', zone);
+  if (!stores.some((store) => meetsConstraints(store, voters.constraints))) return [followers];
+  const share = evenShareOf(zone, rule, stores, 'last');
+  // With more zones than replicas, only some Regions have a replica in the zone. A follower that may be anywhere spares them all a move,
+  // but would escape an isolation level, which holds within one rule.
+  const isAnywhere = share === 0 && rule.count > 1 && (rule.isolationLevel ?? '') === '';
+  const count = isAnywhere ? 1 : share;
+  return [
+    { ...voters, count: rule.count - count },
+    { ...(isAnywhere ? followers : limitedToZone(followers, 'in', zone)), count },
+  ].filter((each) => each.count > 0);
+}
+
+/** Gives the leader rule's replica to the voter rule for the same stores, or else makes it a voter. */
+function withoutLeaderRule(rules: Rules): Rules {
+  const leader = rules.find(({ role }) => role === 'leader');
+  if (leader === undefined) return rules;
+  const voters = rules.find(
+    ({ role, constraints }) => role === 'voter' && isDeepEqual(constraints, leader.constraints),
+  );
+  return rules.flatMap((rule): Rules => {
+    if (rule === leader) return voters === undefined ? [{ ...rule, role: 'voter' }] : [];
+    return [rule === voters ? { ...rule, count: rule.count + 1 } : rule];
+  });
+}
+
+function mayLead({ role }: PlacementRule): boolean {
+  return role === 'leader' || role === 'voter';
+}
+
+function matchesIn({ constraints }: PlacementRule, zone: ZoneId, stores: readonly Labelled[]): boolean {
+  return stores.some((store) => labelOf(store, 'zone') === zone && meetsConstraints(store, constraints));
+}
