@@ -46,6 +46,16 @@ test('the palette finds a setting by its real name, and the form shows the value
   await expect(value).toHaveValue('3');
 });
 
+test('the table of timers shows the value in force', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '1s', 'inspector');
+  const table = page.locator('[data-timers-table]');
+  await act(page, 'storeConfig name=cdc.min-ts-interval value=700ms');
+  await page.evaluate(() => window.raftide.seek('1.5s'));
+  await expect(table).toContainText('0.7 s');
+  await page.evaluate(() => window.raftide.seek('0.5s'));
+  await expect(table).not.toContainText('0.7 s');
+});
+
 test('Compare finds a setting by its real name, and starts from its value', async ({ page }) => {
   await openAt(page, 'a-store-dies', '1s');
   const variant = await openTool(page, 'Compare');

@@ -21,3 +21,15 @@ test('each change of a setting that has happened has a flag, and flags that woul
     { words: 'min-ts-interval = 1s (store 2)', y: 75.5 },
   ]);
 });
+
+test('a name that is too long for the plot loses its first words', () => {
+  const at = 2 * ONE_SECOND_IN_US;
+  const commands = [
+    { at, do: 'storeConfig', name: 'cdc.incremental-scan-speed-limit', value: '1MB' },
+  ] as const;
+  const plot = { box: rect(0, 0, 230, 100), layers: [] as Plot['layers'] } as Plot;
+  const context = testPaintContext({ state: { commands, marks: [{ at, command: 0 }] } });
+  expect(withSettingFlags(context, TEST_TIME_AXIS, [plot])[0]?.notes?.at(-1)).toMatchObject({
+    words: expect.stringMatching(/^….*limit = 1MB$/) as string,
+  });
+});

@@ -32,13 +32,18 @@ export function withSettingFlags(
     if (at < axis.window.from || at > Math.min(now, axis.window.to)) return [];
     const where =
       'store' in command && command.store !== undefined ? ` (${say.map.storeName(command.store)})` : '';
-    const words = `${command.name.replace(/.*\./, '')} = ${command.value}${where}`;
     const style = { colour: colours.ink, size: 11.5, halo: colours.panel };
     const x = xOfTime(axis, at);
-    const width = TEXT_GAP_PX + penTextWidth(context, words, style);
+    const [roomLeft, roomRight] = [x - box.x, box.x + box.w - x];
+    const widthOf = (each: string) => TEXT_GAP_PX + penTextWidth(context, each, style);
+    const words = shortenings(command.name)
+      .map((name) => `${name} = ${command.value}${where}`)
+      .find((each) => widthOf(each) <= Math.max(roomLeft, roomRight));
+    if (words === undefined) return [];
+    const width = widthOf(words);
     // Fly to the left if there is room: the playhead and its numbers are on the right.
-    const side = x - width >= box.x ? -1 : 1;
-    const left = side < 0 ? x - width : Math.max(box.x, Math.min(x, box.x + box.w - width));
+    const side = width <= roomLeft ? -1 : 1;
+    const left = side < 0 ? x - width : x;
     const place = Array.from({ length: Math.max(1, Math.floor(box.h / 2 / ROW_PX)) }, (_, row) =>
       rect(left, box.y + box.h - (row + 1) * ROW_PX - 2, width, ROW_PX - 1),
     ).find((each) => !taken.some((other) => overlaps(other, each)));
@@ -54,4 +59,10 @@ export function withSettingFlags(
     return [{ is: 'polygon', points, colour: colours.accent }, label];
   });
   return flags.length === 0 ? plots : plots.with(0, { ...plot, notes: [...(plot.notes ?? []), ...flags] });
+}
+
+/** Returns a setting's name without its section, and then with fewer and fewer of its first words. */
+function shortenings(name: string): string[] {
+  const words = name.replace(/.*\./, '').split('-');
+  return words.map((_, i) => `${i === 0 ? '' : '…'}${words.slice(i).join('-')}`);
 }

@@ -7,6 +7,7 @@ import type { SettingDeviation } from '../../scenario/document/deviations.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { storyShowsRule } from '../../scenario/rules/index.ts';
+import { maxStoreDownInForceUs, minTsIntervalInForceUs } from '../base/timers-in-force.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
@@ -70,13 +71,16 @@ export const RunSummary = memo(function RunSummary() {
 function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   const words = say.timers;
   const { timers, canSwitch } = timersInUseOf(scenario);
+  const minTsIntervalUs = useUi(({ frame }) => minTsIntervalInForceUs(scenario.config, frame));
+  const maxStoreDownUs = useUi(({ frame }) => maxStoreDownInForceUs(scenario.config, frame));
   const columns = useMemo(
     () =>
-      (canSwitch ? (['watchable', 'real'] as const) : [timers]).map((id) => ({
-        id,
-        config: withTimers(scenario, id).config,
-      })),
-    [scenario, timers, canSwitch],
+      (canSwitch ? (['watchable', 'real'] as const) : [timers]).map((id) => {
+        const { config } = withTimers(scenario, id);
+        const inForce = { cdc: { ...config.cdc, minTsIntervalUs }, pd: { ...config.pd, maxStoreDownUs } };
+        return { id, config: id === timers ? { ...config, ...inForce } : config };
+      }),
+    [scenario, timers, canSwitch, minTsIntervalUs, maxStoreDownUs],
   );
   const { departures } = configDeviationsOf(scenario.config);
   return (

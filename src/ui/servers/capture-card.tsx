@@ -5,6 +5,7 @@ import { serverName } from '../base/server-name.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import { isNonSentinelTs, tsMs } from '../base/timestamps.ts';
+import { minTsIntervalInForceUs } from '../base/timers-in-force.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
@@ -38,8 +39,8 @@ export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) 
 const SPAN_SCALE = 24;
 
 function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
-  const scaleMs = useUi(({ scenario }) =>
-    scenario === null ? 1 : (SPAN_SCALE * scenario.config.cdc.minTsIntervalUs) / US_PER_MS,
+  const scaleMs = useUi(({ scenario, frame }) =>
+    scenario === null ? 1 : (SPAN_SCALE * minTsIntervalInForceUs(scenario.config, frame)) / US_PER_MS,
   );
   const lagFractionOf = (ts: CaptureSpanRow['resolvedTs']) =>
     isNonSentinelTs(ts) ? Math.min(1, Math.max(0, 1 - (nowMs - tsMs(ts)) / scaleMs)) : 0;
