@@ -100,9 +100,7 @@ test('the flag of a click leads back to its own answer @full', async ({ page }) 
   await skip(page, 1.6);
   await page.locator('[data-verb=split]').click();
   await skip(page, 5);
-  await expect(sentence(page)).toHaveText(
-    /^You killed capture B and split .* behind\. The cause: capture B was down\.$/,
-  );
+  await expect(sentence(page)).toHaveText(/^You split (?!.*behind)/);
   await page.locator('[data-command="3"]').click();
   await expect(sentence(page)).toHaveText(/^You killed capture B\. .* behind\.$/);
 });

@@ -79,7 +79,7 @@ test('a click ends the script, and Undo takes quick clicks back one by one', asy
   const script = await page.evaluate(() => window.raftide.commands());
   await clickAndSeek(page, /^Kill capture/, '3.3s');
   await clickAndSeek(page, /^Split/, '8s');
-  await expect(caption(page)).toContainText('You killed capture B and split Region 4.');
+  await expect(caption(page)).toContainText(/^You split Region 4/);
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(2);
   expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
   const offers = page.locator('.story-history');
@@ -91,13 +91,19 @@ test('a click ends the script, and Undo takes quick clicks back one by one', asy
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
 });
 
-test('clicks during slow motion all act, and get one answer', async ({ page }) => {
+test('clicks during slow motion all act, and the last gets the answer', async ({ page }) => {
   await openFirst(page, '10s');
   for (const verb of [/^Move leader/, /^Split/, /^Merge/]) await button(page, verb).click();
-  await expect(caption(page)).toContainText(/^You moved .*, split .* and merged Region 4 into 5\./);
+  await expect(caption(page)).toContainText(/^You merged Region 4 into 5\./);
   await pause(page);
   await seek(page, '13s');
-  await expect(page.getByRole('columnheader', { name: 'Since your 3 clicks' })).toBeVisible();
+  await expect(page.getByRole('columnheader', { name: 'Since your click' })).toBeVisible();
+  const commands = await page.evaluate(() => window.raftide.commands());
+  expect(commands.map(({ action }) => action.split(' ')[0]).filter((kind) => kind !== 'put')).toEqual([
+    'transferLeader',
+    'splitRegion',
+    'mergeRegion',
+  ]);
 });
 
 test('a split is a cut in place, and a merge closes a seam', async ({ page }) => {

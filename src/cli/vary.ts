@@ -47,7 +47,7 @@ export const VARY_COMMAND: CliCommand = {
     '--against': {
       value: 'FLAGS',
       about:
-        "The alternative, written like --b of compare (default: the design's baseline, else the run without added commands).",
+        "The alternative, written like --b of compare (default: the design's baseline, else the run without one added action: the varied one, or the last).",
     },
     '--figures': { value: 'A,B', about: `Show two of ${PLOTTED_FIGURE_IDS.join(', ')}.` },
     '--json': JSON_FLAG,
@@ -135,7 +135,7 @@ function baselineText({ against, request, dial, runs }: VaryPlan): string | unde
     case 'scopes':
       return 'the cluster with a global checkpoint';
     case 'clicks':
-      return 'without the added commands';
+      return 'without the varied or last added action';
     case null:
       return undefined;
   }

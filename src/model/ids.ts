@@ -29,3 +29,8 @@ export function captureProcess(index: number): ProcessId {
 export function processOfCapture(capture: CaptureId): ProcessId {
   return capture.split('#')[0] ?? capture;
 }
+
+/** The number of a compute node; undefined for any other process. */
+export function computeNodeNumberOf(process: string): string | undefined {
+  return /-compute-(\d+)$/.exec(process)?.[1];
+}

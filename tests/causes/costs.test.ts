@@ -9,7 +9,6 @@ import { totalDurationOf } from '../../src/model/waterfall.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
-import { say } from '../../src/ui/strings/index.ts';
 import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-text.ts';
 
 const S = US_PER_S;
@@ -145,9 +144,3 @@ test.each(['a-store-dies', 'two-feeds', 'ckpt-view-fails'])(
     }
   },
 );
-
-test('a closing sentence tells its cause in the past, and leaves a key as it is', () => {
-  expect(
-    say.story.effects.because(['transaction “it is mine” is open and idle, and has locked “a has b”']),
-  ).toBe('The cause: transaction “it is mine” was open and idle, and had locked “a has b”.');
-});

@@ -14,9 +14,6 @@ import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
-import { describeCause } from '../../src/ui/base/cause-text.ts';
-import { narrateRun } from '../../src/ui/narration/testing.ts';
-import { say } from '../../src/ui/strings/index.ts';
 import { withLightLoad } from '../light.ts';
 import { drawsOf, TEST_ALL } from '../matrix.ts';
 
@@ -82,23 +79,6 @@ function measured(core: EngineCore, from: SimTime, until: SimTime) {
 const causesIn = (costs: readonly Disruption[]) =>
   costs.flatMap(({ causes }) => causes.flatMap(rootCausesOf));
 
-/** After several commands, a sentence that tells a lag or a wait names a cause that the chart has too. */
-function expectCauseNamed(core: EngineCore, story: ScenarioDoc, costs: readonly Disruption[]): void {
-  const { plain } = narrateRun(core, story);
-  const hasSeveral = / and |after other/.test(plain.slice(0, plain.indexOf('. ')));
-  if (!hasSeveral || !/ behind|waited,|lag reached/.test(plain)) return;
-  const sentences = causesIn(costs).flatMap((says) => {
-    const present = describeCause(says, core.frame());
-    return [present, say.story.effects.because([present]).slice('The cause: '.length, -1)];
-  });
-  expect
-    .soft(
-      sentences.filter((words) => plain.includes(words)),
-      plain,
-    )
-    .not.toEqual([]);
-}
-
 const CASES = STORIES.flatMap((id, i) =>
   (['watchable', 'real'] as const).flatMap((timers, j) =>
     TEST_ALL || (i + j) % 2 === 0 ? { id, timers, seed: 2 * i + j } : [],
@@ -144,7 +124,6 @@ test.each(CASES)(
           )
           .toContainEqual(expect.stringMatching(culprit));
       }
-      expectCauseNamed(core, story, costs);
     }
     expect(judged).toBeGreaterThanOrEqual(drawsOf(3));
   },

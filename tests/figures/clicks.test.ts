@@ -117,10 +117,7 @@ test('retries light only their own row', () => {
 });
 
 test('a wait of seconds against its absence is lit before the experiment is decided', () => {
-  expect(litRows(FIRST, 3.5, '2s kill process=store-1', '2.6s kill process=capture-b')).toEqual([
-    'Slowest write',
-    'Writes that waited',
-  ]);
+  expect(litRows(FIRST, 3.5, '2s kill process=store-1')).toEqual(['Slowest write', 'Writes that waited']);
 });
 
 test('a cut-off leader is not said to be gone', () => {
@@ -151,8 +148,8 @@ test('slowness that outlasts the experiment is told', () => {
   const engine = runOf(
     FIRST,
     11.28,
+    '1.5s fault id=f fault=slow-disk process=store-2 io=all',
     '2.34s pause process=store-3',
-    '3.63s fault id=f fault=slow-disk process=store-2 io=all',
   );
   expect(narrateRun(engine, FIRST, 0, Infinity).plain).toContain('Later writes were slow too.');
 });

@@ -7,7 +7,7 @@ import { outcomeWith } from '../../src/model/testing.ts';
 import { fromPartial } from '../../src/ui/chart/testing.ts';
 import { testFrame } from '../../src/ui/base/testing.ts';
 import type { DesignComparison } from '../../src/ui/subjects/design-comparison.ts';
-import { enablesPdBalancing } from '../../src/ui/narration/added-store.ts';
+import { enablesPdBalancing } from '../../src/scenario/document/clicks.ts';
 import type { CommandNarrationData } from '../../src/ui/narration/command-data.ts';
 import { describeImportedCluster } from '../../src/ui/narration/describe-imported.ts';
 import { describeDesignVsBaseline } from '../../src/ui/narration/design-result.ts';
@@ -35,7 +35,6 @@ function dataWith(events: readonly object[], waitedWrites = 0): CommandNarration
     at: 0,
     now: 10,
     isMine: true,
-    targets: [],
     words: '',
     healed: null,
     design: null,
@@ -57,7 +56,6 @@ test('a finished rehearsal names the replicas that it removed, if any', () => {
       restarted: 0,
       bytes: 1,
       crossZoneBytes: 0,
-      lastAt: 1,
     } as const;
     const census = { outage: null, regions: 1, stopped: [], leaving: [] };
     return describeImportedCluster(scenario, {

@@ -120,13 +120,12 @@ function expectOneLoss(tab: TestTab): void {
   }
 }
 
-/** A sentence that gives a design's figure says up to when, names more than the last of several clicks, and agrees with the table of that moment. */
+/** A sentence that gives a design's figure says up to when, and agrees with the table of that moment. */
 async function expectOneFigure(tab: TestTab): Promise<void> {
   const closedAt = tab.state.experiment?.closedAt ?? Infinity;
   if (closedAt > tab.state.cursor || !/Cross-zone traffic|That added/.test(sentenceOf(tab))) return;
-  const { cursor, episode } = tab.state;
+  const { cursor } = tab.state;
   expect(sentenceOf(tab)).toContain(`until ${secondsWithTenths(closedAt)}`);
-  if ((episode?.commands.length ?? 0) > 1) expect(sentenceOf(tab).split('. ')[0]).toMatch(/,| and |after/);
   await tab.controller.seek(closedAt);
   await tab.controller.idle();
   const sentence = sentenceOf(tab);
@@ -328,14 +327,9 @@ describe('the undo design', () => {
 
 test.each([
   ['capture-joins', ['add-capture', 'move-span', 'move-span'], 1_500, /That added (little|no) lag/],
-  [
-    'fr-vs-leader',
-    ['kill-agent', 'kill-agent', 'cut-agent'],
-    600,
-    /^You killed .*, restarted .* cut .*Cross-zone traffic/,
-  ],
+  ['fr-vs-leader', ['kill-agent', 'kill-agent', 'cut-agent'], 600, /^You cut .*Cross-zone traffic/],
 ] as const)(
-  'in %s, the sentence about several clicks agrees with the table',
+  'in %s, the sentence about the last of several clicks agrees with the table',
   async (story, ids, ms, words) => {
     const tab = await openTab(`#/${story}?t=2s`);
     for (const id of ids) {

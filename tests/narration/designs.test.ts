@@ -237,7 +237,6 @@ test('the restarts of views on a dead node are no steps of a query', () => {
   const engine = engineAt(story, 2.5 * US_PER_S);
   for (const id of ['kill-node', 'query'] as const) {
     expect(press(engine, id)).toBe(true);
-    // Both clicks fall into one episode, so the run without them has no restart.
     engine.advance(engine.at + (id === 'query' ? 3 : 0) * US_PER_S);
   }
   expect(narrateRun(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);

@@ -141,9 +141,7 @@ test('quick splits are told by the last one, and their test writes are not blame
     press(engine, { ...SPLIT, region });
     engine.advance(engine.at + 50 * MS);
   }
-  expect(narrateRun(engine, STORY, 0).plain).toMatch(
-    /^You split Region 3, after other changes\. A test write/,
-  );
+  expect(narrateRun(engine, STORY, 0).plain).toMatch(/^You split Region 3\. A test write/);
   engine.advance(4.5 * S);
   expect(narrateRun(engine, STORY).experiment?.effects).toEqual([]);
 });

@@ -92,23 +92,19 @@ describe('a visitor who leaves the script', () => {
     expect(at(2.005).highlights.cut?.region).toBe(7);
   });
 
-  it('gets one sentence for quick clicks, measured against a run without all of them', () => {
-    const at = visit(SCENARIO, [10, 'splitRegion region=4'], [10.5, 'kill process=capture-b']);
-    expect(at(10.4).plain).toBe('You split Region 4 in two.');
-    expect(at(15).plain).toMatch(
-      /^You split Region 4 in two and killed capture B\. .*the downstream cluster fell \d\.\d s behind\. The cause: capture B was down\.$/,
+  it.each([
+    ['drainCapture process=capture-b', 'chose to move all spans away from capture B'],
+    ['heal id=f', 'repaired the link between capture B and store 3'],
+  ])('has the remedy %s measured against its incident, however soon it comes', (remedy, did) => {
+    const { plain, experiment } = visit(
+      SCENARIO,
+      [2, 'fault id=f fault=cut-link from=capture-b to=store-3'],
+      [4, remedy],
+    )(8);
+    expect(plain).toMatch(
+      new RegExp(`^You ${did}\\. The lag came down to 1\\.\\d s; otherwise it would have been 4`),
     );
-  });
-
-  it('is told of every click while their cost is not known', () => {
-    const at = visit(
-      SMALL,
-      [1, 'transferLeader region=1 store=2'],
-      [1.6, 'fault id=f fault=slow-disk process=store-3 addUs=20ms'],
-    );
-    expect(at(2.5).plain).toMatch(
-      /^You moved the leader of Region 1 to store 2 and slowed the disk of store 3\./,
-    );
+    expect(experiment?.pair.without.lags[0]?.worstUs).toBeGreaterThan(4 * S);
   });
 
   it('gets a new comparison for a later click, whose second run has the earlier ones', () => {
@@ -155,7 +151,7 @@ describe('a visitor who leaves the script', () => {
 
   it('is told when PD has no majority', () => {
     expect(visit(SCENARIO, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
-      'You killed pd-1 and killed pd-2. PD has no majority, and hands out no timestamps: pd-1 and pd-2 are down.',
+      'You killed pd-2. PD has no majority, and hands out no timestamps: pd-1 and pd-2 are down.',
     );
   });
 

@@ -31,26 +31,12 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
   },
 );
 
-test('clicks that overlap are told together, and the continuation is none of them', () => {
+test('a click is not blamed for the cost of an earlier one, which is named while it lasts', () => {
   const clicks = ['3s continueRun', '3s kill process=capture-b', '4.6s splitRegion region=4'];
-  expect(narrateRun(engineAt(changedScenario(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
-    /^You killed capture B and split Region 4 in two\. .*downstream cluster fell [34]\.\d s behind\. The cause: capture B was down\.$/,
-  );
-});
-
-test('a cost without a known cause follows every click, however many', () => {
-  const splits = [1, 2, 4].map((region) => `3.${region}s splitRegion region=${region}`);
-  const slow = [1, 2].map(
-    (store) => `3s fault id=f${store} fault=slow-disk process=store-${store} addUs=5000`,
-  );
-  const { plain } = narrateRun(
-    engineAt(changedScenario(FIRST, ['3s continueRun', ...slow, ...splits]), 9 * US_PER_S),
-    FIRST,
-  );
-  expect(plain).toMatch(
-    /^You slowed the disk of store 1, slowed the disk of store 2, split Region 1.* and split Region 4.* ms/,
-  );
-  expect(plain).not.toContain('The cause');
+  const engine = engineAt(changedScenario(FIRST, clicks), 5 * US_PER_S);
+  expect(narrateRun(engine, FIRST).plain).toMatch(/^You split Region 4 in two\. .*: capture B is down\.$/);
+  engine.advance(9 * US_PER_S);
+  expect(narrateRun(engine, FIRST).plain).toMatch(/^You split Region 4 in two\. (?!.*(lag|behind))/);
 });
 
 test('Kill capture takes a capture that has work', () => {
@@ -162,10 +148,11 @@ test('a killed client is named once', () => {
   expect(plain).toBe('You killed client-1. No writes are being sent.');
 });
 
-test('views that have caught up again are told with their worst age', () => {
+test('views that fell behind are told with their worst age', () => {
   const story = storyOf('ckpt-slow-view', { commands: [] });
-  const clicks = ['3s continueRun', '3s pause process=mv-s3', '5s resume process=mv-s3'];
-  const { plain } = narrateRun(engineAt(changedScenario(story, clicks), 13 * US_PER_S), story);
+  const clicks = ['3s continueRun', '3s fault id=f fault=slow-disk process=mv-s3 addUs=1s'];
+  const engine = engineAt(changedScenario(story, clicks), 13 * US_PER_S);
+  const { plain } = narrateRun(engine, story);
   expect(plain).toMatch(/views fell behind: \w+ grew [34]\.\d s old, not [12]\.\d s\./);
 });
 

@@ -106,24 +106,10 @@ test('it stays open to its horizon while an operator cannot finish', () => {
   expect(state).toMatchObject({ closedAt: AT + 3_200 * MS, isPending: true, isCutShort: true });
 });
 
-test('writes that wait are an effect and a cost, and the other run has its writes', () => {
-  const { engine, experiment, state } = closed(LOADED, ['pause process=store-1', 'pause process=store-2'], S);
+test('writes that wait are an effect, and the other run has its writes', () => {
+  const { state } = closed(LOADED, ['pause process=store-1', 'pause process=store-2'], S);
   expect(state).toMatchObject({ isCutShort: true, effects: [{ figure: 'withoutService', a: 0 }] });
   expect(state.without.writes.filter(({ outcome }) => outcome === 'acked').length).toBeGreaterThan(5);
-  engine.advance(AT + S);
-  expect(experiment.view(Infinity).costs.flatMap(({ causes }) => causes[0]?.says[0])).toEqual([
-    'cause.paused',
-  ]);
-});
-
-test('an outage that began before the commands is not their cost', () => {
-  const { engine, experiment } = closed(
-    IDLE,
-    [commandAt(200 * MS, 'kill process=store-1'), 'kill process=client-1'],
-    200 * MS,
-  );
-  engine.advance(S);
-  expect([engine.journal(0, S).costs.length, experiment.view(Infinity).costs]).toEqual([1, []]);
 });
 
 test.each([
@@ -167,16 +153,4 @@ test('a delayed Raft message is watched until it arrives, or something makes up 
     to,
     end: { how: 'arrived' },
   });
-});
-
-test('a lag that peaks after the command is one of its costs', () => {
-  const pause = commandAt(12 * S, 'pause process=capture-b');
-  const resume = commandAt(16 * S, 'resume process=capture-b');
-  const engine = engineCoreAdvancedTo({ ...tinyScenario(), commands: [pause, resume] }, pause.at);
-  const experiment = engine.experiment({ commands: [0, 1], horizonUs: 4 * S });
-  while (!experiment.advance(Infinity, Infinity));
-  engine.advance(20 * S);
-  const peaks = experiment.view(Infinity).costs.flatMap(({ peak }) => peak?.at ?? []);
-  expect(peaks).toHaveLength(1);
-  expect(peaks[0]).toBeGreaterThan(resume.at - S);
 });

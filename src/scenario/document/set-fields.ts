@@ -95,7 +95,7 @@ function sizeIn(name: string, text: string): number | null {
   return /bytes|(file|row)-size$/i.test(name) ? parseSize(text) : null;
 }
 
-function stepsOf(path: string): string[] {
+export function stepsOf(path: string): string[] {
   // The id of a server limit, such as `sink.tries`, contains a dot, and must stay one path step.
   const limit = /^limits\.(.+)/.exec(path)?.[1];
   return limit === undefined ? path.replaceAll(/\[(\d+)\]/g, '.$1').split('.') : ['limits', limit];

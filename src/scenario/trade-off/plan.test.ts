@@ -34,6 +34,33 @@ test('a comma inside JSON belongs to its value', () => {
   ]);
 });
 
+test.each([
+  [['commands.1.at=500ms,4s'], ['fault', 'kill']],
+  [['commands.0.at=1s,4s'], ['drainCapture', 'kill']],
+  [
+    ['commands.0.at=1s,1.5s', 'commands[1].at=2s,2.5s'],
+    ['fault', 'kill'],
+  ],
+  [['workload.threads=1,2'], ['fault', 'drainCapture']],
+])('over %s, the second line leaves out one click, and keeps %s', (over, kept) => {
+  const clicked = orThrow(
+    applyVariantChanges(
+      { ...story('a-store-dies'), commands: [] },
+      {
+        ...NO_VARIANT_CHANGES,
+        do: [
+          'at=1s fault id=f fault=cut-link from=capture-b to=store-3',
+          'at=2s drainCapture process=capture-b',
+          'at=3s kill process=store-1',
+        ],
+      },
+    ),
+  );
+  const { points } = orThrow(planVary(clicked, [0, 1, 2], { over }));
+  const others = points.filter(({ line }) => line === 'baseline');
+  expect(others.map(({ run }) => run.commands.map((each) => each.do))).toEqual([kept, kept]);
+});
+
 test('a click that is varied is still left out of the baseline, which is run once', () => {
   const clicked = orThrow(
     applyVariantChanges(story('a-store-dies'), {

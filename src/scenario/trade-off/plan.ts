@@ -8,11 +8,12 @@ import { parseDuration, type SimTime } from '../../model/time.ts';
 import type { PlottedFigurePair, CurveKind } from '../../model/trade-off.ts';
 import type { TradeOffRemark } from '../../model/words/trade-off.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
+import { groupCommandsByUserClick } from '../document/clicks.ts';
 import { sortCommands, absentCommandPredicate } from '../document/commands.ts';
 import { headlessEndTime, isContinueRunCommand } from '../document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { filterWarnings } from '../document/filters.ts';
-import { setScenarioFields } from '../document/set-fields.ts';
+import { setScenarioFields, stepsOf } from '../document/set-fields.ts';
 import { sinkWarnings } from '../document/sinks.ts';
 import { parseChanges, applyVariantChanges, withRoomForCommands } from '../document/variant.ts';
 import { baselineScenarioOf, publishedDesignOf } from '../library/design-of.ts';
@@ -87,6 +88,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   if (!variedRuns.ok) return variedRuns;
   const { over, values, warnings, shortensLease } = variedRuns.value;
   const against = againstOf(scenario, clicks, request, dial);
+  const isLeftOut = leftOutClickTest(scenario, clicks, dial === null ? over : []);
   const runs: ScenarioDoc[] = [];
   const points: PlannedChartPoint[] = [];
   for (const [i, each] of variedRuns.value.runs.entries()) {
@@ -95,7 +97,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
     const comparisonRuns =
       against === 'flags'
         ? withFlags(ownScenario, request.against ?? '')
-        : ok(othersOf(against, ownScenario, dial, isUserCommand));
+        : ok(othersOf(against, ownScenario, dial, isLeftOut));
     if (!comparisonRuns.ok) return comparisonRuns;
     for (const [line, made] of Object.entries({ own: ownScenario, ...comparisonRuns.value }) as [
       CurveKind,
@@ -224,6 +226,38 @@ function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: Sc
   return (command: ScenarioCommand) => !isScriptCommand(command);
 }
 
+/**
+ * Returns a predicate for the commands of the one click that the second line leaves out: the click with a field in `variedPaths`, or else the
+ * last. The other clicks stay, so a remedy is measured against its incident. So do `continueRun` and the puts that test splits, merges and
+ * transfers, so that the load is the same.
+ */
+function leftOutClickTest(
+  { commands }: ScenarioDoc,
+  clicks: readonly number[],
+  variedPaths: readonly string[],
+) {
+  const variedSteps = variedPaths.map(stepsOf).filter(([root]) => root === 'commands');
+  const userCommands = commands.flatMap((command, index) => {
+    if (!clicks.includes(index) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
+    return {
+      command,
+      varied: variedSteps.flatMap(([, i, field]) => (i === `${index}` ? (field ?? []) : [])),
+    };
+  });
+  const allClicks = groupCommandsByUserClick(userCommands, ({ command }) => command);
+  const leftOut =
+    allClicks.findLast((click) => click.some(({ varied }) => varied.length > 0)) ?? allClicks.at(-1);
+  const without = (fields: readonly string[], command: ScenarioCommand) =>
+    Object.fromEntries(Object.entries(command).filter(([field]) => !fields.includes(field)));
+  // A run's commands are sorted anew, so a varied one is known by its other fields, and by not being one of the unvaried commands.
+  return (each: ScenarioCommand) =>
+    (leftOut ?? []).some(
+      ({ command, varied }) =>
+        isDeepEqual(without(varied, each), without(varied, command)) &&
+        !commands.some((other) => other !== command && isDeepEqual(other, each)),
+    );
+}
+
 function againstOf(
   scenario: ScenarioDoc,
   clicks: readonly number[],
@@ -241,7 +275,7 @@ function othersOf(
   against: Exclude<VaryPlan['against'], 'flags'>,
   own: ScenarioDoc,
   dial: TradeOffDial | null,
-  isClick: (command: ScenarioCommand) => boolean,
+  isLeftOut: (command: ScenarioCommand) => boolean,
 ) {
   switch (against) {
     case 'dial':
@@ -250,17 +284,8 @@ function othersOf(
       return { baseline: designBaseline(own) };
     case 'scopes':
       return { baseline: own };
-    // The baseline drops the user's commands, but keeps `continueRun` and the puts that test splits, merges and transfers, so that its load
-    // is the same.
     case 'clicks':
-      return {
-        baseline: {
-          ...own,
-          commands: own.commands.filter(
-            (each) => isContinueRunCommand(each) || isTestWrite(each, own.commands) || !isClick(each),
-          ),
-        },
-      };
+      return { baseline: { ...own, commands: own.commands.filter((each) => !isLeftOut(each)) } };
     case null:
       return {};
   }

@@ -1,11 +1,11 @@
 import type { Frame, StoreRow } from '../../model/frame.ts';
+import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { withZoneNames } from '../base/zone-name.ts';
-import { computeNodeNumberOf } from '../narration/design-verbs/views.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';

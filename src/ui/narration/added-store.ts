@@ -1,6 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
+import { enablesPdBalancing } from '../../scenario/document/clicks.ts';
 import { say } from '../strings/index.ts';
 
 /** Returns the most recently added store if it has no replica and PD will not move any to it; else null. */
@@ -18,15 +19,6 @@ export function addedStoreText(actions: readonly Action[], frame: Frame): string
   return isStoreJustAdded && unusedNewStoreOf(frame) !== null
     ? say.balance.isOff
     : say.balance.replicas(store.id, store.peers);
-}
-
-export function enablesPdBalancing(actions: readonly Action[]): boolean {
-  return (
-    actions.length > 1 &&
-    actions.every(
-      (each) => each.do === 'pdScheduler' && each.state === 'on' && /^(balance|rule)-/.test(each.name),
-    )
-  );
 }
 
 function newestStoreOf({ stores }: Frame): StoreRow | undefined {

@@ -13,8 +13,6 @@ export interface CommandNarrationData {
   readonly at: SimTime;
   readonly now: SimTime;
   readonly isMine: boolean;
-  /** The processes and materialized views that the user's click acted on, if several clicks are narrated together; else null. */
-  readonly targets: readonly string[] | null;
   /** The text of the command's mark on the timeline. */
   readonly words: string;
   /** The fault that this command has healed; null if the command heals no fault. */

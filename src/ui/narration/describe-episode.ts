@@ -1,18 +1,18 @@
 import { must } from '../../base/assert.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ActionKind } from '../../model/command.ts';
+import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
+import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { voterCountOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { effectCauseTexts } from './effect-causes.ts';
-import { effectOnDesignMetricText, viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
-import { computeNodeNumberOf } from './design-verbs/views.ts';
+import { viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
 import type { MeasuredExperiment } from './effect.ts';
 import {
   effectText,
@@ -23,7 +23,6 @@ import {
   describeRunWithoutCommands,
   problemTopicsOfEffects,
 } from './effect.ts';
-import { groupCommandsByUserClick, countUserClicksInEpisode } from './episode.ts';
 import type { CommandEpisode } from './episode.ts';
 import { hasHappened } from './command-data.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
@@ -31,7 +30,6 @@ import { catchUpText, harmlessLoadText, loadRatesText } from './load-text.ts';
 import { processLink } from './names.ts';
 import { highlightsOfCommand } from './highlights.ts';
 import type { ActionHighlights } from './highlights.ts';
-import { markUpEntityNames } from './markup.ts';
 import { messageRecoveryText } from './message-steps.ts';
 import { narrateAction } from './narrate-action.ts';
 import { firstElectionWon, regionsLedBy } from './outage-steps.ts';
@@ -43,7 +41,7 @@ import {
   describeCurrentWait,
   disasterRecoveryText,
 } from './situation.ts';
-import { enablesPdBalancing, addedStoreText } from './added-store.ts';
+import { addedStoreText } from './added-store.ts';
 import { worstProblemOfRun, appendReadProblems } from './run-problems.ts';
 import type { RunProblemTopic } from './run-problems.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
@@ -54,10 +52,8 @@ import { slowedTestWrite } from './write-steps.ts';
 
 /** The kinds of action that are described within the sentence about a disaster, instead of in a sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
-/** A sentence lists at most this many actions, unless it reports a harmful effect whose cause is unknown. */
+/** A sentence lists at most this many of the actions that the script takes at one moment. */
 const ACTIONS_MAX = 3;
-/** When a sentence reports a harmful effect whose cause is unknown, it lists up to this many actions, since any of them may be the cause. */
-const SUSPECTS_MAX = 6;
 
 /**
  * The kinds of problem that a sentence about the current waits already covers. Violated guarantees and the problems of read clients are not
@@ -80,15 +76,11 @@ interface Draft extends TimedSentence {
   readonly tells: readonly RunProblemTopic[];
   /** True if the sentence is about an election, which is what the writes wait for. */
   readonly isElection?: boolean;
-  /** True if the sentence may name the last click alone, because it reports no harm to which earlier clicks may have contributed. */
-  readonly isOfLastClick?: boolean;
 }
 
 export interface CommandEpisodeDescription extends TimedSentence {
   /** The first half of the sentence: what was done. */
   readonly opening: string;
-  /** The text of what was done, as in `opening`, but for the last of several clicks alone. */
-  readonly lastOpening: string;
   readonly steps: readonly ProtocolStep[];
   readonly highlights: ActionHighlights;
   readonly isClosed: boolean;
@@ -113,12 +105,10 @@ export function describeCommandEpisode(
 ): CommandEpisodeDescription {
   const describedCommands = episode.commands.map((command, i) => {
     const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
-    const targets = targetsOf(command, episode);
     return describeOneCommand(command, mark, {
       ...moment,
       at: command.at,
       isMine: episode.isMine,
-      targets,
       experiment,
     });
   });
@@ -140,10 +130,6 @@ export function describeCommandEpisode(
   const isCancelled = operatorCancellation(last.data) !== undefined;
   const opening = openingOf(episode, describedCommands);
   const progress = describeProgress(describedCommands, last);
-  const lastOpening = openingOf(
-    episode,
-    describedCommands.filter(({ command }) => command.at === episode.lastAt),
-  );
   const leadSentence = joined(opening, progress);
   const draft = sentenceOf(episode, describedCommands, leadSentence, moment, isEpisodeClosed);
   const words = withTrouble(
@@ -153,14 +139,10 @@ export function describeCommandEpisode(
     last.command,
     isEpisodeClosed,
   );
-  // The sentence may name only the last of several clicks once it is known that they did no harm. Until then it names all, so that the last
-  // click is not blamed alone.
-  const isAboutLastClick = draft.isOfLastClick === true && words === draft.words;
   return {
     at: draft.at,
-    words: isAboutLastClick ? lastOpening + words.slice(opening.length) : words,
+    words,
     opening,
-    lastOpening,
     steps: last.steps.filter(
       (step) => step.at !== null || !(isEpisodeClosed || isClusterBlocked || isCancelled),
     ),
@@ -170,15 +152,6 @@ export function describeCommandEpisode(
     ),
     isClosed: isEpisodeClosed,
   };
-}
-
-function targetsOf(command: ScenarioCommand, { isMine, commands }: CommandEpisode): string[] | null {
-  const clicks = groupCommandsByUserClick(commands, (each) => each);
-  if (!isMine || clicks.length === 1) return null;
-  return (clicks.find((click) => click.includes(command)) ?? []).flatMap((each) => [
-    ...('process' in each ? [each.process] : []),
-    ...(each.do === 'failActor' ? [each.view] : []),
-  ]);
 }
 
 /** Describes what has become of the load, changefeed span, message, store or transaction that a command acted on. Effects on clients are left out. */
@@ -243,15 +216,8 @@ function describeOneCommand(
   return { command, data, refusal: markText, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
-/**
- * Returns the first half of the sentence about a group of commands: what was done. `cost` is given if the second half reports harm, and
- * says whether the cause of that harm is known.
- */
-function openingOf(
-  { isMine }: CommandEpisode,
-  described: readonly DescribedCommand[],
-  cost?: 'explained' | 'unexplained',
-): string {
+/** Returns the first half of the sentence about a group of commands: what was done. */
+function openingOf({ isMine }: CommandEpisode, described: readonly DescribedCommand[]): string {
   const done = described.filter(({ refusal }) => refusal === null);
   const [only] = done.length === 1 ? done : [];
   if (only !== undefined && !isMine) {
@@ -267,16 +233,7 @@ function openingOf(
   const last = openings.at(-1);
   if (last === undefined) return '';
   const { did, actions } = say.story;
-  const distinctOpenings = openings.filter((each, i) => openings.lastIndexOf(each) === i);
-  if (cost !== undefined && distinctOpenings.length <= (cost === 'explained' ? ACTIONS_MAX : SUSPECTS_MAX))
-    return did(isMine, distinctOpenings);
-  if (cost === 'unexplained') return did(isMine, [actions.some(openings.length)]);
-  const hasTooManyActions = openings.length > ACTIONS_MAX;
-  if (!isMine) return did(false, hasTooManyActions ? [actions.several(openings.length, last)] : openings);
-  return did(
-    true,
-    hasTooManyActions || distinctOpenings.length < openings.length ? [actions.afterOthers(last)] : openings,
-  );
+  return did(isMine, openings.length > ACTIONS_MAX ? [actions.several(openings.length, last)] : openings);
 }
 
 /** Describes a click that killed or restarted the same compute node in all streaming clusters; null for any other click. */
@@ -330,9 +287,8 @@ function sentenceOf(
     return draftAt(cancellation.at, say.story.gaveUp(tell(cancellation.reason), obstacleOf(episode, frame)));
   const blockedText = recovery === null ? describeBlockedWait(frame, last.command) : null;
   const closedExperiment = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
-  if (hasHappened(reply, data) && !isCostly(closedExperiment, frame))
-    return { ...draftAt(reply.at, reply.words), isOfLastClick: isClosed };
-  const catchUp = catchUpSentence(episode, described, opening, closedExperiment);
+  if (hasHappened(reply, data) && !isCostly(closedExperiment, frame)) return draftAt(reply.at, reply.words);
+  const catchUp = catchUpSentence(last, opening);
   if (catchUp !== null) return catchUp;
   if (closedExperiment !== null)
     return measuredSentence(episode, described, opening, closedExperiment, recovery !== null);
@@ -342,24 +298,15 @@ function sentenceOf(
 }
 
 /** Returns the sentence about a repair after which a sink works off its backlog; null for other commands, and while something is stuck. */
-function catchUpSentence(
-  episode: CommandEpisode,
-  described: readonly DescribedCommand[],
-  opening: string,
-  closed: MeasuredExperiment | null,
-): Draft | null {
-  const { command, data } = must(described.at(-1), 'a command of an episode');
+function catchUpSentence({ command, data }: DescribedCommand, opening: string): Draft | null {
   const { frame } = data;
   const catchUp = catchUpText(command, data);
   if (catchUp === null || frame.recovery !== null || describeBlockedWait(frame) !== null) return null;
   const isOver = catchUp.at > data.at;
-  // A repair that soon follows its fault shares the sentence, which then says first what the fault cost.
-  const hasBoth = closed !== null && isOver && countUserClicksInEpisode(episode) > 1;
-  const leadSentence = hasBoth ? joined(opening, closingWords(described, closed)) : opening;
   const isOnlyWait = !isOver && frame.outcome.service.waits.length === 0;
   return {
     at: catchUp.at,
-    words: joined(leadSentence, catchUp.words),
+    words: joined(opening, catchUp.words),
     tells: isOnlyWait ? WAIT_PROBLEM_TOPICS : ['delivery'],
   };
 }
@@ -380,35 +327,11 @@ function measuredSentence(
     const sentence = joined(waitText, describeRunWithoutCommands(closed, frame, episode.isMine));
     return { at, words: joined(opening, sentence), tells: WAIT_PROBLEM_TOPICS };
   }
-  const words = closingSentence(episode, described, opening, closed, frame);
-  return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, data) };
-}
-
-/**
- * Returns the final sentence about what a group of commands caused. If several clicks had a harmful effect, it names the causes or, if
- * those are unknown, the clicks.
- */
-function closingSentence(
-  episode: CommandEpisode,
-  described: readonly DescribedCommand[],
-  opening: string,
-  closed: MeasuredExperiment,
-  frame: Frame,
-): string {
-  if (countUserClicksInEpisode(episode) === 1 || !hasCost(closed))
-    return joined(opening, closingWords(described, closed));
-  const last = must(described.at(-1), 'a command of an episode');
-  const causes = effectCauseTexts(closed, frame);
-  const fullText = joined(
-    openingOf(episode, described, causes.length === 0 ? 'unexplained' : 'explained'),
-    describeProgress(described, last),
-  );
-  // Leave out the causes of waits that are still going on, since the following sentence names them.
-  const next = describeCurrentWait(frame, last.command) ?? '';
-  const endedCauses = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
-  const reasonText =
-    endedCauses.length === 0 ? '' : markUpEntityNames(say.story.effects.because(endedCauses));
-  return joined(joined(fullText, closingWords(described, closed)), reasonText);
+  return {
+    at,
+    words: joined(opening, closingWords(described, closed)),
+    tells: problemTopicsOfEffects(closed),
+  };
 }
 
 /** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
@@ -440,11 +363,6 @@ function obstacleOf({ spec }: CommandEpisode, frame: Frame): string | null {
  */
 function hasCost({ effects, pair, isCutShort }: MeasuredExperiment): boolean {
   return effects.length + pair.retries.length > 0 || isCutShort;
-}
-
-/** True if the sentence about these commands gives no figure that was measured over all of them: no cost, and none of a design. */
-function hasNoFigure(closed: MeasuredExperiment, { design, frame }: CommandNarrationData): boolean {
-  return !hasCost(closed) && effectOnDesignMetricText(design, closed.effects, closed.pair, frame) === null;
 }
 
 function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {

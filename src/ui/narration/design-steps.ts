@@ -1,6 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
+import { computeNodeNumberOf } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
+import { isSlowView } from './design-verbs/views.ts';
 import {
   eventsSinceCommand,
   expectedProtocolStep,

@@ -1,4 +1,5 @@
 import { typedActionText } from '../../model/actions/raw.ts';
+import { computeNodeNumberOf } from '../../model/ids.ts';
 import { isGlobalBarrier, nameOfSpan, qualifiedTableName, ddlVerbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -10,7 +11,7 @@ import {
   slowViewProtocolSteps,
   unregisterNodeProtocolSteps,
 } from './design-steps.ts';
-import { isSlowView, computeNodeNumberOf } from './design-verbs/views.ts';
+import { isSlowView } from './design-verbs/views.ts';
 import {
   expectedProtocolStep,
   firstEventSinceCommand,

@@ -86,7 +86,7 @@ export function followUserWrite(
   now: SimTime,
   isDurable: boolean,
 ) {
-  if (own === null || own === undefined || own.write.at > now || (own.endedAt ?? Infinity) < episode.lastAt)
+  if (own === null || own === undefined || own.write.at > now || (own.endedAt ?? Infinity) < episode.from)
     return null;
   const { write, attempts, failedAt } = own;
   const region = upstreamRegions(frame.regions).find((each) => rangeContains(each, encodeRawKey(write.key)));

@@ -8,11 +8,11 @@ import {
 } from '../../scenario/document/authorship.ts';
 import type { AuthoredDocument, Authorship } from '../../scenario/document/authorship.ts';
 import { firstDifferingTime } from '../../scenario/document/commands.ts';
+import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
 import type { KeptTries } from '../../scenario/document/tries.ts';
-import { groupCommandsByUserClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 

@@ -1,10 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import {
-  groupCommandsIntoEpisodes,
-  shouldMeasureEpisodeEffects,
-  sliceCommandEpisode,
-} from '../narration/episode.ts';
+import { groupCommandsIntoEpisodes, shouldMeasureEpisodeEffects } from '../narration/episode.ts';
 import type { CommandEpisode } from '../narration/episode.ts';
 import type { Controller } from './controller.ts';
 import { isInDetailMode } from './tools.ts';
@@ -12,7 +8,7 @@ import { isInDetailMode } from './tools.ts';
 const BUDGET_MS = 100;
 
 /**
- * Seeks to the measured effect of one click alone, even if it was narrated together with others. For any other command, and with the tool
+ * Seeks to the measured effect of one click, and keeps its sentence even if later clicks come before that. For any other command, and with the tool
  * panel open, seeks to the command's time.
  */
 export async function seekToEffectOfCommand(controller: Controller, place: number): Promise<void> {
@@ -22,13 +18,11 @@ export async function seekToEffectOfCommand(controller: Controller, place: numbe
     original === null || scenario === null || isInDetailMode(state)
       ? []
       : groupCommandsIntoEpisodes(original, scenario, commands);
-  const group = episodes.find(({ isMine, spec }) => isMine && spec.commands.includes(place));
-  if (group === undefined || !shouldMeasureEpisodeEffects(scenario, group)) {
+  const episode = episodes.find(({ isMine, spec }) => isMine && spec.commands.includes(place));
+  if (episode === undefined || !shouldMeasureEpisodeEffects(scenario, episode)) {
     await controller.seek(commands[place]?.at ?? state.cursor);
     return;
   }
-  const indexInEpisode = group.spec.commands.indexOf(place);
-  const episode = sliceCommandEpisode(group, indexInEpisode, indexInEpisode + 1);
   const { run } = controller;
   if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
   run.store.setState({ heldEpisode: episode, experiment: null });

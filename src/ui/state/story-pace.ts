@@ -1,8 +1,8 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { countUserClicksInEpisode, type CommandEpisode } from '../narration/episode.ts';
-import { narrate, type Narrative } from '../narration/narrate.ts';
+import type { CommandEpisode } from '../narration/episode.ts';
+import { narrate } from '../narration/narrate.ts';
 import { slowMotionForSteps, STEP_DISPLAY_US, undoSlowMotion, type SpeedRange } from '../narration/pace.ts';
 import { storyProgressAt, fastForwardRanges, captionReadingPace } from '../narration/reading.ts';
 import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-motion.ts';
@@ -35,15 +35,10 @@ function stepPace(state: UiState, episodes: readonly CommandEpisode[]): readonly
   if (skipped) return stopRanges;
   const undo = undoSlowMotion(frame?.undo);
   const description = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(description)) return [...stopRanges, ...undo];
   const slow = [...slowMotionForSteps(description.stepsFrom, description.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stopRanges, ...slow];
-  const knownUntil = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
+  const knownUntil = Math.max(episode.from, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
   return [...stopRanges, ...slow, { from: knownUntil, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
-}
-
-function hasStepsOfWrite({ followed }: Narrative): boolean {
-  return followed !== null && followed.isTest !== true;
 }
 
 /**

@@ -21,7 +21,6 @@ import { RANGE_BUTTON_PX } from '../stage/chart-layout.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
-import { countUserClicksInEpisode } from '../narration/episode.ts';
 import { withAndWithoutActionRows } from '../narration/with-and-without-table.ts';
 import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
 import {
@@ -254,9 +253,7 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
   const { at, slowestWriteMs } = experiment.latest.with;
   const from = episode?.from ?? 0;
   const heading =
-    cursor - at > OUTDATED_AFTER_US
-      ? words.first(at - from)
-      : words.heads(episode?.isMine ?? true, countUserClicksInEpisode(episode));
+    cursor - at > OUTDATED_AFTER_US ? words.first(at - from) : words.heads(episode?.isMine ?? true);
   return (
     <table className="stage-table">
       <thead>

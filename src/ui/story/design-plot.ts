@@ -22,6 +22,7 @@ import type { ComparisonSide } from '../subjects/design-comparison.ts';
 import { textBoxOf } from './chart-notes.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
 import type { DesignMetricCurve } from './design-curves.ts';
+import { drawsRunWithoutClick } from './optional-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
 import type { SimTime } from '../../model/time.ts';
 
@@ -171,11 +172,10 @@ function baselineNote({ colours }: PaintContext, box: Rect, baseline: Comparison
   );
 }
 
-function withoutClick(
-  { state: { experiment, episode }, narrative, colours, changefeed }: PaintContext,
-  chart: Chart,
-): PlotLayer[] {
-  if (chart !== 'lag' || !narrative.compares || experiment === null || episode === null) return [];
+function withoutClick(context: PaintContext, chart: Chart): PlotLayer[] {
+  const { state, colours, changefeed } = context;
+  const { experiment, episode } = state;
+  if (chart !== 'lag' || !drawsRunWithoutClick(context) || experiment === null || episode === null) return [];
   const curve = lagCurveOf(experiment.without.lags, changefeed);
   const samples =
     curve === undefined

@@ -14,6 +14,7 @@ import {
   testLagPoints,
   firstTooltipLine,
   ONE_SECOND_IN_US,
+  testSeries,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/render-state.ts';
@@ -101,6 +102,14 @@ describe('after a click at 2 s', () => {
     expect(dashedIn({ state: clicked(2_400) })).toEqual(['2000:1000 3000:1000']);
     expect(dashedIn({ state: clicked(2_400), narrative: { compares: false } })).toEqual([]);
     expect(dashedIn({ state: clicked(2_400, []) })).toEqual([]);
+  });
+
+  test('a variant of Compare takes its place', () => {
+    const variant = {
+      stage: 'done',
+      sides: { b: { series: testSeries({ 'checkpoint-lag': [800] }) } },
+    } as const;
+    expect(dashedIn({ state: { ...clicked(2_400), variant } })).toEqual([]);
   });
 
   test('what it added to the lag is filled, as far as the other run has come', () => {

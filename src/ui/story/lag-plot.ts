@@ -25,7 +25,7 @@ import { lagCurveOf, highlightedWorstLagUs } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { briefDuration, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { addedCurvesLegend, optionalCurveLayers } from './optional-curves.ts';
+import { drawsRunWithoutClick, addedCurvesLegend, optionalCurveLayers } from './optional-curves.ts';
 import { playheadValueShapes, eventMarkLayers } from '../chart/annotations.ts';
 
 /** During playback, checkpoint steps up to this fraction of the lag do not move the lag's label, which would only jitter. */
@@ -103,9 +103,9 @@ function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, c
 
 /** Draws the lag of the run without the user's action, and shades the lag that the action has added. */
 function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[]): PlotLayer[] {
-  const { state, narrative, colours, changefeed } = context;
+  const { state, colours, changefeed } = context;
   const { experiment, episode } = state;
-  if (!narrative.compares || experiment === null || episode === null) return [];
+  if (!drawsRunWithoutClick(context) || experiment === null || episode === null) return [];
   const { without } = experiment;
   const curve = lagCurveOf(without.lags, changefeed);
   if (curve === undefined) return [];

@@ -125,7 +125,7 @@ describe('the figures', () => {
 });
 
 describe('the key', () => {
-  const dashed = words.dashed(words.ghost(true, 1, true));
+  const dashed = words.dashed(words.ghost(true, true));
   const wide = { latency: rect(100, 50, 900, 200) };
 
   test('stands above the right corner, is shorter in a narrow plot, and is left out on a phone', () => {
@@ -141,7 +141,12 @@ describe('the key', () => {
   test('explains the dashes while a click is compared and marked', () => {
     const compared = { state: clicked(), layout: wide };
     expect(notesOf(compared)).toHaveProperty([`${words.dots} · ${dashed}`]);
-    for (const other of [{ isMarked: false }, { narrative: { compares: false } }])
+    const variant = {
+      stage: 'done',
+      sides: { b: { series: testSeries({ 'checkpoint-lag': [800] }) } },
+    } as const;
+    const withVariant = { state: { ...clicked(), variant } };
+    for (const other of [{ isMarked: false }, { narrative: { compares: false } }, withVariant])
       expect(notesOf({ ...compared, ...other })).toHaveProperty([words.latencyKey]);
   });
 
@@ -154,12 +159,10 @@ describe('a click', () => {
   const twin = { at: 2_500 * ONE_MS_IN_US, withUs: 4 * ONE_MS_IN_US, withoutUs: 2 * ONE_MS_IN_US };
   const retry = { ...twin, at: 3 * ONE_SECOND_IN_US };
 
-  test('has a dot for each write that it slowed, until it is no longer marked or a second click follows', () => {
+  test('has a dot for each write that it slowed, until it is no longer marked', () => {
     const state = clicked({ twins: [twin] });
     expect(dotsOf({ state })).toEqual(['2500:4']);
     expect(dotsOf({ state, isMarked: false })).toEqual([]);
-    const episode = { ...state.episode, commands: [KILL, { ...KILL, at: 3 * ONE_SECOND_IN_US }] };
-    expect(dotsOf({ state: { ...state, episode } })).toEqual([]);
   });
 
   test('has its first retry labelled, unless a write waited or a test write was slowed', () => {

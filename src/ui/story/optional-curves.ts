@@ -17,6 +17,11 @@ function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
   return variant?.stage === 'done' ? variant.sides.b.series : null;
 }
 
+/** True if the chart draws the run without the user's click. A variant takes its place, so that "dashed" has one meaning. */
+export function drawsRunWithoutClick({ state, narrative }: PaintContext): boolean {
+  return narrative.compares && variantSeriesOf(state) === null;
+}
+
 /**
  * Returns the optional curves that are switched on for one plot. A variant run is compared by its p99 write latency, so that curve is added
  * too.

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
 import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/display-choices.ts';
-import { expectedRecoveryTime } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
@@ -55,19 +54,12 @@ export function useThrottledUiState(): UiState {
 
 /** Adds a placeholder for a click that the engine has not answered yet, so that the narration can describe the click at once. */
 function withClick(state: UiState): NarrationInput {
-  const { clicked, cursor, episode, scenario } = state;
+  const { clicked, cursor } = state;
+  if (clicked === null) return state;
   const at = Math.floor(cursor);
-  // Add no placeholder sentence for a second click: only the engine's answer shows whether that click joins the first click's sentence or
-  // replaces it.
-  if (
-    clicked === null ||
-    scenario === null ||
-    (episode?.isMine === true && at < expectedRecoveryTime(episode.commands, scenario))
-  )
-    return state;
   const spec = { commands: [state.commands.length], horizonUs: 0 };
   const commands = [{ ...clicked, at }];
-  return { ...state, episode: { spec, commands, from: at, lastAt: at, isMine: true }, experiment: null };
+  return { ...state, episode: { spec, commands, from: at, isMine: true }, experiment: null };
 }
 
 export function useNarrative(state: UiState): Narrative {

@@ -1,8 +1,8 @@
 import type { Frame, ProcessRow } from '../../../model/frame.ts';
+import { computeNodeNumberOf } from '../../../model/ids.ts';
 import { injectableErrorsOf } from '../../../model/target-errors.ts';
 import { describeCause } from '../../base/cause-text.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
-import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
 import { processDisplayName } from '../../offers/process-offers.ts';
 import { say } from '../../strings/index.ts';
 import { type FormField, type FormFieldValue, formStrings } from './fields.ts';

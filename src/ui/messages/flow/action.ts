@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
+import { computeNodeNumberOf } from '../../../model/ids.ts';
 import type { ExperimentState, UserWriteProgress } from '../../../model/experiment.ts';
 import type { MessageFlow, MessageFlowSpec } from '../../../model/flow.ts';
-import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
 import type { CommandEpisode } from '../../narration/episode.ts';
 import type { ProtocolStep } from '../../narration/command-data.ts';
 import { stripMarkup } from '../../narration/markup.ts';
@@ -46,7 +46,7 @@ export function describeLastAction(
   const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later action, the narration keeps showing the steps of the user's earlier write. The sequence diagram must show the later
   // action instead.
-  const allSteps = write?.stepsFrom === episode.lastAt ? write.steps : description.steps;
+  const allSteps = write?.stepsFrom === episode.from ? write.steps : description.steps;
   const command = episode.commands.at(-1);
   if (command === undefined || allSteps.length === 0 || isBeyondRule(command)) return null;
   const timedSteps = allSteps.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
@@ -57,7 +57,7 @@ export function describeLastAction(
     endedAt: test.failedAt ?? test.attempts.at(-1)?.answeredAt ?? null,
   };
   return {
-    title: stripMarkup(description.lastOpening).replace(/[.。]$/, ''),
+    title: stripMarkup(description.opening).replace(/[.。]$/, ''),
     steps: [...timedSteps, ...allSteps.filter(({ at }) => at === null)],
     spec: { action: command, from: command.at, steps, ...(testWrite && { testWrite }) },
     isFinished: timedSteps.length === allSteps.length,

@@ -81,15 +81,15 @@ function flowQuestion(
 }
 
 function experimentQuestion(
-  { spec, lastAt }: CommandEpisode,
+  { spec, from }: CommandEpisode,
   now: SimTime,
-): Question<{ lastAt: SimTime; state: ExperimentState | null }> {
+): Question<{ from: SimTime; state: ExperimentState | null }> {
   return {
     key: `${spec.commands.join()} ${now}`,
     async ask(engine) {
       const state = await engine.experiment(spec, now, now + LOOKAHEAD_US, BUDGET_MS);
       const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + LOOKAHEAD_US;
-      return isBusy ? 'pending' : { lastAt, state };
+      return isBusy ? 'pending' : { from, state };
     },
   };
 }
@@ -114,7 +114,7 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   if (scriptedEpisode === null) return { episode, experiment, isAsking: false };
   return {
     episode: scriptedEpisode,
-    experiment: answer?.lastAt === scriptedEpisode.lastAt ? answer.state : null,
+    experiment: answer?.from === scriptedEpisode.from ? answer.state : null,
     isAsking: isDue,
   };
 }

@@ -1,4 +1,5 @@
 import type { Action } from '../../../model/command.ts';
+import { computeNodeNumberOf } from '../../../model/ids.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { StreamRow, ViewRow } from '../../../model/streaming/rows.ts';
 import { DEFAULT_VIEW, frontendProcessOf, computeProcessOf } from '../../../model/streaming/spec.ts';
@@ -13,11 +14,6 @@ export const SLOW_VIEW_ROW_US = 150 * US_PER_MS;
 
 export function isSlowView({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
   return rowUs > US_PER_MS;
-}
-
-/** The number of a compute node; undefined for any other process. */
-export function computeNodeNumberOf(process: string): string | undefined {
-  return /-compute-(\d+)$/.exec(process)?.[1];
 }
 
 /** Returns when a view will be moved off its unresponsive compute node; null if the view is not waiting for that timeout. */

@@ -131,8 +131,8 @@ export const stageStringsEn = {
     of: (changefeed: string, cause: string) => `${changefeed}: ${cause}`,
     explainSlowest: 'Explain the slowest write',
     explainLag: 'Explain the worst lag',
-    ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
-      if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
+    ghost: (isMine: boolean, isDeath: boolean) => {
+      if (isMine) return 'without your click';
       return isDeath ? 'without the crash' : 'without it';
     },
     timeline: 'Timeline',
@@ -141,8 +141,7 @@ export const stageStringsEn = {
   },
   table: {
     first: (us: number) => `In the first ${secondsWithTenths(us)}`,
-    heads: (isMine: boolean, clicks: number) =>
-      isMine ? `Since your ${clicks === 1 ? 'click' : `${clicks} clicks`}` : 'Since it happened',
+    heads: (isMine: boolean) => (isMine ? 'Since your click' : 'Since it happened'),
     with: 'with',
     without: 'without',
     mean: 'Mean write',

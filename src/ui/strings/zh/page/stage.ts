@@ -126,8 +126,8 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     of: (changefeed, cause) => `${changefeed}：${cause}`,
     explainSlowest: '解释最慢的写入',
     explainLag: '解释最大的同步延迟',
-    ghost: (isMine, clicks, isDeath) => {
-      if (isMine) return `不做你的${clicks === 1 ? '' : ` ${clicks} 次`}操作时`;
+    ghost: (isMine, isDeath) => {
+      if (isMine) return '不做你的操作时';
       return isDeath ? '不宕机时' : '未发生时';
     },
     timeline: '时间轴',
@@ -136,7 +136,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
   },
   table: {
     first: (us) => `最初 ${secondsWithTenths(us)} 内`,
-    heads: (isMine, clicks) => (isMine ? `你的${clicks === 1 ? '' : ` ${clicks} 次`}操作之后` : '发生之后'),
+    heads: (isMine) => (isMine ? '你的操作之后' : '发生之后'),
     with: '有',
     without: '无',
     mean: '平均写入延迟',

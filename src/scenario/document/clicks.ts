@@ -1,0 +1,45 @@
+import type { Action } from '../../model/command.ts';
+import { computeNodeNumberOf } from '../../model/ids.ts';
+import type { ScenarioCommand } from './document.ts';
+
+/** Which commands one click has sent. Only the commands decide that, so whoever opens a link finds the same clicks as its sender. */
+
+/**
+ * True if `command` belongs to the click that has sent `click` so far. One click can send a transaction's BEGIN with its further statements,
+ * the same signal to a compute node in every streaming cluster, or the commands that enable PD's balancing.
+ */
+export function continuesClick(click: readonly ScenarioCommand[], command: ScenarioCommand): boolean {
+  const [first] = click;
+  if (first?.at !== command.at) return false;
+  if (first.do === 'txnBegin') return 'txn' in command && command.txn === first.txn;
+  return isSameNode(first, command) || enablesPdBalancing([first, command]);
+}
+
+export function groupCommandsByUserClick<T>(
+  all: readonly T[],
+  commandOf: (each: T) => ScenarioCommand,
+): T[][] {
+  const clicks: T[][] = [];
+  for (const each of all) {
+    const click = clicks.at(-1);
+    if (click !== undefined && continuesClick(click.map(commandOf), commandOf(each))) click.push(each);
+    else clicks.push([each]);
+  }
+  return clicks;
+}
+
+function isSameNode(a: ScenarioCommand, b: ScenarioCommand): boolean {
+  const [first, second] = [a, b].map((each) =>
+    'process' in each ? computeNodeNumberOf(each.process) : undefined,
+  );
+  return a.do === b.do && first !== undefined && first === second;
+}
+
+export function enablesPdBalancing(actions: readonly Action[]): boolean {
+  return (
+    actions.length > 1 &&
+    actions.every(
+      (each) => each.do === 'pdScheduler' && each.state === 'on' && /^(balance|rule)-/.test(each.name),
+    )
+  );
+}
