@@ -55,7 +55,8 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
   expect((await openRun(page)).config.raft.tickUs).toBe(500_000);
   expect((await momentOf(page)).at).toBe(4_500_000);
   await page.goBack();
-  await expect.poll(async () => (await openRun(page)).config.raft.tickUs).toBe(100_000);
+  // While the original opens there is no run, so asking for its link throws.
+  await expect(async () => expect((await openRun(page)).config.raft.tickUs).toBe(100_000)).toPass();
 });
 
 test('choosing the chosen point again keeps its curve open, and whole at 200 % zoom', async ({ page }) => {
