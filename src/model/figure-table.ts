@@ -26,6 +26,8 @@ export interface RangeMeasurements {
   readonly reads: QuantileSketch | null;
   /** The number of etcd sessions that captures lost; null without captures. */
   readonly sessionsLost: number | null;
+  /** The time until no Region is short of a replica; null if none was short, or if some still are. */
+  readonly wholeAfterUs: number | null;
   /** Metrics of materialized views; null without a streaming cluster. `othersWorstUs` covers the views that no command has slowed or failed. */
   readonly views: { readonly othersWorstUs: number | null; readonly logBytes: number } | null;
   /** Measurements that are made by the invariant checks; null for a copy of a run, which runs no checks. */
@@ -88,6 +90,9 @@ export const FIGURES = {
   withoutServiceMs: msFigure(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
   /** The total time during which some write was delayed, whether or not that counted as an outage. */
   waitingMs: msFigure(({ waitingUs }) => waitingUs / US_PER_MS),
+
+  /** The time from the loss of a store until every Region has all its voters on running stores again. */
+  wholeAfterMs: msFigureFromUs(({ wholeAfterUs }) => wholeAfterUs),
 
   readP50Ms: msFigureFromUs(({ reads }) => reads?.quantile(50)),
   readP99Ms: msFigureFromUs(({ reads }) => reads?.quantile(99)),

@@ -21,6 +21,7 @@ import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
 import type { Schema } from './schema.ts';
 import type { ProcessKind } from './servers.ts';
+import type { ReplicaShortage } from './shortage.ts';
 import type { FormattedRowChange } from './short-sql.ts';
 import type { TargetKind } from './sink-uri.ts';
 import type { SimTime } from './time.ts';
@@ -64,6 +65,8 @@ export interface Frame {
   readonly pd: readonly PdRow[];
   /** Why the upstream PD is unavailable; null while it serves. */
   readonly pdCause: Cause | null;
+  /** The latest period in which Regions were short of a replica; null if there was none, or after a disaster. */
+  readonly shortage: ReplicaShortage | null;
   readonly etcd: EtcdRow | null;
   readonly captures: readonly CaptureRow[];
   readonly changefeeds: readonly ChangefeedRow[];

@@ -13,6 +13,7 @@ export type SeriesId =
   | 'checkpoint-lag'
   | 'data-at-risk'
   | 'cross-zone-bytes'
+  | 'short-regions'
   | 'write-qps'
   | 'read-qps';
 
@@ -27,7 +28,7 @@ export interface SeriesWindow {
   readonly bucketUs: number;
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
-  /** The values of each series: milliseconds (lags and latencies), operations per second, or bytes per write in the last second. */
+  /** The values of each series: milliseconds (lags and latencies), Regions, operations per second, or bytes per write in the last second. */
   readonly values: Readonly<Record<ChartLineId | ReadSeriesId, Float64Array>>;
   /**
    * For a cluster imported from a real one: the number of unavailable Regions and of finished maintenance steps over time. Covers the whole

@@ -27,6 +27,7 @@ export const PLOTTED_FIGURES = {
   logKeptBytes: { share: 0.25, least: 500, grows: true },
   readP50Ms: { share: 0.1, least: 0.3, grows: false },
   readP99Ms: { share: 0.25, least: 2, grows: false },
+  wholeAfterMs: { share: 0.1, least: 300, grows: false },
 } as const satisfies Partial<Record<FigureId, object>>;
 
 export type PlottedFigureId = keyof typeof PLOTTED_FIGURES;

@@ -69,6 +69,7 @@ export const FIELDS_SENT_WHOLE = [
   'recoverability',
   'outcome',
   'pdCause',
+  'shortage',
   'etcd',
   'downstream',
   'reads',

@@ -21,7 +21,7 @@ test('the command and the package give the same points, by value and then by lin
     orThrow(await vary('fr-vs-leader', { until: '0.7s', over: ['workload.valueBytes=100,1000'] })).points,
   ).toEqual(points);
   const [head, first] = (await run(`vary ${SMALL} --csv`)).out.split('\n');
-  expect(head).toMatch(/^value,line,status,opsPerS,.*,readP99Ms,why,link$/);
+  expect(head).toMatch(/^value,line,status,opsPerS,.*,wholeAfterMs,why,link$/);
   expect(first).toContain(`,,${points[0]?.figures.crossZoneBytes},`);
 });
 

@@ -237,6 +237,7 @@ export class RunAnalysis {
     if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, otherOutages.length]);
     this.counter?.sample(world, service.outages.gaps, rehearsal);
     this.series.onWaiting(now, service.oldestWaitingUs(now));
+    this.series.onShortRegions(now, watch.shortages.at(-1)?.regions ?? 0);
     this.series.onSent(now, { crossZoneBytes: crossZoneBytesOf(world), writes: this.totals.write.count });
     const atRiskUs = this.losses.atRiskUs(now, checkpointUs);
     if (atRiskUs >= 0) this.series.onAtRisk(now, atRiskUs);

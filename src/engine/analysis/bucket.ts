@@ -29,6 +29,8 @@ export class MetricsBucket {
   /** The data at risk (`atRiskUs`) and the traffic totals (`sent`) at the bucket's last sample; −1 and null without a sample. */
   atRiskUs = -1;
   sent: TrafficTotals | null = null;
+  /** The most Regions that were short of a replica at a sample. */
+  shortRegions = 0;
   /** The largest age of each materialized view, and the largest latency of each read client, in µs. */
   peaks: Map<ViewAgeSeriesId | ReadSeriesId, number> | null = null;
 
@@ -49,6 +51,7 @@ export class MetricsBucket {
     this.resolvedLagUs = Math.max(this.resolvedLagUs, other.resolvedLagUs);
     this.checkpointLagUs = Math.max(this.checkpointLagUs, other.checkpointLagUs);
     if (other.atRiskUs >= 0) this.atRiskUs = other.atRiskUs;
+    this.shortRegions = Math.max(this.shortRegions, other.shortRegions);
     this.sent = other.sent ?? this.sent;
   }
 

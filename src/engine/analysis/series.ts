@@ -51,6 +51,11 @@ export class MetricSeries {
     this.at(at).atRiskUs = us;
   }
 
+  onShortRegions(at: SimTime, count: number): void {
+    const bucket = this.at(at);
+    bucket.shortRegions = Math.max(bucket.shortRegions, count);
+  }
+
   onSent(at: SimTime, sent: TrafficTotals): void {
     this.at(at).sent = sent;
   }
@@ -148,6 +153,7 @@ const SERIES_IDS: readonly SeriesId[] = [
   'checkpoint-lag',
   'data-at-risk',
   'cross-zone-bytes',
+  'short-regions',
   'write-qps',
   'read-qps',
 ];
@@ -173,6 +179,7 @@ function fill(
   columns['resolved-ts-lag'][i] = ms(bucket.resolvedLagUs < 0 ? null : bucket.resolvedLagUs);
   columns['checkpoint-lag'][i] = ms(bucket.checkpointLagUs < 0 ? null : bucket.checkpointLagUs);
   columns['data-at-risk'][i] = ms(bucket.atRiskUs < 0 ? null : bucket.atRiskUs);
+  columns['short-regions'][i] = bucket.shortRegions;
   columns['write-qps'][i] = (bucket.writes * US_PER_S) / bucketUs;
   columns['read-qps'][i] = (bucket.reads * US_PER_S) / bucketUs;
 }

@@ -92,6 +92,7 @@ export function frameOf(run: Run): Frame {
     backlogs: connectionBacklogRows(world),
     pd: pdRows(world),
     pdCause: pdOutageCause(causeContext),
+    shortage: run.schedule.lost ? null : (run.watch.shortages.at(-1) ?? null),
     etcd: etcdRow(world),
     captures: markLateCaptures(captureRows(world), waitCauses, causeContext),
     targets: sinkTargetRows(run, checkResults.targets),

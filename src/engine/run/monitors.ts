@@ -1,4 +1,5 @@
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { ReplicaShortage } from '../../model/shortage.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -13,6 +14,7 @@ import { ChangefeedPositions } from '../outcome/positions.ts';
 import { NEVER_IDLE } from '../outcome/idle.ts';
 import type { IdleState } from '../outcome/idle.ts';
 import { WriteAvailabilityMeter } from '../outcome/service.ts';
+import { mayChangeShortage, updatedShortages } from '../outcome/shortages.ts';
 import { changefeedIntoDatabase } from '../recovery/index.ts';
 import { CaptionTracker } from './caption-tracker.ts';
 import { pdLeader } from '../servers/pd.ts';
@@ -56,6 +58,9 @@ export class RunMonitors {
   blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
   /** The newest samples of the clients' writes. The list is replaced, never mutated. */
   writeTotals = NO_WRITES_YET;
+  /** The periods in which Regions were short of a replica. The list is replaced, never mutated. */
+  shortages: readonly ReplicaShortage[] = [];
+  private areShortagesStale = true;
   /** The lags at the last sample. */
   private sampled: ChangefeedLagSample = { resolvedUs: -1, checkpointUs: -1 };
 
@@ -91,6 +96,8 @@ export class RunMonitors {
       this.sinks = new Map(from.sinks);
       this.blocked = from.blocked;
       this.writeTotals = from.writeTotals;
+      this.shortages = from.shortages;
+      this.areShortagesStale = from.areShortagesStale;
       this.sampled = from.sampled;
     }
   }
@@ -108,6 +115,7 @@ export class RunMonitors {
     if (this.rehearsal !== null)
       this.rehearsal = updateRehearsalOnRecord(this.rehearsal, record, this.scenario);
     this.positions.observe(record);
+    this.areShortagesStale ||= mayChangeShortage(event);
     if (this.forPage) this.published.observe(event);
     if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
     if (kind === 'changefeed.state-changed' && event.state === 'removed') this.sinks.delete(event.changefeed);
@@ -130,6 +138,8 @@ export class RunMonitors {
   sample(world: World): void {
     if (this.forPage) this.rates.sample(world);
     this.service.sample(world);
+    if (this.areShortagesStale) this.shortages = updatedShortages(this.shortages, world);
+    this.areShortagesStale = false;
     const { acked, aborted } = this.service;
     this.writeTotals = withWriteTotals(this.writeTotals, { at: world.now, acked, aborted });
     const pdNowUs = pdTimeUs(world);

@@ -238,7 +238,7 @@ export interface EvictLeader extends Message {
   readonly on: boolean;
 }
 
-/** Rewrites the placement rules for a zone's leaders (pd-ctl `config placement-rules save`). */
+/** Rewrites the placement rules for a zone's leaders (pd-ctl `config placement-rules rule-bundle save`). */
 export interface PlaceLeaders extends Message {
   readonly kind: 'pd.place-leaders';
   readonly zone: string;

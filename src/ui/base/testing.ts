@@ -112,6 +112,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
       },
     ],
     pdCause: null,
+    shortage: null,
     etcd: null,
     captures: [
       {

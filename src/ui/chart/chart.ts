@@ -32,6 +32,8 @@ export interface Plot extends ValueAxis {
   readonly layers: readonly PlotLayer[];
   /** True if the plot is drawn on a panel, which clips whatever extends beyond it. */
   readonly hasPanel?: boolean;
+  /** True if the plot lies over another one, with a scale of its own. */
+  readonly isOverlay?: boolean;
   /** Titles, legends and numbers drawn over the plot. They are positioned in pixels, and are not clipped. */
   readonly notes?: readonly Shape[];
 }

@@ -42,6 +42,7 @@ import {
   disasterRecoveryText,
 } from './situation.ts';
 import { addedStoreText } from './added-store.ts';
+import { shortageText } from './shortage.ts';
 import { worstProblemOfRun, appendReadProblems } from './run-problems.ts';
 import type { RunProblemTopic } from './run-problems.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
@@ -131,7 +132,11 @@ export function describeCommandEpisode(
   const opening = openingOf(episode, describedCommands);
   const progress = describeProgress(describedCommands, last);
   const leadSentence = joined(opening, progress);
-  const draft = sentenceOf(episode, describedCommands, leadSentence, moment, isEpisodeClosed);
+  const sentence = sentenceOf(episode, describedCommands, leadSentence, moment, isEpisodeClosed);
+  const draft = {
+    ...sentence,
+    words: joined(sentence.words, shortageText(last.command, episode.from, moment.frame.shortage)),
+  };
   const words = withTrouble(
     draft,
     episode.isMine ? draft.words : leadSentence,

@@ -35,6 +35,7 @@ export const NO_SERIES: SeriesWindow = {
     'checkpoint-lag': emptyColumn,
     'data-at-risk': emptyColumn,
     'cross-zone-bytes': emptyColumn,
+    'short-regions': emptyColumn,
     'write-qps': emptyColumn,
     'read-qps': emptyColumn,
   },

@@ -44,6 +44,12 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
     });
+  const hasShortage = useUi(({ frame }) => Boolean(frame?.shortage)) || seriesOn.includes('short-regions');
+  const shortageCurve = {
+    id: 'short-regions',
+    name: say.series['short-regions'],
+    stroke: { colour: colours.s2, width: 1.6 },
+  } as const;
   const row = 'flex min-h-[26px] items-center gap-2';
   return (
     <FloatingCard
@@ -61,17 +67,19 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
         </div>
       )}
       <ShownFigures design={design} onSelect={place.onClose} />
-      {optionalCurves(series, colours).map(({ id, name, stroke }) => (
-        <label
-          key={id}
-          className={row}
-          title={isViewAgeSeries(id) ? say.streams.age(name) : say.seriesLong[id]}
-        >
-          <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggleCurve(id)} />
-          <LegendLine stroke={stroke} length={18} />
-          <span className="flex-1">{name}</span>
-        </label>
-      ))}
+      {[...(hasShortage ? [shortageCurve] : []), ...optionalCurves(series, colours)].map(
+        ({ id, name, stroke }) => (
+          <label
+            key={id}
+            className={row}
+            title={isViewAgeSeries(id) ? say.streams.age(name) : say.seriesLong[id]}
+          >
+            <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggleCurve(id)} />
+            <LegendLine stroke={stroke} length={18} />
+            <span className="flex-1">{name}</span>
+          </label>
+        ),
+      )}
       <label className={`${row} mt-1 border-t border-hairline pt-1`}>
         <input
           type="checkbox"

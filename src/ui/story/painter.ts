@@ -30,6 +30,7 @@ import { changefeedLagCurves, lagPlot, worstLagIn } from './lag-plot.ts';
 import { fitLabels, labelBoxes, separateOverlappingNotes } from './chart-notes.ts';
 import { designMetricPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
+import { shortagePlots } from './shortage-plot.ts';
 import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
 import { viewAgePlots } from './view-age-plots.ts';
 import type { WriteRow } from '../../model/journal.ts';
@@ -76,7 +77,11 @@ export class StagePainter {
     readonly axis: TimeAxis;
   } | null = null;
   /** The plots drawn in the last paint. */
-  private chart: { readonly plots: readonly Plot[]; readonly axis: TimeAxis } | null = null;
+  private chart: {
+    readonly plots: readonly Plot[];
+    readonly overlays: readonly Plot[];
+    readonly axis: TimeAxis;
+  } | null = null;
   private lagSpots: readonly LagSpikeHitArea[] = [];
   private readonly arrows = new MessageArrowAnimator();
   private readonly easing = new Easing();
@@ -150,8 +155,11 @@ export class StagePainter {
           plot === undefined
             ? null
             : { writes: state.journal?.writes ?? [], now, reachPx: hitRadiusPx, plot, axis };
-        this.chart = { plots, axis };
-        return txns === null || readsModule !== null ? plots : txns.withTxnLayers(context, axis, plots);
+        const overlays = shortagePlots(context, axis);
+        this.chart = { plots, overlays, axis };
+        const shown =
+          txns === null || readsModule !== null ? plots : txns.withTxnLayers(context, axis, plots);
+        return [...shown, ...overlays];
       });
     for (const listener of this.listeners) listener();
   }
@@ -174,7 +182,11 @@ export class StagePainter {
   readoutAt(point: Point): ChartTooltip | null {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
-      return chart && chartTooltipAt(chart.plots, chart.axis, point, LINE_REACH_PX);
+      return (
+        chart &&
+        (chartTooltipAt(chart.overlays, chart.axis, point, LINE_REACH_PX) ??
+          chartTooltipAt(chart.plots, chart.axis, point, LINE_REACH_PX))
+      );
     const { at, value } = latencySampleOfWrite(write, dots.now);
     return {
       x: xOfTime(dots.axis, at),

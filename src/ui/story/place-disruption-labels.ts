@@ -114,7 +114,8 @@ export function placeDisruptionLabels(
   };
 }
 
-function quantityOf({ layout }: PaintContext, { box }: Plot): PlotMetric | null {
+function quantityOf({ layout }: PaintContext, { box, isOverlay }: Plot): PlotMetric | null {
+  if (isOverlay === true) return null;
   if (layout.showsReads) return box === layout.latency ? 'reads' : null;
   if (layout.chart === 'view-age') return 'view-age';
   if (box === layout.latency) return 'latency';

@@ -95,6 +95,12 @@ export const interactionStringsEn = {
     waits: (store: number) => `PD evicts the leaders of store ${store} at a slow score of 100.`,
     evicted: (store: number) => `PD has found store ${store} slow, and keeps leaders away from it.`,
   },
+  shortage: {
+    lasts: (count: number) =>
+      `${count === 1 ? '1 Region is' : `${count} Regions are`} still short of a replica.`,
+    ended: (time: string, isStoreLimit: boolean) =>
+      `All Regions were whole ${time} after the loss; ${isStoreLimit ? 'data here is small, and Regions of up to 1 MiB use no store limit' : 'with so little data, that is mostly PD’s timers and limits'}.`,
+  },
   balance: {
     offer: 'Let PD balance',
 

@@ -94,6 +94,7 @@ export const tradeOffStringsEn = {
       replicaLagP50Ms: 'Median replica lag',
       othersAgeMs: 'Other views’ worst age',
       logKeptBytes: 'Log kept',
+      wholeAfterMs: 'Repair time (little data)',
     },
     roundTrip: (a: string, b: string) => `the round trip between ${a} and ${b}`,
     timeOf: (command: string) => `the time of “${command}”`,

@@ -91,6 +91,11 @@ export const interactionStringsZh: TranslationOf<typeof english> = {
     waits: (store) => `slow score 达到 100 时，PD 会驱逐 store ${store} 上的 leader。`,
     evicted: (store) => `PD 判定 store ${store} 过慢，不再让它担任 leader。`,
   },
+  shortage: {
+    lasts: (count) => `仍有 ${count} 个 Region 缺副本。`,
+    ended: (time, isStoreLimit) =>
+      `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的计时器和限速'}。`,
+  },
   balance: {
     offer: '开启 PD 调度',
 

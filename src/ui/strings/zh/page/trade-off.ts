@@ -93,6 +93,7 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
       replicaLagP50Ms: '副本延迟中位数',
       othersAgeMs: '其余视图的最大延迟',
       logKeptBytes: '保留的日志',
+      wholeAfterMs: '补齐副本耗时（数据量小）',
     },
     roundTrip: (a, b) => `${a} 与 ${b} 之间的往返时延`,
     timeOf: (command) => `“${command}”的时刻`,

@@ -28,8 +28,8 @@ export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.label-store': (store, zone) => `把 store ${store} 的标签设为 ${zone}`,
   'do.place-leaders': (zone, where) =>
     where === 'any'
-      ? `取消 ${zone} 的 leader 规则`
-      : `将 leader 限制在 ${zone} ${where === 'in' ? '之内' : '之外'}`,
+      ? `取消可用区 ${zone} 的 leader 规则`
+      : `将 leader 限制在可用区 ${zone} ${where === 'in' ? '之内' : '之外'}`,
   'do.switch-scheduler': (name, state) => `${state === 'on' ? '打开' : '关闭'} PD 的 ${name}`,
 
   'do.set-pd-option': (name, value) => `把 PD 的 ${name} 设为 ${value}`,
