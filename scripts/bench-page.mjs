@@ -4,6 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import { measureLoad, measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
+import { measureHelp } from './bench-page/help.mjs';
 import { measureNext } from './bench-page/next.mjs';
 import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
@@ -29,6 +30,7 @@ const SECTIONS = {
   next: measureNext,
   why: measureWhy,
   link: measureLink,
+  help: measureHelp,
   switch: measureSwitch,
   visit: measureVisit,
   load: measureLoad,

@@ -59,11 +59,11 @@ const UI_ROWS = [
   ['stage'],
   ['tide', 'chart'],
   ['pictures', 'reads', 'transactions', 'transport', 'trade-off'],
-  ['panels', 'streams', 'recovery', 'cluster'],
+  ['panels', 'streams', 'recovery', 'cluster', 'tries'],
   ['story'],
   ['breaking'],
   ['lesson'],
-  ['messages', 'rules', 'compare', 'tries', 'script', 'servers', 'heat', 'waterfall'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'waterfall'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));

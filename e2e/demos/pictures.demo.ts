@@ -176,6 +176,14 @@ test.describe('other screens', () => {
     await keep(page, 'why');
   });
 
+  test('What would help?', async ({ page }) => {
+    await open(page, '#/wrong-remedy?t=4.5s');
+    await page.getByRole('button', { name: 'What would help?', exact: true }).click();
+    await expect(page.locator('.tries output')).toContainText('all is usual again', SLOWLY);
+    await page.setViewportSize({ width: 1280, height: 1600 });
+    await keep(page, 'tries', page.locator('.tries'));
+  });
+
   test('the five designs', async ({ page }) => {
     await open(page, '#/first-light?t=3s');
     await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();

@@ -177,7 +177,7 @@ function editingCalls(page: Page, order: ApiCallQueue) {
         const { compareTries } = await import('./scripted-tries.ts');
         return compareTries(
           page,
-          wanted && { texts: wanted.tries, at: at.value, until: until.value || null },
+          wanted && { texts: wanted.tries ?? [], at: at.value, until: until.value || null },
         );
       }),
     branches: () =>

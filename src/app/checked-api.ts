@@ -103,7 +103,7 @@ const wantedRange = fieldsValidator({ from: seconds, to: seconds, zoom: optional
 const rangeOrNull: Validator<RangeSelection | null> = (name, input) =>
   input === null ? ok(null) : wantedRange(name, input);
 
-const tryTexts = makeValidator('a list of actions such as ["evictLeader store=3"]', (input) =>
+const tryTexts = makeValidator('a list of actions such as ["evictLeader store=3"]', (input = []) =>
   Array.isArray(input) && input.every((each) => typeof each === 'string') ? input : undefined,
 );
 const wantedTries = nullableValidator(

@@ -2,12 +2,12 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
-import { openTriesOf } from '../scenario/document/kept-tries.ts';
 import { defaultTriesEnd, whyUnplayable } from '../scenario/document/tries.ts';
 import { comparisonOfTries } from '../scenario/link/compared-tries.ts';
 import type { Page } from '../ui/state/page.ts';
 import { setTries } from '../ui/state/tries.ts';
 import { say } from '../ui/strings/index.ts';
+import { addRemedies, openTriesOn } from '../ui/tries/help.ts';
 import { TriesRunner } from '../ui/tries/runner.ts';
 import { refusalInEnglish } from './in-english.ts';
 
@@ -21,13 +21,13 @@ interface Wanted {
 export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
   const shown = wanted ? await show(page, wanted) : ok(true);
   if (!shown.ok) return shown;
-  const { history } = page.store.getState();
-  if (history?.tries === undefined) return fail('the page has no tries; expected { at, tries }');
-  const { request, incident, tries, all } = openTriesOf(history.present, history.tries);
+  if (wanted?.texts.length === 0) await addRemedies(page);
+  const open = openTriesOn(page);
+  if (open === null) return fail('the page has no tries; expected { at, tries }');
+  const { request, incident, tries, all } = open;
   const runner = TriesRunner.of(page);
-  await runner.play(request);
-  const { done, report, error } = runner.store.getState();
-  if (done < 1 || report === null) return fail(error ?? 'the tries were cancelled or changed');
+  const report = await runner.play(request);
+  if (report === null) return fail(runner.store.getState().error ?? 'the tries were cancelled or changed');
   const link = await page.link();
   return ok(
     await comparisonOfTries(

@@ -20,7 +20,7 @@ export const TRIES_COMMAND: CliCommand = {
   name: 'tries',
   summary: 'Play several remedies from one moment, beside doing nothing, and rank them.',
   details:
-    "The scenario's own later commands happen in every try. A link with tries supplies the defaults of the flags.",
+    "Without --try, it plays the remedies that fit what waits at that moment. The scenario's own later commands happen in every try. A link with tries supplies the defaults of the flags.",
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --at TIME [--try ACTION]…'],
   flags: {
@@ -39,7 +39,7 @@ export const TRIES_COMMAND: CliCommand = {
     '--json': JSON_FLAG,
     '--base': BASE_URL_FLAG,
   },
-  example: "tries a-store-dies --at 2s --until 6s --try 'evictLeader store=3'",
+  example: 'tries a-store-dies --at 4.5s',
   run: tries,
 };
 
@@ -76,6 +76,9 @@ function asText(
   { report, rows }: { report: TriesComparison; rows: string[][] },
 ): string {
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
+  const realCommands = report.tries.flatMap(({ name, realCommand }) =>
+    realCommand === null ? [] : [`  ${name}`, `    ${realCommand}`].map(escapeControlChars),
+  );
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));
   return [
     `${document.id}, seed ${document.seed}, timers: ${timers}, from ${from} to ${to}`,
@@ -84,5 +87,7 @@ function asText(
       [1, 2, 3, 4],
     ),
     escapeControlChars(report.verdict),
+    ...(realCommands.length === 0 ? [] : [['On a real cluster:', ...realCommands].join('\n')]),
+    triesWordsEn.modelOnly,
   ].join('\n\n');
 }

@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '../base/result.ts';
-import { compareTries } from '../engine/tries/fork.ts';
+import { Fork, toEnd } from '../engine/tries/fork.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { english } from '../model/words/index.ts';
@@ -18,6 +18,7 @@ export interface TriesPlan {
   readonly at: SimTime;
   /** Null for long enough to see a recovery last. */
   readonly until: SimTime | null;
+  /** None for the remedies that the actions offer at `at`. */
   readonly tries: readonly Try[];
   readonly base: string | null;
 }
@@ -26,14 +27,24 @@ export interface TriesPlan {
 export async function triesComparison(
   plan: TriesPlan,
 ): Promise<Result<{ report: TriesComparison; rows: string[][] }>> {
-  const { scenario, at, until, tries } = plan;
-  const lists = tries.map(({ commands }) => commands);
-  const request = { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
-  const faultError = lists.map((commands) => invalidFaultError({ ...scenario, commands })).find(Boolean);
-  const problem = whyUnplayable(request) ?? (faultError && `try: ${faultError}`);
+  const { scenario, at, until } = plan;
+  const requestFor = (all: readonly Try[]) => {
+    const lists = all.map(({ commands }) => commands);
+    return { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
+  };
+  const faultError = plan.tries
+    .map(({ commands }) => invalidFaultError({ ...scenario, commands }))
+    .find(Boolean);
+  const problem = whyUnplayable(requestFor(plan.tries)) ?? (faultError && `try: ${faultError}`);
   if (problem) return fail(problem);
-  const played = compareTries(request);
-  if (!played.ok) return played;
+  const fork = Fork.of(scenario, at);
+  if (!fork.ok) return fork;
+  toEnd(fork.value.reach());
+  const offered = fork.value
+    .remedies()
+    .filter((commands) => commands.every((each) => each.at < (until ?? Infinity)));
+  const tries = plan.tries.length > 0 ? plan.tries : offered.map((commands) => ({ name: '', commands }));
+  const played = toEnd(fork.value.compare(requestFor(tries)));
   const kept = {
     at,
     after: 0,
@@ -43,12 +54,12 @@ export async function triesComparison(
   };
   return ok({
     report: await comparisonOfTries(
-      played.value,
+      played,
       { document: scenario, ...NO_CLICKS },
       kept,
       linkBaseUrl(plan.base),
     ),
-    rows: played.value.tries.map((each) => [
+    rows: played.tries.map((each) => [
       typedNameOfTry(kept, each.index),
       ...cellsOfTry(each, triesWordsEn, (why) => formatStatement(why, english)),
     ]),

@@ -43,6 +43,8 @@ export const WAIT_END_KINDS = {
   heal: 'action',
   /** The wait ends when the user heals a fault that only delays work and blocks nothing. */
   'heal-delay': 'action',
+  /** The wait grows until somebody adds capacity or lowers the load. */
+  capacity: 'action',
   recovery: 'action',
   change: 'action',
   /** The wait ends when the user ends a transaction that they began with `txnBegin` and left idle. */
@@ -58,7 +60,7 @@ export function waitNeedsUserAction({ end }: Pick<Cause, 'end'>): boolean {
 
 /** True if the cause blocks all progress until somebody acts. */
 export function blocksUntilUserActs(cause: Cause | null): boolean {
-  return cause !== null && waitNeedsUserAction(cause) && cause.end !== 'heal-delay';
+  return cause !== null && waitNeedsUserAction(cause) && !['heal-delay', 'capacity'].includes(cause.end);
 }
 
 /** Returns the root causes of a wait. Only a lost majority has more than one. */

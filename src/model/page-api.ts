@@ -11,7 +11,8 @@ import type { TriesComparison } from './tries.ts';
 /** The times are as for `seek`. */
 export interface WantedTries {
   readonly at: string | number;
-  readonly tries: readonly string[];
+  /** By default, the remedies that fit what waits at `at`. */
+  readonly tries?: readonly string[];
   readonly until?: string | number | null;
 }
 

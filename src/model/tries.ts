@@ -1,10 +1,13 @@
 import type { Action } from './command.ts';
-import type { ProcessId } from './ids.ts';
+import type { ProcessId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
+import type { WaitStatement } from './words/causes.ts';
 import type { CancelStatement } from './words/operators.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
 /** Several continuations of one run from the same moment, the fork. Each adds some commands, and is called a try. */
+
+type TimedActions = readonly (Action & { readonly at: SimTime })[];
 
 /** The most tries beside doing nothing. More curves cannot be told apart. */
 export const TRIES_MAX = 12;
@@ -17,6 +20,7 @@ export type Price =
   | { readonly is: 'down'; readonly process: ProcessId }
   /** The changefeed is paused, has failed or is gone at the end. */
   | { readonly is: 'stopped'; readonly changefeed: string }
+  | { readonly is: 'deleted'; readonly store: StoreId }
   | { readonly is: 'less-load'; readonly times: number };
 
 /** How one try went, from the fork on. */
@@ -50,6 +54,12 @@ export interface TriesReport {
   readonly tries: readonly TryResult[];
   /** How many of the first tries share the first place; 0 if none recovers. */
   readonly best: number;
+  /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
+  readonly helpsInPart: boolean;
+  /** What an operator could do about the waits at the fork, whether or not it was tried. */
+  readonly remedies: readonly TimedActions[];
+  /** What still waits for somebody at the end: after the try that helps in part, or else after any without a price. */
+  readonly lasting: readonly WaitStatement[];
 }
 
 /** The part of the work that is done, from 0 to 1, with the ranking so far; null until doing nothing has finished. */
@@ -69,7 +79,9 @@ export interface TriesComparison extends Pick<TriesReport, 'atMs' | 'untilMs' | 
 export interface ComparedTry extends Omit<TryResult, 'index' | 'curveMs' | 'notCarriedOut'> {
   readonly name: string;
   /** The commands that the try adds; none for doing nothing. */
-  readonly commands: readonly (Action & { readonly at: SimTime })[];
+  readonly commands: TimedActions;
+  /** What an operator would type on a real cluster; null if that is not known. */
+  readonly realCommand: string | null;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: string | null;
   /** The link that opens its run, beside the other tries; null if that is too large for a link. */

@@ -89,7 +89,7 @@ export interface TriesOptions extends Overrides {
   readonly seed?: number;
   /** The moment from which the tries differ. */
   readonly at: Time;
-  /** Each try's commands, as for `--try`. */
+  /** Each try's commands, as for `--try`. By default, the remedies that fit what waits at `at`. */
   readonly tries?: readonly string[];
   /** The URL that the link to each try's run begins with. */
   readonly base?: string;

@@ -233,10 +233,10 @@ export class Demo {
     return must(table, 'the table of a range');
   }
 
-  /** Plays remedies side by side from the time `at`, each written as for `raftide tries --try`, and returns their ranking. */
+  /** Plays remedies side by side from the time `at`, each written as for `raftide tries --try`, and returns their ranking. Without any, it plays those that fit what waits then. */
   async tries(
     at: string,
-    tries: readonly string[],
+    tries: readonly string[] = [],
     { until }: { readonly until?: string } = {},
   ): Promise<TriesComparison> {
     return unwrapOrThrow('tries', await this.raftide.tries({ at, tries, until: until ?? null }));

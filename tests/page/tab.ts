@@ -61,10 +61,12 @@ function startWorker(onCrash: (error: string) => void) {
       ? Promise.resolve(fail(failure))
       : Promise.reject(new Error(failure ?? ''));
   };
-  return new Proxy(own, {
-    get: (_, name: keyof typeof host) =>
-      name in own ? (Reflect.get(own, name) as unknown) : (...args: never[]) => call(name, args),
-  }) as EngineClient & typeof own;
+  const names = [
+    ...Object.getOwnPropertyNames(EngineHost.prototype),
+    ...Object.keys(host),
+  ] as (keyof typeof host)[];
+  const calls = Object.fromEntries(names.map((name) => [name, (...args: never[]) => call(name, args)]));
+  return Object.defineProperties(calls, Object.getOwnPropertyDescriptors(own)) as EngineClient & typeof own;
 }
 
 export function valueOf<T>(result: Result<T, unknown>): T {

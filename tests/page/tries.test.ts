@@ -6,6 +6,7 @@ import { TRIES_MAX } from '../../src/model/tries.ts';
 import { openTriesOf } from '../../src/scenario/document/kept-tries.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
 import { openTry, removeTry, renameTry, setTries, trySomethingElse } from '../../src/ui/state/tries.ts';
+import { askWhatWouldHelp } from '../../src/ui/tries/help.ts';
 import { openTab, valueOf, type TestTab } from './tab.ts';
 
 const CUT = {
@@ -122,4 +123,21 @@ test('a script’s tries have links that open their own runs', async () => {
   expect(await compareTries(page, { ...wanted, until: AT })).toMatchObject({
     error: expect.stringMatching(/^until: expected/) as unknown,
   });
+});
+
+test('What would help? offers the remedies, and Undo brings back the tries that it has replaced', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.1s');
+  const page = { ...tab, link: tab.linkOrError };
+  await click(tab, EVICT, CUT_AT);
+  await trySomethingElse(tab.controller);
+  await click(tab, { do: 'kill', process: 'store-1' }, CUT_AT / 2);
+  const former = triesIn(tab);
+  await tab.controller.seek(2 * AT);
+  await askWhatWouldHelp(page);
+  const offered = { at: 2 * AT, incident: 'continueRun,kill', all: ['restart'], open: -1 };
+  expect(triesIn(tab)).toEqual(offered);
+  await tab.undo();
+  expect(triesIn(tab)).toEqual(former);
+  await tab.redo();
+  expect(triesIn(tab)).toEqual(offered);
 });

@@ -110,5 +110,10 @@ export function incidentOn(
   timers: TimerPreset = 'watchable',
 ): { scenario: ScenarioDoc; at: number } {
   const { scenario, at } = INCIDENTS[name];
-  return { scenario: withTimers(scenario, timers), at: scaleTimeToTimers(scenario, timers, at) };
+  // A scan's speed is no timer, so on production timers it would be over before anyone looks.
+  const slowerScan = name === 'starved scan' && timers === 'real' ? ['config.cdc.scanBytesPerS=2000'] : [];
+  return {
+    scenario: changedScenario(withTimers(scenario, timers), [], slowerScan),
+    at: scaleTimeToTimers(scenario, timers, at),
+  };
 }

@@ -223,7 +223,7 @@ describe('its owner', () => {
 
 describe('a span', () => {
   const rowsOf = (ms: number) => ({
-    hasRows: true,
+    sinkRows: 1,
     checkpoint: composeTs(1_000, 0),
     resolved: composeTs(1_000 + ms, 0),
   });
@@ -243,7 +243,7 @@ describe('a span', () => {
     ]);
   });
 
-  test.each([rowsOf(2_000), { hasRows: false, resolved: TS_MAX }])(
+  test.each([rowsOf(2_000), { sinkRows: 0, resolved: TS_MAX }])(
     'has no backlog within two rounds, or without rows: %j',
     (changes) => {
       expect(causeIn(withSpan(changes))).toBe('catching-up (step)');

@@ -48,7 +48,7 @@ export function changefeedAndViewStates(
     // the target gets nothing.
     const overtakenLagUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenLagUs);
-    const cause = lag === null ? null : changefeedLagCause(id, waitUs, ctx);
+    const cause = lag === null ? null : withLastingBacklog(changefeedLagCause(id, waitUs, ctx), id, run);
     const missingCount = arrival?.lacking ?? null;
     return {
       ...{
@@ -227,4 +227,11 @@ function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): De
 
 function inMs(us: number | null): number | null {
   return us === null ? null : us / US_PER_MS;
+}
+
+/** A backlog that grows does not end by itself. */
+function withLastingBacklog(cause: Cause | null, id: ChangefeedId, { watch }: Run): Cause | null {
+  return cause?.says[0] === 'cause.backlog' && watch.positions.isBacklogGrowing(id)
+    ? { ...cause, says: ['cause.sink-too-slow', cause.says[1]], end: 'capacity' }
+    : cause;
 }

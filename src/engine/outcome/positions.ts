@@ -4,6 +4,10 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
+import { isLagGrowing, trendAfterMove, type LagTrend } from './lag-trend.ts';
+
+/** A sink's backlog drains if less than this share of it is left after a second. */
+const DRAINING_SHARE = 0.95;
 
 /** The progress that a changefeed persisted last. */
 export interface ChangefeedPosition {
@@ -12,6 +16,9 @@ export interface ChangefeedPosition {
   /** When the checkpoint last moved (`movedAt`), and how long it had stood still before each of its last two moves (`stoodUs`). */
   readonly movedAt: SimTime;
   readonly stoodUs: readonly [last: number, before: number];
+  readonly trend?: LagTrend;
+  /** The rows in its sinks at the last two counts while its lag grew. */
+  readonly sinkRows?: readonly [before: number, now: number];
 }
 
 /** The state that a changefeed's owner last gave it. */
@@ -56,6 +63,19 @@ export class ChangefeedPositions {
     }
   }
 
+  /** Call this once a second. */
+  countSinkRows(count: (changefeed: ChangefeedId) => number): void {
+    for (const [id, position] of this.changefeeds)
+      if ((position.trend?.growths ?? 0) > 0)
+        this.changefeeds.set(id, { ...position, sinkRows: [position.sinkRows?.[1] ?? 0, count(id)] });
+  }
+
+  /** After a spike the lag grows on until the sink is through it, so its rows must not be falling either. They come in batches. */
+  isBacklogGrowing(changefeed: ChangefeedId): boolean {
+    const { trend, sinkRows: [before, now] = [0, 0] } = this.changefeeds.get(changefeed) ?? {};
+    return trend !== undefined && isLagGrowing(trend) && now >= DRAINING_SHARE * before;
+  }
+
   checkpointOf(changefeed: ChangefeedId): Ts {
     return this.changefeeds.get(changefeed)?.checkpoint ?? TS_ZERO;
   }
@@ -73,7 +93,14 @@ export class ChangefeedPositions {
       knownPosition === undefined
         ? ([0, 0] as const)
         : ([at - knownPosition.movedAt, knownPosition.stoodUs[0]] as const);
-    this.changefeeds.set(changefeed, { checkpoint, resolved, movedAt: at, stoodUs: standstillsUs });
+    this.changefeeds.set(changefeed, {
+      ...knownPosition,
+      checkpoint,
+      resolved,
+      movedAt: at,
+      stoodUs: standstillsUs,
+      trend: trendAfterMove(knownPosition?.trend, at, checkpoint),
+    });
   }
 
   private onState({ changefeed, state, reason }: EventOf<'changefeed.state-changed'>, at: SimTime): void {

@@ -67,14 +67,17 @@ export function usualBefore(
   const busy = recent.filter(({ at, load }) => at > firstAnswerAt && load > 0);
   const [first, last] = [busy[0], busy.at(-1)];
   const slowestUs = Math.max(0, ...busy.map((sample) => sample.slowestUs ?? 0));
-  const slowUs = slowestUs > waitsUs / 2 ? Math.max(waitsUs, TAIL_FACTOR * slowestUs) : waitsUs;
+  // In less than an election timeout, the occasional wait for a lock may not have been seen.
+  const isBrief = (last?.at ?? 0) - (first?.at ?? 0) < electionUs;
+  const tailUs = slowestUs > waitsUs / 2 ? TAIL_FACTOR * slowestUs : 0;
+  const slowUs = Math.max(isBrief ? TAIL_FACTOR * waitsUs : waitsUs, tailUs);
   if (first === undefined || last === undefined || first === last)
-    return { lagsUs, slowUs, ratePerLoad: 0, load: 0, hasFailures: false, hasGaps: false };
+    return { lagsUs, slowUs, ratePerLoad: 0, load: 0, hasFailures: false, hasGaps: true };
   return {
     ...{ lagsUs, slowUs, load: last.load },
     ratePerLoad: usualRateOf(busy) / last.load,
     hasFailures: last.failed > first.failed,
-    hasGaps: last.withoutServiceUs > first.withoutServiceUs,
+    hasGaps: isBrief || last.withoutServiceUs > first.withoutServiceUs,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ReplicaShortage } from '../../model/shortage.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs } from '../../model/ts.ts';
@@ -11,6 +11,7 @@ import type { World } from '../../sim/world.ts';
 import { timeThresholdsOf } from '../outcome/thresholds.ts';
 import type { TimeThresholds } from '../outcome/thresholds.ts';
 import { ChangefeedPositions } from '../outcome/positions.ts';
+import { sinkRowsOf } from '../servers/captures.ts';
 import { NEVER_IDLE } from '../outcome/idle.ts';
 import type { IdleState } from '../outcome/idle.ts';
 import { WriteAvailabilityMeter } from '../outcome/service.ts';
@@ -142,6 +143,7 @@ export class RunMonitors {
     this.areShortagesStale = false;
     const { acked, aborted } = this.service;
     this.writeTotals = withWriteTotals(this.writeTotals, { at: world.now, acked, aborted });
+    if (world.now % US_PER_S === 0) this.positions.countSinkRows((id) => sinkRowsOf(id, world));
     const pdNowUs = pdTimeUs(world);
     let resolvedLagUs = -1;
     let checkpointLagUs = -1;

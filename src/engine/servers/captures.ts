@@ -88,6 +88,13 @@ export function captureActor(process: Process): CaptureActor {
   throw new AssertionError(`${process.id} is no capture`);
 }
 
+/** The rows that a changefeed's sinks have taken and not written. */
+export function sinkRowsOf(changefeed: ChangefeedId, world: World): number {
+  return captureProcesses(world, changefeed)
+    .flatMap((process) => (process.health === 'up' ? captureActor(process).waits(changefeed).spans : []))
+    .reduce((sum, { sinkRows }) => sum + sinkRows, 0);
+}
+
 export function captureRows(world: World): CaptureRow[] {
   return capturesByCluster(world)
     .flat()

@@ -1,5 +1,6 @@
 import { assert, must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
+import { currentWaitsOf, type WaiterWithCause } from '../../model/cause.ts';
 import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TriesProgress, TriesReport } from '../../model/tries.ts';
@@ -13,8 +14,12 @@ import { TriesJudge } from './judge.ts';
 import { playedTryOf, type PlayedTry } from './played-try.ts';
 import { isAhead, isWithinLuck, rankTries } from './rank.ts';
 import { RecordedRun } from './recorded-run.ts';
+import { remediesFor } from './remedies.ts';
 
 type Commands = readonly ScenarioCommand[];
+
+/** How often the causes are noted in the election timeout before a fork. */
+const WAIT_SAMPLES = 10;
 
 /**
  * A run that is played once up to a moment, and then continued in several ways. It keeps what each continuation gave, so that one more try
@@ -24,6 +29,9 @@ export class Fork {
   readonly troubleAt: SimTime;
   /** The run before its trouble, from which a try is repeated with other random timeouts. */
   private beforeTrouble: RecordedRun | null = null;
+  /** Newest first. */
+  private readonly waits: WaiterWithCause[] = [];
+  private samplesLeft = WAIT_SAMPLES;
   private readonly played = new Map<string, PlayedTry>();
 
   private constructor(
@@ -40,13 +48,25 @@ export class Fork {
     return run.ok ? ok(new Fork(new RecordedRun(run.value), scenario, at)) : run;
   }
 
-  /** Plays the common beginning, unless that is done. */
+  /** Plays the common beginning, unless that is done. Causes come and go, so it notes those of several moments before the fork. */
   *reach(): Generator<SimTime, void> {
+    const { start, at } = this;
     if (this.beforeTrouble === null) {
-      if (this.troubleAt > 0) yield* this.start.playTo(this.troubleAt - 1);
-      this.beforeTrouble = this.start.fork(this.start.run.scenario);
+      if (this.troubleAt > 0) yield* start.playTo(this.troubleAt - 1);
+      this.beforeTrouble = start.fork(start.run.scenario);
     }
-    yield* this.start.playTo(this.at);
+    const stepUs = Math.floor(start.run.watch.thresholds.electionUs / WAIT_SAMPLES);
+    for (; this.samplesLeft >= 0; this.samplesLeft--) {
+      const moment = at - this.samplesLeft * stepUs;
+      if (moment < this.troubleAt) continue;
+      yield* start.playTo(moment);
+      this.waits.unshift(...currentWaitsOf(start.outcome()));
+    }
+  }
+
+  /** Returns the remedies for what has waited just before the fork. Call `reach` first. */
+  remedies(): Commands[] {
+    return this.start.run.world.now < this.at ? [] : remediesFor(this.waits, this.start.run);
   }
 
   /** Plays doing nothing and each try, and ranks them as they finish. */
@@ -138,7 +158,9 @@ function keyOf(commands: Commands, until: SimTime, draw: number): string {
 /** Plays and ranks tries without pausing. Fails if the cluster cannot be built. */
 export function compareTries(request: TriesRequest): Result<TriesReport> {
   const fork = Fork.of(request.scenario, request.at);
-  if (!fork.ok) return fork;
-  const work = fork.value.compare(request);
-  for (let step = work.next(); ; step = work.next()) if (step.done === true) return ok(step.value);
+  return fork.ok ? ok(toEnd(fork.value.compare(request))) : fork;
+}
+
+export function toEnd<T>(work: Generator<unknown, T>): T {
+  for (let step = work.next(); ; step = work.next()) if (step.done === true) return step.value;
 }

@@ -1,5 +1,13 @@
+import {
+  currentWaitsOf,
+  describeWait,
+  haveSameRoot,
+  waitNeedsUserAction,
+  type Cause,
+} from '../../model/cause.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { TriesReport, TryResult } from '../../model/tries.ts';
+import type { WaitStatement } from '../../model/words/causes.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { viewDelayUs } from '../../scenario/document/observation.ts';
 import { checkpointLagLimitUs } from '../causes/lateness.ts';
@@ -12,16 +20,18 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { curveOf, curveTimes } from './curves.ts';
 import { pricesOf, type PlayedTry } from './played-try.ts';
-import { isWorseThanNothing, rankTries, type Contender } from './rank.ts';
+import { losesTo, rankTries, type Contender } from './rank.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** The curves begin this many election timeouts before the trouble, so that they show what was usual. */
 const LEAD_ELECTIONS = 1.5;
+const LASTING_MAX = 3;
 
 interface ForkedRun {
   readonly start: RecordedRun;
   readonly at: SimTime;
   readonly troubleAt: SimTime;
+  remedies(): TriesReport['remedies'];
 }
 
 /** Judges the tries of one fork by what was usual before it, and by the run in which nothing is done. */
@@ -85,6 +95,10 @@ export class TriesJudge {
       plotted === 'latency'
         ? slowestUs
         : maxIgnoringNulls([...criteria.lagLimitsUs.keys()].map((id) => lagsUs.get(id) ?? null));
+    const [first, nothing] = [order[0], order.find(({ index }) => index === 0)];
+    const helpsInPart =
+      best === 0 && first !== undefined && nothing !== undefined && losesTo(nothing, first, this.electionMs);
+    const unpriced = order.filter(({ prices }) => prices.length === 0).toSorted((a, b) => a.index - b.index);
     const tries = order.map((each): TryResult => {
       const {
         index,
@@ -96,9 +110,7 @@ export class TriesJudge {
         notCarriedOut,
         fingerprint,
       } = each;
-      const isWorse = order.some(
-        (other) => other.index === 0 && isWorseThanNothing(each, other, this.electionMs),
-      );
+      const isWorse = nothing !== undefined && losesTo(each, nothing, this.electionMs);
       const curveMs = curveOf(each.samples, times, valueUsOf);
       return {
         index,
@@ -120,6 +132,9 @@ export class TriesJudge {
       timesMs: times.map((at) => at / US_PER_MS),
       tries,
       best,
+      helpsInPart,
+      remedies: fork.remedies(),
+      lasting: lastingWaitsOf(helpsInPart ? [first] : unpriced),
     };
   }
 
@@ -131,6 +146,18 @@ export class TriesJudge {
       .find(({ lagAt, serviceAt }) => (lagAt ?? serviceAt) !== null);
     return trouble === undefined || (trouble.serviceAt ?? -1) >= (trouble.lagAt ?? -1) ? 'latency' : 'lag';
   }
+}
+
+/** One failure can hide another, which shows only in a try that has mended the first. */
+function lastingWaitsOf(played: readonly PlayedTry[]): WaitStatement[] {
+  const waits = played
+    .flatMap(({ outcome }) => currentWaitsOf(outcome))
+    .filter(({ cause }) => waitNeedsUserAction(cause));
+  const isSame = (a: Cause, b: Cause) => haveSameRoot(a, b) || (a.fault !== null && a.fault === b.fault);
+  return waits
+    .filter((wait) => waits.find(({ cause }) => isSame(cause, wait.cause)) === wait)
+    .slice(0, LASTING_MAX)
+    .map(describeWait);
 }
 
 /**
@@ -158,7 +185,7 @@ function criteriaOf(
     return new Map(
       [...ids].map((id) => {
         const usualUs = usual.lagsUs.get(id);
-        return [id, usualUs === undefined ? healthyLimitUs(id) : usualLagLimitUs(usualUs, electionUs)];
+        return [id, usualLagLimitUs(usualUs ?? healthyLimitUs(id), electionUs)];
       }),
     );
   };

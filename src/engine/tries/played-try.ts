@@ -1,10 +1,10 @@
+import type { StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { Price, TryResult } from '../../model/tries.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { HealthSample } from '../outcome/health.ts';
-import { outcomeOf } from '../outcome/outcome.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** What is kept of a try's run once it has ended, so that the run itself can be freed. */
@@ -16,6 +16,7 @@ export interface PlayedTry extends Pick<
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
   readonly outcome: Outcome;
   readonly downProcesses: readonly string[];
+  readonly deletedStores: readonly StoreId[];
   readonly loadFactor: number;
   readonly hasTimedOut: boolean;
   /** True if the run ended early, because its load and its changefeeds had finished. */
@@ -24,11 +25,11 @@ export interface PlayedTry extends Pick<
 
 /** Measures a try's run from `at` to its end. `own` are the try's commands. */
 export function playedTryOf(recorded: RecordedRun, at: SimTime, own: readonly ScenarioCommand[]): PlayedTry {
-  const { run, meter, analysis, health, hasTimedOut } = recorded;
+  const { run, meter, health, hasTimedOut } = recorded;
   const { world, schedule, scenario } = run;
   const from = Math.min(at, world.now);
   const { withoutServiceMs, failedWrites } = computeFigures(meter.stretch(run, from, world.now));
-  const { outcome } = outcomeOf(run, analysis.checkResults(world.now));
+  const outcome = recorded.outcome();
   const isOwn = (index: number | null) => own.some((command) => command === scenario.commands[index ?? -1]);
   const failure = outcome.notCarriedOut.find(({ command, state }) => state === 'failed' && isOwn(command));
   const refusal = [...schedule.refusals, ...schedule.discouraged].find((each) =>
@@ -43,6 +44,8 @@ export function playedTryOf(recorded: RecordedRun, at: SimTime, own: readonly Sc
     notCarriedOut: refusal?.reason ?? failure?.why ?? null,
     fingerprint: world.fingerprint.hex(),
     downProcesses: [...world.allProcesses()].flatMap(({ id, health: state }) => (state === 'up' ? [] : id)),
+    deletedStores:
+      refusal === undefined ? own.flatMap((each) => (each.do === 'deleteStore' ? each.store : [])) : [],
     loadFactor: schedule.load?.times ?? 1,
     isAtRest: run.state === 'ended' && run.watch.rest.drained,
   };
@@ -53,7 +56,10 @@ function inMs(us: number | null): number | null {
 }
 
 /** Returns what a try costs that doing nothing does not. */
-export function pricesOf({ outcome, downProcesses, loadFactor }: PlayedTry, untouched: PlayedTry): Price[] {
+export function pricesOf(
+  { outcome, downProcesses, deletedStores, loadFactor }: PlayedTry,
+  untouched: PlayedTry,
+): Price[] {
   const checks = outcome.safety.violated.filter((id) => !untouched.outcome.safety.violated.includes(id));
   const lost = outcome.lost - untouched.outcome.lost;
   const stoppedIn = ({ delivery }: Outcome) =>
@@ -69,6 +75,7 @@ export function pricesOf({ outcome, downProcesses, loadFactor }: PlayedTry, unto
     ...stoppedIn(outcome)
       .filter((id) => !stoppedIn(untouched.outcome).includes(id))
       .map((changefeed) => ({ is: 'stopped', changefeed }) as const),
+    ...deletedStores.map((store) => ({ is: 'deleted', store }) as const),
     ...(loadFactor < untouched.loadFactor ? [{ is: 'less-load', times: loadFactor } as const] : []),
   ];
 }

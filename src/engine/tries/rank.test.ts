@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isWithinLuck, isWorseThanNothing, rankTries, type Contender } from './rank.ts';
+import { isWithinLuck, losesTo, rankTries, type Contender } from './rank.ts';
 
 const ELECTION_MS = 1_000;
 const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Contender => ({
@@ -36,8 +36,8 @@ test.each<[string, Contender[], number[], number]>([
 
 test('a try with a gain and a price is not worse than doing nothing', () => {
   const [untouched, outage] = [tried(0, 5_000), { withoutServiceMs: 1_000 }];
-  expect(isWorseThanNothing(tried(1, 2_000, outage), untouched, ELECTION_MS)).toBe(false);
-  expect(isWorseThanNothing(tried(1, 5_000, outage), untouched, ELECTION_MS)).toBe(true);
+  expect(losesTo(tried(1, 2_000, outage), untouched, ELECTION_MS)).toBe(false);
+  expect(losesTo(tried(1, 5_000, outage), untouched, ELECTION_MS)).toBe(true);
 });
 
 test('only a lead of up to two election timeouts may be luck', () => {

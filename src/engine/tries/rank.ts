@@ -71,18 +71,18 @@ function timeOf({ recoveredAfterMs, worstLagMs }: Contender): number {
 /** Orders tries by how much they ask of the cluster: nothing, a move, a pause, a restart, a stop. */
 function harshnessOf({ index, prices, stopsProcess }: Contender): number {
   if (index === 0) return 0;
-  if (prices.some(({ is }) => is === 'down')) return 4;
+  if (prices.some(({ is }) => is === 'down' || is === 'deleted')) return 4;
   if (stopsProcess) return 3;
   return prices.length > 0 ? 2 : 1;
 }
 
-/** True if a try loses to doing nothing in its time or its service, and wins in neither. A mixed result is not worse. */
-export function isWorseThanNothing(each: Contender, untouched: Contender, electionMs: number): boolean {
+/** True if a try does worse than another in its time, its service or its lag, and better in none. A mixed result is no loss. */
+export function losesTo(each: Contender, other: Contender, electionMs: number): boolean {
   const beats = (a: Contender, b: Contender) =>
     isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs) ||
     a.withoutServiceMs + SAME_OUTAGE * electionMs < b.withoutServiceMs ||
     (a.worstLagMs ?? 0) + TIE * electionMs < (b.worstLagMs ?? 0);
-  return beats(untouched, each) && !beats(each, untouched);
+  return beats(other, each) && !beats(each, other);
 }
 
 /** True if `winner` recovers sooner than `other` by more than a tie. A try that never recovers is infinitely late. */

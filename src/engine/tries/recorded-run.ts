@@ -1,9 +1,11 @@
+import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
 import { RunMeter } from '../figures/meter.ts';
 import { HealthLog } from '../outcome/health.ts';
+import { outcomeOf } from '../outcome/outcome.ts';
 import type { Run } from '../run/run.ts';
 
 /** A run with its checks, its meter and its health, which can be forked as a whole. */
@@ -44,6 +46,10 @@ export class RecordedRun {
   /** Returns a copy that goes on with another document. Its meter counts writes from here on. */
   fork(scenario: ScenarioDoc): RecordedRun {
     return new RecordedRun(Object.assign(this.run.clone(), { scenario }), this);
+  }
+
+  outcome(): Outcome {
+    return outcomeOf(this.run, this.analysis.checkResults(this.run.world.now)).outcome;
   }
 
   /** Plays up to `until`, and yields the run's time every few queue items. */

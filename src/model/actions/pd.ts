@@ -41,6 +41,12 @@ export const PD_ACTIONS = {
     },
     says: ({ az, where }) => ['do.place-leaders', az, where],
     hashedAsTyped: true,
+    remedies: ({ cause, suspect }) =>
+      suspect?.store && cause === 'cause.link-slow' ? [[`placeLeaders az=${suspect.zone} where=out`]] : [],
+    realCommand: ({ az, where }) =>
+      where === 'any'
+        ? ''
+        : `pd-ctl config placement-rules save --in <rules that keep leaders ${where === 'in' ? 'in' : 'out of'} ${az}>`,
     example: 'placeLeaders az=az-3 where=out',
     source: 'pd: pkg/schedule/placement/rule_manager.go',
   }),
@@ -51,6 +57,8 @@ export const PD_ACTIONS = {
       value: param('text', 'a number, MiB for a size, or a time such as 10s'),
     },
     says: ({ name, value }) => ['do.set-pd-option', name, value],
+    realCommand: ({ name, value }) =>
+      name === 'store-limit' ? `pd-ctl store limit all ${value}` : `pd-ctl config set ${name} ${value}`,
     example: 'pdConfig name=max-store-down-time value=10m',
     source: REFERENCE_SOURCE,
   }),

@@ -14,6 +14,13 @@ export const PROCESS_ACTIONS = {
     words: 'Crash a process: what was not on its disk is lost.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.kill', process],
+    remedies: ({ suspect }) => {
+      if (suspect === null || suspect.kind === 'other' || suspect.health === 'down') return [];
+      const kill = `kill process=${suspect.process}`;
+      // A restarted process can walk back into its fault, so a stop is tried too.
+      return [[kill, 0.3, `restart process=${suspect.process}`], [kill]];
+    },
+    realCommand: ({ process }) => `kill -9 <pid of ${process}>`,
     example: 'kill process=capture-a',
     source: REFERENCE_SOURCE,
   }),
@@ -21,6 +28,9 @@ export const PROCESS_ACTIONS = {
     words: 'Start a crashed process again from its disk.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
+    remedies: ({ down }) => (down.length === 0 ? [] : [down.map((process) => `restart process=${process}`)]),
+    realCommand: ({ process }) =>
+      /^(store|pd|capture)-/.test(process) ? `tiup cluster start <cluster> -N <address of ${process}>` : '',
     example: 'restart process=capture-a',
     source: REFERENCE_SOURCE,
   }),

@@ -1,5 +1,6 @@
 import type { Price, TriesReport, TryResult } from '../tries.ts';
 import { countWithNoun, formatRoundedMs } from './amounts.ts';
+import type { WaitStatement } from './causes.ts';
 
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -15,6 +16,7 @@ export const triesWordsEn = {
   heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
   lasts: (ms: number) => `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
   noneHelps: (ms: number) => `No try brings everything back to usual within ${formatRoundedMs(ms)}.`,
+  inPart: (name: string) => `${name} helps in part.`,
   waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} by itself.`,
   waitingTies: (ms: number) => `No try beats waiting: ${usualAfter(ms)} by itself.`,
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
@@ -27,10 +29,12 @@ export const triesWordsEn = {
   lost: (count: number) => `${countWithNoun(count, 'change')} lost`,
   down: (process: string) => `${process} stays down`,
   stopped: (changefeed: string) => `${changefeed} stays stopped`,
+  deleted: (store: number) => `store ${store} is gone for good`,
   lessLoad: (times: number) => `the load stays at × ${times}`,
   notCarriedOut: (why: string) => `not carried out: ${why}`,
   worse: 'worse than doing nothing',
   never: 'not yet',
+  modelOnly: 'These are the model’s figures, not a real cluster’s.',
   columns: {
     name: 'Try',
     recovered: 'Usual again after',
@@ -53,6 +57,8 @@ export function describePrice(price: Price, words: TriesWords): string {
       return words.down(price.process);
     case 'stopped':
       return words.stopped(price.changefeed);
+    case 'deleted':
+      return words.deleted(price.store);
     case 'less-load':
       return words.lessLoad(price.times);
   }
@@ -63,16 +69,23 @@ export function describeTries(
   report: TriesReport,
   nameOf: (index: number) => string,
   words: TriesWords,
+  tell: (wait: WaitStatement) => string,
 ): string {
-  const { tries, best, atMs, untilMs } = report;
+  const { lasting, tries, best, atMs, untilMs } = report;
   const untouched = tries.find(({ index }) => index === 0);
   const [winner] = tries;
   if (untouched === undefined || winner === undefined) return '';
   const waitMs = untouched.recoveredAfterMs;
   const waiting = waitMs === null ? words.lasts(untilMs - atMs) : words.heals(waitMs);
   if (waitMs === 0) return words.stays;
-  if (tries.length === 1) return waiting;
-  if (winner.recoveredAfterMs === null) return words.noneHelps(untilMs - atMs);
+  const needed = waitMs === null ? lasting.map((wait) => tell(wait)) : [];
+  if (tries.length === 1) return words.sentences([waiting, ...needed]);
+  if (winner.recoveredAfterMs === null)
+    return words.sentences([
+      words.noneHelps(untilMs - atMs),
+      ...(report.helpsInPart ? [words.inPart(words.quote(nameOf(winner.index)))] : []),
+      ...needed,
+    ]);
   const leaders = tries.slice(0, best);
   if (waitMs !== null && leaders.includes(untouched))
     return best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs);

@@ -41,6 +41,7 @@ import { zombieWriterStory } from './zombie-writer.ts';
 import { twoChangefeedsStory } from './two-feeds.ts';
 import { lostLeaseStory } from './lost-lease.ts';
 import { ownerSwitchStory } from './owner-switch.ts';
+import { wrongRemedyStory } from './wrong-remedy.ts';
 import { asyncCommitStory } from './async-commit.ts';
 import { CONSENSUS_STORIES } from './consensus-stories.ts';
 import { DISASTER_STORIES } from './disasters.ts';
@@ -97,6 +98,7 @@ const STORIES: readonly Story[] = [
   lateChangefeedStory,
   captureJoinsStory,
   ownerSwitchStory,
+  wrongRemedyStory,
   lostLeaseStory,
   addressReusedStory,
   bidirectionalStory,

@@ -164,6 +164,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
     'uneven load',
   ],
   'full-hands': ['failover', 'checkpoint ts', 'at least once'],
+  'wrong-remedy': ['checkpoint lag', 'monitoring'],
   'owner-switch': ['failover', 'table migration', 'move table', 'two-phase scheduling', 'owner election'],
   'lost-lease': ['split brain', 'etcd session', 'network partition', 'ErrCaptureSuicide'],
   'zombie-writer': ['split brain', 'fencing'],

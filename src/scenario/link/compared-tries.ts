@@ -4,6 +4,7 @@ import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import { describeTries, triesWordsEn } from '../../model/words/tries.ts';
 import { formatAction, formatTimedCommand } from '../actions/index.ts';
+import { realCommandOf } from '../actions/real-command.ts';
 import { authorshipAfter, type AuthoredDocument } from '../document/authorship.ts';
 import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
 import type { ScenarioCommand } from '../document/document.ts';
@@ -38,7 +39,7 @@ export async function comparisonOfTries(
         runAddress(run, { at, selection: null, tool: 'tries', ...authorship, tries }),
       );
       return {
-        ...{ name: nameOf(index), commands, ...figures },
+        ...{ name: nameOf(index), commands, realCommand: realCommandOf(commands, run), ...figures },
         notCarriedOut: notCarriedOut && formatStatement(notCarriedOut, english),
         link: link.ok ? baseUrl + link.value : null,
       };
@@ -48,7 +49,7 @@ export async function comparisonOfTries(
     atMs,
     untilMs,
     best,
-    verdict: describeTries(report, nameOf, triesWordsEn),
+    verdict: describeTries(report, nameOf, triesWordsEn, (wait) => formatStatement(wait, english)),
     tries: await Promise.all(compared),
   };
 }

@@ -15,7 +15,7 @@ const LINE_BREAK_PATTERN = new RegExp(` ?[\\r\\n][\\s>]*|${ZERO_WIDTH}`, 'gi');
  * Matches the percent-encoded indentation or `>` marks left in a pasted link after a browser has dropped a line break. The capture group
  * matches parameters with free text, in which they may be intended.
  */
-const INDENT_PATTERN = /([?&;](?:vs|vary|point)=[^&]*)|(?:%20|%3E){2,}/gi;
+const INDENT_PATTERN = /([?&;](?:vs|vary|point|tries)=[^&]*)|(?:%20|%3E){2,}/gi;
 /** Matches the punctuation that closes the sentence, the brackets or the Markdown around a link. */
 const TRAILING_PUNCTUATION = new RegExp(
   `(?:[ \\t)\\].,;:!?'*]|${anyOf('">`')}|%20|${TYPOGRAPHIC_MARKS}){1,16}$`,

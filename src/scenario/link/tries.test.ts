@@ -1,5 +1,10 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { orThrow } from '../../model/arguments.ts';
 import { parseTry } from '../actions/parse-try.ts';
+import { aStoreDiesStory } from '../library/a-store-dies.ts';
+import { decodeLink, encodeLink } from './codec.ts';
 import { formatTries, parseTries } from './tries.ts';
 
 const TEXT = '{"at":5500000,"timers":"fast","kept":[["Drain","at=5.5s drainCapture process=capture-b"]]}';
@@ -19,6 +24,24 @@ test.each([
   ['a try without commands', TEXT.replace(/,"at=.*b"/, '')],
   ['an end before the fork', TEXT.replace('"timers"', '"until":1,"timers"')],
 ])('%s is left out', (_, text) => expect(parseTries(text)).toBeNull());
+
+test('any name comes back from a link', async () => {
+  const name = fc.oneof(
+    fc.string({ unit: 'binary' }),
+    fc.string({ unit: fc.constantFrom(' ', '>', '&', '%', '"', '#', ';', ')', '=') }),
+  );
+  const tries = must(parseTries(TEXT), 'tries');
+  await fc.assert(
+    fc.asyncProperty(name, async (text) => {
+      const view = {
+        at: null,
+        selection: null,
+        tries: { ...tries, kept: tries.kept.map((each) => ({ ...each, name: text })) },
+      };
+      expect(orThrow(await decodeLink(orThrow(await encodeLink(aStoreDiesStory, view)))).view).toEqual(view);
+    }),
+  );
+});
 
 test('a typed try has several commands, and a semicolon in quotes is text', () => {
   expect(parseTry('at=6s restart process=store-1; put key=a value="x;y"', 5_000_000)).toMatchObject({

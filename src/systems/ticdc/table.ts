@@ -298,7 +298,6 @@ export class Table {
 
   get waits(): SpanWaits {
     const { state, checkpoint, resolved, sink } = this;
-    const hasRows = sink !== null && sink.inFlight + sink.queued > 0;
     return {
       span: this.span.id,
       since: this.addedAtUs,
@@ -306,7 +305,7 @@ export class Table {
       checkpoint,
       resolved,
       barrier: this.blockingBarrier,
-      hasRows,
+      sinkRows: sink === null ? 0 : sink.inFlight + sink.queued,
       sink: sink?.awaited ?? [],
       ranges: this.kv.awaited,
     };

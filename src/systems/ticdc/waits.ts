@@ -29,7 +29,8 @@ export interface SpanWaits {
   readonly resolved: Ts;
   /** The kind of barrier that keeps rows below the resolved ts from being passed to the sink, or null. */
   readonly barrier: 'ddl' | 'syncpoint' | 'redo' | null;
-  readonly hasRows: boolean;
+  /** The rows that the sink has taken and not written. */
+  readonly sinkRows: number;
   readonly sink: readonly AwaitedReply[];
   readonly ranges: readonly RangeAwaitingResolvedTs[];
 }

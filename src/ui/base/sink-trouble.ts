@@ -22,12 +22,17 @@ export function waitsForTargetFault(frame: Frame, changefeed: string | null): bo
   );
 }
 
-/** Returns a changefeed's backlog while its checkpoint is late, and changes wait. Those of a healthy changefeed are only on their way. */
-export function lateBacklogOf(
-  { sinkBacklogs }: Frame,
-  changefeed: string | null,
-): SinkBacklogRow | undefined {
-  return sinkBacklogs.find(
+/**
+ * Returns a changefeed's backlog while its checkpoint is late, and changes wait. Those of a healthy changefeed are only on their way. The sink
+ * is losing ground only if it is what holds them.
+ */
+export function lateBacklogOf(frame: Frame, changefeed: string | null): SinkBacklogRow | undefined {
+  const backlog = frame.sinkBacklogs.find(
     (row) => row.changefeed === changefeed && row.latePeriods.at(-1)?.until === null && row.changes > 0,
   );
+  const { says, chain = [] } = changefeedDeliveryOf(frame, changefeed)?.cause ?? {};
+  const isHeldBySink = [says, ...chain].some((link) => OF_SINK.includes(link?.[0] ?? ''));
+  return backlog?.trend === 'losing' && !isHeldBySink ? { ...backlog, trend: 'level' } : backlog;
 }
+
+const OF_SINK = ['via.sink', 'via.row-locks', 'cause.backlog', 'cause.sink-too-slow', 'cause.sink-backoff'];

@@ -6,8 +6,8 @@ import type { UiState, UiStore } from './store.ts';
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
 const DEFAULT_HEIGHT_PX = 268;
-/** The tries have a chart, a sentence and a table of five rows. */
-const TRIES_HEIGHT_PX = 274;
+/** The tries need room for a sentence and a table of five rows, as far as the window has it. */
+const TRIES_HEIGHT = { px: 350, share: 0.42 };
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -26,7 +26,11 @@ export function dockHeights(wished: number | null, { w, h }: Size, tool: UiState
   const usual = isPhone ? 0.36 * h : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
   return {
     px: Math.round(
-      clamp(wished ?? (tool === 'tries' ? Math.max(usual, TRIES_HEIGHT_PX) : usual), MIN_HEIGHT_PX, max),
+      clamp(
+        wished ?? (tool === 'tries' ? Math.min(TRIES_HEIGHT.px, TRIES_HEIGHT.share * h) : usual),
+        MIN_HEIGHT_PX,
+        max,
+      ),
     ),
     min: MIN_HEIGHT_PX,
     max,

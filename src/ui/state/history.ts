@@ -36,6 +36,8 @@ export interface Version extends AuthoredDocument {
   readonly leftAt?: SimTime;
   /** The token of the gesture that made this version, compared by identity. */
   readonly gesture?: object | undefined;
+  /** Set if the step away from this version has dropped tries: the ones to have again on return. */
+  readonly triesOnReturn?: KeptTries | null | undefined;
 }
 
 /** The one home of the user's work. Undo and redo only move through it, and are never recorded. */
@@ -62,6 +64,8 @@ export interface Edit {
   readonly gesture?: object | undefined;
   /** The tries after the edit; null for none. By default they stay. */
   readonly tries?: KeptTries | null;
+  /** True if tries are lost by that. Then the edit is a step that Undo takes back, with them. */
+  readonly dropsTries?: boolean;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
 }
@@ -103,12 +107,15 @@ export function historyOf(opened: AuthoredDocument): History {
 export function withEdit(former: History, edit: Edit, now: SimTime, newest: SimTime): History {
   const history = edit.tries === undefined ? former : { ...former, tries: edit.tries ?? undefined };
   const { past, present } = history;
-  if (isDeepEqual(edit.document, present.document)) return history;
+  const triesOnReturn = edit.dropsTries === true ? former.tries : undefined;
+  if (triesOnReturn === undefined && isDeepEqual(edit.document, present.document)) return history;
   const { gesture, authorship } = edit;
   const { clicks, captioned } = authorship ?? authorshipAfter(present, edit.document.commands, 'click');
   const document = sharingCommands(edit.document, present.document.commands);
-  const isSameStep = gesture !== undefined && gesture === present.gesture;
-  const steps = isSameStep ? past : [...past, { ...present, leftAt: now }];
+  const isSameStep = gesture !== undefined && gesture === present.gesture && triesOnReturn === undefined;
+  const steps = isSameStep
+    ? past
+    : [...past, { ...present, leftAt: now, ...(triesOnReturn && { triesOnReturn }) }];
   return {
     ...history,
     isCut: history.isCut || steps.length > UNDO_MAX,
@@ -130,23 +137,26 @@ function sharingCommands(document: ScenarioDoc, former: Commands): ScenarioDoc {
 
 /** Returns the history one change earlier; null if there is none. */
 export function undone(history: History, now: SimTime): History | null {
-  const { past, present, future } = history;
-  const previousVersion = past.at(-1);
-  if (previousVersion === undefined) return null;
-  return {
-    ...history,
-    past: past.slice(0, -1),
-    present: previousVersion,
-    future: [{ ...present, leftAt: now }, ...future],
-  };
+  const previous = history.past.at(-1);
+  if (previous === undefined) return null;
+  const { left, ...moved } = movedTo(previous, history, now);
+  return { ...history, ...moved, past: history.past.slice(0, -1), future: [left, ...history.future] };
 }
 
 /** Returns the history one change later; null if there is none. */
 export function redone(history: History, now: SimTime): History | null {
-  const { past, present, future } = history;
-  const [later, ...rest] = future;
+  const [later, ...future] = history.future;
   if (later === undefined) return null;
-  return { ...history, past: [...past, { ...present, leftAt: now }], present: later, future: rest };
+  const { left, ...moved } = movedTo(later, history, now);
+  return { ...history, ...moved, past: [...history.past, left], future };
+}
+
+function movedTo(version: Version, { present, tries }: History, now: SimTime) {
+  const { triesOnReturn, ...next } = version;
+  const left = { ...present, leftAt: now };
+  return triesOnReturn === undefined
+    ? { present: version, left }
+    : { present: next, tries: triesOnReturn ?? undefined, left: { ...left, triesOnReturn: tries ?? null } };
 }
 
 export function hasSteps({ past, future }: History): boolean {

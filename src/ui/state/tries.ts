@@ -57,6 +57,7 @@ export function removeTry(controller: Controller, removed: Try): Done {
       authorship,
       names: ['commands'],
       tries: kept.length === 0 ? null : { ...tries, kept },
+      dropsTries: true,
     });
   });
 }
@@ -68,15 +69,50 @@ export function lengthenTries(controller: Controller): Done {
   );
 }
 
-/** Replaces the tries, as a script does. What the visitor has done from their moment on is one more try. */
-export function setTries(controller: Controller, tries: Pick<KeptTries, 'at' | 'until' | 'kept'>): Done {
+/**
+ * Replaces the tries. What the visitor has done up to their moment is the incident, and what they have done later is one more try. With
+ * `endsScript`, the story's later commands are dropped, as after a click.
+ */
+export function setTries(
+  controller: Controller,
+  wanted: Pick<KeptTries, 'at' | 'until' | 'kept'>,
+  endsScript = false,
+): Done {
   controller.pause();
   showTool(controller, 'tries');
-  return controller.edit((present) =>
-    switchingTo(
+  return controller.edit((present) => {
+    const { document } = present;
+    const { at } = wanted;
+    const authors = authorsOf(present);
+    const commands = endsScript
+      ? document.commands.filter((each, i) => each.at <= at || authors[i] !== 'script')
+      : document.commands;
+    const after = ownCommandsOf(present).filter((command) => command.at === at).length;
+    const authored = { document: { ...document, commands }, ...authorshipAfter(present, commands, 'click') };
+    const edit = switchingTo(
       [],
-      openTriesOf(present, { ...tries, after: 0, timers: timersInUseOf(present.document).timers }),
-    ),
+      openTriesOf(authored, { ...wanted, after, timers: timersInUseOf(document).timers }),
+    );
+    return edit.ok ? ok({ ...edit.value, dropsTries: true }) : edit;
+  });
+}
+
+/** Adds tries, as far as there is room for them. */
+export function addTries(controller: Controller, added: readonly Commands[]): Done {
+  return editTries(controller, ({ tries, all }, { document }) => {
+    const isNew = (each: Try) => !all.some((other) => haveSameCommands(each, other));
+    const kept = [...all, ...added.map((commands) => ({ name: '', commands })).filter(isNew)].slice(
+      0,
+      TRIES_MAX,
+    );
+    return ok({ document, names: [], tries: { ...tries, kept } });
+  });
+}
+
+function ownCommandsOf(version: Version): Commands {
+  const authors = authorsOf(version);
+  return version.document.commands.filter(
+    (command, i) => authors[i] !== 'script' && !isContinueRunCommand(command),
   );
 }
 
@@ -119,8 +155,7 @@ function told(controller: Controller, result: Awaited<Done>): Awaited<Done> {
  */
 function triesAfterAction({ past, present, future, tries }: History, now: number): KeptTries | null {
   const { commands } = present.document;
-  const authors = authorsOf(present);
-  const own = commands.filter((command, i) => authors[i] !== 'script' && !isContinueRunCommand(command));
+  const own = ownCommandsOf(present);
   const clicks = groupCommandsByUserClick(
     own.filter((command) => !isTestWrite(command, commands)),
     (command) => command,

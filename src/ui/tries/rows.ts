@@ -2,6 +2,7 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import type { TriesReport, TryResult } from '../../model/tries.ts';
 import { cellsOfTry, describeTries } from '../../model/words/tries.ts';
+import { realCommandOf } from '../../scenario/actions/real-command.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
@@ -25,6 +26,8 @@ export interface TryRow {
   /** Null for doing nothing. */
   readonly kept: Try | null;
   readonly name: string;
+  /** What an operator would type on a real cluster; null if that is not known. */
+  readonly realCommand: string | null;
   readonly colour: keyof Palette;
   readonly isOpen: boolean;
   readonly isBest: boolean;
@@ -57,6 +60,7 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
     return {
       ...{ kept, result, place: place < 0 ? results.length : place, isOpen: index - 1 === open },
       name: kept === null ? words.nothing : kept.name || nameOf(kept, scenario),
+      realCommand: realCommandOf(kept?.commands ?? [], scenario),
       colour: kept === null ? 'ink3' : (COLOURS[(index - 1) % COLOURS.length] ?? 's1'),
       isBest: isComplete && all.length > 0 && place < (report?.best ?? 0),
       cells: result === null ? [] : cellsOfTry(result, words, tell).map((cell) => asOnStage(cell, scenario)),
@@ -67,7 +71,12 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
     ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
     verdict:
       isComplete && report
-        ? describeTries(report, (index) => rows[index]?.name ?? '', { ...words, down })
+        ? describeTries(
+            report,
+            (index) => rows[index]?.name ?? '',
+            { ...words, down },
+            (wait) => sentenceCase(asOnStage(tell(wait), scenario)),
+          )
         : null,
   };
 }

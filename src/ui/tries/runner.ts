@@ -1,7 +1,7 @@
 import { createStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail } from '../../base/result.ts';
-import type { TriesProgress } from '../../model/tries.ts';
+import type { TriesProgress, TriesReport } from '../../model/tries.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { Page } from '../state/page.ts';
@@ -42,13 +42,15 @@ export class TriesRunner {
     });
   }
 
-  /** Resolves when the request has been played, has failed, or was cancelled or replaced. */
-  async play(request: TriesRequest): Promise<void> {
+  /** Resolves with the report once the request has been played; with null if it has failed, or was cancelled or replaced. */
+  async play(request: TriesRequest): Promise<TriesReport | null> {
     if (!isDeepEqual(this.current?.request, request)) {
       this.current = { request };
       this.current.ended = this.work(this.current);
     }
-    await this.current?.ended;
+    const job = this.current;
+    await job?.ended;
+    return job === this.current ? this.store.getState().report : null;
   }
 
   cancel(): void {

@@ -21,6 +21,7 @@ const BODY = {
   margin: '32px auto',
   padding: '0 16px',
 };
+const CODE = { display: 'block', color: '#444', fontSize: 12, fontWeight: 400 };
 const CELL = { padding: '4px 10px', borderBottom: '1px solid #ccc', textAlign: 'left' } as const;
 
 /** Saves the tries as one HTML file without scripts. React writes it, so names stay text. */
@@ -104,9 +105,12 @@ function SavedPage({
               </th>
             ))}
           </tr>
-          {rows.map(({ name, colour, cells }, i) => (
+          {rows.map(({ name, realCommand, colour, cells }, i) => (
             <tr key={i}>
-              <th style={{ ...CELL, color: colours[colour] }}>{name}</th>
+              <th style={{ ...CELL, color: colours[colour] }}>
+                {name}
+                {realCommand !== null && <code style={CODE}>{realCommand}</code>}
+              </th>
               {cells.map((cell, column) => (
                 <td key={column} style={CELL}>
                   {cell}

@@ -29,7 +29,7 @@ export function TriesTable({ rows }: { rows: readonly TryRow[] }) {
   );
 }
 
-function Row({ row: { kept, name, colour, isOpen, isBest, cells } }: { row: TryRow }) {
+function Row({ row: { kept, name, realCommand, colour, isOpen, isBest, cells } }: { row: TryRow }) {
   const { controller } = usePage();
   const colours = useColours();
   const [isRenaming, setRenaming] = useState(false);
@@ -49,6 +49,7 @@ function Row({ row: { kept, name, colour, isOpen, isBest, cells } }: { row: TryR
             <span>{name}</span>
           </button>
         )}
+        {realCommand !== null && <code title={realCommand}>{realCommand}</code>}
       </th>
       {Object.values(words.columns)
         .slice(1)

@@ -1,13 +1,16 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
-import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import { haveSameCommands, openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import type { Try } from '../../scenario/document/tries.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { lengthenTries } from '../state/tries.ts';
+import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { triesFigure } from './figure.ts';
+import { addRemedies } from './help.ts';
 import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
 import { TriesRunner } from './runner.ts';
 import { saveTriesPage } from './saved-page.tsx';
@@ -36,6 +39,9 @@ function Comparison({ open }: { open: OpenTries }) {
   const words = triesStrings();
   const shown = shownTriesOf(open, played);
   const { verdict } = shown;
+  const isUntried = (commands: Try['commands']) =>
+    !open.all.some((each) => haveSameCommands(each, { commands }));
+  const hasMoreRemedies = verdict !== null && shown.report?.remedies.some(isUntried) === true;
   const problem = played.error ?? (played.isCancelled ? words.cancelled : null);
   const button = (label: string, act: () => unknown) => (
     <button type="button" className="btn" onClick={() => void act()}>
@@ -55,11 +61,13 @@ function Comparison({ open }: { open: OpenTries }) {
             <span>
               {words.sentences([
                 words.span(formatTimeToMs(request.at), formatTimeToMs(request.until)),
+                words.modelOnly,
                 ...(open.open < 0 ? [words.next(formatTimeToMs(request.at))] : []),
               ])}
             </span>
             {verdict === null && problem === null && button(words.cancel, () => runner.cancel())}
             {verdict === null && problem !== null && button(words.resume, () => runner.play(request))}
+            {hasMoreRemedies && button(say.timeline.help, () => addRemedies(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
             {verdict !== null && button(words.save, () => saveTriesPage(page, open, shown))}
             {button(words.link, () => page.copyLink())}

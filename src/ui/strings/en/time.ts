@@ -34,6 +34,7 @@ export const timeControlStringsEn = {
     nothingToRedo: 'There is nothing to redo.',
     noCommand: 'There is no such command any more.',
     noBranch: 'There is no such branch any more.',
+    help: 'What would help?',
     tryElse: 'Try something else',
     tryElseHint: 'Go back to the moment of your action, and keep it as a try to compare',
     triesFull: (count: number) => `At most ${count} tries can be kept. Remove one first.`,

@@ -10,6 +10,8 @@ export const triesEn = {
   figure: (plotted: string) => `${plotted} over time, one curve for each try`,
   working: (percent: number) => `Playing the tries: ${percent} %`,
   cancelled: 'Not all tries have been played.',
+  noRemedy: 'There is no remedy to offer for this moment.',
+  replaced: 'The earlier tries were replaced. Undo brings them back.',
   cancel: 'Cancel',
   resume: 'Play the rest',
   span: (from: string, to: string) => `From ${from} to ${to}.`,

@@ -19,6 +19,20 @@ export const CAPTURE_STORIES_ZH = {
       elected: 'capture C 当选 owner，保留已有的表，并接管其余的表。',
     },
   },
+  'wrong-remedy': {
+    english: 'e76d497c',
+    title: '显而易见的办法是错的',
+    shows:
+      '一个 capture 连不上一个 store，同步停止。重启该 capture 只会让它回到同一个故障。把 leader 迁出这个健康的 store，事故才结束。',
+    beats: {
+      start: '2 个 capture 共同承担一个 changefeed。',
+      cut: 'capture B 到 store 3 的链路中断。客户端毫无察觉，但 checkpoint 停止推进。怎么办才好？',
+      restart: '卡住的 capture 嫌疑最大，于是运维人员重启了它。',
+      again: 'capture B 恢复后又分到 span，仍然连不上 store 3，同步延迟继续增长。',
+      evict: 'capture 从 leader 读取变更。因此，尽管 store 3 是健康的，运维人员还是驱逐了它的 leader。',
+      usual: '链路仍然中断，同步延迟却已恢复正常。',
+    },
+  },
   'owner-switch': {
     english: '205d2eeb',
     title: '迁移途中切换 owner',

@@ -1,0 +1,44 @@
+import { axeOn } from './axe.ts';
+import { choose, expect, linkOf, open, openAt, save, test, thing } from './helpers.ts';
+
+const SLOWLY = { timeout: 90_000 };
+const NAME = '<b>Drain</b> & wait';
+
+test('two remedies are compared by mouse, and a link and a saved page have both', async ({ page }) => {
+  await openAt(page, 'wrong-remedy', '4s');
+  const tryElse = page.getByRole('button', { name: 'Try something else' });
+  const tool = page.getByRole('tabpanel', { name: 'Tries' });
+  const names = tool.getByRole('rowheader').getByRole('button');
+  await choose(page, thing(page, /^Capture B/i), 'Kill capture B');
+  await tryElse.click();
+  await expect(names).toHaveCount(2);
+  await choose(page, thing(page, /^Capture B/i), 'Drain capture B');
+  await expect(tool.getByRole('status')).toHaveText(/^“Move all spans away from capture B” is best/, SLOWLY);
+  await tool.getByRole('button', { name: /^Rename “Move all spans/ }).click();
+  await page.keyboard.type(`${NAME}\n`);
+  await expect(names).toHaveText([NAME, 'Kill capture B', 'Do nothing']);
+  expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
+
+  const html = (await save(page, 'Save as a page')).toString();
+  expect(html).toContain('&lt;b&gt;Drain&lt;/b&gt; &amp; wait');
+  expect(html).toMatch(/<svg.*<table.*The limits of the model.*href="[^"]*tries=/s);
+
+  await names.nth(1).click();
+  await expect(tool.locator('[aria-current]')).toContainText('Kill capture B');
+  const link = await linkOf(page);
+  await page.goto('about:blank');
+  await open(page, link);
+  await expect(names).toHaveText([NAME, 'Kill capture B', 'Do nothing'], SLOWLY);
+  await expect(tool.locator('[aria-current]')).toContainText('Kill capture B');
+});
+
+test('on the first screen, What would help? says that waiting is enough @full', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '4.4s');
+  await page.getByRole('button', { name: 'What would help?', exact: true }).click();
+  const tool = page.getByRole('tabpanel', { name: 'Tries' });
+  await expect(tool.getByRole('status')).toHaveText(
+    /^No try beats waiting: all is usual again after/,
+    SLOWLY,
+  );
+  await expect(tool.getByRole('row', { name: /Restart store 3/ })).toContainText('tiup cluster start');
+});

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { orThrow } from '../../model/arguments.ts';
+import { aStoreDiesStory } from '../library/a-store-dies.ts';
+import { parseTry } from './parse-try.ts';
+import { realCommandOf } from './real-command.ts';
+
+const { cluster } = aStoreDiesStory;
+const PASTED = {
+  ...aStoreDiesStory,
+  cluster: { ...cluster, stores: cluster.stores.map((each, i) => ({ ...each, realId: 11 + i })) },
+};
+
+test.each([
+  ['evictLeader store=2', aStoreDiesStory, 'pd-ctl scheduler add evict-leader-scheduler 2'],
+  ['evictLeader store=2 state=off', aStoreDiesStory, 'pd-ctl scheduler remove evict-leader-scheduler-2'],
+  ['deleteStore store=2; kill process=store-1', PASTED, 'pd-ctl store delete 12; kill -9 <pid of store-11>'],
+  ['deleteStore store=4', PASTED, 'pd-ctl store delete <id>'],
+  ['resignPd; loseDisk store=1', aStoreDiesStory, null],
+])('%s', (text, scenario, expected) => {
+  expect(realCommandOf(orThrow(parseTry(text, 0)).commands, scenario)).toBe(expected);
+});
