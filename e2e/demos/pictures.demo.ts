@@ -177,10 +177,11 @@ test.describe('other screens', () => {
   });
 
   test('What would help?', async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem('raftide.dock', '400'));
     await open(page, '#/wrong-remedy?t=4.5s');
     await page.getByRole('button', { name: 'What would help?', exact: true }).click();
     await expect(page.locator('.tries output')).toContainText('all is usual again', SLOWLY);
-    await page.setViewportSize({ width: 1280, height: 1600 });
+    await page.setViewportSize({ width: 1366, height: 900 });
     await keep(page, 'tries', page.locator('.tries'));
   });
 
