@@ -37,7 +37,7 @@ test('on the first screen, What would help? says that waiting is enough @full', 
   await page.getByRole('button', { name: 'What would help?', exact: true }).click();
   const tool = page.getByRole('tabpanel', { name: 'Tries' });
   await expect(tool.getByRole('status')).toHaveText(
-    /^No try beats waiting: all is usual again after/,
+    /^For writes and lag, no try beats waiting: all is usual again after/,
     SLOWLY,
   );
   await expect(tool.getByRole('row', { name: /Restart store 3/ })).toContainText('tiup cluster start');

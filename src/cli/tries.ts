@@ -73,7 +73,7 @@ async function tries(args: Args, io: Io): Promise<Result<number>> {
 
 function asText(
   document: ScenarioDoc,
-  { report, rows }: { report: TriesComparison; rows: string[][] },
+  { report, columns, rows }: { report: TriesComparison; columns: string[]; rows: string[][] },
 ): string {
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
   const realCommands = report.tries.flatMap(({ name, realCommand }) =>
@@ -83,8 +83,8 @@ function asText(
   return [
     `${document.id}, seed ${document.seed}, timers: ${timers}, from ${from} to ${to}`,
     formatTable(
-      [Object.values(triesWordsEn.columns), ...rows.map((row) => row.map(escapeControlChars))],
-      [1, 2, 3, 4],
+      [columns, ...rows.map((row) => row.map(escapeControlChars))],
+      [...columns.keys()].slice(1, -1),
     ),
     escapeControlChars(report.verdict),
     ...(realCommands.length === 0 ? [] : [['On a real cluster:', ...realCommands].join('\n')]),

@@ -4,7 +4,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
-import { cellsOfTry, triesWordsEn } from '../model/words/tries.ts';
+import { cellsOfTry, columnsOfTries, triesWordsEn } from '../model/words/tries.ts';
 import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
@@ -26,7 +26,7 @@ export interface TriesPlan {
 /** Plays and ranks tries. Returns the report, and the rows of its table. */
 export async function triesComparison(
   plan: TriesPlan,
-): Promise<Result<{ report: TriesComparison; rows: string[][] }>> {
+): Promise<Result<{ report: TriesComparison; columns: string[]; rows: string[][] }>> {
   const { scenario, at, until } = plan;
   const requestFor = (all: readonly Try[]) => {
     const lists = all.map(({ commands }) => commands);
@@ -59,9 +59,10 @@ export async function triesComparison(
       kept,
       linkBaseUrl(plan.base),
     ),
+    columns: columnsOfTries(played, triesWordsEn),
     rows: played.tries.map((each) => [
       typedNameOfTry(kept, each.index),
-      ...cellsOfTry(each, triesWordsEn, (why) => formatStatement(why, english)),
+      ...cellsOfTry(each, played, triesWordsEn, (why) => formatStatement(why, english)),
     ]),
   });
 }

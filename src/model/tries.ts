@@ -29,6 +29,8 @@ export interface TryResult {
   readonly index: number;
   /** The time from the fork until all is usual again and stays so; null if that is not reached. */
   readonly recoveredAfterMs: number | null;
+  /** The time from the fork until no Region is short of a replica: 0 if none is short from then on, and null if that is not reached. */
+  readonly wholeAfterMs: number | null;
   /** The worst lag of the changefeeds and views that are judged; null without one. */
   readonly worstLagMs: number | null;
   readonly withoutServiceMs: number;
@@ -54,6 +56,8 @@ export interface TriesReport {
   readonly tries: readonly TryResult[];
   /** How many of the first tries share the first place; 0 if none recovers. */
   readonly best: number;
+  /** True if doing nothing would share the first place, but for the time of a repair. */
+  readonly winsByRepair: boolean;
   /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
   readonly helpsInPart: boolean;
   /** What an operator could do about the waits at the fork, whether or not it was tried. */

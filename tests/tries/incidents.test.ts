@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { storyOf } from '../../src/engine/testing.ts';
 import { triesComparison } from '../../src/headless/tries.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { parseTry } from '../../src/scenario/actions/parse-try.ts';
@@ -38,13 +39,17 @@ test('a slow disk is not usual, although the lag looks so', async () => {
   ]);
 });
 
-test('a dead store has not recovered before its lag has had time to grow, and a useless remedy ties with waiting', async () => {
+test('a dead store has not recovered before its lag has had time to grow, and a restart beats waiting only in its replicas', async () => {
   const { tries, verdict } = await ranked('dead store', 'restart process=store-2', 'deleteStore store=2');
-  expect(tries[0]).toMatchObject({
+  expect(tries[0]?.name).toBe('restart process=store-2');
+  expect(tries[1]).toMatchObject({
     name: 'Do nothing',
+    wholeAfterMs: null,
     recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,
   });
-  expect(verdict).toMatch(/^No try beats waiting/);
+  expect(verdict).toMatch(
+    /^For writes and lag, no try beats waiting.* With “restart.* still short of a replica/,
+  );
   expect(tries.at(-1)?.notCarriedOut).toMatch(/would leave 2 stores/);
 });
 
@@ -61,4 +66,18 @@ test('a bulk load before the trouble does not count as the usual rate', async ()
   const { tries } = await ranked('starved scan', 'pauseChangefeed changefeed=cf-new');
   expect(tries[0]?.recoveredAfterMs).toBeLessThan(2_000);
   expect(tries[0]?.prices).toEqual([{ is: 'stopped', changefeed: 'cf-new' }]);
+});
+
+test('an earlier repair wins when nothing else differs', async () => {
+  const at = 4_000_000;
+  const tries = [orThrow(parseTry('pdConfig name=max-store-down-time value=1s', at))];
+  const plan = { scenario: storyOf('store-lost'), at, tries, until: 8_000_000, base: null };
+  const { report, columns } = orThrow(await triesComparison(plan));
+  expect(columns).toContain('Whole after');
+  expect(report.best).toBe(1);
+  // Store 3 died at 1.5 s. So it is down at once for a limit of 1 s, and at 5.5 s for the story's 4 s. A patrol and a snapshot follow.
+  expect(report.tries.map(({ wholeAfterMs }) => Math.floor((wholeAfterMs ?? Infinity) / 750))).toEqual([
+    0, 2,
+  ]);
+  expect(report.verdict).toMatch(/^With “pdConfig.*”, all Regions are whole after .* little data/);
 });

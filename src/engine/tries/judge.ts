@@ -88,6 +88,11 @@ export class TriesJudge {
     const { order, best } = rankTries(this.contenders(played, commands), this.electionMs, ({ index }) =>
       tied.has(index),
     );
+    const withoutRepairs = rankTries(
+      order.map((each) => ({ ...each, wholeAfterMs: 0 })),
+      this.electionMs,
+      ({ index }) => tied.has(index),
+    );
     const plotted = this.whatSuffers(played);
     const from = Math.max(fork.troubleAt - LEAD_ELECTIONS * criteria.electionUs, 2 * fork.at - until);
     const times = curveTimes(from, until);
@@ -103,6 +108,7 @@ export class TriesJudge {
       const {
         index,
         recoveredAfterMs,
+        wholeAfterMs,
         worstLagMs,
         withoutServiceMs,
         failedWrites,
@@ -115,6 +121,7 @@ export class TriesJudge {
       return {
         index,
         recoveredAfterMs,
+        wholeAfterMs,
         worstLagMs,
         withoutServiceMs,
         failedWrites,
@@ -133,6 +140,7 @@ export class TriesJudge {
       tries,
       best,
       helpsInPart,
+      winsByRepair: isWaitingFirst(withoutRepairs) && !isWaitingFirst({ order, best }),
       remedies: fork.remedies(),
       lasting: lastingWaitsOf(helpsInPart ? [first] : unpriced),
     };
@@ -146,6 +154,10 @@ export class TriesJudge {
       .find(({ lagAt, serviceAt }) => (lagAt ?? serviceAt) !== null);
     return trouble === undefined || (trouble.serviceAt ?? -1) >= (trouble.lagAt ?? -1) ? 'latency' : 'lag';
   }
+}
+
+function isWaitingFirst({ order, best }: { order: readonly Contender[]; best: number }): boolean {
+  return order.slice(0, best).some(({ index }) => index === 0);
 }
 
 /** One failure can hide another, which shows only in a try that has mended the first. */

@@ -10,7 +10,7 @@ import type { RecordedRun } from './recorded-run.ts';
 /** What is kept of a try's run once it has ended, so that the run itself can be freed. */
 export interface PlayedTry extends Pick<
   TryResult,
-  'withoutServiceMs' | 'failedWrites' | 'notCarriedOut' | 'fingerprint'
+  'wholeAfterMs' | 'withoutServiceMs' | 'failedWrites' | 'notCarriedOut' | 'fingerprint'
 > {
   readonly samples: readonly HealthSample[];
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
@@ -37,6 +37,7 @@ export function playedTryOf(recorded: RecordedRun, at: SimTime, own: readonly Sc
   );
   return {
     ...{ outcome, hasTimedOut, failedWrites: failedWrites ?? 0, withoutServiceMs: withoutServiceMs ?? 0 },
+    wholeAfterMs: wholeAfterMsOf(run, from),
     samples: health.samples,
     worstLagsMs: new Map(
       [...meter.changefeeds, ...meter.views].map(([id, log]) => [id, inMs(log.worst(from, world.now))]),
@@ -49,6 +50,13 @@ export function playedTryOf(recorded: RecordedRun, at: SimTime, own: readonly Sc
     loadFactor: schedule.load?.times ?? 1,
     isAtRest: run.state === 'ended' && run.watch.rest.drained,
   };
+}
+
+/** After a disaster the upstream cluster is not repaired, so its Regions do not count. */
+function wholeAfterMsOf({ schedule, watch }: RecordedRun['run'], from: SimTime): number | null {
+  const last = watch.shortages.at(-1);
+  if (last === undefined || schedule.lost) return 0;
+  return last.until === null ? null : Math.max(0, last.until - from) / US_PER_MS;
 }
 
 function inMs(us: number | null): number | null {

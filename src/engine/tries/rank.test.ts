@@ -4,6 +4,7 @@ import { isWithinLuck, losesTo, rankTries, type Contender } from './rank.ts';
 const ELECTION_MS = 1_000;
 const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Contender => ({
   ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], stopsProcess: false },
+  wholeAfterMs: 0,
   ...more,
 });
 
@@ -20,6 +21,22 @@ test.each<[string, Contender[], number[], number]>([
     'an outage outweighs a lead',
     [tried(0, null), tried(1, 2_300, { withoutServiceMs: 1_300 }), tried(2, 3_800)],
     [2, 1, 0],
+    1,
+  ],
+  [
+    'the sooner repair breaks a tie',
+    [
+      tried(0, 0, { wholeAfterMs: null }),
+      tried(1, 0, { wholeAfterMs: 4_000 }),
+      tried(2, 0, { wholeAfterMs: 900 }),
+    ],
+    [2, 1, 0],
+    1,
+  ],
+  [
+    'a repair does not outweigh a recovery',
+    [tried(0, 3_000), tried(1, 1_000, { wholeAfterMs: null })],
+    [1, 0],
     1,
   ],
   ['none is best if none recovers', [tried(0, null, { worstLagMs: 9_000 }), tried(1, null)], [1, 0], 0],

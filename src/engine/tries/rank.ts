@@ -13,7 +13,7 @@ const LUCK = 2;
 
 export interface Contender extends Pick<
   TryResult,
-  'index' | 'recoveredAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices'
+  'index' | 'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices'
 > {
   /** True if the try kills or freezes a process, even if that comes back. */
   readonly stopsProcess: boolean;
@@ -30,7 +30,9 @@ export function rankTries<T extends Contender>(
   for (let rest = tries; rest.length > 0; rest = rest.filter((each) => !order.includes(each))) {
     const leaders = leadersOf(rest, electionMs);
     const isFirstPlace = order.length === 0 && leaders[0]?.recoveredAfterMs !== null;
-    const tied = isFirstPlace ? rest.filter((each) => leaders.includes(each) || isTied(each)) : leaders;
+    const keepsUp = (each: T) =>
+      isTied(each) && !isAhead(leaders[0]?.wholeAfterMs ?? null, each.wholeAfterMs, electionMs);
+    const tied = isFirstPlace ? rest.filter((each) => leaders.includes(each) || keepsUp(each)) : leaders;
     if (isFirstPlace) best = tied.length;
     const leastOutageMs = Math.min(...tied.map(({ withoutServiceMs }) => withoutServiceMs));
     const keyOf = (each: T) => [
@@ -48,7 +50,7 @@ export function rankTries<T extends Contender>(
   return { order, best };
 }
 
-/** Returns the tries that come next: those that recover first at the least outage, or else those that do the least harm and lag least. */
+/** Returns the tries that come next: those that recover first at the least outage, or else those that do the least harm and lag least. The repair of lost replicas breaks a tie. */
 function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number): readonly T[] {
   const near = (some: readonly T[], valueOf: (each: T) => number, margin: number) => {
     const least = Math.min(...some.map(valueOf));
@@ -61,7 +63,8 @@ function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number)
       ? recovering
       : near(recovering, ({ prices }) => prices.filter(({ is }) => is !== 'down').length, 0);
   const served = near(harmless, ({ withoutServiceMs }) => withoutServiceMs, OUTAGE * electionMs);
-  return near(served, timeOf, TIE * electionMs);
+  const soonest = near(served, timeOf, TIE * electionMs);
+  return near(soonest, ({ wholeAfterMs }) => wholeAfterMs ?? Infinity, TIE * electionMs);
 }
 
 function timeOf({ recoveredAfterMs, worstLagMs }: Contender): number {
@@ -76,10 +79,11 @@ function harshnessOf({ index, prices, stopsProcess }: Contender): number {
   return prices.length > 0 ? 2 : 1;
 }
 
-/** True if a try does worse than another in its time, its service or its lag, and better in none. A mixed result is no loss. */
+/** True if a try does worse than another in its time, its repair, its service or its lag, and better in none. A mixed result is no loss. */
 export function losesTo(each: Contender, other: Contender, electionMs: number): boolean {
   const beats = (a: Contender, b: Contender) =>
     isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs) ||
+    isAhead(a.wholeAfterMs, b.wholeAfterMs, electionMs) ||
     a.withoutServiceMs + SAME_OUTAGE * electionMs < b.withoutServiceMs ||
     (a.worstLagMs ?? 0) + TIE * electionMs < (b.worstLagMs ?? 0);
   return beats(other, each) && !beats(each, other);

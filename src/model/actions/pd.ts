@@ -34,7 +34,7 @@ export const PD_ACTIONS = {
   }),
   placeLeaders: declareAction({
     words:
-      'Keep Region leaders in a zone or out of it, with placement rules (pd-ctl config placement-rules save). It switches the rule checker on.',
+      'Keep Region leaders in a zone or out of it, with placement rules (pd-ctl config placement-rules rule-bundle save). It switches the rule checker on.',
     params: {
       az: param('az', 'the zone'),
       where: choiceParam(['in', 'out', 'any'], 'in, out, or any to lift the zone’s rule'),
@@ -46,7 +46,7 @@ export const PD_ACTIONS = {
     realCommand: ({ az, where }) =>
       where === 'any'
         ? ''
-        : `pd-ctl config placement-rules save --in <rules that keep leaders ${where === 'in' ? 'in' : 'out of'} ${az}>`,
+        : `pd-ctl config placement-rules rule-bundle save --in <rules that keep leaders ${where === 'in' ? 'in' : 'out of'} ${az}>`,
     example: 'placeLeaders az=az-3 where=out',
     source: 'pd: pkg/schedule/placement/rule_manager.go',
   }),
@@ -78,7 +78,7 @@ export const pdActionWords: TranslationsFor<PdActionSentences> = {
   'do.switch-scheduler': (name, state) => `switch PD's ${name} ${state}`,
   'do.place-leaders': (zone, where) =>
     where === 'any'
-      ? `lift the rule for leaders in ${zone}`
-      : `keep leaders ${where === 'in' ? 'in' : 'out of'} ${zone}`,
+      ? `lift the rule for leaders in zone ${zone}`
+      : `keep leaders ${where === 'in' ? 'in' : 'out of'} zone ${zone}`,
   'do.set-pd-option': (name, value) => `set PD's ${name} to ${value}`,
 };

@@ -21,6 +21,14 @@ export const triesWordsEn = {
   waitingTies: (ms: number) => `No try beats waiting: ${usualAfter(ms)} by itself.`,
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
   tie: (names: readonly string[], ms: number) => `${listed(names)} tie. With the first, ${usualAfter(ms)}.`,
+  waitingKeepsUp: (ms: number) => `For writes and lag, no try beats waiting: ${usualAfter(ms)} by itself.`,
+  staysUsual: 'Writes and lag stay usual.',
+  wholeWith: (name: string, ms: number) =>
+    `With ${name}, all Regions are whole after ${formatRoundedMs(ms)}.`,
+  wholeAlone: (ms: number) => `If nothing is done, all Regions are whole after ${formatRoundedMs(ms)}.`,
+  staysShort: (ms: number) =>
+    `If nothing is done, Regions are still short of a replica after ${formatRoundedMs(ms)}.`,
+  littleData: 'With so little data, a repair is mostly PD’s timers and limits.',
   isFree: 'That costs nothing else.',
   costs: (parts: readonly string[]) => `The price: ${listed(parts)}.`,
   withoutService: (ms: number) => `${formatRoundedMs(ms)} more without service`,
@@ -41,6 +49,7 @@ export const triesWordsEn = {
     lag: 'Worst lag',
     outage: 'Without service',
     failed: 'Failed writes',
+    whole: 'Whole after',
     price: 'Other price',
   },
 };
@@ -64,8 +73,37 @@ export function describePrice(price: Price, words: TriesWords): string {
   }
 }
 
-/** Says which try is best and what it costs, or that several tie. `nameOf` names a try other than doing nothing. */
+/** Says which try is best and what it costs, or that several tie, and how long a repair takes. `nameOf` names a try other than doing nothing. */
 export function describeTries(
+  report: TriesReport,
+  nameOf: (index: number) => string,
+  words: TriesWords,
+  tell: (wait: WaitStatement) => string,
+): string {
+  const { tries, atMs, untilMs } = report;
+  const untouched = tries.find(({ index }) => index === 0);
+  const [winner] = tries;
+  const recovery = describeRecovery(report, nameOf, words, tell);
+  if (untouched === undefined || winner === undefined || untouched.wholeAfterMs === 0) return recovery;
+  const alone =
+    untouched.wholeAfterMs === null
+      ? words.staysShort(untilMs - atMs)
+      : words.wholeAlone(untouched.wholeAfterMs);
+  const { recoveredAfterMs: waitMs } = untouched;
+  const remark = (winner.wholeAfterMs ?? untouched.wholeAfterMs) === null ? [] : [words.littleData];
+  if (waitMs === null || winner.wholeAfterMs === null || !report.winsByRepair)
+    return waitMs === 0 ? words.sentences([words.staysUsual, alone, ...remark]) : recovery;
+  const costs = costsOf(winner, untouched, words);
+  return words.sentences([
+    ...(waitMs === 0 ? [] : [words.waitingKeepsUp(waitMs)]),
+    words.wholeWith(words.quote(nameOf(winner.index)), winner.wholeAfterMs),
+    ...(costs.length === 0 ? [] : [words.costs(costs)]),
+    alone,
+    ...remark,
+  ]);
+}
+
+function describeRecovery(
   report: TriesReport,
   nameOf: (index: number) => string,
   words: TriesWords,
@@ -108,9 +146,19 @@ function costsOf(result: TryResult, untouched: TryResult, words: TriesWords): st
   ];
 }
 
+function hasShortage(report: TriesReport | null): boolean {
+  return report?.tries.some(({ wholeAfterMs }) => wholeAfterMs !== 0) === true;
+}
+
+/** Returns the headings of the table. It has the time of a repair only if some try was short of a replica. */
+export function columnsOfTries(report: TriesReport | null, { columns }: TriesWords): string[] {
+  return Object.values(columns).filter((title) => title !== columns.whole || hasShortage(report));
+}
+
 /** Returns a try's cells of the table, from its recovery to its price. `tell` puts the engine's reason into words. */
 export function cellsOfTry(
   result: TryResult,
+  report: TriesReport,
   words: TriesWords,
   tell: (why: NonNullable<TryResult['notCarriedOut']>) => string,
 ): string[] {
@@ -126,6 +174,12 @@ export function cellsOfTry(
     worstLagMs === null ? '—' : formatRoundedMs(worstLagMs),
     formatRoundedMs(withoutServiceMs),
     String(failedWrites),
+    ...(hasShortage(report) ? [wholeText(result, words)] : []),
     remarks.join('; '),
   ];
+}
+
+function wholeText({ wholeAfterMs }: TryResult, words: TriesWords): string {
+  if (wholeAfterMs === 0) return '—';
+  return wholeAfterMs === null ? words.never : formatRoundedMs(wholeAfterMs);
 }

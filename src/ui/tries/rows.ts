@@ -63,7 +63,10 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
       realCommand: realCommandOf(kept?.commands ?? [], scenario),
       colour: kept === null ? 'ink3' : (COLOURS[(index - 1) % COLOURS.length] ?? 's1'),
       isBest: isComplete && all.length > 0 && place < (report?.best ?? 0),
-      cells: result === null ? [] : cellsOfTry(result, words, tell).map((cell) => asOnStage(cell, scenario)),
+      cells:
+        result === null || report === null
+          ? []
+          : cellsOfTry(result, report, words, tell).map((cell) => asOnStage(cell, scenario)),
     } as const;
   });
   const down = (process: string) => asOnStage(words.down(process), scenario);

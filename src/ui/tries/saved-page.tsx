@@ -11,6 +11,7 @@ import { translateStory } from '../strings/index.ts';
 import { readPalette, type Palette } from '../theme/palette.ts';
 import { timersLabelText } from '../widgets/timers-switch.tsx';
 import { triesFigure } from './figure.ts';
+import { columnsOfTries } from '../../model/words/tries.ts';
 import { labelOf, triesStrings, type ShownTries } from './rows.ts';
 
 const FIGURE_SIZE = { w: 760, h: 280 };
@@ -99,7 +100,7 @@ function SavedPage({
       <table style={{ borderCollapse: 'collapse', fontSize: 14 }}>
         <tbody>
           <tr>
-            {Object.values(words.columns).map((title) => (
+            {columnsOfTries(report, words).map((title) => (
               <th key={title} style={CELL}>
                 {title}
               </th>

@@ -1,20 +1,22 @@
 import { Pencil, X } from 'lucide-react';
 import { useState } from 'react';
+import { columnsOfTries } from '../../model/words/tries.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Try } from '../../scenario/document/tries.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage } from '../state/context.ts';
 import { openTry, removeTry, renameTry } from '../state/tries.ts';
-import { triesStrings, type TryRow } from './rows.ts';
+import { triesStrings, type ShownTries, type TryRow } from './rows.ts';
 
-export function TriesTable({ rows }: { rows: readonly TryRow[] }) {
+export function TriesTable({ rows, report }: ShownTries) {
+  const columns = columnsOfTries(report, triesStrings());
   return (
     <table className="tries-table">
       <thead>
         <tr>
-          {Object.values(triesStrings().columns).map((title) => (
-            <th key={title} scope="col">
+          {columns.map((title) => (
+            <th key={title} scope="col" data-price={title === columns.at(-1) || undefined}>
               {title}
             </th>
           ))}
@@ -22,14 +24,20 @@ export function TriesTable({ rows }: { rows: readonly TryRow[] }) {
       </thead>
       <tbody>
         {rows.map((row) => (
-          <Row key={JSON.stringify(row.kept?.commands ?? [])} row={row} />
+          <Row key={JSON.stringify(row.kept?.commands ?? [])} row={row} columns={columns} />
         ))}
       </tbody>
     </table>
   );
 }
 
-function Row({ row: { kept, name, realCommand, colour, isOpen, isBest, cells } }: { row: TryRow }) {
+function Row({
+  row: { kept, name, realCommand, colour, isOpen, isBest, cells },
+  columns,
+}: {
+  row: TryRow;
+  columns: readonly string[];
+}) {
   const { controller } = usePage();
   const colours = useColours();
   const [isRenaming, setRenaming] = useState(false);
@@ -51,13 +59,11 @@ function Row({ row: { kept, name, realCommand, colour, isOpen, isBest, cells } }
         )}
         {realCommand !== null && <code title={realCommand}>{realCommand}</code>}
       </th>
-      {Object.values(words.columns)
-        .slice(1)
-        .map((title, i) => (
-          <td key={title} data-title={title}>
-            {cells[i] ?? (i === 0 ? '…' : '')}
-          </td>
-        ))}
+      {columns.slice(1).map((title, i) => (
+        <td key={title} data-title={title} data-price={title === words.columns.price || undefined}>
+          {cells[i] ?? (i === 0 ? '…' : '')}
+        </td>
+      ))}
       <td>
         {kept !== null && (
           <>

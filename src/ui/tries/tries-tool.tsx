@@ -56,7 +56,7 @@ function Comparison({ open }: { open: OpenTries }) {
           <output className="chart-voice">
             {verdict ?? problem ?? words.working(Math.floor((100 * played.done) % 100))}
           </output>
-          <TriesTable rows={shown.rows} />
+          <TriesTable {...shown} />
           <footer>
             <span>
               {words.sentences([
