@@ -88,7 +88,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   if (!variedRuns.ok) return variedRuns;
   const { over, values, warnings, shortensLease } = variedRuns.value;
   const against = againstOf(scenario, clicks, request, dial);
-  const isLeftOut = leftOutClickTest(scenario, clicks, dial === null ? over : []);
+  const isLeftOut = leftOutClickTest(scenario, clicks, over, dial);
   const runs: ScenarioDoc[] = [];
   const points: PlannedChartPoint[] = [];
   for (const [i, each] of variedRuns.value.runs.entries()) {
@@ -235,8 +235,10 @@ function leftOutClickTest(
   { commands }: ScenarioDoc,
   clicks: readonly number[],
   variedPaths: readonly string[],
+  dial: TradeOffDial | null,
 ) {
-  const variedSteps = variedPaths.map(stepsOf).filter(([root]) => root === 'commands');
+  // The paths of a dial count only the story's own commands.
+  const variedSteps = (dial === null ? variedPaths : []).map(stepsOf).filter(([root]) => root === 'commands');
   const userCommands = commands.flatMap((command, index) => {
     if (!clicks.includes(index) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
     return {
