@@ -12,6 +12,7 @@ export type CdcConfig = SystemConfig['cdc'];
 export type TicdcConfig = SystemConfig['ticdc'];
 export type ClientConfig = SystemConfig['client'];
 export type TxnConfig = SystemConfig['txn'];
+export type DatabaseConfig = SystemConfig['database'];
 export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 

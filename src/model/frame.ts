@@ -466,6 +466,8 @@ export interface TargetRow {
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly SinkPartitionProgress[];
+  /** The sink's `worker-count`. Only for a SQL database. */
+  readonly workers?: number;
   /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
   /** How the changefeed's target differs from upstream; null before there is anything to compare. */

@@ -6,6 +6,7 @@ import { isRecordKey } from '../../model/record-key.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
+import { withSinkParameter } from '../../model/sink-advice.ts';
 import {
   DEFAULT_SINK,
   parseSinkUri,
@@ -116,12 +117,15 @@ export const CHANGEFEED_HANDLERS = {
     },
   },
   updateChangefeed: {
-    whyNot: ({ changefeed, sink, targetTs, filter }, state) => {
+    whyNot: (action, state) => {
+      const { changefeed, sink, targetTs, filter, workerCount } = action;
       const refusal = whyNoChangefeed(changefeed, state) ?? whyFilterIsRefused(changefeed, filter, state);
       if (refusal !== null) return refusal;
       // Like TiCDC, refuse to update a changefeed unless it is stopped or failed: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, state)) return ['no.changefeed-stopped', changefeed];
-      if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
+      if ((sink ?? targetTs ?? filter ?? workerCount) === undefined) return ['no.change'];
+      if (workerCount !== undefined && sinkAfterUpdate(action, state) === undefined)
+        return ['no.sink-workers', changefeed];
       if (sink === undefined) return null;
       // Refuse to move a changefeed with a redo log or syncpoints to another target: those would continue, although the downstream cluster
       // that they are for would get no more writes.
@@ -134,7 +138,9 @@ export const CHANGEFEED_HANDLERS = {
     },
     whyNotAnew: ({ changefeed, targetTs }, { world }) =>
       whyEndsBefore(targetTs, infoOfChangefeed(changefeed, world)?.startTs),
-    perform: ({ changefeed, sink, targetTs, filter }, ctx) => {
+    perform: (action, ctx) => {
+      const { changefeed, targetTs, filter } = action;
+      const sink = sinkAfterUpdate(action, ctx);
       const change = {
         ...changefeedFilterField(filter),
         ...(sink === undefined ? {} : { sink }),
@@ -268,6 +274,17 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   if (server === null || !world.hasProcess(server.id)) return null;
   const { kind } = world.process(server.id);
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
+}
+
+/** Returns the URI that an update gives a changefeed; undefined if it gives none, or sets the workers of a sink that has none. */
+function sinkAfterUpdate(
+  { changefeed, sink, workerCount }: ActionOf['updateChangefeed'],
+  state: ActionPreconditionState,
+): string | undefined {
+  if (workerCount === undefined) return sink;
+  const uri = sink ?? expectedChangefeedState(changefeed, state).info?.sink ?? DEFAULT_SINK;
+  const changed = withSinkParameter(uri, 'worker-count', String(workerCount));
+  return changed.ok ? changed.value : undefined;
 }
 
 function hasStopped(changefeed: ChangefeedId, current: ActionPreconditionState): boolean {

@@ -58,11 +58,16 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
   },
   mysql: {
     add: ({ server, tidb }, builder, tables) =>
-      addOnce(server, 'sql-server', new SqlServerActor(tables, tidb), builder),
-    row(_, process, { scenario }) {
+      addOnce(
+        server,
+        'sql-server',
+        new SqlServerActor(tables, tidb, builder.scenario.config.database),
+        builder,
+      ),
+    row({ workers }, process, { scenario }) {
       const server = sqlServerActor(process);
       const tables = scenario.cluster.tables === undefined ? {} : { tables: server.status() };
-      return { parts: server.parts(), balances: balancesIn(server, scenario), ...tables };
+      return { parts: server.parts(), workers, balances: balancesIn(server, scenario), ...tables };
     },
   },
 };

@@ -24,6 +24,7 @@ import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
 import { placesLeaders } from './nemesis/leader-zones.ts';
+import { changesSinkWorkers } from './nemesis/sink-workers.ts';
 import { changesStoreSettings, drawStoreSetting } from './nemesis/store-settings.ts';
 import { drawStreamingFaults } from './nemesis/streams.ts';
 
@@ -100,12 +101,14 @@ export class RandomActionMix implements FaultInjector {
   private readonly electionUs: number;
   private readonly kinds: readonly ActionKind[];
   private readonly config: ScenarioDoc['config'];
+  private readonly drawsWorkers: boolean;
   private last: Action | null = null;
 
   constructor(scenario: ScenarioDoc) {
     const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
     this.config = scenario.config;
+    this.drawsWorkers = changesSinkWorkers(scenario);
     this.electionUs = electionTimeoutUsOf(scenario);
     this.readers = ['nobody', ...readWorkloadsOf(scenario).map(({ id }) => id)];
     this.untilUs = MIX_ELECTIONS * this.electionUs;
@@ -151,6 +154,7 @@ export class RandomActionMix implements FaultInjector {
     if (kind === 'storeConfig') return drawStoreSetting(this.config, frame, rng);
     if (kind === 'sql') return drawStreamingFaults(frame, rng).find((action) => action.do === 'sql') ?? null;
     const paramTexts = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
+      .filter(([name]) => name !== 'workerCount' || this.drawsWorkers)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
       .map(
         ([name, param]) => `${name}=${JSON.stringify(this.one(this.values(kind, name, param, frame)) ?? '')}`,

@@ -113,14 +113,29 @@ export const CHANGEFEED_ACTIONS = {
   }),
   updateChangefeed: declareAction({
     words:
-      'Give a stopped changefeed another sink, end or filter. It goes on from its checkpoint when it is resumed.',
+      'Give a stopped changefeed another sink, end, filter or number of workers. It goes on from its checkpoint when it is resumed.',
     params: {
       changefeed: CHANGEFEED_PARAM,
       sink: optional(param('text', 'the new sink URI; it gets what comes behind the checkpoint')),
       targetTs: TARGET_TS_PARAM,
       filter: FILTER,
+      workerCount: optional(
+        rangeParam(
+          'number',
+          1,
+          1_024,
+          'sets `worker-count` in the URI of an SQL sink, and keeps the rest of it',
+        ),
+      ),
     },
-    says: ({ changefeed }) => ['do.update-changefeed', changefeed],
+    says: ({ changefeed, workerCount }) =>
+      workerCount === undefined
+        ? ['do.update-changefeed', changefeed]
+        : ['do.set-workers', changefeed, workerCount],
+    realCommand: ({ changefeed, sink, targetTs, filter, workerCount }) =>
+      workerCount === undefined || (sink ?? targetTs ?? filter) !== undefined
+        ? ''
+        : `cdc cli changefeed update -c ${changefeed} --sink-uri <its URI with worker-count=${workerCount}>`,
     example: 'updateChangefeed changefeed=cf-1 sink=blackhole://',
     source: 'tiflow: cdc/api/v2/changefeed.go',
   }),
@@ -190,6 +205,7 @@ export type ChangefeedActionSentences = {
   'do.resume-changefeed': [changefeed: ChangefeedId];
   'do.remove-changefeed': [changefeed: ChangefeedId];
   'do.update-changefeed': [changefeed: ChangefeedId];
+  'do.set-workers': [changefeed: ChangefeedId, count: number];
   'do.split-spans': [changefeed: ChangefeedId];
   'do.move-span': [changefeed: ChangefeedId, key: string, to: ProcessId];
   'do.drain-capture': [process: ProcessId];
@@ -203,6 +219,7 @@ export const changefeedActionWords: TranslationsFor<ChangefeedActionSentences> =
   'do.resume-changefeed': (changefeed) => `resume changefeed ${changefeed}`,
   'do.remove-changefeed': (changefeed) => `remove changefeed ${changefeed}`,
   'do.update-changefeed': (changefeed) => `change changefeed ${changefeed}`,
+  'do.set-workers': (changefeed, count) => `set worker-count of changefeed ${changefeed} to ${count}`,
   'do.split-spans': (changefeed) => `divide the spans of ${changefeed} anew`,
   'do.move-span': (changefeed, key, to) =>
     key === ''

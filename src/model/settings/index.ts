@@ -3,6 +3,7 @@ import type { Setting } from './setting.ts';
 import { CAUSAL_TS_SETTINGS } from './causal-ts.ts';
 import { CDC_SETTINGS } from './cdc.ts';
 import { CLIENT_SETTINGS } from './client.ts';
+import { DATABASE_SETTINGS } from './database.ts';
 import { DISK_SETTINGS } from './disk.ts';
 import { NET_SETTINGS } from './net.ts';
 import { PD_SETTINGS } from './pd.ts';
@@ -32,6 +33,7 @@ export const SETTINGS = {
   replication: REPLICATION_SETTINGS,
   reads: READ_SETTINGS,
   txn: TXN_SETTINGS,
+  database: DATABASE_SETTINGS,
 };
 
 /** Every setting with its real value, or with its value on fast timers. */

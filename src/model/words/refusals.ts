@@ -156,6 +156,7 @@ export type RefusalSentences = {
   'no.last-column': [table: string];
   'no.more-ids': [];
   'no.whole-tables': [changefeed: ChangefeedId];
+  'no.sink-workers': [changefeed: ChangefeedId];
   'no.second-region': [changefeed: ChangefeedId];
   'no.key-in-range': [startKey: string, endKey: string];
   'no.span': [changefeed: ChangefeedId, key: string];
@@ -383,6 +384,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     'the bank workload needs the table bank.accounts, with its rows and its original columns',
   'no.last-column': (table) => `${table} must keep at least one column besides its primary key`,
   'no.more-ids': 'a run has at most 995 tables, with at most 250 columns each',
+  'no.sink-workers': (changefeed) =>
+    `the sink of ${changefeed} has no worker-count; expected a mysql:// or tidb:// sink`,
   'no.whole-tables': (changefeed) =>
     `the sink of ${changefeed} needs whole tables: a table cannot be split into spans`,
   'no.second-region': (changefeed) => `${changefeed} has no Region boundary to split at`,

@@ -1,17 +1,20 @@
 import type { Action } from '../../model/command.ts';
 import { computeNodeNumberOf } from '../../model/ids.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioCommand } from './document.ts';
 
 /** Which commands one click has sent. Only the commands decide that, so whoever opens a link finds the same clicks as its sender. */
 
 /**
  * True if `command` belongs to the click that has sent `click` so far. One click can send a transaction's BEGIN with its further statements,
- * the same signal to a compute node in every streaming cluster, or the commands that enable PD's balancing.
+ * the same signal to a compute node in every streaming cluster, the commands that enable PD's balancing, or those that change
+ * a sink's workers.
  */
 export function continuesClick(click: readonly ScenarioCommand[], command: ScenarioCommand): boolean {
   const [first] = click;
   if (first?.at !== command.at) return false;
   if (first.do === 'txnBegin') return 'txn' in command && command.txn === first.txn;
+  if (first.do === 'pauseChangefeed') return continuesWorkerChange(first.changefeed, click.length, command);
   return isSameNode(first, command) || enablesPdBalancing([first, command]);
 }
 
@@ -26,6 +29,21 @@ export function groupCommandsByUserClick<T>(
     else clicks.push([each]);
   }
   return clicks;
+}
+
+/** Returns the actions that give a running changefeed another `worker-count`. TiCDC updates only one that has stopped. */
+export function workerCountChange(changefeed: ChangefeedId, workerCount: number) {
+  return [
+    { do: 'pauseChangefeed', changefeed },
+    { do: 'updateChangefeed', changefeed, workerCount },
+    { do: 'resumeChangefeed', changefeed },
+  ] as const satisfies readonly Action[];
+}
+
+function continuesWorkerChange(changefeed: ChangefeedId, step: number, next: Action): boolean {
+  if (!('changefeed' in next) || next.changefeed !== changefeed) return false;
+  if (step === 1) return next.do === 'updateChangefeed' && next.workerCount !== undefined;
+  return step === 2 && next.do === 'resumeChangefeed';
 }
 
 function isSameNode(a: ScenarioCommand, b: ScenarioCommand): boolean {

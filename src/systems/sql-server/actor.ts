@@ -4,13 +4,15 @@ import { SharedLog } from '../../base/shared-log.ts';
 import { createSchemaStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
 import { changefeedDdlFields, ddlVerbAndTable } from '../../model/catalogue.ts';
+import type { DatabaseConfig } from '../../model/config.ts';
 import type { SqlTableRow, SinkPartitionProgress } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import { injectedWriteError } from '../../sim/write-errors.ts';
+import { IDLE_CORES, startNext } from './cores.ts';
+import type { Cores, Execution } from './cores.ts';
 import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';
@@ -40,6 +42,10 @@ interface LockTimeout extends Timer {
   readonly kind: 'sql.lock-timeout';
   readonly from: ProcessId;
   readonly id: number;
+}
+
+interface Running extends Execution {
+  readonly core: number;
 }
 
 interface Commit extends QueuedWork {
@@ -87,6 +93,7 @@ export class SqlServerActor implements Actor {
   private tables: SqlTables;
   private open: readonly OpenTxn[] = [];
   private locks: LockQueue = [];
+  private cores: Cores = IDLE_CORES;
   /** By row, the length of the commit log after the row's last write or delete. Only TiDB uses this, to detect write conflicts. */
   private versions = new Map<string, number>();
   /** The unfinished schema changes, in order of arrival. Each waits for the earlier ones of its table. Row writes do not wait for them. */
@@ -95,8 +102,9 @@ export class SqlServerActor implements Actor {
 
   /** `initial` lists the tables that the database begins with, all empty. */
   constructor(
-    readonly initial: readonly Table[] = [ACCOUNTS_TABLE],
-    private readonly tidb = false,
+    readonly initial: readonly Table[],
+    private readonly tidb: boolean,
+    private readonly config: DatabaseConfig,
   ) {
     this.tables = new Map(initial.map((table) => [table.name, emptyTable(table)]));
   }
@@ -160,8 +168,14 @@ export class SqlServerActor implements Actor {
     this.work(finishedWork.table, ctx);
   }
 
-  worked(): void {
-    // The database queues no CPU work.
+  worked(_lane: string, work: QueuedWork, ctx: ActorContext): void {
+    const { core, from, request } = work as Running;
+    this.cores = { ...this.cores, busy: this.cores.busy.filter((each) => each !== core) };
+    // The transaction may have been rolled back while its statements ran.
+    if (this.open.some((each) => each.from === from && each.request?.id === request.id))
+      this.finishStatements(from, request, ctx);
+    this.useIdleCores(ctx);
+    this.grant(ctx);
   }
 
   /** Rolls back the peer's open transactions. A transaction whose COMMIT has arrived continues. */
@@ -215,10 +229,11 @@ export class SqlServerActor implements Actor {
   }
 
   clone(): SqlServerActor {
-    const copy = new SqlServerActor(this.initial, this.tidb);
+    const copy = new SqlServerActor(this.initial, this.tidb, this.config);
     copy.tables = this.tables;
     copy.open = this.open;
     copy.locks = this.locks;
+    copy.cores = this.cores;
     copy.versions = new Map(this.versions);
     copy.jobs = this.jobs;
     copy.committed = this.committed.clone();
@@ -233,6 +248,7 @@ export class SqlServerActor implements Actor {
     const next = this.clone();
     next.open = [];
     next.locks = [];
+    next.cores = IDLE_CORES;
     next.jobs = this.tidb ? this.jobs.map((job) => ({ ...job, from: null })) : [];
     return next;
   }
@@ -282,7 +298,27 @@ export class SqlServerActor implements Actor {
     }
   }
 
+  /** Executes a transaction's statements: at once if rows take no time, and else on the next idle core. */
   private execute(from: ProcessId, request: ExecuteTxn, ctx: ActorContext): void {
+    if (this.config.rowUs === 0) return this.finishStatements(from, request, ctx);
+    this.cores = {
+      ...this.cores,
+      waiting: [...this.cores.waiting, { kind: 'sql.execution', from, request }],
+    };
+    this.useIdleCores(ctx);
+  }
+
+  private useIdleCores(ctx: ActorContext): void {
+    const { cores: count, rowUs } = this.config;
+    for (let next = startNext(this.cores, count); next !== null; next = startNext(this.cores, count)) {
+      const { core, execution } = next;
+      const work: Running = { ...execution, core };
+      this.cores = next.cores;
+      ctx.enqueue(`core-${core}`, work, rowsOf(execution.request).length * rowUs);
+    }
+  }
+
+  private finishStatements(from: ProcessId, request: ExecuteTxn, ctx: ActorContext): void {
     const error = this.errorOf(request, ctx);
     if (error !== null) this.rollBack(from, request.txn);
     answer(from, request, { error }, ctx);
@@ -298,6 +334,8 @@ export class SqlServerActor implements Actor {
 
   private rollBack(from: ProcessId, txn: number): void {
     this.open = this.open.filter((each) => each.from !== from || each.txn !== txn);
+    const waiting = this.cores.waiting.filter((each) => each.from !== from || each.request.txn !== txn);
+    this.cores = { ...this.cores, waiting };
     this.locks = this.locks.filter(
       (each) => each.from !== from || each.request.txn !== txn || each.state === 'committing',
     );

@@ -95,7 +95,11 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
       return [lines.disk, names.lose];
     case 'rollingRestart':
       return [lines.allStores, names.rollingRestart];
+    case 'updateChangefeed':
+      return offer.detail === undefined ? null : [lines.workers, detail];
+    // A change of the workers begins with a pause, and has the count as its detail.
     case 'pauseChangefeed':
+      return offer.detail === undefined ? ['', names[action.do]] : [lines.workers, detail];
     case 'resumeChangefeed':
     case 'removeChangefeed':
       return ['', names[action.do]];

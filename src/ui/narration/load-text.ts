@@ -71,7 +71,8 @@ export function catchUpText(command: Action, data: CommandNarrationData): TimedS
   if (relievedBacklogs.length === 0) return null;
   const until = Math.max(...relievedBacklogs.map((row) => row.until ?? Infinity));
   if (until < Infinity) return { at: until, words: say.backlog.caughtUp(until - at) };
-  const isUnblocked = relievedBacklogs.every(({ changefeed }) => {
+  const isUnblocked = relievedBacklogs.every(({ changefeed, trend }) => {
+    if (trend === 'losing' && command.do === 'resumeChangefeed') return false;
     const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
     return cause === null || (cause.end === 'step' && cause.fault === null);
   });

@@ -267,7 +267,13 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     opening: ({ changefeed }) => actions().removedChangefeed(changefeed),
     steps: whatFollows,
   },
-  updateChangefeed: DEFAULT_NARRATION,
+  updateChangefeed: {
+    opening: (action, data) =>
+      action.workerCount === undefined
+        ? DEFAULT_NARRATION.opening(action, data)
+        : actions().setWorkers(action.workerCount),
+    steps: whatFollows,
+  },
   splitSpans: DEFAULT_NARRATION,
   moveSpan: {
     opening(action, data) {

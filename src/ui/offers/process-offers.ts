@@ -8,6 +8,7 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
+import { sinkWorkerOffers } from './worker-offers.ts';
 
 export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[] {
   const offers = frame.processes.flatMap((row) => {
@@ -87,7 +88,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
       ],
     ),
   );
-  return [...changefeeds, ...drainOffers, ...addCaptureOffers];
+  return [...changefeeds, ...sinkWorkerOffers(frame), ...drainOffers, ...addCaptureOffers];
 }
 
 export function refsOfProcess(frame: Frame, process: ProcessRow): readonly EntityRef[] {

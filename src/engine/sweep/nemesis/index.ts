@@ -20,6 +20,7 @@ import { drawLeaderZone, placesLeaders } from './leader-zones.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
+import { changesSinkWorkers, drawSinkWorkers } from './sink-workers.ts';
 import { changesStoreSettings, drawStoreSetting } from './store-settings.ts';
 import { drawStreamingFaults } from './streams.ts';
 import type { SwarmFaultSelection } from './swarm.ts';
@@ -149,6 +150,7 @@ export class Nemesis implements FaultInjector {
     this.planLoadChanges(rng.fork('load changes'));
     this.planSettingChanges(rng.fork('setting changes'));
     this.planLeaderZones(rng.fork('leader zones'));
+    this.planSinkWorkers(rng.fork('sink workers'));
     this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
@@ -378,6 +380,13 @@ export class Nemesis implements FaultInjector {
   private planLeaderZones(rng: Rng): void {
     if (placesLeaders(this.givenScenario))
       this.repeat(this.lengthUs / 4, (engine) => engine.act(drawLeaderZone(engine.frame(), rng)));
+  }
+
+  private planSinkWorkers(rng: Rng): void {
+    if (changesSinkWorkers(this.givenScenario))
+      this.repeat(this.lengthUs / 2, (engine) => {
+        for (const action of drawSinkWorkers(engine.frame(), rng)) engine.act(action);
+      });
   }
 
   private planSettingChanges(rng: Rng): void {

@@ -116,6 +116,11 @@ export const userActionStringsEn = {
     heal: (words: string) => `Heal: ${words}`,
     resignPd: 'Make the leader of PD resign',
     resignOwner: 'Make the owner resign',
+    setWorkers: (id: string, count: number, isStopped: boolean) =>
+      isStopped
+        ? `Set worker-count of ${id} to ${count}`
+        : `Pause ${id}, set its worker-count to ${count}, and resume it`,
+    hasWorkers: 'the sink has that many workers',
     pauseChangefeed: (id: string) => `Pause changefeed ${id}`,
     resumeChangefeed: (id: string) => `Resume changefeed ${id}`,
     removeChangefeed: (id: string) => `Remove changefeed ${id}`,

@@ -116,6 +116,7 @@ export const formEn: FormStrings = {
         sink: ['Sink URI', 'unchanged'],
         targetTs: ['End at', 'unchanged'],
         filter: ['Table filter', 'unchanged'],
+        workerCount: ['Sink workers', 'unchanged'],
       },
     ],
     splitSpans: ['Split spans', { changefeed, by: ['Balance by', 'Regions'], key: ['At key', 'automatic'] }],

@@ -15,6 +15,7 @@ export const menu = {
     process: 'Process',
     service: 'Service',
     allStores: 'All stores',
+    workers: 'Sink workers',
     disk: 'Disk',
     clock: 'Clock',
     error: 'Answer with',

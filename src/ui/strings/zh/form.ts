@@ -105,6 +105,7 @@ export const formZh: FormStrings = {
         sink: ['Sink URI', '不变'],
         targetTs: ['结束时刻', '不变'],
         filter: ['表过滤规则', '不变'],
+        workerCount: ['Sink worker 数', '不变'],
       },
     ],
     splitSpans: ['拆分 span', { changefeed, by: ['均分依据', 'Region 数'], key: ['拆分点 key', '自动'] }],

@@ -16,6 +16,7 @@ export const menuZh: MenuStrings = {
     process: '进程',
     service: '服务',
     allStores: '所有 store',
+    workers: 'Sink worker 数',
     disk: '磁盘',
     clock: '时钟',
     error: '返回错误',

@@ -114,6 +114,11 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
     heal: (words) => `解除：${words}`,
     resignPd: '让 PD leader 退位',
     resignOwner: '让 owner 退位',
+    setWorkers: (id, count, isStopped) =>
+      isStopped
+        ? `把 ${id} 的 worker-count 设为 ${count}`
+        : `暂停 ${id}，把 worker-count 设为 ${count} 后恢复`,
+    hasWorkers: 'sink 已有这么多 worker',
     pauseChangefeed: (id) => `暂停 changefeed ${id}`,
     resumeChangefeed: (id) => `恢复 changefeed ${id}`,
     removeChangefeed: (id) => `删除 changefeed ${id}`,

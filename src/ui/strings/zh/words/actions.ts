@@ -85,6 +85,7 @@ export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.resume-changefeed': (changefeed) => `恢复 changefeed ${changefeed}`,
   'do.remove-changefeed': (changefeed) => `删除 changefeed ${changefeed}`,
   'do.update-changefeed': (changefeed) => `更改 changefeed ${changefeed}`,
+  'do.set-workers': (changefeed, count) => `把 changefeed ${changefeed} 的 worker-count 设为 ${count}`,
   'do.split-spans': (changefeed) => `重新划分 ${changefeed} 的 span`,
   'do.move-span': (changefeed, key, to) =>
     key === ''

@@ -167,6 +167,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.accounts-needed': 'bank 负载依赖表 bank.accounts 及其数据和原有的列',
   'no.last-column': (table) => `${table} 必须至少保留一个非主键列`,
   'no.more-ids': '一次运行最多支持 995 张表，每张表最多 250 列',
+  'no.sink-workers': (changefeed) => `${changefeed} 的 sink 没有 worker-count；应为 mysql:// 或 tidb:// sink`,
   'no.whole-tables': (changefeed) => `${changefeed} 的 sink 只支持整表同步，不能把表拆分为多个 span`,
   'no.second-region': (changefeed) => `${changefeed} 的范围内没有可用于拆分的 Region 边界`,
   'no.key-in-range': (startKey, endKey) => `范围 [${startKey}, ${endKey}) 为空`,
