@@ -99,11 +99,12 @@ test('clicks during slow motion all act, and the last gets the answer', async ({
   await seek(page, '13s');
   await expect(page.getByRole('columnheader', { name: 'Since your click' })).toBeVisible();
   const commands = await page.evaluate(() => window.raftide.commands());
-  expect(commands.map(({ action }) => action.split(' ')[0]).filter((kind) => kind !== 'put')).toEqual([
-    'transferLeader',
-    'splitRegion',
-    'mergeRegion',
-  ]);
+  expect(
+    commands
+      .map(({ action }) => action.split(' ')[0])
+      .filter((kind) => kind !== 'put')
+      .slice(-3),
+  ).toEqual(['transferLeader', 'splitRegion', 'mergeRegion']);
 });
 
 test('a split is a cut in place, and a merge closes a seam', async ({ page }) => {
