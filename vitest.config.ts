@@ -37,11 +37,15 @@ const SLOW = [
   'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,store,unpersisted}.test.ts',
   'src/ui/state/overlap.test.ts',
   'src/worker/worker.test.ts',
-  'tests/page/{authoring,course,keeping,opening,walk}.test.ts',
+  'tests/page/{any-size,authoring,course,keeping,opening,tries,walk}.test.ts',
 ];
 
-/** Tests that replace a module, or patch a class. */
-const UNBUNDLED = ['src/engine/golden/words.test.ts', 'src/engine/incidents/target-contents.test.ts'];
+/** Tests that replace a module, patch a class, or need a module's state to themselves. */
+const UNBUNDLED = [
+  'src/engine/golden/words.test.ts',
+  'src/engine/incidents/target-contents.test.ts',
+  'src/ui/widgets/lazy-with-prefetch.test.ts',
+];
 
 const common = {
   // Whole-cluster runs share two cores with their neighbours.
@@ -74,7 +78,7 @@ export default defineConfig({
     maxWorkers: '100%',
     sequence: { sequencer: LongFilesFirst },
     projects: [
-      bundled('quick', QUICK, SLOW),
+      bundled('quick', QUICK, [...SLOW, ...UNBUNDLED]),
       bundled('long', ['{src,tests}/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'], [...QUICK, ...UNBUNDLED]),
       bundled('slow', SLOW, []),
       { test: { ...common, name: 'unbundled', include: UNBUNDLED } },

@@ -56,8 +56,8 @@ export interface TriesReport {
   readonly tries: readonly TryResult[];
   /** How many of the first tries share the first place; 0 if none recovers. */
   readonly best: number;
-  /** True if doing nothing would share the first place, but for the time of a repair. */
-  readonly winsByRepair: boolean;
+  /** The index of the best try that gains nothing over waiting but an earlier repair; null if there is none, or waiting is not enough. */
+  readonly repairsSooner: number | null;
   /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
   readonly helpsInPart: boolean;
   /** What an operator could do about the waits at the fork, whether or not it was tried. */

@@ -66,7 +66,8 @@ function startWorker(onCrash: (error: string) => void) {
     ...Object.keys(host),
   ] as (keyof typeof host)[];
   const calls = Object.fromEntries(names.map((name) => [name, (...args: never[]) => call(name, args)]));
-  return Object.defineProperties(calls, Object.getOwnPropertyDescriptors(own)) as EngineClient & typeof own;
+  return Object.defineProperties<object>(calls, Object.getOwnPropertyDescriptors(own)) as EngineClient &
+    typeof own;
 }
 
 export function valueOf<T>(result: Result<T, unknown>): T {

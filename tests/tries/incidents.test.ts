@@ -41,8 +41,7 @@ test('a slow disk is not usual, although the lag looks so', async () => {
 
 test('a dead store has not recovered before its lag has had time to grow, and a restart beats waiting only in its replicas', async () => {
   const { tries, verdict } = await ranked('dead store', 'restart process=store-2', 'deleteStore store=2');
-  expect(tries[0]?.name).toBe('restart process=store-2');
-  expect(tries[1]).toMatchObject({
+  expect(tries[0]).toMatchObject({
     name: 'Do nothing',
     wholeAfterMs: null,
     recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,

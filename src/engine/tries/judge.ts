@@ -20,7 +20,7 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { curveOf, curveTimes } from './curves.ts';
 import { pricesOf, type PlayedTry } from './played-try.ts';
-import { losesTo, rankTries, type Contender } from './rank.ts';
+import { isAhead, losesTo, rankTries, type Contender } from './rank.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 /** The curves begin this many election timeouts before the trouble, so that they show what was usual. */
@@ -88,11 +88,6 @@ export class TriesJudge {
     const { order, best } = rankTries(this.contenders(played, commands), this.electionMs, ({ index }) =>
       tied.has(index),
     );
-    const withoutRepairs = rankTries(
-      order.map((each) => ({ ...each, wholeAfterMs: 0 })),
-      this.electionMs,
-      ({ index }) => tied.has(index),
-    );
     const plotted = this.whatSuffers(played);
     const from = Math.max(fork.troubleAt - LEAD_ELECTIONS * criteria.electionUs, 2 * fork.at - until);
     const times = curveTimes(from, until);
@@ -140,10 +135,25 @@ export class TriesJudge {
       tries,
       best,
       helpsInPart,
-      winsByRepair: isWaitingFirst(withoutRepairs) && !isWaitingFirst({ order, best }),
+      repairsSooner: this.repairsSooner(order),
       remedies: fork.remedies(),
       lasting: lastingWaitsOf(helpsInPart ? [first] : unpriced),
     };
+  }
+
+  private repairsSooner(order: readonly Contender[]): number | null {
+    const { order: byRecovery, best } = rankTries(
+      order.map((each) => ({ ...each, wholeAfterMs: 0 })),
+      this.electionMs,
+    );
+    const leaders = order.filter(({ index }) =>
+      byRecovery.slice(0, best).some((each) => each.index === index),
+    );
+    const nothing = leaders.find(({ index }) => index === 0);
+    const sooner =
+      nothing &&
+      leaders.find(({ wholeAfterMs }) => isAhead(wholeAfterMs, nothing.wholeAfterMs, this.electionMs));
+    return sooner?.index ?? null;
   }
 
   /** Returns what stays unusual for longer if nothing is done; if neither does, in the first try in which one does. */

@@ -34,6 +34,12 @@ test.each<[string, Contender[], number[], number]>([
     1,
   ],
   [
+    'waiting wins if it ends the trouble as fast, whatever the repair',
+    [tried(0, 1_500, { wholeAfterMs: null }), tried(1, 1_500, { wholeAfterMs: 300 })],
+    [0, 1],
+    2,
+  ],
+  [
     'a repair does not outweigh a recovery',
     [tried(0, 3_000), tried(1, 1_000, { wholeAfterMs: null })],
     [1, 0],

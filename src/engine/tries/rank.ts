@@ -64,6 +64,11 @@ function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number)
       : near(recovering, ({ prices }) => prices.filter(({ is }) => is !== 'down').length, 0);
   const served = near(harmless, ({ withoutServiceMs }) => withoutServiceMs, OUTAGE * electionMs);
   const soonest = near(served, timeOf, TIE * electionMs);
+  // A cluster that gets over its trouble as fast by itself needs no remedy for that.
+  if (
+    soonest.some(({ index, recoveredAfterMs }) => index === 0 && (recoveredAfterMs ?? 0) > TIE * electionMs)
+  )
+    return soonest;
   return near(soonest, ({ wholeAfterMs }) => wholeAfterMs ?? Infinity, TIE * electionMs);
 }
 

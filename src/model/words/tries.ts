@@ -82,7 +82,7 @@ export function describeTries(
 ): string {
   const { tries, atMs, untilMs } = report;
   const untouched = tries.find(({ index }) => index === 0);
-  const [winner] = tries;
+  const winner = tries.find(({ index }) => index === report.repairsSooner) ?? tries[0];
   const recovery = describeRecovery(report, nameOf, words, tell);
   if (untouched === undefined || winner === undefined || untouched.wholeAfterMs === 0) return recovery;
   const alone =
@@ -91,7 +91,7 @@ export function describeTries(
       : words.wholeAlone(untouched.wholeAfterMs);
   const { recoveredAfterMs: waitMs } = untouched;
   const remark = (winner.wholeAfterMs ?? untouched.wholeAfterMs) === null ? [] : [words.littleData];
-  if (waitMs === null || winner.wholeAfterMs === null || !report.winsByRepair)
+  if (waitMs === null || winner.wholeAfterMs === null || report.repairsSooner === null)
     return waitMs === 0 ? words.sentences([words.staysUsual, alone, ...remark]) : recovery;
   const costs = costsOf(winner, untouched, words);
   return words.sentences([

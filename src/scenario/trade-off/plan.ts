@@ -76,13 +76,16 @@ export function planVary(
   return plan.ok ? plan : fail(withoutSecretsInText(plan.error));
 }
 
+function figuresOf(scenario: ScenarioDoc, { figures }: VaryRequest, dial: TradeOffDial | null) {
+  return figures === undefined
+    ? ok(dial?.figures ?? defaultPlottedMetrics(scenario))
+    : parseMetricPair(figures);
+}
+
 function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryRequest): Result<VaryPlan> {
   const id = request.over.length === 0 ? tradeOffDialOf(scenario) : null;
   const dial: TradeOffDial | null = id && TRADE_OFF_DIALS[id];
-  const figures =
-    request.figures === undefined
-      ? ok(dial?.figures ?? defaultPlottedMetrics(scenario))
-      : parseMetricPair(request.figures);
+  const figures = figuresOf(scenario, request, dial);
   if (!figures.ok) return figures;
   const variedRuns = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
   if (!variedRuns.ok) return variedRuns;

@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { TRIES_MAX } from '../../model/tries.ts';
 import { authorshipAfter, authorsOf } from '../../scenario/document/authorship.ts';
+import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { sameCommand, sortCommands } from '../../scenario/document/commands.ts';
 import { interactiveEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -10,7 +11,6 @@ import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import type { KeptTries, Try } from '../../scenario/document/tries.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
-import { groupCommandsByUserClick } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { Commands, Edit, History, Version } from './history.ts';

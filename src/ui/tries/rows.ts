@@ -85,7 +85,15 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
 }
 
 function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
-  const actions = commands.filter((command) => !isTestWrite(command, commands));
+  // An update needs a pause before it and a resumption after it, which would only make its name long.
+  const isImplied = (command: ScenarioCommand) =>
+    (command.do === 'pauseChangefeed' || command.do === 'resumeChangefeed') &&
+    ['pauseChangefeed', 'updateChangefeed', 'resumeChangefeed'].every((kind) =>
+      commands.some(
+        (each) => each.do === kind && 'changefeed' in each && each.changefeed === command.changefeed,
+      ),
+    );
+  const actions = commands.filter((command) => !isTestWrite(command, commands) && !isImplied(command));
   const all = [...scenario.commands, ...commands];
   return sentenceCase(triesStrings().then(actions.map((command) => labelOf(command, all, scenario))));
 }
