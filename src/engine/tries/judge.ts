@@ -166,10 +166,6 @@ export class TriesJudge {
   }
 }
 
-function isWaitingFirst({ order, best }: { order: readonly Contender[]; best: number }): boolean {
-  return order.slice(0, best).some(({ index }) => index === 0);
-}
-
 /** One failure can hide another, which shows only in a try that has mended the first. */
 function lastingWaitsOf(played: readonly PlayedTry[]): WaitStatement[] {
   const waits = played
