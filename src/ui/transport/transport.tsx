@@ -141,13 +141,13 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
 }
 
 /**
- * Try something else, Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
- * go. Script has a pair of its own.
+ * Try something else, Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons
+ * before them come and go. Script has its own Undo and Redo.
  */
 export function HistoryButtons({ state }: { state: UiState }) {
   const { controller } = usePage();
   const { history, tool, lesson, embed } = state;
-  if (history === null || !hasSteps(history) || tool === 'script') return null;
+  if (history === null || !hasSteps(history)) return null;
   const { document, clicks } = history.present;
   const hasActed = document.commands.some((each, i) => clicks.includes(i) && !isContinueRunCommand(each));
   const tryElse = async () => (await import('../state/tries.ts')).trySomethingElse(controller);
@@ -165,7 +165,7 @@ export function HistoryButtons({ state }: { state: UiState }) {
           <span className="whitespace-nowrap max-[700px]:hidden">{say.timeline.tryElse}</span>
         </button>
       )}
-      <UndoButtons isBrief />
+      {tool !== 'script' && <UndoButtons isBrief />}
     </span>
   );
 }
