@@ -61,12 +61,14 @@ export function runWarnings(
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
     if (!schedule.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
-  const loadAdvice = (schedule.load?.times ?? 1) > 1 ? `a lower load than × ${schedule.load?.times}, ` : '';
-  if (run.state === 'full')
-    warnings.push(
-      `stopped at ${formatTimeToMs(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with ${loadAdvice}fewer threads, shorter values or pauses between operations`,
-    );
+  if (run.state === 'full') warnings.push(memoryWarning(run));
   return warnings;
+}
+
+function memoryWarning({ world, watch, schedule }: Run): string {
+  const times = schedule.load?.times ?? 1;
+  const lowerLoad = times > 1 ? `a lower load than × ${times}, ` : '';
+  return `stopped at ${formatTimeToMs(world.now)}: the run holds its budget of ${Math.round(watch.memory.budget / 1_000_000)} MB; it gets further with ${lowerLoad}fewer threads, shorter values or pauses between operations`;
 }
 
 /**

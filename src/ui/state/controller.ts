@@ -72,6 +72,7 @@ export class Controller {
   private readonly engine: EngineCalls;
   private readonly turns: RequestQueue;
   private nextToast = 1;
+  private playRequests = 0;
 
   constructor(private readonly services: RunServices) {
     this.store = services.store;
@@ -156,6 +157,7 @@ export class Controller {
   /* ---- playing ---------------------------------------------------------------------------------------- */
 
   play(rate?: number): void {
+    this.playRequests++;
     if (rate !== undefined) this.setRate(rate);
     const { playing, inspection } = this.store.getState();
     // A queued request may still open a run, or move the playhead away from the end.
@@ -192,8 +194,9 @@ export class Controller {
   async playAfter<R extends { readonly ok: boolean }>(request: Promise<R>): Promise<R> {
     const { playing } = this.store.getState();
     this.play();
+    const { playRequests } = this;
     const result = await request;
-    if (!result.ok && !playing && this.turns.length === 0) this.pause();
+    if (!result.ok && !playing && this.turns.length === 0 && playRequests === this.playRequests) this.pause();
     return result;
   }
 
