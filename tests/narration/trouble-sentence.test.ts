@@ -80,7 +80,7 @@ test.each([
 test('no votes are counted for a Region that has been merged away since', () => {
   const script = ['3s mergeRegion region=1', '3s kill process=store-1', '3.1s restart process=store-1'];
   const [, sentence] = sentenceAt(4.4, script, { ...FIRST_LIGHT, commands: [] });
-  expect(sentence).toMatch(/^You merged Region 1 into 2/);
+  expect(sentence).toMatch(/^You restarted store 1\./);
   expect(sentence).not.toContain('to lead Region 1');
 });
 

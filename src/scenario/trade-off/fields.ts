@@ -222,7 +222,7 @@ export function addFieldPathHintToError(
  * or load depends on.
  */
 export function suggestFieldToVary(
-  { cluster, commands }: ScenarioDoc,
+  { cluster, commands, config }: ScenarioDoc,
   fields: readonly VariableField[],
 ): VariableField {
   const failure = commands.findLast(
@@ -231,6 +231,7 @@ export function suggestFieldToVary(
   const timeout = failure && (isCaptureFaultOrRepair(failure) ? '.sessionTtlUs' : '.electionTicks');
   const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.roundTripUs', '.crossAzUs']
     .flat()
-    .flatMap((name) => fields.filter(({ path }) => path.endsWith(name)));
+    .flatMap((name) => fields.filter(({ path }) => path.endsWith(name)))
+    .filter(({ path }) => path !== 'config.database.rowUs' || config.database.rowUs > 0);
   return must(field, 'a setting');
 }

@@ -14,6 +14,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
+import { isTargetOf } from '../base/sink-trouble.ts';
 import { say } from '../strings/index.ts';
 import type { CommandEpisode } from './episode.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
@@ -185,7 +186,16 @@ function obstacleOf(
   const isAboutThisSpan =
     spanLink[1] === span.span ||
     (span.primary !== null && cause?.who.includes(processOfCapture(span.primary)) === true);
-  return isAboutThisSpan ? cause : null;
+  // A target that has stopped holds up every span, although the cause names only one.
+  const isAboutTarget = copiedAt === null && hasTargetAsRoot(cause, frame);
+  return isAboutThisSpan || isAboutTarget ? cause : null;
+}
+
+function hasTargetAsRoot(cause: Cause | null, frame: Frame): boolean {
+  const changefeed = frame.outcome.delivery[0]?.id ?? null;
+  return (
+    cause !== null && cause.who.length > 0 && cause.who.every((each) => isTargetOf(frame, changefeed, each))
+  );
 }
 
 function spanOf(key: string, { changefeeds }: Frame) {
