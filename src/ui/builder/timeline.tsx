@@ -15,6 +15,7 @@ import {
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
 import { shownCommandLabel } from '../narration/side-effects.ts';
+import { formatCommandAction } from '../state/command-text.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { withRealIds } from '../subjects/imported.ts';
@@ -175,7 +176,7 @@ function Chips({ handlersOf }: { handlersOf: (chip: FaultChipId) => ComponentPro
 
 /** Returns a React key for each command. Commands have no ids, so a key is the command without its time, and a moved flag keeps the focus. */
 function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
-  const texts = commands.map((command) => JSON.stringify({ ...command, at: 0 }));
+  const texts = commands.map(formatCommandAction);
   return texts.map((text, i) => `${text}${texts.slice(0, i).filter((other) => other === text).length}`);
 }
 
