@@ -144,29 +144,35 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
  * Try something else, Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons
  * before them come and go. Script has its own Undo and Redo.
  */
-export function HistoryButtons({ state }: { state: UiState }) {
-  const { controller } = usePage();
-  const { history, tool, lesson, embed } = state;
+export function HistoryButtons({ state, withTry = true }: { state: UiState; withTry?: boolean }) {
+  const { history, tool } = state;
   if (history === null || !hasSteps(history)) return null;
-  const { document, clicks } = history.present;
-  const hasActed = document.commands.some((each, i) => clicks.includes(i) && !isContinueRunCommand(each));
-  const tryElse = async () => (await import('../state/tries.ts')).trySomethingElse(controller);
   return (
     <span className="story-history">
-      {(hasActed || history.tries !== undefined) && embed === null && lesson?.isOpen !== true && (
-        <button
-          type="button"
-          className="btn"
-          title={say.timeline.tryElseHint}
-          aria-label={say.timeline.tryElse}
-          onClick={() => void tryElse()}
-        >
-          <GitFork size={13} aria-hidden="true" className="min-[701px]:hidden" />
-          <span className="whitespace-nowrap max-[700px]:hidden">{say.timeline.tryElse}</span>
-        </button>
-      )}
+      {withTry && <TryElseButton state={state} />}
       {tool !== 'script' && <UndoButtons isBrief />}
     </span>
+  );
+}
+
+export function TryElseButton({ state: { history, lesson, embed } }: { state: UiState }) {
+  const { controller } = usePage();
+  if (history === null || embed !== null || lesson?.isOpen === true) return null;
+  const { document, clicks } = history.present;
+  const hasActed = document.commands.some((each, i) => clicks.includes(i) && !isContinueRunCommand(each));
+  if (!hasActed && history.tries === undefined) return null;
+  const tryElse = async () => (await import('../state/tries.ts')).trySomethingElse(controller);
+  return (
+    <button
+      type="button"
+      className="btn"
+      title={say.timeline.tryElseHint}
+      aria-label={say.timeline.tryElse}
+      onClick={() => void tryElse()}
+    >
+      <GitFork size={13} aria-hidden="true" className="min-[701px]:hidden" />
+      <span className="whitespace-nowrap max-[700px]:hidden">{say.timeline.tryElse}</span>
+    </button>
   );
 }
 
