@@ -15,7 +15,8 @@ test('a reader is changed with the mouse, and its bill follows', async ({ page }
   await expect(page.getByRole('menu')).toBeVisible();
   await expect(page.getByRole('menuitem', { name: /Reader leader: from the leader/ })).toHaveCount(0);
   await page.getByRole('menuitem', { name: 'Reader leader: from the nearest' }).click();
-  await expect(pill(page, 'leader')).toContainText('From the nearest');
+  await expect(pill(page, 'leader')).toHaveAccessibleName(/: From the nearest,/);
+  await expect(pill(page, 'leader')).toContainText('nearest');
   await seek(page, '9s');
   await expect(bill).toContainText('$0.');
 });
