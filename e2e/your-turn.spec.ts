@@ -47,7 +47,7 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
   for (const index of [1, 2, 3]) await switchAt(page, index).click();
   await expect(page.locator('.lesson-picture')).toContainText('no majority');
   await page.locator('[data-lesson-explore]').click();
-  expect(await down()).toEqual([2, 3, 4]);
+  expect(await down()).toEqual([2, 3, 4, 5]);
   await open(page, link.slice(link.indexOf('#')));
   await expect.poll(down).toEqual([1]);
 

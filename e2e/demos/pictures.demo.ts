@@ -177,7 +177,7 @@ test.describe('other screens', () => {
   });
 
   test('What would help?', async ({ page }) => {
-    await page.addInitScript(() => localStorage.setItem('raftide.dock', '420'));
+    await page.addInitScript(() => localStorage.setItem('raftide.dock', '383'));
     await open(page, '#/wrong-remedy?t=4.5s');
     await page.getByRole('button', { name: 'What would help?', exact: true }).click();
     await expect(page.locator('.tries output')).toContainText('all is usual again', SLOWLY);
