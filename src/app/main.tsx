@@ -26,6 +26,7 @@ import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine, startSpareEngine } from './engine.ts';
 import { crashKindOf } from './opener.ts';
 import { createPage } from './page.ts';
+import { keepEntryThroughReload } from './reloaded-entry.ts';
 import { PublishedSite } from './site.ts';
 import { pageTitleOf } from '../ui/state/title.ts';
 
@@ -38,6 +39,7 @@ const site = PublishedSite.find();
 // Links lead to the full page, even when this one is embedded. A site's root redirects each link to its release.
 const baseUrl = site?.root ?? location.href.replace(embedSettings === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
+keepEntryThroughReload();
 const { page, opener } = createPage({
   ...{ store, site, baseUrl, startEngine, startSpareEngine },
   tab: window,
