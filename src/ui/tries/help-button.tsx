@@ -1,3 +1,4 @@
+import { LifeBuoy } from 'lucide-react';
 import { useState } from 'react';
 import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
@@ -37,8 +38,14 @@ export function HelpButton() {
   if (!isWanted || atMs < waitedAtMs || atMs > waitedAtMs + LINGER_MS) return null;
   const ask = async () => (await import('./help.ts')).askWhatWouldHelp(page);
   return (
-    <button type="button" className="btn story-help" onClick={() => void ask()}>
-      {say.timeline.help}
+    <button
+      type="button"
+      className="btn story-help max-[700px]:px-[5px]"
+      aria-label={say.timeline.help}
+      onClick={() => void ask()}
+    >
+      <LifeBuoy size={13} aria-hidden="true" className="min-[701px]:hidden" />
+      <span className="max-[700px]:hidden">{say.timeline.help}</span>
     </button>
   );
 }
