@@ -204,10 +204,14 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
   test.each([
     ['CHROMIUM_PATH', /^Chromium does not start .*install chromium\n$/],
     ['FFMPEG_PATH', /^record: .* install ffmpeg.*\n$/],
-  ])("with a wrong %s, the README's demo says in one line what to install", (variable, line) => {
-    writeFileSync(path.join(folder, 'readme.mjs'), programIn('README.md'));
+  ])('with a wrong %s, `runDemo` says in one line what to install', (variable, line) => {
+    writeFileSync(
+      path.join(folder, 'record.mjs'),
+      `import { runDemo } from 'raftide/playwright';
+      await runDemo('first-light', { at: '3s' }, (demo) => demo.record('demo.mp4'));`,
+    );
     const options = { cwd: folder, env: { ...env, [variable]: path.join(folder, 'missing') } };
-    const { stderr, status } = spawnSync(process.execPath, ['readme.mjs'], options);
+    const { stderr, status } = spawnSync(process.execPath, ['record.mjs'], options);
     expect([String(stderr), status]).toEqual([expect.stringMatching(line), 1]);
   });
 
