@@ -33,7 +33,7 @@ jobs:
         run: |
           built="v$(npm run -s raftide -- --version | cut -d+ -f1)"
           if [ "$built" != "$GITHUB_REF_NAME" ]; then
-            echo "::error::the tag is $GITHUB_REF_NAME, but this commit builds $built; see Releases in CONTRIBUTING.md"
+            echo "::error::the tag is $GITHUB_REF_NAME, but this commit builds $built; see docs/internals/releasing.md"
             exit 1
           fi
       - run: npx vitest run golden/golden golden/release

@@ -11,7 +11,7 @@ test.each(['open', 'show', 'url'])('%s names both releases for a link of another
   const other = await cli([command, '#/first-light?r=99.1.0', '--seed', '2']);
   expect([other.code, other.err]).toEqual([
     0,
-    `note: this link was made with Raftide 99.1.0, and in ${RELEASE_NAME} the run may differ; for the sender's run, use the git tag v99.1.0 or the commit listed in CONTRIBUTING.md\n`,
+    `note: this link was made with Raftide 99.1.0, and in ${RELEASE_NAME} the run may differ; for the sender's run, use the git tag v99.1.0 or the commit listed in docs/internals/releasing.md\n`,
   ]);
   expect((await cli([command, `#/first-light?r=${RELEASE_NAME}`])).err).toBe('');
 });

@@ -26,6 +26,8 @@ export async function readLink(word: string, io: Io, kind?: Route['kind']): Prom
 function releaseNote(release: string): string {
   const tag = gitTagOfRelease(release);
   const advice =
-    tag === null ? 'ask for that build' : `use the git tag ${tag} or the commit listed in CONTRIBUTING.md`;
+    tag === null
+      ? 'ask for that build'
+      : `use the git tag ${tag} or the commit listed in docs/internals/releasing.md`;
   return `this link was made with Raftide ${release}, and in ${RELEASE_NAME} the run may differ; for the sender's run, ${advice}`;
 }

@@ -1,4 +1,4 @@
-/** The version of Raftide, as in package.json. The guide for contributors says how to make a release. */
+/** The version of Raftide, as in package.json. docs/internals/releasing.md says how to make a release. */
 export const VERSION = '0.10.0';
 
 /** The digest of the recorded runs of the built-in scenarios. `engine/golden/release.test.ts` prints the new one when they change. */

@@ -3,6 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { CHECKS } from '../../src/checks/index.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { RELEASED_DIGESTS, VERSION } from '../../src/model/release.ts';
 import { formatInspection } from '../../src/model/words/format-inspection.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
@@ -19,10 +20,26 @@ import { engineZh } from '../../src/ui/strings/zh/index.ts';
 const CHINESE = /[\u4e00-\u9fff]/u;
 /** Three English words in a row: terms of the field have two at most. */
 const SENTENCE = /[a-z]{2,} [a-z]{2,} [a-z]{2,}/;
+/** "To be translated": what a contributor puts before English that stands in for Chinese (CONTRIBUTING.md). */
+const UNTRANSLATED = '待翻译';
 
 afterEach(() => loadLanguage('en'));
 
 describe('Chinese', () => {
+  it('is complete in a released version', () => {
+    const sources = import.meta.glob<string>('../../src/ui/strings/zh/**/*.ts', {
+      query: '?raw',
+      import: 'default',
+      eager: true,
+    });
+    expect(Object.keys(sources).length).toBeGreaterThan(100);
+    if (!(VERSION in RELEASED_DIGESTS)) return;
+    expect(
+      Object.keys(sources).filter((file) => sources[file]?.includes(UNTRANSLATED)),
+      `${VERSION} is released: translate each ${UNTRANSLATED}, or raise the version (docs/internals/releasing.md)`,
+    ).toEqual([]);
+  });
+
   it('has every rule', async () => {
     await loadLanguage('zh');
     expect(RULES.filter((rule) => !CHINESE.test(translateRule(rule))).map(({ id }) => id)).toEqual([]);
@@ -107,6 +124,7 @@ describe('Chinese', () => {
       engine.onRecord = ({ event }) => {
         all++;
         const line = eventLogText(event);
+        if (line.includes(UNTRANSLATED)) return;
         if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
       };
       engine.advance(Math.min(scenario.untilUs, 5_000_000));

@@ -22,9 +22,10 @@ function goldenDigest(): string {
 test('no golden run changes under a released version', () => {
   const digest = goldenDigest();
   if (VERSION in RELEASED_DIGESTS)
-    expect(digest, `${VERSION} was released with other runs: raise the version (CONTRIBUTING.md)`).toBe(
-      RELEASED_DIGESTS[VERSION],
-    );
+    expect(
+      digest,
+      `${VERSION} was released with other runs: raise the version (docs/internals/releasing.md)`,
+    ).toBe(RELEASED_DIGESTS[VERSION]);
   expect(GOLDEN_DIGEST, `set GOLDEN_DIGEST in src/model/release.ts to ${digest}`).toBe(digest);
 });
 

@@ -69,7 +69,7 @@ export const appShellStringsEn = {
     otherRelease: (theirs: string, ours: string, seconds: string | null) =>
       `This link was made with Raftide ${theirs}. In ${ours} the run ${seconds === null ? 'may differ' : `differs from about ${seconds} s on`}.`,
     toGet: (tag: string | null) =>
-      `For the sender’s run, ${tag === null ? '' : `use the git tag ${tag} or the commit listed in CONTRIBUTING.md, or `}ask for it as an HTML file.`,
+      `For the sender’s run, ${tag === null ? '' : `use the git tag ${tag} or the commit listed in docs/internals/releasing.md, or `}ask for it as an HTML file.`,
     isOld: (release: string) => `This is Raftide ${release}, an older release that is kept for its links.`,
     openIn: (release: string) => `Open in ${release}`,
     differs: (seconds: string) =>

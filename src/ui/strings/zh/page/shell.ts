@@ -64,7 +64,7 @@ export const appShellStringsZh: TranslationOf<typeof english> = {
     otherRelease: (theirs, ours, seconds) =>
       `这个链接是用 Raftide ${theirs} 生成的。在 ${ours} 中，运行${seconds === null ? '可能' : `从约 ${seconds} s 起`}有所不同。`,
     toGet: (tag) =>
-      `要看发送者的运行，${tag === null ? '' : `可以从 git 标签 ${tag} 或 CONTRIBUTING.md 列出的提交启动 Raftide，也可以`}请对方导出为单个 HTML 文件。`,
+      `要看发送者的运行，${tag === null ? '' : `可以从 git 标签 ${tag} 或 docs/internals/releasing.md 列出的提交启动 Raftide，也可以`}请对方导出为单个 HTML 文件。`,
     isOld: (release) => `这是 Raftide ${release}，为已有链接而保留的旧版本。`,
     openIn: (release) => `在 ${release} 中打开`,
     differs: (seconds) =>
