@@ -23,7 +23,7 @@ export interface LayoutsPlan {
   readonly only: readonly string[] | null;
 }
 
-/** What `raftide layouts --json` prints (docs/guides/layouts.md). */
+/** What `raftide layouts --json` prints (docs/reference/json.md#layouts). */
 export interface LayoutsReport {
   readonly v: 1;
   readonly load: LayoutWorkload;

@@ -12,7 +12,7 @@ import { runAddress, writeAddress } from '../link/address.ts';
 import { NO_VIEWPOINT } from '../link/viewpoint.ts';
 import type { PlannedChartPoint, VaryPlan } from './plan.ts';
 
-/** What `raftide vary --json` prints (docs/guides/trade-offs.md). */
+/** What `raftide vary --json` prints (docs/reference/json.md#vary). */
 export interface VaryReport {
   readonly v: 1;
   readonly scenario: string;
