@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import type { PeerColumn } from '../shared/region-state-table.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
@@ -22,6 +23,8 @@ const ENTRIES_LACKING = /commit (\d+) is beyond the last index (\d+)/;
 interface Unsaved {
   readonly process: ProcessId;
   readonly cause: CausingCommand;
+  /** The index up to which the disk had the log before it began to lie. */
+  readonly saved: number;
   readonly first: number;
   readonly last: number;
   /** True once the process has crashed without them. */
@@ -36,9 +39,12 @@ class LogKept extends CheckBase {
   /** By process and Region. */
   private unsaved = new Map<string, Unsaved>();
   private damage = new Map<ProcessId, Caveat>();
+  /** The index of each peer's last write to an honest disk. */
+  private readonly saved: PeerColumn<number>;
 
   constructor(private readonly shared: SharedCheckState) {
     super(INFO);
+    this.saved = shared.rows.byPeer(INFO.id);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -66,24 +72,33 @@ class LogKept extends CheckBase {
     return copy;
   }
 
-  private onPersisted(process: ProcessId, { region, index }: EventOf<'raft.persisted'>): void {
+  private onPersisted(process: ProcessId, { region, store, index }: EventOf<'raft.persisted'>): void {
     const cause = this.shared.forfeited.lyingDiskOf(process);
+    if (cause === null) this.saved.set(region, store, index);
     if (cause === null && this.unsaved.size === 0) return;
     const peer = `${process} ${region}`;
     const known = this.unsaved.get(peer);
     if (known?.isForgotten === true && index < known.last) return;
     const first = known?.cause === cause ? known.first : index;
+    const saved = this.saved.get(region, store) ?? 0;
     if (cause === null) this.unsaved.delete(peer);
-    else this.unsaved.set(peer, { process, cause, first, last: index, isForgotten: false });
+    else this.unsaved.set(peer, { process, cause, saved, first, last: index, isForgotten: false });
   }
 
-  /** Counts a panic as damage if every entry that it misses is one that the process's disk forgot. Returns true if so. */
+  /**
+   * Counts a panic as damage if every entry that it misses is one that the process's disk forgot. Returns true if so. The panic names no
+   * Region, so its log must end just where that of a Region with forgotten entries does.
+   */
   private countAsDamage(process: ProcessId, panic: string): boolean {
     const match = ENTRIES_LACKING.exec(panic);
     const [commit, lastIndex] = [Number(match?.[1]), Number(match?.[2])];
     const cause = [...this.unsaved.values()].find(
       (each) =>
-        each.process === process && each.isForgotten && lastIndex <= each.first && commit <= each.last,
+        each.process === process &&
+        each.isForgotten &&
+        lastIndex >= each.saved &&
+        lastIndex <= each.first &&
+        commit <= each.last,
     )?.cause;
     if (cause === undefined) return false;
     const size = commit - lastIndex;
