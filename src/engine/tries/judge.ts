@@ -99,34 +99,19 @@ export class TriesJudge {
     const helpsInPart =
       best === 0 && first !== undefined && nothing !== undefined && losesTo(nothing, first, this.electionMs);
     const unpriced = order.filter(({ prices }) => prices.length === 0).toSorted((a, b) => a.index - b.index);
-    const tries = order.map((each): TryResult => {
-      const {
-        index,
-        recoveredAfterMs,
-        wholeAfterMs,
-        worstLagMs,
-        withoutServiceMs,
-        failedWrites,
-        prices,
-        notCarriedOut,
-        fingerprint,
-      } = each;
-      const isWorse = nothing !== undefined && losesTo(each, nothing, this.electionMs);
-      const curveMs = curveOf(each.samples, times, valueUsOf);
-      return {
-        index,
-        recoveredAfterMs,
-        wholeAfterMs,
-        worstLagMs,
-        withoutServiceMs,
-        failedWrites,
-        isWorse,
-        prices,
-        notCarriedOut,
-        fingerprint,
-        curveMs,
-      };
-    });
+    const tries = order.map((each): TryResult => ({
+      index: each.index,
+      recoveredAfterMs: each.recoveredAfterMs,
+      wholeAfterMs: each.wholeAfterMs,
+      worstLagMs: each.worstLagMs,
+      withoutServiceMs: each.withoutServiceMs,
+      failedWrites: each.failedWrites,
+      isWorse: nothing !== undefined && losesTo(each, nothing, this.electionMs),
+      prices: each.prices,
+      notCarriedOut: each.notCarriedOut,
+      fingerprint: each.fingerprint,
+      curveMs: curveOf(each.samples, times, valueUsOf),
+    }));
     return {
       atMs: fork.at / US_PER_MS,
       untilMs: until / US_PER_MS,

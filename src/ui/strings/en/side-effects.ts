@@ -21,7 +21,7 @@ export const sideEffectStringsEn = {
       replicas: (city: string) => `the replicas in ${city}`,
     },
     impossible: (command: string, why: string, others: number) =>
-      `That also made ${command} impossible: ${why}.${others === 0 ? '' : ` So ${others === 1 ? 'is one more command' : `are ${others} more commands`}.`}`,
+      `That also made ${command} impossible: ${why}.${others === 0 ? '' : ` The same goes for ${others === 1 ? 'one more command' : `${others} more commands`}.`}`,
     /** By the path of a value in the document. A value that is not listed is shown as its path. */
     parts: {
       title: 'the title',
