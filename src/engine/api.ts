@@ -80,6 +80,8 @@ export interface TraceFilter {
   /** The most records to return. The newest are kept. */
   readonly limit: number;
   readonly kinds: readonly TraceKind[] | null;
+  /** If set, only kinds that begin with this and a dot match, such as `pd`. */
+  readonly area?: string;
   readonly region: RegionId | null;
   readonly process: ProcessId | null;
   /** A substring of the record's English line or of its kind. */

@@ -33,15 +33,7 @@ import {
 import { slowWriteThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifferingTime, sortCommands } from '../scenario/document/commands.ts';
-import type {
-  AdvanceResult,
-  Caption,
-  Engine,
-  EngineOptions,
-  Refusal,
-  TraceFilter,
-  TraceWindow,
-} from './api.ts';
+import type { AdvanceResult, Caption, Engine, EngineOptions, Refusal, TraceWindow } from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import { hasReadWorkloads, hasTransactions } from '../scenario/workloads/traits.ts';
@@ -72,7 +64,7 @@ import { regionsWithUnequalReplicas } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
-import type { DescribeEvent } from './history/trace-store.ts';
+import type { DescribeEvent, TraceSearch } from './history/trace-store.ts';
 import { ConditionWatcher } from './history/run-until.ts';
 import { CONSOLE_KINDS } from '../model/console.ts';
 import { TXN_TIMELINE_KINDS } from '../model/txn-timeline-reader.ts';
@@ -459,7 +451,7 @@ export class EngineCore implements Omit<
   }
 
   /** Returns the trace records that match `filter`. Without `describe`, the filter's text is matched only against event kinds. */
-  search(filter: TraceFilter, describe?: DescribeEvent): TraceWindow {
+  search(filter: TraceSearch, describe?: DescribeEvent): TraceWindow {
     if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
     // Leave out trace records of the current microsecond that the run has not reached yet.
     const end = filter.before <= this.at ? this.traceLength : Infinity;
@@ -539,6 +531,7 @@ export class EngineCore implements Omit<
     to: SimTime,
     region: RegionId = 0,
     contentOf?: MessageDisplayOptions['contentOf'],
+    marksKind?: MessageDisplayOptions['marksKind'],
   ): SpaceTimeDiagramData {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
@@ -546,6 +539,7 @@ export class EngineCore implements Omit<
     return buildSpaceTimeDiagram(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), {
       region,
       contentOf,
+      marksKind,
     });
   }
 

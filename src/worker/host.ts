@@ -370,8 +370,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {
-    const { messageSummarizer } = await flows();
-    return this.engine.spaceTime(from, to, region, messageSummarizer());
+    const { messageSummarizer, isNewEventKind } = await flows();
+    return this.engine.spaceTime(from, to, region, messageSummarizer(), isNewEventKind);
   };
   written: EngineCalls['written'] = async () => (await readings()).writtenFilesOf(this.engine);
   committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../engine/testing.ts';
+import { TraceStore } from '../engine/history/trace-store.ts';
+import { parseTestTrace } from '../model/fork-testing.ts';
 import { withDisplayNames } from '../model/log.ts';
 import { allLogLines, foldRepeats, notableLines } from './log-lines.ts';
 
@@ -53,4 +55,19 @@ test('processes get the names of the stage, but not inside a command or another 
   expect(withDisplayNames('process=store-3 r-store-101 capture-owner')).toBe(
     'process=store-3 store 101 capture-owner',
   );
+});
+
+test('an event without a line of its own matters, and belongs to its area', () => {
+  const store = new TraceStore();
+  const { records } = parseTestTrace(`
+    10 store-1 pd.network-score store=1 score=2
+    20 pd-1 tso.window-saved pd=pd-1 savedMs=3`);
+  for (const record of records) store.push(record);
+  const kindsIn = (area?: string) =>
+    notableLines((each) => store.window(each, Infinity), { ...filter, ...(area && { area }) }).lines.map(
+      ({ record }) => record.event.kind,
+    );
+  expect(kindsIn()).toEqual(['pd.network-score']);
+  expect(kindsIn('pd')).toEqual(['pd.network-score']);
+  expect(kindsIn('tso')).toEqual(['tso.window-saved']);
 });

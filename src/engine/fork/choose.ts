@@ -1,3 +1,4 @@
+import { CHECKS } from '../../checks/index.ts';
 import type { ExplanationEventKind, TimedViolation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { RuleEventKinds } from './rule-events.ts';
@@ -8,7 +9,12 @@ import {
   eventRelevanceScorer,
 } from './relevance.ts';
 import type { DecisiveStepSearchResult } from './search.ts';
-import { violatingWriteFinder, recordsOfKind, type ExplainingRecord } from './evidence-finders.ts';
+import {
+  newEventsFinder,
+  violatingWriteFinder,
+  recordsOfKind,
+  type ExplainingRecord,
+} from './evidence-finders.ts';
 import { evidenceFindersOf } from './evidence.ts';
 
 /** The maximum number of event cards that explain a violation, including the card of the step at which the disabled rule matters. */
@@ -41,9 +47,10 @@ export function chooseExplainingEvents(
 ): ExplainingEvents {
   const pastRecords = recordsBeforeViolation(broken.records, origin);
   const finders = evidenceFindersOf(origin.says);
-  const evidence = (finders.length > 0 ? finders : [violatingWriteFinder(origin.says)]).flatMap((finder) =>
-    finder(pastRecords),
-  );
+  const evidence = [
+    ...(finders.length > 0 ? finders : [violatingWriteFinder(origin.says)]),
+    newEventsFinder(CHECKS.find(({ id }) => id === origin.check)?.kinds ?? []),
+  ].flatMap((finder) => finder(pastRecords));
   const relevance = eventRelevanceScorer(evidence, step?.by ?? '');
   const isUnrelated = unrelatedEventPredicate(evidence, pastRecords);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;

@@ -4,6 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 import {
   collectedTombstoneFinder,
   invertedTsWritesFinder,
+  newEventsFinder,
   violatingWriteFinder,
   findOutOfOrderDdl,
   prematureResolvedTsFinder,
@@ -78,4 +79,15 @@ test('schema changes that commit in the order of their versions overtake nothing
     versions.map((version, i) => `${i + 1} tidb-1 ddl.done ts=${i + 1} version=${version}`).join('\n');
   expect(found(findOutOfOrderDdl, jobs(1, 2, 3))).toEqual([]);
   expect(found(findOutOfOrderDdl, jobs(1, 3, 4, 2))).toEqual([2, 4]);
+});
+
+test('of the events that a check reads, the last three without a log line are its evidence', () => {
+  const { records } = parseTestTrace(`
+    10 pd-1 pd.network-slow store=1
+    20 pd-1 pd.network-slow store=2
+    30 pd-1 pd.network-slow store=3
+    40 store-1 pd.network-score store=1
+    50 pd-1 pd.network-slow store=4
+    60 pd-1 pd.elected pd=pd-1`);
+  expect(recordTimesMs(newEventsFinder(['pd.network-slow', 'pd.elected'])(records))).toEqual([20, 30, 50]);
 });

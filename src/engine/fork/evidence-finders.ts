@@ -1,6 +1,7 @@
 import type { ExplanationEvent, ExplanationEventKind } from '../../model/fork.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import { isNewEventKind } from '../../model/words/log/index.ts';
 
 // A trace record whose event can be shown in the explanation of a violation. It is an interface because an intersection with `TraceRecord`
 // would make the compiler pair every kind of event with every other.
@@ -35,6 +36,19 @@ export const firstEventFinder =
  */
 export const violatingWriteFinder = (statement: readonly unknown[]): EvidenceFinder =>
   lastEventFinder('raw.proposed', ({ key, ts }) => statement.includes(key) && statement.includes(ts));
+
+/** How many of a new design's events are shown. The other cards are for the faults, and for the step at which a rule matters. */
+const NEW_EVENTS_MAX = 3;
+
+/** Finds the last events that a check reads and that have no log line yet. Their cards show their fields. */
+export const newEventsFinder =
+  (checkedKinds: readonly string[]): EvidenceFinder =>
+  (past) => {
+    const kinds = checkedKinds.filter(isNewEventKind);
+    return past
+      .filter((record): record is ExplainingRecord => kinds.includes(record.event.kind))
+      .slice(-NEW_EVENTS_MAX);
+  };
 
 /** Chains lookups: returns what the lookup `lead` finds, and then what the lookups that `more` builds from that event find. */
 export const chainFinders =

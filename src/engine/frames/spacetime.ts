@@ -28,6 +28,8 @@ export interface MessageDisplayOptions {
   /** A Raft batch that contains a message for this Region is shown as that message. */
   readonly region: RegionId;
   readonly contentOf?: ((sent: Pick<Delivery, 'from' | 'to' | 'message'>) => MessageContent) | undefined;
+  /** Selects further kinds of record that get a mark. */
+  readonly marksKind?: ((kind: TraceKind) => boolean) | undefined;
 }
 
 /** The kinds of record that get a mark on a process's line in the space-time diagram: the turning points, not every step. */
@@ -85,7 +87,8 @@ export function buildSpaceTimeDiagram(
   const items: SpaceTimeItem[] = [];
   const notes: SpaceTimeNote[] = [];
   run.listener = (record) => {
-    if (NOTABLE_KINDS.has(record.event.kind)) notes.push(noteOf(record));
+    const { kind } = record.event;
+    if (NOTABLE_KINDS.has(kind) || view.marksKind?.(kind) === true) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
   const recordItem = (item: EventQueueItem, forecast: DeliveryForecast) =>

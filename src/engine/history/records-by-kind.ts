@@ -1,6 +1,6 @@
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { TraceWindow } from '../api.ts';
-import { concernsRegion, involvesProcess, eventHasText } from './trace-store.ts';
+import { eventHasText, isInScope } from './trace-store.ts';
 import type { TraceSearch } from './trace-store.ts';
 
 /** How many records are kept, about 10 MB. Once there are a quarter more, the oldest are dropped. */
@@ -48,8 +48,7 @@ export class RecordsByKind {
         record.at <= filter.before &&
         record.at >= (since ?? 0) &&
         kinds.has(record.event.kind) &&
-        (filter.region === null || concernsRegion(record.event, filter.region)) &&
-        (filter.process === null || involvesProcess(record, filter.process)) &&
+        isInScope(record, filter) &&
         (text === '' || eventHasText(record.event, text, filter.describe)),
     );
     return {

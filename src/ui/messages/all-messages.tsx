@@ -7,7 +7,9 @@ import { storesById } from '../base/lookup.ts';
 import { messageOfRef, processOfRef } from '../base/refs.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { entityRefOfEvent } from '../widgets/listeners.ts';
+import { asSequenceDiagram } from './as-sequence.ts';
 import { causalRelationsOfItem } from './causality.ts';
+import { DiagramExports } from './diagram-exports.tsx';
 import { layoutSpaceTime } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { MessagesHeader } from './messages-header.tsx';
@@ -98,6 +100,7 @@ interface Props {
  */
 export function AllMessagesDiagram({ note, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
+  const figure = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
   const [hover, setHover] = useState<HoverTooltip | null>(null);
   useDiagramQueries();
@@ -156,10 +159,24 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
       data-view="spacetime"
       aria-busy={isBehind}
     >
-      <MessagesHeader note={isAtBarrier ? say.spacetime.recentBarrier : note}>{children}</MessagesHeader>
+      <MessagesHeader
+        note={isAtBarrier ? say.spacetime.recentBarrier : note}
+        exports={
+          diagram !== null &&
+          layout !== null && (
+            <DiagramExports
+              name="messages"
+              diagram={() => asSequenceDiagram(diagram, layout)}
+              figure={figure}
+            />
+          )
+        }
+      >
+        {children}
+      </MessagesHeader>
       <ActionsMenu targetAt={(event) => messageAt(event) ?? entityRefOfEvent(event)}>
         <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
-          <div className="relative" style={{ width: canvas.w, height: canvas.h }}>
+          <div ref={figure} className="relative bg-panel" style={{ width: canvas.w, height: canvas.h }}>
             <CanvasLayer size={canvas} paint={paint} depends={depends} className="absolute inset-0" />
             <button
               type="button"

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { parseTestTrace } from '../../model/fork-testing.ts';
 import type { ProcessRow } from '../../model/frame.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
+import { asSequenceDiagram } from './as-sequence.ts';
+import { flowToMermaid } from './flow/mermaid.ts';
 import { arrowAt, layoutSpaceTime, roundTickTimes } from './layout-spacetime.ts';
 
 const row = (
@@ -121,4 +124,38 @@ describe('layoutSpaceTime', () => {
   it('chooses round moments for the axis', () => {
     expect(roundTickTimes(1_234, 5_678, 5)).toEqual([2_000, 3_000, 4_000, 5_000]);
   });
+});
+
+it('is copied with the messages that pass the filter, in the order of sending, and with a new design’s events', () => {
+  const { records } = parseTestTrace(`
+    0.3 store-1 pd.network-score score=2
+    0.4 store-1 raft.committed region=1`);
+  const data = {
+    ...diagram([
+      { ...message(2, 200, 250), from: 'store-1', to: 'pd-2', label: 'pd.health-check', family: 'pd' },
+      { ...message(1, 100, 600), from: 'pd-1', to: 'store-1', label: 'pd.late', family: 'pd', dropped: true },
+      {
+        ...message(3, 500, 550),
+        from: 'pd-2',
+        to: 'store-1',
+        label: 'pd.health-check-response',
+        family: 'pd',
+      },
+      message(4, 700, 710),
+    ]),
+    notes: records.map((record) => ({ ...record, process: record.by })),
+  };
+  const drawn = layoutSpaceTime({
+    ...{ diagram: data, processes: PROCESSES, replicas: [], cursor: 800, width: 900, height: 300 },
+    filter: { region: null, process: null, hidden: [], familiesOff: ['client'], showsPd: false },
+  });
+  expect(flowToMermaid(asSequenceDiagram(data, drawn))).toBe(`sequenceDiagram
+  participant pd_1 as PD
+  participant store_1 as Store 1
+  Note over pd_1,store_1: 0.000 s – 0.001 s
+  pd_1--xstore_1: late
+  store_1->>pd_1: health check
+  Note over store_1: 1. pd.network-score score=2
+  pd_1->>store_1: health check reply
+`);
 });

@@ -4,6 +4,7 @@ import type { PeerRow, ProcessRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
+import { isNewEventKind } from '../../model/words/log/index.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import type { MessageFilter } from './message-filter.ts';
@@ -77,7 +78,8 @@ export function isMajorEvent(kind: string): boolean {
     kind.startsWith('region.') ||
     kind.startsWith('process.') ||
     kind.startsWith('raft.snapshot') ||
-    kind.startsWith('pd.operator')
+    kind.startsWith('pd.operator') ||
+    isNewEventKind(kind)
   );
 }
 

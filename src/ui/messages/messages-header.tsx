@@ -6,17 +6,25 @@ import { usePage, useUi } from '../state/context.ts';
 import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { FloatingCard } from '../widgets/floating-card.tsx';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';
 import { seekToAdjacentMessage } from './message-filter.ts';
 
+interface Props {
+  readonly note: string | null;
+  /** The buttons that export the diagram. */
+  readonly exports: ReactNode;
+  readonly children?: ReactNode;
+}
+
 /**
  * The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint,
  * unless the diagram is cut short.
  */
-export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {
+export function MessagesHeader({ note, exports, children }: Props) {
   const { controller } = usePage();
   const range = useUi((state) => state.range);
   const diagram = useUi(({ diagram: { spanUs, hidden }, spaceTime }) => ({
@@ -26,6 +34,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
     isCut: spaceTime?.cut === true,
   }));
   const [isChoosing, setChoosing] = useState(false);
+  const [isExporting, setExporting] = useState(false);
   const words = say.spacetime;
   const spanAt = DIAGRAM_TIME_SPANS_US.indexOf(diagram.spanUs);
   const zoom = (by: 1 | -1) => {
@@ -101,6 +110,18 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
       ) : (
         <TimeRangeFilterChip range={range} />
       )}
+      <PopoverButton
+        open={isExporting}
+        setOpen={setExporting}
+        card={(place) => (
+          <FloatingCard {...place} label={words.export} className="flex flex-col gap-1 p-2">
+            {exports}
+          </FloatingCard>
+        )}
+        className="btn min-h-[25px]"
+      >
+        {words.export}
+      </PopoverButton>
     </header>
   );
 }

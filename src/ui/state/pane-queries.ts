@@ -136,7 +136,7 @@ export class PaneQueries {
 
   private async queryLog(): Promise<void> {
     if (!this.isOpen('log')) return;
-    const filter = await this.logQuery();
+    const filter = this.logQuery();
     const { commands, frame, logFilter } = this.store.getState();
     const queryKey = [filter, logFilter.showsAll, commands];
     // Do not fetch the log lines of a past time range again: they cannot change, and finding them may take a replay.
@@ -245,14 +245,15 @@ export class PaneQueries {
     return { ref, title, subtitle, facts, log: null, actions: [] };
   }
 
-  private async logQuery(): Promise<TraceFilter> {
+  private logQuery(): TraceFilter {
     const { frame, logFilter, playing, range } = this.store.getState();
     const filterRef = activeFilterRef(this.store.getState());
     return {
       ...(range !== null && { since: range.from }),
       before: Math.min(frame?.at ?? 0, range?.to ?? Infinity),
       limit: playing ? LOG_LINES.playing : LOG_LINES.paused,
-      kinds: await kindsOf(logFilter.family),
+      kinds: null,
+      ...(logFilter.family !== '' && { area: logFilter.family }),
       region: filterRef === null ? null : regionOfRef(filterRef),
       process: filterRef === null ? null : processOfRef(filterRef, frame),
       text: logFilter.text,
@@ -282,11 +283,4 @@ function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
   if (typeof region === 'number') return { region, wantedAt: cursor };
   const sinceWantedUs = cursor - (openLog?.wantedAt ?? -Infinity);
   return playing && sinceWantedUs >= 0 && sinceWantedUs < OPEN_LOG_STAYS_US * rate ? openLog : null;
-}
-
-/** Returns the trace kinds of a family; null, meaning all kinds, if `family` is ''. */
-async function kindsOf(family: string): Promise<TraceFilter['kinds']> {
-  if (family === '') return null;
-  const { isTraceKind, TRACE_KINDS } = await import('../../scenario/document/trace-kinds.ts');
-  return TRACE_KINDS.filter(isTraceKind).filter((kind) => kind.startsWith(`${family}.`));
 }

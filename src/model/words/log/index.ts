@@ -32,3 +32,11 @@ export const eventLogLinesEn: LogLinesFor<TraceKind> = {
   ...streamLogLines,
   ...runLogLines,
 };
+
+/**
+ * True for a kind of event that has no log line yet, because somebody is trying out a design. Nothing tells which of these events matter,
+ * so the page shows them all.
+ */
+export function isNewEventKind(kind: string): boolean {
+  return !Object.hasOwn(eventLogLinesEn, kind);
+}

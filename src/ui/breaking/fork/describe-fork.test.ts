@@ -37,6 +37,10 @@ test('times are in seconds, and lanes have the names that the stage shows', () =
 });
 
 describe('a card', () => {
+  test('shows the fields of an event that has no sentence yet', () => {
+    expect(textOf('* 10 pd-1 pd.network-slow store=3 barred=2')).toBe('pd.network-slow store=3 barred=2.');
+  });
+
   test('is one sentence for its events, with the end of their faults', () => {
     expect(textOf(`* 10 ${CRASH}`)).toBe('Store 1 crashes.');
     expect(textOf(`* 10 ${CRASH}`, { healedAt: ms(20) })).toBe('Store 1 crashes, until 0.020 s.');

@@ -11,13 +11,14 @@ import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
 import { withDisplayNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { isNewEventKind } from '../../../model/words/log/index.ts';
 import { matchViolation } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withZoneNames } from '../../base/zone-name.ts';
 import { commandLabel } from '../../narration/command-labels.ts';
 import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
 import type { ForkFormatters } from '../../strings/fork-strings.ts';
-import { lazyStrings, tell } from '../../strings/index.ts';
+import { eventLogText, lazyStrings, tell } from '../../strings/index.ts';
 import type { ExpectedVersusFound } from '../../causes/evidence-data.ts';
 import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
@@ -122,14 +123,15 @@ function eventsOn(
   const losesDisk = (process: string) =>
     commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
   const description = events
-    .map((event) =>
-      event.kind === 'process.crashed' && losesDisk(event.process)
-        ? forkStrings().losesDisk(event.process)
-        : (forkStrings().events[event.kind] as (event: ExplanationEvent, names: ForkFormatters) => string)(
-            event,
-            names,
-          ),
-    )
+    .map((event) => {
+      if (isNewEventKind(event.kind)) return eventLogText(event);
+      if (event.kind === 'process.crashed' && losesDisk(event.process))
+        return forkStrings().losesDisk(event.process);
+      return (forkStrings().events[event.kind] as (event: ExplanationEvent, names: ForkFormatters) => string)(
+        event,
+        names,
+      );
+    })
     .join(forkStrings().and);
   return healedAt === null ? description : forkStrings().until(description, formatSeconds(healedAt));
 }

@@ -3,6 +3,7 @@ export const diagramStringsEn = {
   spacetime: {
     all: 'All messages',
     kinds: 'Kinds',
+    export: 'Export',
     earlier: 'Previous message',
     later: 'Next message',
     none: (span: string) => `No message in these ${span}.`,

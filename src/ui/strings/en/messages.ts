@@ -173,6 +173,8 @@ export const messagesEn = {
     copy: 'Copy as Mermaid',
     copied: 'Copied as Mermaid',
     notCopied: 'The browser does not allow copying, so it is saved as a file.',
+    tooLong: (length: string, max: string) =>
+      `This diagram has ${length} characters, and Mermaid draws at most ${max}. Show less time, or fewer kinds or servers.`,
     save: 'Save as SVG',
   },
 };

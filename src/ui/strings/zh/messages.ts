@@ -160,6 +160,8 @@ export const messagesZh: MessageStrings = {
     copy: '复制为 Mermaid',
     copied: '已复制为 Mermaid',
     notCopied: '浏览器不允许复制，已改为保存文件。',
+    tooLong: (length, max) =>
+      `这张图有 ${length} 个字符，Mermaid 最多绘制 ${max} 个。请缩短时间范围，或减少消息类型或服务器。`,
     save: '保存为 SVG',
   },
 };

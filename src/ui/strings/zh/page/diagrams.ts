@@ -5,6 +5,7 @@ export const diagramStringsZh: TranslationOf<typeof english> = {
   spacetime: {
     all: '全部消息',
     kinds: '类别',
+    export: '导出',
     earlier: '上一条消息',
     later: '下一条消息',
     none: (span) => `这 ${span} 内没有消息。`,
