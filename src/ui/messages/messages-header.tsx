@@ -1,4 +1,4 @@
-import { ChevronLeft, Eye, Minus, Plus } from 'lucide-react';
+import { ChevronLeft, Download, Eye, Minus, Plus } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
@@ -36,6 +36,7 @@ export function MessagesHeader({ note, exports, children }: Props) {
   const [isChoosing, setChoosing] = useState(false);
   const [isExporting, setExporting] = useState(false);
   const words = say.spacetime;
+  const remark = diagram.isCut ? words.cut : note;
   const spanAt = DIAGRAM_TIME_SPANS_US.indexOf(diagram.spanUs);
   const zoom = (by: 1 | -1) => {
     const spanUs = DIAGRAM_TIME_SPANS_US[spanAt + by];
@@ -88,8 +89,10 @@ export function MessagesHeader({ note, exports, children }: Props) {
           {serverName(id)}
         </button>
       ))}
-      <span className="min-w-0 flex-1 text-xs text-ink-2">
-        {diagram.isCut ? words.cut : (note ?? <span className="max-[1379px]:hidden">{words.hint}</span>)}
+      <span
+        className={`min-w-0 flex-1 text-xs text-ink-2 ${remark === null ? '' : 'max-[700px]:order-last max-[700px]:basis-full'}`}
+      >
+        {remark ?? <span className="max-[1379px]:hidden">{words.hint}</span>}
       </span>
       <PopoverButton
         open={isChoosing}
@@ -118,9 +121,11 @@ export function MessagesHeader({ note, exports, children }: Props) {
             {exports}
           </FloatingCard>
         )}
-        className="btn min-h-[25px]"
+        className="btn min-h-[25px] max-[700px]:px-[5px]"
+        aria-label={words.export}
       >
-        {words.export}
+        <Download size={13} aria-hidden="true" className="min-[701px]:hidden" />
+        <span className="max-[700px]:hidden">{words.export}</span>
       </PopoverButton>
     </header>
   );

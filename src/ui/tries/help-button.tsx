@@ -36,7 +36,11 @@ export function HelpButton() {
   const [waitedAtMs, setWaitedAtMs] = useState(-Infinity);
   if (waits && waitedAtMs !== atMs) setWaitedAtMs(atMs);
   if (!isWanted || atMs < waitedAtMs || atMs > waitedAtMs + LINGER_MS) return null;
-  const ask = async () => (await import('./help.ts')).askWhatWouldHelp(page);
+  const ask = async () => {
+    // A returned engine rests in the pool, so its worker starts while the page prepares the tries.
+    page.startSpareEngine(new AbortController().signal).close();
+    await (await import('./help.ts')).askWhatWouldHelp(page);
+  };
   return (
     <button
       type="button"

@@ -3,7 +3,7 @@ export const appShellStringsEn = {
   app: {
     name: 'Raftide',
     tagline: 'A TiKV and TiCDC simulator',
-    pageTitle: (story: string) => `${story} · Raftide`,
+    pageTitle: (story: string) => (story === '' ? 'Raftide' : `${story} · Raftide`),
     home: 'Raftide, all stories',
     loading: 'Building the cluster …',
     working: 'Replaying the run …',

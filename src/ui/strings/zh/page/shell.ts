@@ -5,7 +5,7 @@ export const appShellStringsZh: TranslationOf<typeof english> = {
   app: {
     name: 'Raftide',
     tagline: 'TiKV 与 TiCDC 模拟器',
-    pageTitle: (story) => `${story} · Raftide`,
+    pageTitle: (story) => (story === '' ? 'Raftide' : `${story} · Raftide`),
     home: 'Raftide，全部故事',
     loading: '正在搭建集群 …',
     working: '正在重放 …',
