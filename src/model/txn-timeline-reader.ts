@@ -229,6 +229,7 @@ function atClient(draft: Draft, at: SimTime, event: TraceEvent): void {
         kept: draft.inMemory.has(key) ? 'memory' : 'log',
       } as const;
       endStep(draft, at, isWaiting ? 'wait' : 'lock', lockSummary);
+      forgetDeadlock(draft);
       return changeWait(draft, { to: at });
     }
     case 'txn.prewriting':
@@ -304,9 +305,16 @@ function onWaits(draft: Draft, at: SimTime, { key, holderTs }: EventOf<'txn.wait
   const { timeline } = draft;
   const last = timeline.waits.at(-1);
   // A request may reach the store after its client has died or given up.
-  if (timeline.end !== null || (last?.to === null && last.key === key && last.holderTs === holderTs)) return;
+  if (timeline.end !== null) return;
+  forgetDeadlock(draft);
+  if (last?.to === null && last.key === key && last.holderTs === holderTs) return;
   changeWait(draft, { to: at });
   timeline.waits = [...timeline.waits, { key, holderTs, from: at, to: null, deadlockAt: null }];
+}
+
+/** A transaction that goes on after a deadlock has repeated its statement, and is no victim. */
+function forgetDeadlock(draft: Draft): void {
+  if ((draft.timeline.waits.at(-1)?.deadlockAt ?? null) !== null) changeWait(draft, { deadlockAt: null });
 }
 
 /** Records that a lock was committed or rolled back. If the client never learned the transaction's result, `end` becomes the result. */

@@ -74,7 +74,7 @@ export interface TxnWait {
   readonly holderTs: Ts;
   readonly from: SimTime;
   readonly to: SimTime | null;
-  /** When the deadlock detector found that this wait closes a cycle. */
+  /** When the deadlock detector found that this wait closes a cycle. Null again once the transaction has repeated its statement. */
   readonly deadlockAt: SimTime | null;
 }
 

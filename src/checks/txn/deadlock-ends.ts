@@ -18,6 +18,7 @@ const INFO = {
     'txn.begun',
     'txn.waits',
     'txn.blocked',
+    'txn.unlocked',
     'txn.committed',
     'txn.aborted',
     'txn.unknown',
@@ -89,6 +90,9 @@ class DeadlockEnds extends CheckBase {
         if (startTs !== undefined) this.onWait(startTs, event.key, event.lockTs, false, record, report);
         return;
       }
+      case 'txn.unlocked':
+        this.onUnlocked(event.key, event.startTs);
+        return;
       case 'txn.committed':
       case 'txn.aborted':
       case 'txn.unknown':
@@ -159,6 +163,17 @@ class DeadlockEnds extends CheckBase {
     if (at > 0) this.recoveredAt = Math.max(this.recoveredAt, at + RECOVERY_ELECTIONS * this.electionUs);
     this.faults = [...this.faults.filter((each) => each !== id), ...(holds ? [id] : [])];
     this.waitsOf.clear();
+  }
+
+  /** Ends the waits for a freed lock. A repeated statement may take the same lock again, and a wait for that is a new one. */
+  private onUnlocked(key: string, holderTs: Ts): void {
+    const isOver = (wait: Wait): boolean => wait.key === key && wait.holderTs === holderTs;
+    for (const [startTs, waits] of this.waitsOf)
+      if (waits.some(isOver))
+        this.waitsOf.set(
+          startTs,
+          waits.filter((wait) => !isOver(wait)),
+        );
   }
 
   private onWait(

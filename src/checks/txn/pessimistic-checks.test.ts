@@ -81,6 +81,13 @@ describe('deadlock-ends', () => {
     expect([waiting(3, [20, 10]), waiting(2, [20, 10]), waiting(5, [20, 30])]).toEqual([1, 0, 0]);
   });
 
+  test('a cycle that forms again after one of its locks was freed is a new one', () => {
+    const trace = started();
+    waiting(2, [20, 10], trace);
+    trace.add({ kind: 'txn.unlocked', store: 1, region: 1, key: 't1_r0', startTs: ts(20) });
+    expect([waiting(2, [20, 10], trace), waiting(1, [20, 10], trace)]).toEqual([0, 1]);
+  });
+
   test('does not judge while a connection loses its messages', () => {
     const trace = started();
     for (let round = 0; round < 3; round++) {

@@ -54,7 +54,7 @@ test.each<[string, object, string]>([
   ['kv.get-response', { error: null, keyError: { type: 'KeyIsLocked' }, value: null }, 'error KeyIsLocked'],
   ['kv.get-response', { value: null }, 'not-found'],
   ['kv.prewrite-response', { commitTs: 5 }, 'one-phase'],
-  ['kv.detect-response', { cycle: [1, 2] }, 'error Deadlock'],
+  ['kv.detect-response', { deadlock: { cycle: [1, 2] } }, 'error Deadlock'],
   ['kv.check-txn-status-response', { commitTs: 0, rolledBack: false, lock: {} }, 'still-locked'],
   ['kv.flashback-response', { outcome: 'FlashbackNotPrepared' }, 'error FlashbackNotPrepared'],
   ['raw.write-response', { error: null, never: ['failure.key-too-large', 9, 8] }, 'error KeyTooLarge'],

@@ -234,6 +234,38 @@ describe('a lock wait', () => {
   });
 });
 
+describe('tidb#62565: a deadlock of a statement on several rows', () => {
+  /** While a waits for c's row 5, b locks row 4 and waits for a's row 9. Then c lets go, and a closes the cycle at row 4. */
+  const crossed = (updatesOfA: readonly string[]) =>
+    scripted(
+      [
+        ...[...holds(1, 'c', 5), '1s txnBegin txn=a', '1s txnBegin txn=b'],
+        ...updatesOfA.map((update) => `1.2s txnUpdate txn=a ${update}`),
+        ...['1.4s txnUpdate txn=b account=4', '1.4s txnUpdate txn=b account=9'],
+        ...['1.6s txnRollback txn=c', '1.6s txnCommit txn=a', '1.6s txnCommit txn=b'],
+      ],
+      { seconds: 3, workload: [{ ...IDLE_BANK, accounts: 12 }], set: ['txn.lockWaitUs=1s'] },
+    );
+
+  test.each([
+    ['its first statement', []],
+    ['a later statement', ['account=0']],
+  ])('repeats %s, if the cycle goes through that statement’s own row', (_, before) => {
+    const { named, all, transactions } = crossed([...before, 'account=3 rows=7']);
+    const { startTs } = named('a');
+    expect(all('txn.deadlock').map(({ cycle }) => cycle[0])).toEqual([startTs]);
+    expect([named('a').state, named('b').state]).toEqual(['committed', 'committed']);
+    expect(transactions.aborted.deadlock).toBe(0);
+    const freed = all('txn.unlocked').filter((each) => each.startTs === startTs);
+    expect(freed.map(({ key }) => key).sort()).toEqual(['t1_r3', 't1_r8', 't1_r9']);
+  });
+
+  test('fails the transaction, if the cycle goes through a row of an earlier statement', () => {
+    const { named } = crossed(['account=9', 'account=3 rows=5']);
+    expect([named('a').error, named('b').state]).toEqual(['deadlock', 'committed']);
+  });
+});
+
 describe('locks in memory', () => {
   const twoRows = [...holds(1, 'a', 0), '1s txnUpdate txn=a account=5'];
 

@@ -33,7 +33,7 @@ function refusalOfKind(
   const nameIfRefused = (name: string, isRefused: boolean) => (isRefused ? name : null);
   switch (message.kind) {
     case 'kv.detect-response':
-      return message.cycle === null ? '' : 'Deadlock';
+      return message.deadlock === null ? '' : 'Deadlock';
     case 'kv.flashback-response':
       return nameIfRefused(message.outcome, message.outcome === 'FlashbackNotPrepared');
     case 'raw.scan-response':

@@ -1,4 +1,5 @@
 import type { Peer, Region } from '../../model/region.ts';
+import { settingValues } from '../../model/settings/index.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ScanRegions } from '../pd/msg.ts';
@@ -11,6 +12,7 @@ import type { WorkloadSpec } from '../client/workloads/index.ts';
 
 const CONFIG = {
   client: { rpcTimeoutUs: 4_000_000, backoffBaseUs: 2_000, backoffCapUs: 500_000, backoffRate: 1 },
+  txn: settingValues('real').txn,
 };
 const PEERS: Peer[] = [1, 2, 3].map((store) => ({ id: store, storeId: store, role: 'voter' }));
 export const MS = 1_000;

@@ -80,12 +80,13 @@ export function isOnePc({ phase, options, mutations }: TxnWork, writes: readonly
   return phase === 'prewrite' && options.onePc && writes.length === mutations.length;
 }
 
-function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, ctx: ActorContext): boolean {
+function mayBeginBatch(work: TxnWork, host: TxnHost, ctx: ActorContext): boolean {
+  const { phase, items, queue, locks, isUnlocking } = work;
   if (queue.length === 0) return false;
   // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
   if (phase === 'commit' && host.primaryFirst) return items.length === 0;
   // Lock the primary first, because another client that meets one of this transaction's other locks checks the primary.
-  if (phase === 'lock' && locks === 'none') return items.length === 0;
+  if (phase === 'lock' && locks === 'none' && !isUnlocking) return items.length === 0;
   return !ctx.reaches('txn.commit-concurrency', items.filter(({ state }) => state !== 'done').length);
 }
 

@@ -11,15 +11,19 @@ export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: Ac
   return must(host.txn, 'settings of transactions').lockWaitTimeoutUs - (nowUs - (waitsSinceUs ?? nowUs));
 }
 
+/** Returns the request that locks a batch of the current statement, or frees it after a deadlock. */
 export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx: ActorContext): KvBody {
+  const keys = writes.map(({ key }) => key);
+  if (work.isUnlocking)
+    return { kind: 'kv.pessimistic-rollback', keys, startTs: work.startTs, forUpdateTs: work.forUpdateTs };
   return {
     kind: 'kv.pessimistic-lock',
-    keys: writes.map(({ key }) => key),
+    keys,
     primary: must(work.mutations[0], 'primary').key,
     startTs: work.startTs,
     forUpdateTs: must(work.forUpdateTs, 'for-update ts'),
     ttlMs: work.options.lockTtlMs + ageMs(work, ctx),
-    isFirstLock: work.locks === 'none',
+    isFirstLock: work.mutations.length === 1,
     ...(work.isFair && { isFair: true }),
     // The response must arrive before the call times out, or the client would mark the store unreachable.
     waitUs: Math.max(0, Math.min(lockWaitLeftUs(work, host, ctx), Math.floor(host.client.rpcTimeoutUs / 2))),

@@ -1,4 +1,5 @@
 import { must } from '../../../base/assert.ts';
+import { US_PER_MS } from '../../../model/time.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { KvPessimisticLockResponse } from '../../tikv/msg.ts';
@@ -17,6 +18,9 @@ import type { TxnWork } from './work.ts';
  * With fair locking, a single-key statement gets its lock despite a conflict, so repeating it needs no second request (client-go:
  * txnkv/transaction/txn.go, where it is called aggressive locking).
  */
+
+/** The pause after a statement has freed its locks, in which the transaction that waited for them can take them. */
+const PAUSE_AFTER_DEADLOCK_US = 5 * US_PER_MS;
 
 export function beginLocking(
   caller: TxnCaller,
@@ -81,6 +85,53 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
     isHeartbeatInFlight: false,
   } satisfies TxnWork;
   askTs(caller, host, ctx);
+}
+
+/** Returns the number of keys that the transaction's earlier statements have locked. They come first in `mutations` and `values`. */
+function earlierKeys(caller: TxnCaller, host: TxnHost): number {
+  return host.planOf(caller).statements?.[workOf(caller).statements - 2] ?? 0;
+}
+
+/** True if the key belongs to the current statement, so that repeating the statement ends a deadlock on it (client-go: `IsRetryable`). */
+export function isOfStatement(caller: TxnCaller, key: string, host: TxnHost): boolean {
+  return workOf(caller).mutations.findIndex((each) => each.key === key) >= earlierKeys(caller, host);
+}
+
+/** Frees all keys of the current statement, which is then repeated (client-go: txnkv/transaction/txn.go, lockKeys). */
+export function beginUnlocking(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
+  const work = workOf(caller);
+  host.cancel(caller);
+  const queue = work.mutations.slice(earlierKeys(caller, host));
+  caller.work = {
+    ...work,
+    isUnlocking: true,
+    items: [],
+    queue,
+    isHeartbeatInFlight: false,
+  } satisfies TxnWork;
+  renewBudget(caller, ctx);
+  sendBatches(caller, host, ctx);
+}
+
+export function onUnlocked(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
+  const work = withItem(workOf(caller), index, { state: 'done' });
+  caller.work = work;
+  if (allDone(work)) host.sleep(caller, PAUSE_AFTER_DEADLOCK_US, ctx);
+  else sendBatches(caller, host, ctx);
+}
+
+/** Starts over with a statement that has freed its keys. If it is the first, the primary is gone too, and is locked first again. */
+export function lockAgain(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
+  const work = workOf(caller);
+  const earlier = earlierKeys(caller, host);
+  caller.work = {
+    ...work,
+    isUnlocking: false,
+    queue: work.mutations.slice(earlier),
+    values: work.values.map((value, i) => (i < earlier ? value : null)),
+    locks: earlier === 0 ? 'none' : work.locks,
+  } satisfies TxnWork;
+  onLockConflict(caller, host, ctx);
 }
 
 /** Repeats the statement at a new for-update ts. Returns true if it already has all its locks. */

@@ -20,14 +20,14 @@ const APPEND = {
 
 /** One transaction on two keys in two Regions, with the test as PD and store. */
 class TxnBench extends Bench {
-  constructor() {
+  constructor(spec: object = APPEND) {
     super();
     const middle = encodeRawKey('t1_r1');
     this.routes = [region(1, '', middle), region(2, middle)].map((each) => ({
       region: each,
       leaderStore: 1,
     }));
-    const message = { kind: 'client.do', bytes: 1, spec: APPEND, typed: '' };
+    const message = { kind: 'client.do', bytes: 1, spec, typed: '' };
     this.client.receive('console', message, this.ctx);
   }
 
@@ -123,4 +123,18 @@ it('a sleep on a lock ends when the lock expires', () => {
   const lock = { startTs: 5, ttlMs: 20 };
   b.answer(b.block(b.prewrites(10)[1], 5), { commitTs: 0, rolledBack: false, lock });
   expect(b.waitMs()).toBe(21);
+});
+
+it('a statement that deadlocks before it has its primary frees its keys in every Region, and locks them again', () => {
+  const b = new TxnBench({ ...APPEND, mode: 'pessimistic' });
+  b.grant(10);
+  b.answer(b.requests()[0], { keyError: { type: 'Deadlock', deadlockKey: KEYS[1] } });
+  const unlocks = b.requests();
+  expect(unlocks).toMatchObject(
+    KEYS.map((key) => ({ kind: 'kv.pessimistic-rollback', keys: [key], forUpdateTs: 10 })),
+  );
+  for (const unlock of unlocks) b.answer(unlock);
+  b.client.timer(must(b.ctx.nextTimer(5_000), 'the end of the pause'), b.ctx);
+  b.grant(20);
+  expect(b.requests()).toMatchObject([{ kind: 'kv.pessimistic-lock', keys: [KEYS[0]], forUpdateTs: 20 }]);
 });

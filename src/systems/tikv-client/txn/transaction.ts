@@ -15,7 +15,17 @@ import { askTs, renewBudget } from './budget.ts';
 import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
-import { beginLocking, onForUpdateTs, onLockConflict, onLocked, withLockTs } from './locking.ts';
+import {
+  beginLocking,
+  beginUnlocking,
+  isOfStatement,
+  lockAgain,
+  onForUpdateTs,
+  onLockConflict,
+  onLocked,
+  onUnlocked,
+  withLockTs,
+} from './locking.ts';
 import { onLocksEncountered, onSecondary, onStatus, onKeyResolved } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
 import { ageMs, workOf } from './send.ts';
@@ -53,7 +63,7 @@ export const transaction = {
   onAnswer(caller: TxnCaller, call: Call, answer: Answer, host: TxnHost, ctx: ActorContext): void {
     const response = answer as KvAnswer;
     const index = call.spec.tag;
-    const { phase } = workOf(caller);
+    const { phase, isUnlocking } = workOf(caller);
     if (response.kind !== 'kv.txn-heart-beat-response')
       host.trace(caller, { type: 'answered', progress: progressOf(response, phase) }, ctx);
     switch (response.kind) {
@@ -62,7 +72,8 @@ export const transaction = {
         else if (onLocked(caller, index, response, host, ctx)) nextStatement(caller, host, ctx);
         return;
       case 'kv.pessimistic-rollback-response':
-        if (phase === 'lock' || phase === 'prewrite')
+        if (phase === 'lock' && isUnlocking) onUnlocked(caller, index, host, ctx);
+        else if (phase === 'lock' || phase === 'prewrite')
           takeNextStep(caller, index, onKeyResolved(caller, index), host, ctx);
         else onRolledBack(caller, index, host, ctx);
         return;
@@ -115,6 +126,7 @@ export const transaction = {
   onWake(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
     const work = workOf(caller);
     heartBeat(caller, host, ctx);
+    if (work.phase === 'lock' && work.isUnlocking && allDone(work)) lockAgain(caller, host, ctx);
     work.items.forEach((item, index) => {
       if (item.state === 'asleep') retryItem(caller, index, host, ctx);
     });
@@ -191,11 +203,13 @@ function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHo
   const previousWork = workOf(caller);
   const work: TxnWork = { ...previousWork, waitsSinceUs: previousWork.waitsSinceUs ?? call.sentAtUs };
   caller.work = work;
-  if (error.type === 'WriteConflict') onLockConflict(caller, host, ctx);
+  const mayWait = lockWaitLeftUs(work, host, ctx) > 0;
+  if (error.type === 'Deadlock' && mayWait && isOfStatement(caller, error.deadlockKey, host))
+    beginUnlocking(caller, host, ctx);
+  else if (error.type === 'WriteConflict') onLockConflict(caller, host, ctx);
   else if (error.type === 'GCTooEarly') giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
   else if (error.type !== 'KeyIsLocked') rollback(caller, ['failure.error', error.type], true, host, ctx);
-  else if (lockWaitLeftUs(work, host, ctx) > 0)
-    onLocksEncountered(caller, call.spec.tag, [error.lock], host, ctx);
+  else if (mayWait) onLocksEncountered(caller, call.spec.tag, [error.lock], host, ctx);
   else rollback(caller, ['failure.error', 'LockWaitTimeout'], false, host, ctx);
 }
 

@@ -29,8 +29,8 @@ export interface Item {
  * An async commit goes from `read` through `min-commit-ts` and `prewrite` to `secondaries`, and a one-phase commit ends with its
  * `prewrite`. `cleanup` is the rollback of a transaction that was given up.
  *
- * A pessimistic statement is `lock` in place of `read`, with `for-update-ts` after a conflict. `release` frees the locks of a transaction
- * that has nothing to write. An interactive transaction is `idle` between its statements.
+ * A pessimistic statement is `lock` in place of `read`, with `for-update-ts` after a conflict or a deadlock. `release` frees the locks of a
+ * transaction that has nothing to write. An interactive transaction is `idle` between its statements.
  */
 export interface TxnWork {
   readonly phase: TxnPhase;
@@ -48,6 +48,8 @@ export interface TxnWork {
   readonly locks: 'none' | 'pessimistic' | 'prewritten';
   /** True if the current statement locks a single key with fair locking. */
   readonly isFair: boolean;
+  /** True while the current statement frees its locks after a deadlock, before it is repeated. */
+  readonly isUnlocking: boolean;
   /** The time since which the current statement has waited for a pessimistic lock (monotonic µs), or null. */
   readonly waitsSinceUs: number | null;
   /** The transaction's mutations, primary first. Until its commit starts, a pessimistic transaction keeps its statements' keys here. */
@@ -85,6 +87,7 @@ export const INITIAL_WORK: TxnWork = {
   forUpdateTs: undefined,
   locks: 'none',
   isFair: false,
+  isUnlocking: false,
   waitsSinceUs: null,
   mutations: [],
   queue: [],
@@ -127,7 +130,7 @@ export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
       ? []
       : [{ on: 'lock', key: resolution.lock.key, startTs: resolution.lock.startTs }],
   );
-  return work?.phase === 'lock'
+  return work?.phase === 'lock' && work.isUnlocking !== true
     ? [...lockWaits, { on: 'grant', startTs: work.startTs ?? TS_ZERO }]
     : lockWaits;
 }

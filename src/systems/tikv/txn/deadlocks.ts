@@ -31,14 +31,10 @@ export class Deadlocks {
   }
 
   /** Reports the start or end of a wait to the detector. If this store is the detector, returns its response directly. */
-  report(
-    kind: KvDetect['kind'],
-    { waiterTs, holderTs }: WaitFor,
-    ctx: ActorContext,
-  ): KvDetectResponse | null {
+  report(kind: KvDetect['kind'], wait: WaitFor, ctx: ActorContext): KvDetectResponse | null {
     const { s } = this;
     if (!ruleOn(s.options.rules, 'R-TXN-DEADLOCK')) return null;
-    const message: KvDetect = { kind, bytes: MESSAGE_BYTES, waiterTs, holderTs };
+    const message: KvDetect = { kind, bytes: MESSAGE_BYTES, ...wait };
     const store = this.firstRegion()?.leaderStore ?? this.detectorStore;
     if (store === s.storeId) return this.answer(message, ctx);
     if (store !== 0) ctx.send(s.processOf(store), message);
@@ -71,20 +67,20 @@ export class Deadlocks {
 
   answer(message: KvDetect, ctx: ActorContext): KvDetectResponse | null {
     const { s } = this;
-    const { waiterTs, holderTs } = message;
+    const { waiterTs, holderTs, key } = message;
     if (message.kind === 'kv.detect-clean-up') {
       this.detector.cleanUp(message);
       return null;
     }
-    const response = { kind: 'kv.detect-response', bytes: MESSAGE_BYTES, waiterTs, holderTs } as const;
-    if (this.firstRegion()?.isLeader !== true) return { ...response, cycle: null };
+    const response = { kind: 'kv.detect-response', bytes: MESSAGE_BYTES, waiterTs, holderTs, key } as const;
+    if (this.firstRegion()?.isLeader !== true) return { ...response, deadlock: null };
     const nowUs = ctx.monotonicUs();
     const untilUs = nowUs + WAIT_TTL_FACTOR * s.options.config.txn.lockWaitUs;
-    const cycle = this.detector.detect(message, nowUs, untilUs);
-    if (cycle === null) return null;
+    const deadlock = this.detector.detect(message, nowUs, untilUs);
+    if (deadlock === null) return null;
     ctx.sometimes('txn.deadlock-found');
-    ctx.trace({ kind: 'txn.deadlock', store: s.storeId, cycle });
-    return { ...response, cycle };
+    ctx.trace({ kind: 'txn.deadlock', store: s.storeId, cycle: deadlock.cycle });
+    return { ...response, deadlock };
   }
 
   private firstRegion(): Peer | undefined {

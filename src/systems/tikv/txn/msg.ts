@@ -40,6 +40,14 @@ export interface LockInfo {
   readonly isPessimistic?: true;
 }
 
+/** A cycle of waits that a request would close. */
+export interface Deadlock {
+  /** The request's transaction comes first. Each waits for the next, and the last for the first. */
+  readonly cycle: readonly Ts[];
+  /** The key of the first transaction that the last one waits for (`deadlock_key_hash`). */
+  readonly deadlockKey: string;
+}
+
 /** Errors about keys, with the real names (kvrpcpb.KeyError; TiKV, storage::mvcc). */
 export type KeyError =
   /** `others` has the locks found on further keys of a prewrite. */
@@ -52,7 +60,7 @@ export type KeyError =
       readonly conflictCommitTs: Ts;
       readonly reason: 'Optimistic' | 'SelfRolledBack' | 'PessimisticRetry';
     }
-  | { readonly type: 'Deadlock'; readonly key: string; readonly cycle: readonly Ts[] }
+  | ({ readonly type: 'Deadlock'; readonly key: string } & Deadlock)
   | { readonly type: 'PessimisticLockNotFound' | 'PessimisticLockRolledBack'; readonly key: string }
   | { readonly type: 'AlreadyExist'; readonly key: string }
   | { readonly type: 'TxnLockNotFound'; readonly key: string; readonly startTs: Ts }
@@ -159,7 +167,7 @@ export interface KvPessimisticLock extends KvRequest {
   readonly startTs: Ts;
   readonly forUpdateTs: Ts;
   readonly ttlMs: number;
-  /** True if the transaction holds no lock yet, so that its wait cannot close a cycle. */
+  /** True if this is the only key that the transaction has asked for, so that its wait cannot close a cycle. */
   readonly isFirstLock: boolean;
   /** The longest time that the request may wait at the store. The store's own limit applies too. */
   readonly waitUs: number;
@@ -186,6 +194,8 @@ interface KvCleanup extends KvRequest {
 /** Removes a transaction's pessimistic locks from keys, and no other kind of lock. It leaves no record. */
 export interface KvPessimisticRollback extends KvCleanup {
   readonly kind: 'kv.pessimistic-rollback';
+  /** If set, locks with a later for-update ts stay: a repeated statement has taken them again. */
+  readonly forUpdateTs?: Ts | undefined;
   readonly keys: readonly string[];
   readonly startTs: Ts;
 }
@@ -198,6 +208,7 @@ export interface KvPessimisticRollbackResponse extends KvResponse {
 export interface WaitFor {
   readonly waiterTs: Ts;
   readonly holderTs: Ts;
+  readonly key: string;
 }
 
 /** A store's report to the deadlock detector that a wait has started or ended. */
@@ -205,10 +216,10 @@ export interface KvDetect extends Message, WaitFor {
   readonly kind: 'kv.detect' | 'kv.detect-clean-up';
 }
 
-/** Sent only if the wait closes a cycle, or, with a null `cycle`, if the store that got the report is not the detector. */
+/** Sent only if the wait closes a cycle, or, with a null `deadlock`, if the store that got the report is not the detector. */
 export interface KvDetectResponse extends Message, WaitFor {
   readonly kind: 'kv.detect-response';
-  readonly cycle: readonly Ts[] | null;
+  readonly deadlock: Deadlock | null;
 }
 
 export interface KvCommit extends KvRequest {

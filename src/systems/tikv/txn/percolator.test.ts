@@ -174,3 +174,16 @@ test('a fair request of a transaction that is rolled back gets no lock', () => {
   for (const command of [rollback(15), prewrite(16), commit(16, 20)]) bench.do(command);
   expect(bench.error(lock(15, true))).toBe('PessimisticLockRolledBack');
 });
+
+test('a late pessimistic rollback leaves a lock that the repeated statement has asked for again', () => {
+  const bench = new Bench();
+  const unlock = (forUpdateTs: number): KeyCommand => {
+    const times = { startTs: ts(15), forUpdateTs: ts(forUpdateTs) };
+    return { kind: 'kv.pessimistic-rollback', ...ROUTE, keys: [KEY], ...times };
+  };
+  const again = { ...lock(15, false), forUpdateTs: ts(20) };
+  for (const command of [lock(15, false), again, unlock(15)]) bench.do(command);
+  expect(bench.error(lock(30, false))).toBe('KeyIsLocked');
+  bench.do(unlock(20));
+  expect(bench.error(lock(30, false))).toBe('');
+});

@@ -329,10 +329,12 @@ export class Actions {
     return null;
   }
 
-  private pessimisticRollback({ keys, startTs }: KvPessimisticRollback): ResponseBody {
+  private pessimisticRollback(message: KvPessimisticRollback): ResponseBody {
+    const { keys, startTs, forUpdateTs = TS_MAX } = message;
     for (const key of keys.map(encodeRawKey)) {
       const lock = this.lockOf(key);
-      if (lock?.type === 'pessimistic' && lock.startTs === startTs) this.unlock(key, startTs);
+      if (lock?.type !== 'pessimistic' || lock.startTs !== startTs) continue;
+      if ((lock.forUpdateTs ?? startTs) <= forUpdateTs) this.unlock(key, startTs);
     }
     return { kind: 'kv.pessimistic-rollback-response', keyError: null };
   }

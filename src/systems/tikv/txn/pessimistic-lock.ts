@@ -39,6 +39,9 @@ export function acquire(
     } else if (heldLock.startTs !== startTs) return errorResponse(keyIsLocked(key, heldLock));
     // A repeated request finds its own lock. Return that lock's ts again, since the response that reported a conflict may have been lost.
     else if (isFair) lockTs = heldLock.forUpdateTs ?? lockTs;
+    // A repeated statement raises the ts of a lock from its earlier attempt, so that a late rollback of that attempt leaves the lock alone.
+    else if (heldLock.type === 'pessimistic' && (heldLock.forUpdateTs ?? startTs) < lockTs)
+      acquiredLocks.push({ key, lock: pessimisticLock(message, lockTs) });
     values.push(readAt(engine, key, lockTs)?.value ?? null);
   }
   return {

@@ -135,15 +135,17 @@ export class Waiters {
     if (response !== null) ctx.send(from, response);
   }
 
-  onDetected(from: ProcessId, { cycle, waiterTs, holderTs }: KvDetectResponse, ctx: ActorContext): void {
-    if (cycle === null) {
+  onDetected(from: ProcessId, response: KvDetectResponse, ctx: ActorContext): void {
+    const { deadlock, waiterTs, holderTs, key } = response;
+    if (deadlock === null) {
       this.deadlocks.forget(from);
       return;
     }
     for (const [id, waiter] of this.waiting) {
-      if (waiter.message.startTs !== waiterTs || waiter.lock.startTs !== holderTs) continue;
+      const { message, lock } = waiter;
+      if (message.startTs !== waiterTs || lock.startTs !== holderTs || lock.key !== key) continue;
       this.waiting.delete(id);
-      this.host.rejectWaiter(waiter, { type: 'Deadlock', key: waiter.lock.key, cycle }, ctx);
+      this.host.rejectWaiter(waiter, { type: 'Deadlock', key, ...deadlock }, ctx);
     }
   }
 
@@ -170,7 +172,7 @@ export class Waiters {
 
   private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: ActorContext): void {
     if (message.isFirstLock) return;
-    const wait: WaitFor = { waiterTs: message.startTs, holderTs: lock.startTs };
+    const wait: WaitFor = { waiterTs: message.startTs, holderTs: lock.startTs, key: lock.key };
     const response = this.deadlocks.report(kind, wait, ctx);
     if (response !== null) this.onDetected(ctx.self, response, ctx);
   }
