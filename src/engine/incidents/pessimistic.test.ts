@@ -266,6 +266,31 @@ describe('tidb#62565: a deadlock of a statement on several rows', () => {
   });
 });
 
+describe('a held row, while PD is down', () => {
+  /** The first heartbeat without PD is due at 11 s. Transaction b asks for the row 10 s after PD is back, and a commits 5 s later. */
+  function afterOutageUntil(backS: number) {
+    const script = [
+      ...[...holds(1, 'a', 4), '2s kill process=pd-1', `${backS}s restart process=pd-1`],
+      ...[...holds(backS + 10, 'b', 4), `${backS + 10}s txnCommit txn=b`, `${backS + 15}s txnCommit txn=a`],
+    ];
+    const { named, all } = scripted(script, { seconds: backS + 16, realClocks: true, cluster: {} });
+    expect(all('txn.heart-beat-proposed', 0, backS)).toEqual([]);
+    return { a: named('a'), b: named('b'), heartbeats: all('txn.heart-beat-proposed').length };
+  }
+
+  test('is renewed again if a heartbeat gets its timestamp within 40 s', () => {
+    const { a, b } = afterOutageUntil(42);
+    expect([a.state, b.state]).toEqual(['committed', 'committed']);
+    expect(b.endedAtMs).toBeGreaterThan(57_000);
+  });
+
+  test('goes to the next transaction after a longer outage', () => {
+    const { a, b, heartbeats } = afterOutageUntil(52);
+    expect([heartbeats, a.state, b.state]).toEqual([0, 'aborted', 'committed']);
+    expect(b.endedAtMs).toBeLessThan(64_000);
+  });
+});
+
 describe('locks in memory', () => {
   const twoRows = [...holds(1, 'a', 0), '1s txnUpdate txn=a account=5'];
 

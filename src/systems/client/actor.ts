@@ -438,6 +438,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.keepSweeping(ctx);
   }
 
+  askHeartbeatTs(thread: ClientThread, startTs: Ts, ctx: ActorContext): void {
+    this.tikv.askHeartbeatTs(thread.index, startTs, this, ctx);
+  }
+
   sleep(thread: ClientThread, us: number, ctx: ActorContext): void {
     const timer: ActorTimer = { kind: 'client.slept', thread: thread.index, request: thread.request };
     ctx.setTimer(us, timer);
@@ -535,6 +539,11 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     workload.closing = false;
     ctx.trace({ kind: 'workload.finished', client: this.process, workload: workload.id, ts });
     this.resumeIfContinued(workload, ctx);
+  }
+
+  onHeartbeatTs(caller: number, startTs: Ts, ctx: ActorContext): void {
+    const thread = this.callerOf(caller);
+    if (thread.busy) operationOf(thread.spec).onHeartbeatTs?.(thread, startTs, this, ctx);
   }
 
   onNoTs(caller: number, ctx: ActorContext): void {

@@ -28,6 +28,8 @@ export interface OperationHost {
   allocateRequestNumber(): number;
   /** Requests a timestamp from PD, which is delivered to `onTs`. */
   askTs(thread: ClientThread, ctx: ActorContext): void;
+  /** Requests a timestamp for a heartbeat of the transaction with this start ts. `onHeartbeatTs` is called when it has come. */
+  askHeartbeatTs(thread: ClientThread, startTs: Ts, ctx: ActorContext): void;
   /** Calls `onWake` after `us`, unless the operation has ended by then. */
   sleep(thread: ClientThread, us: number, ctx: ActorContext): void;
   /**
@@ -75,6 +77,7 @@ export interface OperationKind {
     ctx: ActorContext,
   ): void;
   onTs?(thread: ClientThread, ts: Ts, host: OperationHost, ctx: ActorContext): void;
+  onHeartbeatTs?(thread: ClientThread, startTs: Ts, host: OperationHost, ctx: ActorContext): void;
   onWake?(thread: ClientThread, host: OperationHost, ctx: ActorContext): void;
   /** Handles the case that PD returned no timestamp before the deadline. */
   onNoTs?(thread: ClientThread, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;

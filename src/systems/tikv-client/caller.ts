@@ -40,6 +40,8 @@ export interface ClientHost {
   /** Called when a call ends unsent because its keys span several Regions. `range` is that of its first key's Region. */
   onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void;
   onTs(caller: number, ts: Ts, ctx: ActorContext): void;
+  /** Called when PD has given the timestamp for a heartbeat of the transaction with this start ts, which may have ended meanwhile. */
+  onHeartbeatTs?(caller: number, startTs: Ts, ctx: ActorContext): void;
   /** Called when PD has given no timestamp by the caller's deadline. */
   onNoTs(caller: number, ctx: ActorContext): void;
   /** Called when an attempt has failed with an error that is retried. The call is still given up if its backoff would pass the deadline. */

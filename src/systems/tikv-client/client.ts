@@ -91,7 +91,13 @@ export class TikvClient {
 
   /** Requests a timestamp from PD that no other operation shares. It is delivered to `ClientHost.onTs`. */
   askTs(caller: number, host: ClientHost, ctx: ActorContext): void {
-    this.tsQueue.push(caller);
+    this.tsQueue.push({ caller });
+    this.askPd(host, ctx);
+  }
+
+  /** Requests a timestamp for a heartbeat of the caller's transaction. It is delivered to `ClientHost.onHeartbeatTs`, however late. */
+  askHeartbeatTs(caller: number, startTs: Ts, host: ClientHost, ctx: ActorContext): void {
+    this.tsQueue.push({ caller, heartbeatOf: startTs });
     this.askPd(host, ctx);
   }
 
@@ -203,7 +209,11 @@ export class TikvClient {
       return true;
     }
     let ts = response.last - response.count;
-    for (const caller of this.tsQueue.answered()) host.onTs(caller, ++ts as Ts, ctx);
+    for (const { caller, heartbeatOf } of this.tsQueue.answered()) {
+      ts++;
+      if (heartbeatOf === undefined) host.onTs(caller, ts as Ts, ctx);
+      else host.onHeartbeatTs?.(caller, heartbeatOf, ctx);
+    }
     return true;
   }
 

@@ -1,7 +1,17 @@
-/** The client operations (callers) that wait for a timestamp, by index: those still queued, and those in the TSO request in flight. */
+import type { Ts } from '../../model/ts.ts';
+
+/** A wait for one timestamp. Immutable. */
+export interface TsWait {
+  /** The index of the client operation. */
+  readonly caller: number;
+  /** The transaction's start ts, if the timestamp is for its heartbeat. The operation itself does not wait for that one. */
+  readonly heartbeatOf?: Ts;
+}
+
+/** The waits for a timestamp: those still queued, and those in the TSO request in flight. */
 export class TsQueue {
-  private queued: number[] = [];
-  private inFlight: number[] = [];
+  private queued: TsWait[] = [];
+  private inFlight: TsWait[] = [];
 
   get waits(): boolean {
     return this.queued.length > 0;
@@ -9,11 +19,13 @@ export class TsQueue {
 
   /** True if this caller waits for a timestamp. Without an argument, true if any caller does. */
   has(caller?: number): boolean {
-    return [...this.queued, ...this.inFlight].some((each) => each === (caller ?? each));
+    return [...this.queued, ...this.inFlight].some(
+      (each) => each.heartbeatOf === undefined && each.caller === (caller ?? each.caller),
+    );
   }
 
-  push(caller: number): void {
-    this.queued.push(caller);
+  push(wait: TsWait): void {
+    this.queued.push(wait);
   }
 
   /** Moves all queued operations into one TSO request, and returns how many there are. */
@@ -23,8 +35,8 @@ export class TsQueue {
     return this.inFlight.length;
   }
 
-  /** Ends the call in flight, and returns its callers in request order. */
-  answered(): readonly number[] {
+  /** Ends the call in flight, and returns its waits in request order. */
+  answered(): readonly TsWait[] {
     const { inFlight } = this;
     this.inFlight = [];
     return inFlight;
@@ -38,9 +50,9 @@ export class TsQueue {
 
   /** Removes and returns the overdue callers, except those in the call in flight. */
   takeOverdue(isOverdue: (caller: number) => boolean): readonly number[] {
-    const overdue = this.queued.filter(isOverdue);
-    if (overdue.length > 0) this.queued = this.queued.filter((caller) => !overdue.includes(caller));
-    return overdue;
+    const overdue = this.queued.filter((each) => each.heartbeatOf === undefined && isOverdue(each.caller));
+    if (overdue.length > 0) this.queued = this.queued.filter((each) => !overdue.includes(each));
+    return overdue.map(({ caller }) => caller);
   }
 
   clone(): TsQueue {

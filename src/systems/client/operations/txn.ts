@@ -37,6 +37,8 @@ export const txn: OperationKind = {
     transaction.begin(thread, new WorkloadTxn(host), ctx);
   },
   onTs: (thread, ts, host, ctx) => transaction.onTs(thread, ts, new WorkloadTxn(host), ctx),
+  onHeartbeatTs: (thread, startTs, host, ctx) =>
+    transaction.onHeartbeatTs(thread, startTs, new WorkloadTxn(host), ctx),
   onAnswer: (thread, call, answer, host, ctx) =>
     transaction.onAnswer(thread, call, answer, new WorkloadTxn(host), ctx),
   onGaveUp: (thread, call, error, host, ctx) =>
@@ -96,6 +98,10 @@ class WorkloadTxn implements TxnHost {
 
   askTs(thread: ClientThread, ctx: ActorContext): void {
     this.host.askTs(thread, ctx);
+  }
+
+  askHeartbeatTs(thread: ClientThread, startTs: Ts, ctx: ActorContext): void {
+    this.host.askHeartbeatTs(thread, startTs, ctx);
   }
 
   sleep(thread: ClientThread, us: number, ctx: ActorContext): void {

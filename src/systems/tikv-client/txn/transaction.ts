@@ -12,7 +12,7 @@ import type { KeyError, KvPrewriteResponse, TxnResponse } from '../../tikv/msg.t
 import type { Answer, Call } from '../call.ts';
 import { beginPhase, isOnePc, regroup, sendBatches, sendItem } from './batches.ts';
 import { askTs, renewBudget } from './budget.ts';
-import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
+import { armHeartBeat, heartBeat, onHeartBeatEnded, onHeartbeatTs } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
 import {
@@ -54,6 +54,8 @@ export const transaction = {
     else if (work.phase === 'for-update-ts' && onForUpdateTs(caller, ts, host, ctx))
       nextStatement(caller, host, ctx);
   },
+
+  onHeartbeatTs,
 
   /** Continues an idle transaction after its plan was extended. */
   resume(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {

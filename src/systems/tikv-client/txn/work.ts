@@ -65,8 +65,10 @@ export interface TxnWork {
   readonly bypass: readonly Ts[];
   /** The number of backoffs on locks so far. */
   readonly waits: number;
-  /** The time of the next heartbeat to the primary (monotonic µs). */
+  /** The time of the next heartbeat to the primary (monotonic µs), or Infinity if the heartbeats have stopped. */
   readonly nextHeartbeatUs: number;
+  /** The time since which a heartbeat has waited for its timestamp (monotonic µs), or null. */
+  readonly heartbeatAskedUs: number | null;
   /** True if a heartbeat is in flight. */
   readonly isHeartbeatInFlight: boolean;
   /** The reason for the rollback. */
@@ -98,6 +100,7 @@ export const INITIAL_WORK: TxnWork = {
   bypass: [],
   waits: 0,
   nextHeartbeatUs: 0,
+  heartbeatAskedUs: null,
   isHeartbeatInFlight: false,
   error: ['failure.rolled-back'],
   mayRetry: false,

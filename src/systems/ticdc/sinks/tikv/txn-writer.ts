@@ -63,6 +63,10 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.writer.tikv.askTs(batch.index, this, ctx);
   }
 
+  askHeartbeatTs(batch: TxnCaller, startTs: Ts, ctx: ActorContext): void {
+    this.writer.tikv.askHeartbeatTs(batch.index, startTs, this, ctx);
+  }
+
   sleep(batch: TxnCaller, us: number): void {
     const sleepTimer: SleptTimer = { kind: 'txn.slept', request: batch.request };
     this.wake(us, sleepTimer);
@@ -97,6 +101,10 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
 
   onTs(_caller: number, ts: Ts, ctx: ActorContext): void {
     transaction.onTs(this.writer.batch, ts, this, ctx);
+  }
+
+  onHeartbeatTs(_caller: number, startTs: Ts, ctx: ActorContext): void {
+    transaction.onHeartbeatTs(this.writer.batch, startTs, this, ctx);
   }
 
   /** Nothing to do: a transaction's batch has no deadline, so its timestamp requests are never given up. */
