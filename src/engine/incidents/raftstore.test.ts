@@ -238,6 +238,27 @@ test('a Region that is being merged answers ReadIndexNotReady', () => {
   );
 });
 
+test('behind an unapplied split, a leader reads under its lease, and then answers ReadIndexNotReady', () => {
+  const run = replayIncident({
+    seconds: 5,
+    script: [
+      '1s fault id=f1 fault=stall-lane process=store-1 lane=apply',
+      '1.01s splitRegion region=1 key=m',
+      '1.2s get key=a',
+      '2.5s get key=a',
+      '3s heal id=f1',
+    ],
+  });
+  const [leased, refused] = run.all('client.answered').map(({ s }) => s);
+  expect(leased).toBeLessThan(1.3);
+  expect(run.first('client.retried', 2.5)).toMatchObject({
+    error: ['failure.error', 'ReadIndexNotReady'],
+    s: expect.closeTo(2.5, 1),
+  });
+  expect(refused).toBeGreaterThan(3);
+  expect(run.report.unanswered).toBeNull();
+});
+
 test('a peer that missed its removal goes although its Region has been merged away since', () => {
   const run = replayIncident({
     seconds: 16,

@@ -89,7 +89,7 @@ describe('a one-off operation', () => {
     [{ type: 'KeyNotInRegion', region: 1 }, true],
     [{ type: 'MaxTimestampNotSynced' }, false],
     [{ type: 'ProposalInMergingMode', region: 1 }, false],
-    [{ type: 'ReadIndexNotReady' }, false],
+    [{ type: 'ReadIndexNotReady', reason: 'merge' }, false],
   ] as [RegionError, boolean][])('waits 2, 4, 8 ms for %o; asks PD again: %s', (error, reloads) => {
     const b = putSent();
     for (const wait of [2, 4, 8]) {

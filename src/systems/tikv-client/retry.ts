@@ -108,7 +108,7 @@ export function failureOf(error: RegionError): ClientFailure {
     case 'MaxTimestampNotSynced':
       return ['failure.max-ts-not-synced'];
     case 'ReadIndexNotReady':
-      return ['failure.read-index-not-ready'];
+      return error.reason === 'merge' ? ['failure.read-index-not-ready'] : ['failure.error', error.type];
     case 'DataIsNotReady':
       return ['failure.data-is-not-ready', error.safeTs];
   }

@@ -172,7 +172,7 @@ export type RegionError =
   | { readonly type: 'TsoBatchUsedUp'; readonly reason: BusyReason }
   | { readonly type: 'MaxTimestampNotSynced' }
   | { readonly type: 'ProposalInMergingMode'; readonly region: RegionId }
-  | { readonly type: 'ReadIndexNotReady' }
+  | { readonly type: 'ReadIndexNotReady'; readonly reason: 'split' | 'merge' }
   /** A stale read is above this replica's safe ts. */
   | { readonly type: 'DataIsNotReady'; readonly safeTs: Ts }
   | { readonly type: 'FlashbackInProgress' }

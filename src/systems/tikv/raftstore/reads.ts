@@ -60,8 +60,16 @@ export function traceLeaseRead(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({ kind: 'raft.lease-read', region: peer.region.id, store: s.storeId, term: peer.raft.term });
 }
 
-/** Asks the quorum for a read index; `then` runs once this peer has applied it. */
+/**
+ * Asks the quorum for a read index; `then` runs once this peer has applied it. Behind a committed split or merge that is not applied yet,
+ * a client's request is refused instead (TiKV `pre_read_index`). A subscription waits: it comes here even under a lease.
+ */
 export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: ActorContext): void {
+  const reason = (['split', 'merge'] as const).find((why) => committedUnapplied(peer, why));
+  if (reason !== undefined && then.type !== 'capture') {
+    s.readServer?.onReadFailed(then, { type: 'ReadIndexNotReady', reason }, ctx);
+    return;
+  }
   const context = `${s.nextId++}`;
   peer.reads = appendedTo(peer.reads, { context, startedUs: ctx.monotonicUs(), then });
   peer.raft.readIndex(context);
@@ -113,9 +121,12 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
   serveReads(s, peer, ctx);
 }
 
-/** Serves the confirmed reads whose index has been applied. */
+/**
+ * Serves the confirmed reads whose index has been applied. Those that began before a split was committed also wait for the split (TiKV
+ * `ready_to_handle_read`).
+ */
 export function serveReads(s: Store, peer: Peer, ctx: ActorContext): void {
-  if (peer.confirmed.length === 0) return;
+  if (peer.confirmed.length === 0 || committedUnapplied(peer, 'split')) return;
   const readyReads = peer.confirmed.filter((c) => c.index <= peer.appliedIndex);
   if (readyReads.length === 0) return;
   peer.confirmed = peer.confirmed.filter((c) => c.index > peer.appliedIndex);

@@ -325,7 +325,7 @@ export class RawService {
     if (!peer.isLeader && (pairs === null || this.s.rules.syncGate)) return notLeader(peer);
     if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
     // The source of a merge serves no reads. It rejects writes too, because a write begins with a read that determines the term.
-    if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
+    if (peer.mergeState !== null) return { type: 'ReadIndexNotReady', reason: 'merge' };
     const keys = pairs ?? [{ key }];
     const areKeysInside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));
     if (!areKeysInside) return { type: 'KeyNotInRegion', region };

@@ -19,7 +19,7 @@ export function checkRequest(
   if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound', region };
   if (needsLeader && !peer.isLeader) return notLeader(peer);
   if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
-  if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
+  if (peer.mergeState !== null) return { type: 'ReadIndexNotReady', reason: 'merge' };
   if (peer.region.inFlashback === true && !isFlashback(message)) return { type: 'FlashbackInProgress' };
   const areKeysInside = keys.every((key) => rangeContains(peer.region, encodeRawKey(key)));
   return areKeysInside ? peer : { type: 'KeyNotInRegion', region };
