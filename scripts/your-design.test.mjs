@@ -73,6 +73,7 @@ test.each([
       const { stdout, stderr, status } = run(folder, `raftide ${search} --jobs 2`);
       expect([status, stderr.includes('unexpected failure')], stderr).toEqual([1, false]);
       expect(stdout).toContain('TypeError');
+      if (search.startsWith('hunt')) expect(stdout).toContain(place);
       const replay = run(folder, `raftide run "${/http:\S+/.exec(stdout)?.[0]}"`).stderr;
       expect(replay).toContain(place);
       expect(replay).toContain('reproduce it with');

@@ -17,6 +17,15 @@ export function describeBug(error: unknown): string {
   return error instanceof AssertionError ? error.message : String(error);
 }
 
+/** Returns the innermost three frames of an error's stack, without those of the assertion itself. */
+export function topFramesOf(error: unknown): string[] {
+  const lines = error instanceof Error ? (error.stack ?? '').split('\n') : [];
+  return lines
+    .filter((line) => /^ +at (?!(assert|must|unreachable) )/.test(line))
+    .slice(0, 3)
+    .map((line) => line.trim());
+}
+
 /** True if `play` throws the same bug as `error`. */
 export function throwsAgain(error: unknown, play: () => void): boolean {
   try {

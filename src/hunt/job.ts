@@ -55,6 +55,8 @@ export interface RunFailure {
   readonly at: SimTime;
   /** When the failure was detected: some checks see a violation only after it happened. */
   readonly seenAt: SimTime;
+  /** For `assertion`: the innermost frames of the error's stack. */
+  readonly frames?: readonly string[];
 }
 
 export type CountsByName = Readonly<Record<string, number>>;

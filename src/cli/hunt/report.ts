@@ -31,6 +31,8 @@ interface FailureSummary extends Pick<FailingTrial, 'trial' | 'base' | 'control'
   readonly link: string;
   readonly check: string;
   readonly words: string;
+  /** The innermost frames of the stack, if the failure is an error in a server or a check. Otherwise empty. */
+  readonly frames: readonly string[];
   readonly atMs: number;
   readonly timers: TimersReport;
   readonly commands: readonly string[];
@@ -128,6 +130,7 @@ async function foundOf(
     link: link.ok ? `${address}${link.value}` : link.error,
     check: finding.check,
     words: finding.words,
+    frames: finding.frames ?? [],
     atMs: finding.at / US_PER_MS,
     timers: timersReport(scenario),
     commands: scenario.commands.map(textOf),
@@ -162,9 +165,9 @@ function curvesOf({ dropped, kept, inevitable }: BranchedRerunResults): Curves {
 export function formatHuntReport(report: HuntReport): string {
   const { found, harm, futures, unrelated, off, stopped } = report;
   const rules = `${off.join(' and ')} on`;
-  const unrelatedLines = unrelated.flatMap(({ trial, check, words, link }) => [
+  const unrelatedLines = unrelated.flatMap(({ trial, check, words, frames, link }) => [
     `Trial ${trial} also fails with ${rules}, so this is a known hole or a bug of Raftide: ${check}: ${words}`,
-    `    ${link}`,
+    ...indented([...frames, link]),
   ]);
   if (found === null) return [...unrelatedLines, ...triedLines(report), ...knownLines(report)].join('\n');
   return [
@@ -172,6 +175,7 @@ export function formatHuntReport(report: HuntReport): string {
     ...stepLines(leadOf(report, found), found),
     ...(futures === null ? [] : inevitableLines(futures)),
     `At ${moment(found.atMs)}, ${found.check === GOAL_MET_CHECK_ID ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
+    ...indented(found.frames),
     ...noticedLines(found),
     ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
     ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
@@ -209,7 +213,11 @@ function stepLines(
     commands.length === 0
       ? 'It takes no command.'
       : `It takes ${countWithNoun(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
-  return [`${lead} ${commandsText}`, ...commands.map((command) => `    ${command}`)];
+  return [`${lead} ${commandsText}`, ...indented(commands)];
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => `    ${line}`);
 }
 
 function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: boolean): readonly string[] {

@@ -1,4 +1,4 @@
-import { describeBug, must } from '../../base/assert.ts';
+import { describeBug, must, topFramesOf } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { RunFailure, HuntJobResult, HuntJob } from '../../hunt/job.ts';
 import { GOAL_MET_CHECK_ID } from '../../hunt/job.ts';
@@ -160,7 +160,7 @@ function findingOf(engine: Engine, { goal }: HuntJob): RunFailure | null {
     }
     playOut(engine);
   } catch (error) {
-    return unstated('assertion', describeBug(error), engine.at);
+    return { ...unstated('assertion', describeBug(error), engine.at), frames: topFramesOf(error) };
   }
   const [violation] = engine.violations;
   if (violation === undefined) return null;
