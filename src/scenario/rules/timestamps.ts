@@ -1,10 +1,8 @@
 import { US_PER_MS } from '../../model/time.ts';
+import { TSO_RULES } from './pd.ts';
 import { rulesNeedingFeature, ruleWithCommands, defineRule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
-const TSO_MONOTONIC_CHECK = 'tso-monotonic';
-const TSO_WINDOW = 'tso-window';
-const TSO_ISSUER = 'tso-single-issuer';
 const PROVIDER = 'provider-order';
 const STAMPED = 'stamped-under-leadership';
 const REGION_MAX_TS = 'region-max-ts';
@@ -14,34 +12,7 @@ const READS = 'read-your-writes';
 
 /** The protocol rules of timestamps: PD's, and those of raw writes with both cached timestamps and hybrid clocks. */
 export const TIMESTAMP_RULES: readonly RuleSpec[] = [
-  defineRule(
-    'R-TSO-SYNC-FIRST',
-    'A new PD leader allocates timestamps only after it has read the upper bound that the previous leader saved.',
-    [TSO_MONOTONIC_CHECK, TSO_WINDOW, CAUSALITY],
-    'pd: pkg/tso/tso.go; pd#4885',
-    'h11-pd-falls-back',
-  ),
-  defineRule(
-    'R-TSO-CLEAR',
-    'A PD member that loses leadership clears the timestamps that it holds in memory.',
-    [TSO_MONOTONIC_CHECK],
-    'pd: pkg/tso/tso.go; pd#572',
-    'pd-failover-and-back',
-  ),
-  defineRule(
-    'R-TSO-SAVE-GUARDED',
-    'A PD member can save the timestamp upper bound only while it still holds the leader key in etcd.',
-    [TSO_WINDOW, TSO_MONOTONIC_CHECK],
-    'pd#9171',
-    'pd-late-save',
-  ),
-  defineRule(
-    'R-TSO-POSTCHECK',
-    'Before PD returns a timestamp, it checks again that its lease has not expired.',
-    [TSO_ISSUER, TSO_MONOTONIC_CHECK],
-    'pd: pkg/tso/tso.go',
-    'pd-leader-paused',
-  ),
+  ...TSO_RULES,
   defineRule(
     'R-FLUSH-LEADER',
     'A new leader discards its cached timestamps before it assigns one to a write.',

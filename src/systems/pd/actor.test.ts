@@ -435,3 +435,9 @@ it('a clone of PD goes on by itself', () => {
   copy.receive('store-1', { kind: 'pd.tso-request', bytes: 1, ...{ id: 1, count: 10 } }, other);
   expect((other.takeSent()[0] as TsoResponse).last).toBe(first);
 });
+
+it('schedulers see the protocol rules of the run, also in a clone and after a crash', () => {
+  const { pd } = new PdBench(0, {}, ['R-MINE']);
+  for (const { state } of [pd, pd.clone(), pd.afterCrash()])
+    expect(state.patrol.picture.info(state.schedulingContext(0), 0).rules.off).toEqual(['R-MINE']);
+});

@@ -1,4 +1,4 @@
-import type { PdConfig } from '../../model/config.ts';
+import type { PdConfig, RuleSet } from '../../model/config.ts';
 import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Priority } from '../../model/operator-priority.ts';
 import type { RegionFit, Replica } from '../../model/placement/fit.ts';
@@ -50,7 +50,9 @@ export interface ClusterInfo {
   /** All Regions, in key order. */
   readonly regions: readonly RegionRow[];
   readonly operators: readonly Operator[];
-  readonly rules: RulesByKeyRange;
+  /** The protocol rules of the run, for `ruleOn`. */
+  readonly rules: RuleSet;
+  readonly placementRules: RulesByKeyRange;
   /** Returns each store's load. It is computed on first use, because it takes a pass over all Regions. */
   load(): Load;
   /** Returns the assignment of the Region's replicas to placement rules. */
@@ -131,7 +133,7 @@ function add(counts: Map<StoreId, number>, store: StoreId, by: number): void {
  * store that is up and not being emptied, then the leader, then those on emptier stores.
  */
 export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
-  const rules = rulesForRange(info.rules, row.region);
+  const rules = rulesForRange(info.placementRules, row.region);
   const members = row.region.peers.map((peer): Member => {
     const store = peer.storeId;
     const facts = factsOf(info, store) ?? { ...UNKNOWN_STORE, store };
@@ -221,7 +223,7 @@ export function canLead(info: ClusterInfo, row: RegionRow, store: StoreId): bool
     peer !== null &&
     staysVoter(peer) &&
     !row.pending.includes(peer.id) &&
-    mayLead(info.rules, row.region, facts)
+    mayLead(info.placementRules, row.region, facts)
   );
 }
 

@@ -64,7 +64,7 @@ function whyNotMerge(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
 function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { id, peers } = target.region;
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
-  if (rulesForRange(info.rules, target.region) !== rulesForRange(info.rules, row.region))
+  if (rulesForRange(info.placementRules, target.region) !== rulesForRange(info.placementRules, row.region))
     return ['rest.other-rules', id];
   if (!info.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
   // The merge would move a replica of the source to a store that is being emptied.
@@ -86,7 +86,7 @@ function whyUnfit(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   if (row.leaderStore === 0) return ['rest.no-leader', region.id];
   if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(info, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
-  const rules = rulesForRange(info.rules, region);
+  const rules = rulesForRange(info.placementRules, region);
   const wantedReplicaCount = replicaCountOf(rules);
   if (rules.length > 0 && region.peers.length !== wantedReplicaCount)
     return ['rest.replicas', region.id, region.peers.length, wantedReplicaCount];

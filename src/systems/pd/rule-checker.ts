@@ -35,7 +35,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const { region, leaderStore } = row;
   if (leaderStore === 0) return ['rest.no-leader', region.id];
   if (isInJointConsensus(region)) return ['rest.joint-state', region.id];
-  const splitKeys = ruleBoundsIn(info.rules, region);
+  const splitKeys = ruleBoundsIn(info.placementRules, region);
   if (splitKeys.length > 0)
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
   const fit = info.fit(row);

@@ -1,4 +1,4 @@
-import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
+import type { RuleSet, PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { areAllRulesSatisfied } from '../../model/placement/fit.ts';
 import type { Region } from '../../model/region.ts';
@@ -59,8 +59,12 @@ export class PdState {
     this.stores = new StoreRegistry(disk.stores);
   }
 
-  static first({ pd, store, placement = BY_ZONE, reservedRegionIds }: PdSettings, disk: PdDisk): PdState {
-    const patrol = new Patrol(new SchedulingState(pd, store?.regionSplitBytes ?? 0, placement));
+  static first(
+    { pd, store, placement = BY_ZONE, reservedRegionIds }: PdSettings,
+    rules: RuleSet,
+    disk: PdDisk,
+  ): PdState {
+    const patrol = new Patrol(new SchedulingState(pd, store?.regionSplitBytes ?? 0, placement, rules));
     return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol, reservedRegionIds);
   }
 

@@ -18,13 +18,13 @@ export class PdBench {
   pd: PdActor;
 
   /** `settings` override `PD_QUIET` and `PD_TIMES`. The clock starts at `nowUs`. */
-  constructor(nowUs: number, settings: Partial<PdConfig> = {}) {
+  constructor(nowUs: number, settings: Partial<PdConfig> = {}, off: readonly string[] = []) {
     this.ctx.nowUs = nowUs;
     this.pd = new PdActor({
       process: 'pd-1',
       cluster: 'upstream',
       config: configWith({ pd: { ...PD_QUIET, ...PD_TIMES, ...settings } }),
-      rules: { off: [] },
+      rules: { off },
       firstRegionId: 10,
       firstPeerId: 100,
     });
