@@ -1,4 +1,5 @@
 import { jsonSchemaText } from '../../src/scenario/document/json-schema.ts';
+import { isDroppedByParsing } from '../../src/scenario/document/schema-fields.ts';
 import type { Declaration } from './declarations.ts';
 import { commentOf, declared, meaningOf, propertyOf, shapesOf, variantOf } from './declarations.ts';
 import { code, codes, linkTo, page, prose, table } from './markdown.ts';
@@ -56,8 +57,10 @@ function objectBlocks(path: string, forms: readonly Schema[], type: Declaration)
 }
 
 function declarationOf(type: Declaration, name: string): Declaration {
-  // Reading a document drops this field, so only the validator declares it.
-  const owner = name === '$schema' ? declared('src/scenario/document/schema.ts', 'SCENARIO_SCHEMA') : type;
+  // Reading a document drops some fields, so only the validator declares them.
+  const owner = isDroppedByParsing(name)
+    ? declared('src/scenario/document/schema.ts', 'SCENARIO_SCHEMA')
+    : type;
   return propertyOf(owner, name);
 }
 

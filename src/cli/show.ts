@@ -1,6 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
 import { cloneAsJson, omitDefaults } from '../scenario/document/omit-defaults.ts';
+import { timersReport } from '../scenario/document/timers.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
@@ -24,8 +25,9 @@ async function show(args: Args, io: Io): Promise<Result<number>> {
   const source = await loadScenarioWithNemesis(args, io);
   if (!source.ok) return source;
   const { scenario } = source.value;
-  await io.out(
-    `${JSON.stringify(args.has('--full') ? cloneAsJson(scenario) : omitDefaults(scenario), null, 2)}\n`,
-  );
+  const document = args.has('--full')
+    ? cloneAsJson(scenario)
+    : omitDefaults(scenario, timersReport(scenario).name);
+  await io.out(`${JSON.stringify(document, null, 2)}\n`);
   return ok(EXIT_OK);
 }

@@ -64,3 +64,16 @@ test('other timers are refused', async () => {
   expect(code).toBe(2);
   expect(err).toContain('--timers: expected production or fast, got "slow"');
 });
+
+test('show names fast timers instead of listing them, and --set refuses the field', async () => {
+  const shown = async (...flags: string[]) =>
+    JSON.parse((await real('show', 'late-feed', ...flags)).out) as object;
+  const fast = await shown('--set', 'config.raft.electionTicks=12');
+  expect(fast).toHaveProperty('timers', 'fast');
+  expect(fast).toHaveProperty('config.raft', { electionTicks: 12 });
+  expect(await shown(...PRODUCTION)).not.toHaveProperty('timers');
+  expect(await real('show', 'late-feed', '--set', 'timers=fast')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('use --timers'),
+  });
+});

@@ -1,16 +1,27 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
+import {
+  DEFAULT_CHANGEFEED,
+  DEFAULT_CHURN,
+  DEFAULT_CLUSTER,
+  DEFAULT_RUN,
+  FAST_TIMERS_CONFIG,
+} from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { defaultConfigFor } from './dependent-defaults.ts';
 import { workloadDefaults } from '../workloads/index.ts';
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
+import type { TimersName } from '../../model/timers.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 export type JsonObject = { readonly [name: string]: Json };
 
-/** Returns the document as it is saved, with only what differs from the defaults. `parseScenario` is the inverse. */
-export function omitDefaults(scenario: ScenarioDoc): JsonObject {
+/**
+ * Returns the document as it is saved, with only what differs from the defaults. `parseScenario` is the inverse. With `fast`, the document
+ * names those timers, and lists the settings that differ from them.
+ */
+export function omitDefaults(scenario: ScenarioDoc, timers: TimersName = 'production'): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
+  const defaultConfig = timers === 'fast' ? FAST_TIMERS_CONFIG : defaultConfigFor(config);
   return {
     v,
     id,
@@ -29,7 +40,8 @@ export function omitDefaults(scenario: ScenarioDoc): JsonObject {
         })),
       ),
     }),
-    ...unlessEmpty('config', without(cloneAsJson(config), cloneAsJson(defaultConfigFor(config)))),
+    ...(timers === 'fast' && { timers }),
+    ...unlessEmpty('config', without(cloneAsJson(config), cloneAsJson(defaultConfig))),
     ...unlessEmpty('rules', {
       ...listUnlessEmpty('off', rules.off),
       ...listUnlessEmpty('on', rules.on ?? []),

@@ -8,11 +8,12 @@ import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { withDependentDefaults } from './dependent-defaults.ts';
 import { placeDefaultsInZones } from './default-zones.ts';
+import { FAST_TIMERS_CONFIG } from './defaults.ts';
 import { fieldsIn, type Shape, unwrap } from './schema-fields.ts';
 import { formatIssue } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';
-import { upgrade } from './upgrades.ts';
+import { filledIn, upgrade } from './upgrades.ts';
 import { validate } from './validate.ts';
 
 /** The result of parsing a document. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
@@ -29,14 +30,15 @@ export function parseScenario(json: unknown): ParsedScenario {
   const { value, dropped } = dropSecrets(Object.fromEntries(Object.entries(json)));
   const upgradedDocument = upgrade(value);
   if (!upgradedDocument.ok) return upgradedDocument;
-  const parsed = v.safeParse(SCENARIO_SCHEMA, upgradedDocument.value, { abortEarly: true });
+  const written = withNamedTimers(upgradedDocument.value);
+  const parsed = v.safeParse(SCENARIO_SCHEMA, written, { abortEarly: true });
   if (!parsed.success) {
     const [issue] = parsed.issues;
     return fail(formatIssue(issue, 'scenario', fieldNamesAt(issue.path ?? [])));
   }
-  const { $schema: _, ...fields } = parsed.output;
-  const cluster = placeDefaultsInZones(parsed.output.cluster, upgradedDocument.value['cluster']);
-  const config = withDependentDefaults(parsed.output.config, upgradedDocument.value['config']);
+  const { $schema: _, timers: _timers, ...fields } = parsed.output;
+  const cluster = placeDefaultsInZones(parsed.output.cluster, written['cluster']);
+  const config = withDependentDefaults(parsed.output.config, written['config']);
   const scenario: ScenarioDoc = {
     ...fields,
     cluster,
@@ -46,6 +48,12 @@ export function parseScenario(json: unknown): ParsedScenario {
   const problem = validate(scenario);
   if (problem !== null) return fail(problem);
   return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };
+}
+
+/** Writes out the settings that `"timers": "fast"` stands for. A parsed scenario has only the settings, so no edit can contradict the field. */
+function withNamedTimers(document: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  if (document['timers'] !== 'fast') return document;
+  return { ...document, config: filledIn(document['config'], FAST_TIMERS_CONFIG) };
 }
 
 /**

@@ -15,6 +15,11 @@ export function unwrap(shape: Shape | undefined): Shape | undefined {
   return shape?.wrapped === undefined ? shape : unwrap(shape.wrapped);
 }
 
+/** True for the fields that a written document may have, and a parsed one never has. */
+export function isDroppedByParsing(name: string): boolean {
+  return name === '$schema' || name === 'timers';
+}
+
 /** Returns the fields that the schema allows in the object `value`, whether it has them or not. */
 export function fieldsIn(
   wrapped: Shape | undefined,
@@ -26,5 +31,5 @@ export function fieldsIn(
     ({ entries }) => variantKey === null || entries?.[variantKey]?.literal === value[variantKey],
   );
   const fields = (options ?? [shape]).flatMap((each) => Object.entries(each?.entries ?? {}));
-  return new Map(fields.filter(([name]) => name !== '$schema'));
+  return new Map(fields.filter(([name]) => !isDroppedByParsing(name)));
 }

@@ -4,6 +4,7 @@ import type { SystemConfig } from '../../model/config.ts';
 import { RAW_RESOLVED_TS } from '../../model/settings/cdc.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting, SettingKind } from '../../model/settings/setting.ts';
+import { TIMERS_NAMES } from '../../model/timers.ts';
 import { REDO_DEFAULTS, REDO_FLUSH_MIN_US, SYNCPOINT_ALIGNMENTS } from '../../model/recovery.ts';
 import { LIMIT_IDS, SERVER_LIMITS } from '../../model/server-limits.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -266,6 +267,11 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
   shows: withDefault(textSchema(), DEFAULT_RUN.shows),
   seed: withDefault(integerSchema(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
   cluster: v.optional(clusterSchema, {}),
+  /**
+   * With `fast`, each setting that `config` leaves out has its value on fast timers. The times of commands and workloads are taken as
+   * written. Without this field, the timers are those of production.
+   */
+  timers: v.exactOptional(enumSchema(TIMERS_NAMES)),
   config: v.optional(config, {}),
   rules: v.optional(
     strictObjectSchema({

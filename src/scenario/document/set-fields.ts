@@ -38,6 +38,8 @@ function assign(root: MutableObject, assignment: string): string | null {
   const pathSource = assignment.slice(0, Math.max(equalsIndex, 0)).trim();
   if (pathSource === '')
     return `expected path=value such as workload.threads=400, got ${JSON.stringify(assignment)}`;
+  if (pathSource === 'timers')
+    return 'timers: cannot be set in a loaded scenario, whose settings are filled in; use --timers, or write it in the document';
   return assignAt(root, stepsOf(pathSource), assignment.slice(equalsIndex + 1));
 }
 

@@ -54,7 +54,7 @@ function withV1Defaults(document: Fields): Fields {
 }
 
 /** Fills in the fields of `defaults` that `written` lacks, at any depth. A value of the wrong type stays, for the schema to refuse. */
-function filledIn(written: unknown, defaults: unknown): unknown {
+export function filledIn(written: unknown, defaults: unknown): unknown {
   if (written === undefined) return defaults;
   if (!isFields(written) || !isFields(defaults)) return written;
   const filledEntries = Object.entries(defaults).map(([name, value]) => [
