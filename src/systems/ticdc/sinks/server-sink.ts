@@ -30,7 +30,7 @@ export abstract class ServerSink implements SpanSink {
 
   constructor(
     protected readonly scope: SpanScope,
-    private readonly startTs: Ts,
+    private startTs: Ts,
     private readonly server: ProcessId,
   ) {
     this.markedTs = startTs;
@@ -119,6 +119,7 @@ export abstract class ServerSink implements SpanSink {
 
   clone(): ServerSink {
     const copy = this.copy();
+    copy.startTs = this.startTs;
     copy.rows = this.rows.slice();
     copy.inFlightRows = this.inFlightRows;
     copy.request = this.request.clone();
