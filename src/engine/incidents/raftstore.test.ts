@@ -259,6 +259,18 @@ test('behind an unapplied split, a leader reads under its lease, and then answer
   expect(run.report.unanswered).toBeNull();
 });
 
+test('a read index that began before a split waits for it, and fails on the epoch', () => {
+  const run = replayIncident({
+    seconds: 2,
+    set: ['raft.leaderLeaseUs=0'],
+    script: [
+      '1s fault id=f1 fault=stall-lane process=store-1 lane=apply',
+      ...['1.02s put key=x value=1', '1.05s get key=a', '1.1s splitRegion region=1 key=m', '1.5s heal id=f1'],
+    ],
+  });
+  expect(run.first('client.retried').error[0]).toBe('failure.epoch-not-match');
+});
+
 test('a peer that missed its removal goes although its Region has been merged away since', () => {
   const run = replayIncident({
     seconds: 16,

@@ -1,5 +1,4 @@
 import { atSeconds, scriptedStory, stallLane, healFault } from './scripted-story.ts';
-import { STORY_CONFIG } from './story.ts';
 
 /** The story of tikv#1682: a read waits while a split shrinks its Region. */
 export const readAcrossSplitStory = scriptedStory({
@@ -8,20 +7,15 @@ export const readAcrossSplitStory = scriptedStory({
   shows:
     'Region 1 is split, and its left half moves away from store 1, which applies slowly. A read on store 1 waits for the apply index. By then the key has ' +
     'left the Region, so the store must check the Region’s epoch again.',
-  config: {
-    ...STORY_CONFIG,
-    // Without a lease the read needs a read index, and its client must not give up on store 1.
-    raft: { ...STORY_CONFIG.raft, leaderLeaseUs: 0 },
-    client: { ...STORY_CONFIG.client, rpcTimeoutUs: atSeconds(10) },
-  },
   commands: [
     { at: atSeconds(0.8), do: 'put', key: 'b', value: 'written before' },
+    // A leader refuses reads behind its own split. So store 2 splits the Region, and store 1 then leads again without knowing of it.
+    { at: atSeconds(1.5), do: 'transferLeader', region: 1, store: 2 },
     stallLane(2, 'slow-1', 1, 1),
-    // The read waits for this write. It must come before the split is committed, or store 1 would refuse it.
-    { at: atSeconds(2.02), do: 'put', key: 'h', value: 'not applied yet' },
-    { at: atSeconds(2.05), do: 'get', key: 'b' },
     { at: atSeconds(2.1), do: 'splitRegion', region: 1, key: 'f' },
+    { at: atSeconds(2.3), do: 'transferLeader', region: 1, store: 1 },
     { at: atSeconds(5), do: 'removePeer', region: 3, store: 1 },
+    { at: atSeconds(6.5), do: 'get', key: 'b' },
     healFault(7, 'slow-1'),
   ],
   workload: [],
