@@ -268,7 +268,7 @@ test('a read index that began before a split waits for it, and fails on the epoc
       ...['1.02s put key=x value=1', '1.05s get key=a', '1.1s splitRegion region=1 key=m', '1.5s heal id=f1'],
     ],
   });
-  expect(run.first('client.retried').error[0]).toBe('failure.epoch-not-match');
+  expect(run.first('client.retried').error).toEqual(['failure.error', 'EpochNotMatch']);
 });
 
 test('a peer that missed its removal goes although its Region has been merged away since', () => {
