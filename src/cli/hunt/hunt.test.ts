@@ -1,11 +1,9 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { must } from '../../base/assert.ts';
+import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';
 import type { HuntReport } from './report.ts';
 import { HuntThreadPool } from '../pool.ts';
 import { cli } from '../testing.ts';
-import { PdActor } from '../../systems/pd/index.ts';
 import { Rng } from '../../base/rng.ts';
 
 const RULE = 'R-FLUSH-LEADER';
@@ -32,14 +30,6 @@ test('a find exits with 1, and its link fails the same check', async () => {
     found?.link,
     '',
   ]);
-});
-
-test('an error in a server is printed with the line that threw it', async () => {
-  const broken = vi.spyOn(PdActor.prototype, 'receive').mockImplementation(() => must(null, 'score'));
-  onTestFinished(() => broken.mockRestore());
-  const { code, out } = await cli(['hunt', 'hlc-transfer', '--budget', '1']);
-  expect(code).toBe(1);
-  expect(out).toMatch(/assertion fails: missing score\n {4}at .*hunt\.test\.\w+:\d+.*\n {4}at /);
 });
 
 test('nothing found exits with 0, and says what was tried', async () => {

@@ -200,14 +200,10 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
 
 test('a transaction sends its next heartbeat only when the last one is answered', () => {
   const script = [
-    'slow-link from=client-1 to=pd-1 addUs=100ms',
-    'slow-disk process=store-1 addUs=20ms',
-    'slow-disk process=store-2 addUs=20ms',
-    'slow-disk process=store-3 addUs=20ms',
-  ].map((fault, i) => `at=0.5s fault id=f${i} fault=${fault}`);
-  const set = ['keepAlive=true', 'lockTtlMs=4', 'threads=1', 'asyncCommit=false', 'endAtUs=2s'].map(
-    (each) => `workload[0].${each}`,
-  );
+    ...[1, 2, 3].map((n) => `at=0.5s fault id=f${n} fault=slow-disk process=store-${n} addUs=20ms`),
+    ...['at=1s txnBegin txn=a', 'at=1s txnUpdate txn=a account=1', 'at=2s txnCommit txn=a'],
+  ];
+  const set = ['config.txn.managedTtlUs=4ms', 'workload[0].endAtUs=1'];
   const run = new QueryableTestRun(
     storyVariantOf('async-commit', script, [...set, 'cluster.splitKeys=[]', 'cluster.changefeeds=[]']),
     3,

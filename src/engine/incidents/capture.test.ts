@@ -96,10 +96,11 @@ describe('locks', () => {
   test('tiflow#10525: those of a living transaction hold the changefeed, and are left alone', () => {
     const run = captured({
       ...tables,
-      seconds: 18,
-      set: ['client.rpcTimeoutUs=20s'],
+      seconds: 12,
+      cluster: { splitKeys: ['t1_r7'] },
       workload: [{ ...bank, threads: 1, endAtUs: '10s', keepAlive: true, lockTtlMs: 1_000 }],
-      script: ['2s fault id=slow fault=slow-link from=client-1 to=pd-1 ways=one addUs=2.9s'],
+      // A transfer prewrites its primary, and then waits for this row.
+      script: ['2s txnBegin txn=a', '2s txnUpdate txn=a account=7', '7s txnRollback txn=a'],
     });
     expect(run.report.latency.checkpointLag?.maxMs).toBeGreaterThan(2_900);
     expect(run.first('puller.locks-scanned').locks).toBeGreaterThan(0);
