@@ -4,7 +4,7 @@ import { codes, page, prose, table } from './markdown.ts';
 const SLOW_MERGE = [
   '## A slow merge loses changes',
   'The leader of a Region that was merged away can go on publishing a resolved ts for it. A changefeed then skips writes to that range, without an error. ' +
-    'Raftide predicted this, and it was reproduced on TiKV 8.5.5 with TiKV-CDC ([the cluster and its limits](../validation.md#measured-beside-simulated)). ' +
+    'Raftide predicted this, and it was reproduced on TiKV 8.5.5 with TiKV-CDC ([the cluster and its limits](../validation.md#method-and-limits)). ' +
     'The story is `merge-resolved-ts`, which behaves as TiKV does with `--off R-RTS-HONOUR-DISCARD`.',
   '### Conditions',
   [

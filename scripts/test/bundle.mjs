@@ -58,8 +58,8 @@ const keepPlaces = {
   },
 };
 
-/** The bundle lies inside the project, where Node finds the packages. @param {readonly string[]} files */
-async function bundle(files) {
+/** Returns the bundle's folder. It lies inside the project, where Node finds the packages. @param {readonly string[]} files */
+export async function bundle(files) {
   mkdirSync(path.join(root, '.reports'), { recursive: true });
   const outDir = mkdtempSync(path.join(root, '.reports/bundle-'));
   process.once('exit', () => rmSync(outDir, { recursive: true, force: true }));

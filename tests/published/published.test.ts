@@ -2,14 +2,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { medianOf } from '../../src/scenario/layouts/cells.ts';
 import { publishedScenario, EXPERIMENT_FAULT_AT_US } from '../../src/scenario/published/documents.ts';
-import {
-  agreesWithReal,
-  faultTimeForSeed,
-  REAL_CLUSTER_MEASUREMENTS,
-  MEASURED_IDS,
-  MEASURED_SEEDS,
-  scenarioOfMeasurement,
-} from '../../src/scenario/published/measured.ts';
 import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS, PUBLISHED_SEEDS } from '../../src/scenario/published/rows.ts';
 import { partOf } from '../matrix.ts';
 import { measure } from './figures.ts';
@@ -45,18 +37,4 @@ test.each(PUBLISHED_IDS)('%s agrees with its source, unless the row says why not
   const judged = row.kind === 'measurement' ? [medianOf(figures) ?? NaN] : figures;
   const agrees = judged.every((figure) => figure >= min && figure <= max);
   expect(agrees, `${figures.join(', ')} against ${min} to ${max}`).toBe(row.differs === undefined);
-});
-
-test.each(MEASURED_IDS)('%s agrees with the real cluster, unless the row says why not @full', (id) => {
-  const row = REAL_CLUSTER_MEASUREMENTS[id];
-  const figures = checkedFigures(id, MEASURED_SEEDS, (seed) =>
-    measure(scenarioOfMeasurement(id, seed), row.figure, faultTimeForSeed(seed)),
-  );
-  const agrees = agreesWithReal(row, figures);
-  expect(agrees, `${figures.join(', ')} against ${row.real.join(', ')}`).toBe(row.differs === undefined);
-  // A prediction that agreed only through an outlier may have been corrected too.
-  const predicted = row.corrected === undefined ? row.predicted : [medianOf(row.predicted) ?? NaN];
-  expect(row.corrected !== undefined, 'a row that agrees only since a correction says so').toBe(
-    agrees && !agreesWithReal(row, predicted),
-  );
 });

@@ -48,7 +48,7 @@ test.each([4_500, 7_300, 30_000])('writes resume within 2 s after a cut of %i ms
   expect(first('client.acked', 5.1).s - 5 - ms / 1_000).toSatisfy((s: number) => s > 0 && s < 2);
 });
 
-/** Checks the simulated column of docs/validation.md#etcd-behind-a-cut. */
+/** Checks the result for etcd in docs/validation.md#against-real-systems. */
 test.each([
   [300, 'both', null],
   [1_100, 'both', null],
@@ -75,7 +75,7 @@ test('a zone that has power again resets its old connections, before their data 
   expect(all('net.connection-lost', 0, 4)).toEqual([]);
 });
 
-/** Checks the simulated column of docs/validation.md#grpc-behind-a-cut. */
+/** Checks the result for gRPC in docs/validation.md#against-real-systems. */
 test.each([
   ['fault id=x fault=cut-link from=client-1 to=store-1', 3],
   ['fault id=x fault=cut-link from=client-1 to=store-1 ways=one', 3],

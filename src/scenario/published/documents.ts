@@ -6,7 +6,7 @@ import { parseScenario } from '../document/parse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /** The cluster, workload and settings of a validation experiment, as somebody would write them in a document, on production timers. */
-export interface ValidationSetup {
+interface ValidationSetup {
   readonly cluster: object;
   readonly workload: readonly object[];
   readonly config?: object;
@@ -16,7 +16,6 @@ export interface ValidationExperiment {
   readonly setup: ValidationSetup;
   /** The experiment's faults, as actions for `--do`. All happen at the same time. */
   readonly faults: readonly string[];
-  readonly recovery?: readonly [secondsLater: number, action: string];
   readonly seconds: number;
 }
 
@@ -99,22 +98,13 @@ function commandOf(at: number, line: string) {
   return { at, ...parsed.value.action };
 }
 
-export function experimentScenario(
-  id: string,
-  title: string,
-  experiment: ValidationExperiment,
-  faultAt: number,
-): ScenarioDoc {
-  const { setup, faults, recovery, seconds } = experiment;
-  const commands = faults.map((line) => commandOf(faultAt, line));
-  if (recovery) commands.push(commandOf(faultAt + recovery[0] * US_PER_S, recovery[1]));
+/** Returns the scenario that reproduces a published measurement. */
+export function publishedScenario(row: string, title: string, experiment: ValidationExperiment): ScenarioDoc {
+  const { setup, faults, seconds } = experiment;
+  const id = `published-${row}`;
+  const commands = faults.map((line) => commandOf(EXPERIMENT_FAULT_AT_US, line));
   const run = { untilUs: seconds * US_PER_S, waitsUs: '2s', rate: Math.ceil(seconds / 30) };
   const parsed = parseScenario({ v: DOCUMENT_VERSION, id, title, ...run, ...setup, commands });
   assert(parsed.ok, `the document ${id}: ${parsed.ok ? '' : parsed.error}`);
   return parsed.value;
-}
-
-/** Returns the scenario that reproduces a published measurement. */
-export function publishedScenario(id: string, title: string, experiment: ValidationExperiment): ScenarioDoc {
-  return experimentScenario(`published-${id}`, title, experiment, EXPERIMENT_FAULT_AT_US);
 }

@@ -27,20 +27,6 @@ export const METRIC_UNITS = {
   timeouts: '×',
   /** The time from the fault to the first read on the new replica. */
   return: 'min',
-  /** The median age of a change's timestamp when its store sends it. */
-  timestampAge: 's',
-  /** The median age of the checkpoint. */
-  medianLag: 's',
-  /** The longest time in which the checkpoint does not advance. */
-  stall: 's',
-  /** The time from a restart until the checkpoint is less than 10 s old. */
-  catchUp: 's',
-  /** The time from the fault to a new leader, averaged over the Regions that elect one. */
-  newLeaders: 's',
-  newOwner: 's',
-  newPdLeader: 's',
-  /** The number of writes that store 1 acknowledges after the fault. */
-  writes: 'writes',
 } as const;
 
 export type ValidationMetric = keyof typeof METRIC_UNITS;

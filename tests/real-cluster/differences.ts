@@ -1,0 +1,191 @@
+import type { Value } from './agreement.ts';
+
+export interface Difference {
+  readonly figures: readonly [string, ...string[]];
+  readonly reason: string;
+  /**
+   * For a difference that could change an operator's decision, which docs/validation.md lists: what its first figure measures, and
+   * Raftide's range. A test holds that range to today's runs.
+   */
+  readonly shown?: { readonly what: string; readonly today: readonly Value[]; readonly unit: string };
+}
+
+/** Every figure that disagrees with the real cluster. Correct the model from the real source code, or add the reason here. Tune no constant. */
+export const DIFFERENCES: readonly Difference[] = [
+  {
+    figures: [
+      'zone-30s.worstLag',
+      'zone-30s.caughtUpAfter',
+      'zone-30s.harm',
+      'power-30s.worstLag',
+      'power-30s.caughtUpAfter',
+      'power-30s.harm',
+      'power-5s.harm',
+      'pd-leader-alone.capturesLost',
+      'pd-leader-alone.worstLag',
+      'leader-zone.capturesLost',
+      'leader-zone.worstLag',
+    ],
+    shown: { what: 'A zone is cut off for 30 s: peak lag', today: [21, 27], unit: 's' },
+    reason:
+      'A silent member of PD, even a follower, stalls TiKV-CDC: a transaction of etcd hangs for up to 30 s, and the capture exits. Raftide’s captures turn to another member.',
+  },
+  {
+    figures: [
+      'pd-kill.worstLag',
+      'pd-kill.checkpointStall',
+      'pd-kill.capturesLost',
+      'pd-stop.capturesLost',
+      'pd-stop.exits',
+      'all-pd-down.exits',
+    ],
+    shown: { what: 'PD’s leader is killed: peak lag', today: [19, 21], unit: 's' },
+    reason:
+      'A capture of TiKV-CDC loses its session, and often exits, through an error of etcd that TiCDC 8.5 retries.',
+  },
+  {
+    figures: ['all-pd-down.caughtUpAfter'],
+    shown: { what: 'All of PD restarts: time to catch up', today: [16, 17], unit: 's' },
+    reason:
+      'After 28 s, PD knew the leaders of at most 2 of 10 Regions, so the changefeed could not subscribe. Why is not known.',
+  },
+  {
+    figures: [
+      'downstream-cut.caughtUpAfter',
+      'downstream-cut.worstLag',
+      'downstream-cut.leavesNormalAfter',
+      'downstream-cut.normalAgainAfter',
+    ],
+    shown: { what: 'The downstream cluster is cut off for 50 s: time to catch up', today: [5, 6], unit: 's' },
+    reason:
+      'The real changefeed stays `normal`, where Raftide’s turns `pending`. Its tries probably wait for a connection, which client-go does not count towards its 40 s.',
+  },
+  {
+    figures: [
+      'owner-term.checkpointStall',
+      'owner-term.worstLag',
+      'owner-term.keyGoneAfter',
+      'owner-term.newOwnerAfter',
+      'owner-term.spanRestartedAfter',
+      'worker-term.checkpointStall',
+      'worker-term.worstLag',
+      'worker-term.keyGoneAfter',
+    ],
+    shown: { what: 'The owner gets SIGTERM: stall of the checkpoint', today: [1], unit: 's' },
+    reason:
+      'TiKV-CDC hands nothing over. Raftide has no SIGTERM, so the experiment resigns, drains and then kills.',
+  },
+  {
+    figures: ['capture-from-pd.checkpointStall', 'capture-from-pd.worstLag'],
+    shown: { what: 'A capture is cut from PD: stall of the checkpoint', today: [2], unit: 's' },
+    reason:
+      'TiKV-CDC reports progress through etcd. Raftide’s captures tell the owner directly, as TiCDC’s do.',
+  },
+  {
+    figures: [
+      'rest.spans',
+      'capture-joins.spans',
+      'worker-kill.spansWithoutIt',
+      'worker-term.spansWithoutIt',
+      'worker-stop.spansWithoutIt',
+      'owner-kill.spansWithoutIt',
+      'owner-term.spansWithoutIt',
+      'owner-stop.spansWithoutIt',
+    ],
+    shown: { what: 'Spans on each of two captures', today: ['2+2'], unit: '' },
+    reason: 'TiKV-CDC makes one span of a changefeed, as `spans: 1` does here.',
+  },
+  {
+    figures: ['idle.checkpointLag', 'pause-resume.caughtUpAfter', 'store-term.worstLag', 'pd-term.worstLag'],
+    shown: { what: 'No writes: median lag', today: [6.8], unit: 's' },
+    reason:
+      'Raftide’s stores run their resolved-ts rounds in step, which explains 0.3 s. The rest is not known.',
+  },
+  {
+    figures: ['zone-8s.worstLag', 'zone-8s.checkpointAgainAfter', 'out-of-store.worstLag'],
+    shown: { what: 'A zone is cut off for 8 s: peak lag', today: [16, 17], unit: 's' },
+    reason: 'Not known.',
+  },
+  {
+    figures: [
+      'power-30s.resolvedStallOfOthers',
+      'zone-30s.resolvedStallOfOthers',
+      'store-pair.checkpointStall',
+    ],
+    shown: { what: 'A store goes silent: stall of another store’s resolved ts', today: [1], unit: 's' },
+    reason:
+      'For up to a minute, TiKV still awaits a quorum for Regions that it no longer leads (`progresses` in `tikv: components/resolved_ts/src/advance.rs`). This looks like a bug, and has not been reported.',
+  },
+  {
+    figures: [
+      'zone-2s.outage',
+      'leader-zone.writesAgainAfter',
+      'capture-from-pd.registersAgainAfter',
+      'owner-alone.registersAgainAfter',
+    ],
+    shown: { what: 'A zone is cut off for 2 s: pause of writes', today: [2], unit: 's' },
+    reason:
+      'Real connections return later, probably through backoff: a client’s after 4 to 5 s, and a capture’s after 7 to 9 s.',
+  },
+  {
+    figures: ['client-from-store.failedWrites', 'client-from-store.outage'],
+    shown: { what: 'Only the client is cut from a store: failed writes', today: [0], unit: '' },
+    reason:
+      'The real elections came after 33 to 49 s, often too late for the client’s 40 s. Why is not known.',
+  },
+  {
+    figures: [
+      'no-majority.readGivesUp',
+      'no-majority.lockGivesUp',
+      'no-majority.commitGivesUp',
+      'no-majority.outcomes',
+    ],
+    shown: { what: 'No majority: time until a read gives up', today: [40], unit: 's' },
+    reason:
+      'A call to a dead store waits 5 s on each of client-go’s four connections that was never used. On used ones the figures agree.',
+  },
+  {
+    figures: ['crowd.locksPerCommit'],
+    shown: {
+      what: 'Contention without fair locking: lock requests for each commit',
+      today: [3.9, 4.1],
+      unit: '',
+    },
+    reason: 'Many real requests waited the store’s whole second, probably in undetected deadlocks.',
+  },
+  {
+    figures: ['rest.checkpointEvery'],
+    reason:
+      'The real checkpoint moves in smaller steps. Raftide’s stores run their resolved-ts rounds in step; with staggered rounds the figure agrees.',
+  },
+  {
+    figures: ['store-term.electedAfter'],
+    reason:
+      'After SIGTERM, a real store’s leaders moved within 0.6 to 3.9 s. Raftide has no SIGTERM, and `evictLeader` moves them at once.',
+  },
+  {
+    figures: [
+      'power-5s.writesAgainAfter',
+      'two-stores-down.writesAgainAfter',
+      'two-stores-down.caughtUpAfter',
+    ],
+    reason:
+      'Probably the measurement: these count from when the last store answers again. A real store takes seconds to start, and Raftide’s takes none.',
+  },
+  {
+    figures: ['capture-from-stores.connectionBreaksAfter'],
+    reason: 'A real capture notices a cut later, probably because it sends so little.',
+  },
+  {
+    figures: ['dead-async.readerWaitsOptimistic', 'dead-two-phase.writerWaits'],
+    reason:
+      'A real lock expires by its observer’s last TSO, which an idle client renews every 2 s. Raftide uses the client’s clock.',
+  },
+  {
+    figures: ['gc.refusedAfter'],
+    reason: 'A real client polls the GC safe point every 10 s, so it refuses a read below it later.',
+  },
+];
+
+export const differenceOf = (figureId: string): Difference | undefined =>
+  DIFFERENCES.find(({ figures }) => figures.includes(figureId));

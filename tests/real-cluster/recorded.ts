@@ -1,0 +1,36 @@
+import type { FigureType, Value } from './agreement.ts';
+import CUTS from './recorded/cuts.json' with { type: 'json' };
+import PROCESSES from './recorded/processes.json' with { type: 'json' };
+import TRANSACTIONS from './recorded/transactions.json' with { type: 'json' };
+import VARIATIONS from './recorded/variations.json' with { type: 'json' };
+
+export interface RecordedFigure {
+  /** The experiment's id, a dot, and the figure's name. */
+  readonly id: string;
+  readonly type: FigureType;
+  /** One value for each pass on the real cluster. */
+  readonly real: readonly Value[];
+  /** One value for each seed of the release that made the prediction. */
+  readonly predicted: readonly Value[];
+}
+
+type RecordedFile = Record<string, Omit<RecordedFigure, 'id' | 'type'> & { readonly type: string }>;
+
+const figuresIn = (file: RecordedFile): RecordedFigure[] =>
+  Object.entries(file).map(([id, figure]) => ({ ...figure, id, type: figure.type as FigureType }));
+
+/** The series of real runs, each with the release that predicted it. */
+export const SERIES = [
+  {
+    title: 'Raw keys: splits, merges and failing processes',
+    release: '0.4.0',
+    figures: figuresIn(PROCESSES),
+  },
+  { title: 'Raw keys: network cuts and PD’s schedulers', release: '0.6.0', figures: figuresIn(CUTS) },
+  { title: 'Transactions', release: '0.8.0', figures: figuresIn(TRANSACTIONS) },
+  { title: 'Transactions: later variations', release: '0.8.0', figures: figuresIn(VARIATIONS) },
+];
+
+export const RECORDED_FIGURES = SERIES.flatMap(({ figures }) => figures);
+
+export const experimentOf = (figureId: string): string => figureId.slice(0, figureId.indexOf('.'));
