@@ -8,11 +8,12 @@ const process = 'store-2';
 /** Region 1 is saved up to entry 20, and the disk lies about the entries 21 to 30. Then the store crashes, and panics when it is back. */
 function verdictOn(panic: string) {
   const says = ['fault.disk-lies', process] as const;
+  const command = ['do.begin-fault', 'f', says] as const;
   const persisted = (index: number) =>
     ({ kind: 'raft.persisted', region: 1, store: 2, index, term: 5 }) as const;
   const { records } = new TraceBuilder()
     .add(persisted(20), process)
-    .add({ kind: 'command.applied', id: 'c1', action: 'fault', given: says, says })
+    .add({ kind: 'command.applied', id: 'c1', action: 'fault', given: command, says: command })
     .add({ kind: 'fault.began', id: 'f', fault: 'lying-disk', says })
     .add(persisted(22), process)
     .add(persisted(30), process)
