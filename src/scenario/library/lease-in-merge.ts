@@ -54,8 +54,7 @@ export const leaseInMergeStory = scriptedStory({
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption:
-        'Store 1 has caught up. The read that it held back timed out, and found the new value in Region 2.',
+      caption: 'Store 1 has caught up. The read that it kept refusing now finds the new value in Region 2.',
     },
   ],
 });

@@ -46,7 +46,7 @@ export const splitBehindLeaderStory = defineStory({
       id: 'write',
       on: { at: 6 * US_PER_S },
       caption:
-        'A put to the left half waits at store 1. That store has the old epoch, so no follower confirms it, and it publishes no resolved ts.',
+        'Store 1 refuses a put to the left half. That store has the old epoch, so no follower confirms it, and it publishes no resolved ts.',
     },
     {
       id: 'healed',

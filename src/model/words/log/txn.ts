@@ -45,7 +45,7 @@ export const txnLogLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.waits': ({ store, key, startTs, holderTs }) =>
     `Transaction ${formatTs(startTs)} waits on store ${store} for ${key}, which transaction ${formatTs(holderTs)} has locked`,
   'txn.deadlock': ({ store, cycle }) =>
-    `Store ${store} detects a deadlock of the transactions ${cycle.map(formatTs).join(', ')}; the first fails`,
+    `Store ${store} detects a deadlock of the transactions ${cycle.map(formatTs).join(', ')}; the request of the first fails`,
   'txn.locks-moved': ({ region, store, why, count }) =>
     why === 'split'
       ? `Region ${region}: on store ${store} it takes over ${locks(count)} in memory from the Region that split`

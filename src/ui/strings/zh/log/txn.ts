@@ -42,7 +42,7 @@ export const txnLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.waits': ({ store, key, startTs, holderTs }) =>
     `事务 ${formatTs(startTs)} 在 store ${store} 上等待 ${key}，该 key 被事务 ${formatTs(holderTs)} 锁住`,
   'txn.deadlock': ({ store, cycle }) =>
-    `store ${store} 检测到事务 ${cycle.map(formatTs).join('、')} 死锁，第一个事务失败`,
+    `store ${store} 检测到事务 ${cycle.map(formatTs).join('、')} 死锁，第一个事务的请求失败`,
   'txn.locks-moved': ({ region, store, why, count }) =>
     why === 'split'
       ? `Region ${region}：在 store ${store} 上从分裂的 Region 继承内存中的 ${count} 个悲观锁`

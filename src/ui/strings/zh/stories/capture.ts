@@ -314,7 +314,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'split-behind-leader': {
-    english: '710fec',
+    english: '920a0bcd',
     title: 'leader 还没 apply 分裂',
     shows:
       'Region 1 分裂时 leader 无法 apply。follower 完成分裂，为新 Region 选出 leader 并可接受写入，旧 leader 却仍认为整段范围归自己。CheckLeader 会比较 epoch，因此旧 leader 在 apply 分裂之前得不到确认。',
@@ -323,7 +323,7 @@ export const CAPTURE_STORIES_ZH = {
       stalled: 'store 1 停止 apply，但仍以 leader 身份追加和提交日志，表面上一切正常。',
       split: '分裂已提交。store 2 和 3 上已是两个 Region，store 1 仍是旧的范围和 epoch。',
       write:
-        '左半部分的写入卡在 store 1。该节点的 epoch 已过期，得不到 follower 的确认，因此不会发布 resolved ts。',
+        'store 1 拒绝了对左半部分的写入。该节点的 epoch 已过期，得不到 follower 的确认，因此不会发布 resolved ts。',
       healed: 'store 1 apply 分裂。写入到达新 leader，capture 重新订阅两个 Region。',
     },
   },

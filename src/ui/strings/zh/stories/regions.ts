@@ -151,7 +151,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'lease-in-merge': {
-    english: '3f06ec60',
+    english: '565e5a72',
     title: 'Region 已合并，租约仍有效',
     shows:
       'Region 1 并入 Region 2，但其 leader apply 较慢。一个客户端仍通过租约读旧 Region，另一个已在写合并后的 Region。leader 必须先让租约失效，再通知 follower 合并已提交。',
@@ -159,7 +159,7 @@ export const REGION_STORIES_ZH = {
       start: 'Region 1 的 leader 在 store 1 上，一个客户端持续通过租约读取。',
       prepared: 'store 2 和 3 已知道 Region 1 正在合并。leader 提交了 PrepareMerge，但尚未 apply。',
       committed: '这段范围已归 Region 2。旧 leader 已放弃租约，因此不会返回旧数据。',
-      complete: 'store 1 已追上进度。之前被挂起的读请求在超时后，已从 Region 2 读到新值。',
+      complete: 'store 1 已追上进度。之前一直被拒绝的读请求，现已从 Region 2 读到新值。',
     },
   },
   'forgotten-lease': {
