@@ -3,7 +3,7 @@ import { quantile } from './trace.mjs';
 
 /** On the first screen, store 3 has died 0.65 s before this moment. */
 const LINK = '/#/a-store-dies?t=4.4s';
-const PAIRS = 3;
+const PAIRS = 7;
 
 /** How long What would help? takes, against one run of a try's length in the same page. @type {import('../bench-page.mjs').Section} */
 export async function measureHelp(newPage) {
@@ -13,15 +13,17 @@ export async function measureHelp(newPage) {
     const page = await newPage();
     await page.goto(LINK);
     await page.evaluate(() => window.raftide.ready.then(() => window.raftide.idle()));
-    const from = performance.now();
+    // Both sides are timed in the page, so that neither includes Playwright's wait for a button to be stable.
+    await page.evaluate(() => addEventListener('click', () => performance.mark('click'), { capture: true }));
+    const sinceClickMs = () => page.evaluate(() => performance.measure('since the click', 'click').duration);
     await page.getByRole('button', { name: 'What would help?' }).click();
     // Each row has a figure for its time without service once it has been played.
     await page.waitForFunction(
       () => document.querySelectorAll('.tries-table td:nth-child(4):not(:empty)').length > 1,
     );
-    const firstMs = performance.now() - from;
+    const firstMs = await sinceClickMs();
     const tries = await page.evaluate(() => window.raftide.tries());
-    const allMs = performance.now() - from;
+    const allMs = await sinceClickMs();
     await page.close();
     if (!tries.ok) throw new Error(tries.error);
     const alone = await newPage();
