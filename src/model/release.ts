@@ -14,6 +14,7 @@ export const RELEASED_DIGESTS: Readonly<Record<string, string>> = {
   '0.7.0': '1a6b67ba',
   '0.8.0': 'f671a502',
   '0.9.0': 'bdda4854',
+  '0.10.0': '06f4de8d',
 };
 
 /** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
