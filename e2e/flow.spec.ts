@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
-import { act, expect, linkOf, momentOf, open, openAt, seek, test } from './helpers.ts';
+import { act, copiedBy, expect, linkOf, momentOf, open, openAt, seek, test } from './helpers.ts';
 import { badLabels } from './labels.ts';
 
 const flow = (page: Page) => page.locator('[data-view=flow]');
@@ -75,6 +75,22 @@ test('the flow grows with the playhead, and leaves as Mermaid and as SVG with a 
   expect(svg).toMatch(/<text[^>]*>save checkpoint</);
   expect(svg).toContain('&lt;b&gt;;x');
   expect(svg).not.toContain('<image');
+});
+
+test('all messages leave as Mermaid, with only the kinds that are shown', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '2s', 'messages');
+  const copy = async () => {
+    await page.getByRole('button', { name: 'Export' }).click();
+    const source = await copiedBy(page, page.getByRole('button', { name: 'Copy as Mermaid' }));
+    await page.keyboard.press('Escape');
+    return source;
+  };
+  await expect(page.getByText('Asking the engine')).toBeHidden();
+  expect(await copy()).toMatch(/^sequenceDiagram\n[^]*store_\d->>store_\d: .*\(Msg/);
+  await page.getByRole('button', { name: 'Kinds' }).click();
+  await page.getByRole('checkbox', { name: /^raft/i }).uncheck();
+  await page.keyboard.press('Escape');
+  expect(await copy()).not.toContain('(Msg');
 });
 
 test('a link opens the flow of a story’s own command, which scrolls on a phone', async ({ page }) => {

@@ -47,6 +47,7 @@ function present(value: unknown, path: string): string[] {
 /** The fields of a document that are never drawn, including their subfields, each with the reason. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   '.$schema': 'for editors',
+  '.timers': 'is written out as settings when it is read',
   '.v=1': 'is upgraded when it is read',
   '.beats': 'captions',
   '.rules': 'the plan of the hunt switches rules',

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
+import type { SpaceTimeDiagramData } from '../../model/spacetime.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
 import type { Size } from '../base/geometry.ts';
@@ -161,16 +162,7 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
     >
       <MessagesHeader
         note={isAtBarrier ? say.spacetime.recentBarrier : note}
-        exports={
-          diagram !== null &&
-          layout !== null && (
-            <DiagramExports
-              name="messages"
-              diagram={() => asSequenceDiagram(diagram, layout)}
-              figure={figure}
-            />
-          )
-        }
+        exports={<Exports diagram={diagram} layout={layout} figure={figure} />}
       >
         {children}
       </MessagesHeader>
@@ -194,16 +186,7 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
                 isSelected={processOfRef(selection ?? '', frame) === lane.row.id}
               />
             ))}
-            {diagram === null && (
-              <p className="chart-voice absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
-                {say.spacetime.waiting}
-              </p>
-            )}
-            {diagram !== null && layout?.arrows.length === 0 && (
-              <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
-                {say.spacetime.none(formatAxisTickMs((diagram.to - diagram.from) / US_PER_MS))}
-              </p>
-            )}
+            <EmptyNote diagram={diagram} layout={layout} />
             {hover !== null && <HoverCard hover={hover} canvas={canvas} />}
           </div>
         </div>
@@ -212,5 +195,34 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
         <CausalChainRow diagram={diagram} causality={causality} choose={visit} />
       )}
     </section>
+  );
+}
+
+interface DrawnProps {
+  readonly diagram: SpaceTimeDiagramData | null;
+  readonly layout: SpaceTimeLayout | null;
+}
+
+function Exports({ diagram, layout, figure }: DrawnProps & { figure: RefObject<HTMLElement | null> }) {
+  if (diagram === null || layout === null) return say.spacetime.waiting;
+  return (
+    <DiagramExports name="messages" diagram={() => asSequenceDiagram(diagram, layout)} figure={figure} />
+  );
+}
+
+/** Says why the diagram has no arrow, if it has none. */
+function EmptyNote({ diagram, layout }: DrawnProps) {
+  if (diagram === null)
+    return (
+      <p className="chart-voice absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
+        {say.spacetime.waiting}
+      </p>
+    );
+  return (
+    layout?.arrows.length === 0 && (
+      <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
+        {say.spacetime.none(formatAxisTickMs((diagram.to - diagram.from) / US_PER_MS))}
+      </p>
+    )
   );
 }

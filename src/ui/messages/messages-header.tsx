@@ -34,7 +34,6 @@ export function MessagesHeader({ note, exports, children }: Props) {
     isCut: spaceTime?.cut === true,
   }));
   const [isChoosing, setChoosing] = useState(false);
-  const [isExporting, setExporting] = useState(false);
   const words = say.spacetime;
   const remark = diagram.isCut ? words.cut : note;
   const spanAt = DIAGRAM_TIME_SPANS_US.indexOf(diagram.spanUs);
@@ -113,20 +112,27 @@ export function MessagesHeader({ note, exports, children }: Props) {
       ) : (
         <TimeRangeFilterChip range={range} />
       )}
-      <PopoverButton
-        open={isExporting}
-        setOpen={setExporting}
-        card={(place) => (
-          <FloatingCard {...place} label={words.export} className="flex flex-col gap-1 p-2">
-            {exports}
-          </FloatingCard>
-        )}
-        className="btn min-h-[25px] max-[700px]:px-[5px]"
-        aria-label={words.export}
-      >
-        <Download size={13} aria-hidden="true" className="min-[701px]:hidden" />
-        <span className="max-[700px]:hidden">{words.export}</span>
-      </PopoverButton>
+      <ExportButton>{exports}</ExportButton>
     </header>
+  );
+}
+
+function ExportButton({ children }: { children: ReactNode }) {
+  const [isExporting, setExporting] = useState(false);
+  return (
+    <PopoverButton
+      open={isExporting}
+      setOpen={setExporting}
+      card={(place) => (
+        <FloatingCard {...place} label={say.spacetime.export} className="flex flex-col gap-1 p-2">
+          {children}
+        </FloatingCard>
+      )}
+      className="btn min-h-[25px] max-[700px]:px-[5px]"
+      aria-label={say.spacetime.export}
+    >
+      <Download size={13} aria-hidden="true" className="min-[701px]:hidden" />
+      <span className="max-[700px]:hidden">{say.spacetime.export}</span>
+    </PopoverButton>
   );
 }
