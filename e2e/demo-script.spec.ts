@@ -150,3 +150,9 @@ test('a switched rule, production timers and a caption come with the script', as
   expect(script).toContain('demo.moveLeader({ region: 1, store: 2');
   expect(await demo.sentence()).toBe('It\'s `${this}` "one"');
 });
+
+test('typed actions leave the run where it is, so that the next one keeps the script', async ({ page }) => {
+  const demo = await demoOn(page, OWN, { at: '1s', wait: false, rate: 50 });
+  for (const key of ['a', 'b', 'c']) await demo.do({ do: 'put', key, value: '1' });
+  expect((await demo.raftide.commands()).map(({ at }) => at)).toEqual([1, 1, 1, 3]);
+});

@@ -37,7 +37,6 @@ export class Pointer {
       if (msUntilNextKey > 0) await this.clock().wait(msUntilNextKey);
     }
     await this.clock().wait(HOVER_MS * this.pace);
-    await this.page.keyboard.press('Enter');
   }
 
   private async glideTo(x: number, y: number): Promise<void> {

@@ -22,8 +22,8 @@ const takeFocus = (input: HTMLInputElement | null) => input?.focus();
 interface Props {
   readonly choices: readonly CommandPaletteRow[];
   readonly placeholder: string;
-  /** Takes an action that was typed as text; null where no action can be taken. */
-  readonly onTyped: ((action: Action) => void) | null;
+  /** Takes an action that was typed as text, and whether Shift was held with Enter; null where no action can be taken. */
+  readonly onTyped: ((action: Action, hasShift: boolean) => void) | null;
   readonly onClose: () => void;
 }
 
@@ -34,6 +34,7 @@ interface Props {
 export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
   const { store } = usePage();
   const [text, setText] = useState('');
+  const hasShift = useRef(false);
   const takeTypedAhead = () => {
     const { typedAhead } = store.getState();
     store.setState({ typedAhead: '' });
@@ -72,6 +73,7 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       }}
       label={say.palette.title}
       shouldFilter={false}
+      onKeyDown={({ key, shiftKey }) => (hasShift.current = key === 'Enter' && shiftKey)}
       overlayClassName="fixed inset-0 z-40 bg-black/35"
       contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-24px)] max-w-[620px] -translate-x-1/2 overflow-hidden rounded-2xl border border-line bg-panel shadow-float"
       loop
@@ -87,7 +89,11 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
         {looksTyped ? (
-          <TypedRow text={text.trim()} action={parsedAction} onTyped={onTyped} />
+          <TypedRow
+            text={text.trim()}
+            action={parsedAction}
+            onTyped={onTyped && ((action) => onTyped(action, hasShift.current))}
+          />
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
         )}
@@ -135,7 +141,11 @@ function TypedRow({
   text,
   action,
   onTyped,
-}: Pick<Props, 'onTyped'> & { text: string; action: Result<Action> }) {
+}: {
+  text: string;
+  action: Result<Action>;
+  onTyped: ((action: Action) => void) | null;
+}) {
   const page = usePage();
   const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
   const isAsking = useRef(false);

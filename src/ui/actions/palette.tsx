@@ -33,12 +33,12 @@ export function CommandPalette() {
   const close = () => page.store.setState({ paletteOpen: false });
   const [choices] = useState(() => makeEntries(page, close));
   const hasRun = useUi(canActOnScreen);
-  const run = (action: Action) => {
+  const run = (action: Action, staysPaused: boolean) => {
     const { controller, store } = page;
     close();
     const applying = applyActionKeepingScript(controller, action);
-    // Like a click, it plays the run unless a tool is open.
-    void (isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
+    // Like a click, it plays the run unless a tool is open. Shift leaves it paused, so that several actions can share a moment.
+    void (staysPaused || isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
   };
   return (
     <PaletteSearchDialog
