@@ -101,12 +101,17 @@ export class AddressBar {
     return this.services.tab.history.state as Partial<Entry> | null;
   }
 
-  /** Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead. */
-  moveTo(address: AddressOfRun): void {
+  /**
+   * Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead, unless
+   * the fragment's run `isStillOpening`, as after a double click.
+   */
+  moveTo(address: AddressOfRun, isStillOpening = false): void {
     this.version++;
     this.cancelTimer();
     this.isTouched = false;
-    this.needsEntry = address !== 'current' && address !== 'same';
+    const isRepeated =
+      isStillOpening && typeof address === 'object' && placeOf(address.fragment) === placeOf(this.href);
+    if (!isRepeated) this.needsEntry = address !== 'current' && address !== 'same';
     this.isStale = address === 'new' || address === 'same';
     if (address === 'new') this.entry = null;
     else if (typeof address === 'object') this.write(address.fragment);

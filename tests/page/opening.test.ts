@@ -151,3 +151,12 @@ test('leaving Explain early returns to the visitor’s run', async () => {
   await vi.waitUntil(() => tab.state.tool === 'log', { interval: 5, timeout: 30_000 });
   expect(tab.state).toMatchObject({ commands, history, lesson: null, cursor: 300_000, showsWholeRun: true });
 });
+
+test('a link that is followed again while it opens adds one entry to the history', async () => {
+  const tab = await openTab('#/one-write?t=0.1s');
+  for (let clicks = 0; clicks < 2; clicks++) tab.openFragment('#/hlc-split?t=0.1s');
+  await expect.poll(() => tab.state.navigation.status, SOON).toBe('open');
+  showTool(tab.controller, 'log');
+  await expect.poll(() => tab.address.href, SOON).toContain('tool=log');
+  expect(tab.browser.earlier).toHaveLength(1);
+});
