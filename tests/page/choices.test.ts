@@ -4,13 +4,14 @@ import {
   nonDefaultDisplayChoices,
   DEFAULT_DISPLAY_CHOICES,
 } from '../../src/scenario/link/display-choices.ts';
+import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { chooseStoryViewContents } from '../../src/ui/state/story-view-contents.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
 import { openTradeOffPlot } from '../../src/ui/state/open-trade-off.ts';
 import { rerun, rerunWithTimerPreset } from '../../src/ui/state/rerun.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
-import { openTab, type TestTab } from './tab.ts';
+import { openTab, valueOf, type TestTab } from './tab.ts';
 
 async function chosenTab(link = '#/h5-merge-without-flush?t=0.2s'): Promise<TestTab> {
   const tab = await openTab(link);
@@ -39,6 +40,30 @@ test.each<[string, (tab: TestTab) => Promise<unknown>]>([
   await rebuild(tab);
   expect(tab.state.scenario).not.toEqual(scenario);
   expect([nonDefaultDisplayChoices(tab.state), tab.state.selection]).toEqual([OTHER_CHOICES, 'store:2']);
+});
+
+test('switching the timers there and back returns to the same moment, although idle time is skipped', async () => {
+  const tab = await openTab('#/one-write?t=0.1s');
+  await tab.openDocument(
+    valueOf(
+      parseScenario({
+        v: 2,
+        id: 'idle',
+        timers: 'fast',
+        workload: [{ kind: 'mixed', id: 'load', threads: 1, thinkUs: '1s' }],
+      }),
+    ),
+    {
+      at: 4_000_000,
+      selection: null,
+    },
+  );
+  await rerunWithTimerPreset(tab.controller, 'real');
+  await tab.settled();
+  expect(tab.state.cursor).toBe(30_000_000);
+  await rerunWithTimerPreset(tab.controller, 'watchable');
+  await tab.settled();
+  expect(tab.state.cursor).toBe(4_000_000);
 });
 
 test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
