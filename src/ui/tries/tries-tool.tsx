@@ -23,9 +23,9 @@ export function TriesTool() {
   const open = useMemo(() => history?.tries && openTriesOf(history.present, history.tries), [history]);
   if (open === undefined)
     return (
-      <p className="tool-empty chart-voice" data-view="tries">
-        {triesStrings().empty}
-      </p>
+      <div className="flex h-full" data-view="tries">
+        <p className="tool-empty chart-voice">{triesStrings().empty}</p>
+      </div>
     );
   return <Comparison open={open} />;
 }
