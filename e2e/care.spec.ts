@@ -90,7 +90,7 @@ test.describe('by keyboard alone', () => {
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
     await page.keyboard.press('l');
-    for (const name of ['Try something else', /^Write m\b/i]) {
+    for (const name of ['Try something else', 'Put key=m value=other']) {
       await tabTo(page, page.getByRole('button', { name }).first());
       await page.keyboard.press('Enter');
       await idle(page);

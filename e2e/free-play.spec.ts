@@ -30,8 +30,8 @@ for (const [story, verb] of partOf(
     // A design's own verbs have moved the usual ones into the menu.
     if (story === 'dr-undo') await page.getByRole('button', { name: 'More' }).click();
     await page.locator(`[data-verb=${verb}], [data-more-verb=${verb}]`).click();
-    const undo = page.getByTitle('Ctrl Z', { exact: true });
-    await expect(undo).toBeVisible();
+    const undo = page.getByTitle('Undo (Ctrl Z)', { exact: true });
+    await expect(undo).toBeEnabled();
     if (story === 'dr-undo') await expect(page.getByText(/went back to 4\.9 s/)).toBeVisible();
     await skip(page, 6);
     await expect(sentence(page)).toHaveText(/^You (split|merged|moved|killed) .*\. .*\d m?s/);

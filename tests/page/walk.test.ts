@@ -225,8 +225,9 @@ class Walk {
     const [before, ownBefore] = [await tab.engine.document(), ownCommandsIn(tab)];
     const listedCaptions = editableCaptionsOf(tab.state);
     const intent = await act?.(tab, this.rng, before);
-    // A click or a playing run may be left at once, so only most steps pause.
-    if (this.rng.chance(2, 3) || lessonIfOpen(tab.state) !== null) tab.controller.pause();
+    // A click or a playing run may be left at once, so only most steps pause. The builder does not play.
+    const pauses = this.rng.chance(2, 3) || lessonIfOpen(tab.state) !== null;
+    if (pauses && tab.state.screen.kind !== 'builder') tab.controller.pause();
     await tab.settled();
     const after = await tab.engine.document();
     if (intent === undefined || isDeepEqual(before, after)) return;
