@@ -188,10 +188,10 @@ function fault(): string {
     small?.drawImage(canvas, 0, 0, 64, 64);
     return new Set(new Uint32Array(small?.getImageData(0, 0, 64, 64).data.buffer ?? [])).size > 1;
   };
-  // On a phone a tool takes the chart's place. Until a message flies, the stage may then have nothing to paint.
+  // Trade-off takes the chart's place, and on a phone a tool does. Until a message flies, the stage may then have nothing to paint.
   const hasOnlyRows =
     stage.querySelector('.stage-cell, .streams-card') !== null &&
-    stage.querySelector('.chart-title') === null;
+    (stage.querySelector('.chart-title') === null || stage.querySelector('[data-view=trade-off]') !== null);
   const shown =
     canvases.length > 0 && !hasOnlyRows
       ? canvases.some(isPainted)
