@@ -73,7 +73,9 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       }}
       label={say.palette.title}
       shouldFilter={false}
-      onKeyDown={({ key, shiftKey }) => (hasShift.current = key === 'Enter' && shiftKey)}
+      onKeyDown={({ key, shiftKey }) => {
+        hasShift.current = key === 'Enter' && shiftKey;
+      }}
       overlayClassName="fixed inset-0 z-40 bg-black/35"
       contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-24px)] max-w-[620px] -translate-x-1/2 overflow-hidden rounded-2xl border border-line bg-panel shadow-float"
       loop
