@@ -234,3 +234,17 @@ test('an edit says what else it removed, and which command it made impossible', 
   await click(page, 'Kafka');
   await expect(page.locator('[data-toast]')).toContainText('That also removed the downstream cluster.');
 });
+
+test('in a low window no zone lies on the next', async ({ page }) => {
+  await open(page, '#/new');
+  const zones = page.locator('.builder-zone');
+  await expect(zones).toHaveCount(4);
+  for (const width of [1366, 950]) {
+    await page.setViewportSize({ width, height: 650 });
+    const boxes = await zones.evaluateAll((all) =>
+      all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect),
+    );
+    const gaps = boxes.slice(1).map(({ top }, i) => top - (boxes[i]?.bottom ?? 0));
+    expect(Math.min(...gaps), `at ${width} px`).toBeGreaterThan(2);
+  }
+});
