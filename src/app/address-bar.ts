@@ -102,8 +102,8 @@ export class AddressBar {
   }
 
   /**
-   * Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead, unless
-   * the fragment's run `isStillOpening`, as after a double click.
+   * Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead. A
+   * fragment that is repeated while its run is still opening, as by a double click, adds no second entry.
    */
   moveTo(address: AddressOfRun, isStillOpening = false): void {
     this.version++;
