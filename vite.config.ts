@@ -51,7 +51,7 @@ export default defineConfig({
     releaseTag,
   ],
   build: {
-    target: 'es2023',
+    target: 'es2025',
     sourcemap: true,
     // `npm run size` has the budget.
     chunkSizeWarningLimit: Infinity,

@@ -50,7 +50,12 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
   ['Glossary', (page) => page.keyboard.press('h')],
   ['Commands', (page) => page.keyboard.press('ControlOrMeta+k')],
   ['Share', (page) => page.getByRole('button', { name: 'Share', exact: true }).click()],
-  ['Menu', async (page) => void (await openMenu(page))],
+  [
+    'Menu',
+    async (page) => {
+      await openMenu(page);
+    },
+  ],
   ['Run until', (page) => page.keyboard.press('u')],
   ['Curves of the chart', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
   [

@@ -58,7 +58,9 @@ async function openFirefox(home: string): Promise<Tab> {
   });
   const page = await browser.newPage({ permissions: [], serviceWorkers: 'allow' });
   return {
-    goto: async (url) => void (await page.goto(url)),
+    goto: async (url) => {
+      await page.goto(url);
+    },
     evaluate: (script, argument = '') => page.evaluate(script, argument),
     click: (button) => page.locator(buttonPath(button)).click(),
     close: () => browser.close(),

@@ -89,7 +89,9 @@ async function visit(page: Page, link: string): Promise<void> {
 
 async function updateWorker(page: Page): Promise<void> {
   const registration = await page.evaluateHandle(() => navigator.serviceWorker.ready);
-  await registration.evaluate(async (own) => void (await own.update()));
+  await registration.evaluate(async (own) => {
+    await own.update();
+  });
   await page.waitForFunction((own) => own.waiting !== null, registration);
 }
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PUBLISHED_DESIGN_IDS, type PublishedDesignId } from '../src/scenario/library/designs.ts';
 import { stepHref } from '../src/scenario/library/paths.ts';
 import { YOUR_TURNS, yourTurnOf } from '../tests/stories/your-turn.ts';
@@ -90,7 +90,7 @@ for (const design of PUBLISHED_DESIGN_IDS)
       expect(answers.size).toBe(switches.length);
 
       const presses = fc.tuple(fc.nat(switches.length - 1), fc.nat(2));
-      for (const [index, seconds] of fc.sample(presses, { seed: 1, numRuns: 14, unbiased: true }))
+      for (const [index, seconds] of await fc.sample(fc.noBias(presses), { seed: 1, numRuns: 14 }))
         await press(index, seconds);
       await expectStop(page, stop);
       await expectWholeLabels(page, 'on a laptop');

@@ -30,7 +30,7 @@ async function bundle(tree, name) {
   await build({
     ...{ configFile: false, root: tree, logLevel: 'error', ssr: { noExternal: true } },
     build: {
-      ...{ ssr: true, outDir, target: 'node20', minify: false, copyPublicDir: false },
+      ...{ ssr: true, outDir, target: 'node26', minify: false, copyPublicDir: false },
       rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: '[hash].mjs' } },
     },
   });

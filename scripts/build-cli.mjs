@@ -12,7 +12,7 @@ await build({
     ssr: true,
     license: { fileName: 'licenses.md' },
     outDir: process.argv[2] ?? 'dist-cli/main',
-    target: 'node20',
+    target: 'node26',
     minify: false,
     sourcemap: process.argv.includes('--source-maps'),
     copyPublicDir: false,

@@ -23,7 +23,7 @@ export function classicWorker() {
           publicDir: false,
           logLevel: 'error',
           build: {
-            target: 'es2023',
+            target: 'es2025',
             outDir: dir,
             emptyOutDir: false,
             lib: { entry: path.resolve(dir, file), formats: ['iife'], name: 'engine', fileName },

@@ -48,9 +48,9 @@ test('a folder that may not be written gets one line', async () => {
 
 test.each(['start', 'raftide', 'bin'])('an old Node gets one line from %s', async (script) => {
   expect(
-    run(script, `Object.defineProperty(process, 'version', { value: 'v18.20.8' });`, await freePort()),
+    run(script, `Object.defineProperty(process, 'version', { value: 'v25.9.0' });`, await freePort()),
   ).toEqual({
     status: 1,
-    lines: ['Raftide needs Node 20.19 or newer; this is v18.20.8'],
+    lines: ['Raftide needs Node 26 or newer; this is v25.9.0'],
   });
 });

@@ -15,17 +15,15 @@ jobs:
       matrix:
         include:
           - script: test
-            node: 20
             minutes: 20
           - script: test:long
-            node: 24
             minutes: 180
             programs: mariadb-server prometheus firefox-esr webkit2gtk-driver xvfb xauth ffmpeg fonts-noto-cjk
     name: npm run ${{ matrix.script }}
     runs-on: ubuntu-latest
-    # Debian packages every browser and server that the tests need. Node 20 is the oldest that we support, and 24 is faster.
+    # Debian packages every browser and server that the tests need.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: ${{ matrix.minutes }}
     steps:

@@ -71,7 +71,7 @@ export async function bundle(files) {
     build: {
       ssr: true,
       outDir,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       sourcemap: true,
       copyPublicDir: false,

@@ -1,5 +1,5 @@
 import process from 'node:process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, TestRunner } from 'vitest';
 import { simulatedEvents } from '../../tests/event-counter.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GraphCodec } from './graph-codec.ts';
 import { DeltaPacker } from './pack.ts';
@@ -59,10 +59,10 @@ describe('a state as bytes', () => {
     expect(bytes.length).toBeLessThan(50);
   });
 
-  test('has every string back, wherever its dots are', () => {
+  test('has every string back, wherever its dots are', async () => {
     const dots = fc.nat(600).map((count) => '.'.repeat(count));
     const text = fc.array(fc.oneof(dots, fc.string({ unit: 'binary' }))).map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text), (state) => {
         const codec = codecOf();
         expect(codec.read(codec.write(state))).toEqual(state);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TimedHeap } from './heap.ts';
 import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
@@ -20,8 +20,8 @@ function drain(heap: TimedHeap<Entry>): Entry[] {
 const byOrder = (a: Entry, b: Entry): number => a.key - b.key || a.tie - b.tie;
 
 describe('the timed heap', () => {
-  test('gives back what was pushed, by key and then by tie, however pushes and pops are mixed', () => {
-    fc.assert(
+  test('gives back what was pushed, by key and then by tie, however pushes and pops are mixed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.nat(20), { freq: 3 }), { maxLength: 300 }), (plan) => {
         const heap = new TimedHeap<Entry>(0);
         let model: Entry[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { QuantileSketch } from './quantile-sketch.ts';
 
@@ -8,8 +8,8 @@ function sketchOf(values: readonly number[]): QuantileSketch {
   return sketch;
 }
 
-test('quantiles are within one part in 128 of the exact ones, for any values', () => {
-  fc.assert(
+test('quantiles are within one part in 128 of the exact ones, for any values', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.oneof(fc.nat(100), fc.nat(100_000), fc.nat(2_000_000_000), fc.maxSafeNat()), {
         minLength: 1,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SharedLog } from './shared-log.ts';
 
@@ -9,8 +9,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ of: fc.nat(9), push: fc.nat(2) }),
 );
 
-test('copies that go different ways hold what a list of their own would hold', () => {
-  fc.assert(
+test('copies that go different ways hold what a list of their own would hold', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const logs = [SharedLog.empty<{ readonly value: number }>()];
       const lists: number[][] = [[]];

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeText, escapeControlChars } from './text.ts';
 
@@ -7,8 +7,8 @@ const anyText = fc.string({
   unit: fc.oneof(fc.nat(0xff), fc.nat(0xffff)).map((n) => String.fromCharCode(n)),
 });
 
-test('a file reads the same in UTF-8, with a byte-order mark and without, and in UTF-16', () => {
-  fc.assert(
+test('a file reads the same in UTF-8, with a byte-order mark and without, and in UTF-16', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), fc.constantFrom('', '\ufeff'), (rest, mark) => {
       const text = `{${rest}`;
       const wide = () => Buffer.from(`\ufeff${text}`, 'utf16le');
@@ -23,8 +23,8 @@ test('control characters are spelt out, and other letters stay', () => {
   expect(escapeControlChars('潮汐 🌊\n\té')).toBe('潮汐 🌊\n\té');
 });
 
-test('JSON means the same when it is printable', () => {
-  fc.assert(
+test('JSON means the same when it is printable', async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       expect(JSON.parse(escapeControlChars(JSON.stringify({ text }, null, 2)))).toEqual({ text });
     }),

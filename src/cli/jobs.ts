@@ -45,7 +45,7 @@ export async function runTasks<T extends Task>(
       runningCount = dispatchedCount++;
       worker.postMessage(task);
     };
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       replies.set(runningCount, replies.get(runningCount) ?? { error: error.stack ?? error.message });
       wake();
     });

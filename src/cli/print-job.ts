@@ -205,7 +205,7 @@ function github(job: Job): string {
   const setUp = `- uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22`;
+          node-version: 26`;
   const merge = `  merge:
     needs: shard
     if: \${{ !cancelled() }}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -323,9 +323,9 @@ test('Regions are all Regions only where their ranges join', () => {
   }
 });
 
-test('damage anywhere in a text gets words', () => {
+test('damage anywhere in a text gets words', async () => {
   const junk = fc.constantFrom('', '"', '{', ']', '\n', 'null', '-1', '1e999', '…', '\\');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...CASES),
       fc.nat(),
@@ -346,14 +346,14 @@ const stopped = (regions: readonly { voters: readonly number[] }[], dead: readon
   regions.filter(({ voters }) => 2 * voters.filter((store) => !dead.includes(store)).length <= voters.length)
     .length;
 
-test('losses are those of a plain count, and lie within the bounds that stores alone give', () => {
+test('losses are those of a plain count, and lie within the bounds that stores alone give', async () => {
   const placements = fc.integer({ min: 1, max: 5 }).chain((width) =>
     fc.array(fc.shuffledSubarray([1, 2, 3, 4, 5, 6], { minLength: width, maxLength: width }), {
       minLength: 1,
     }),
   );
   const seen = { pairs: 0, bounds: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(placements, fc.nat(6), (lists, down) => {
       const regions = lists.map((voters, i) => ({
         id: i + 1,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawKey } from '../model/key.ts';
 import { tableOfBoundary } from '../model/record-key.ts';
@@ -14,8 +14,8 @@ const anyBytes = fc.uint8Array({ maxLength: 40, size: 'max' });
 const id = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 1, max: 0xffff_ffff_ffff }));
 const sorted = (keys: string[]): string[] => unique(keys).sort();
 
-test('a key is the same in hexadecimal and in the escapes of old versions, with or without a timestamp', () => {
-  fc.assert(
+test('a key is the same in hexadecimal and in the escapes of old versions, with or without a timestamp', async () => {
+  await fc.assert(
     fc.property(anyBytes, fc.constantFrom('', 'f9e1d2c3b4a59687'), fc.boolean(), (raw, ts, octal) => {
       const key = encodeHexKey(hexOf(raw)) + ts;
       const escaped = [...Buffer.from(key, 'hex')].map((byte) => {
@@ -30,8 +30,8 @@ test('a key is the same in hexadecimal and in the escapes of old versions, with 
   );
 });
 
-test('keys that the simulated stores encode are read back as TiDB writes them', () => {
-  fc.assert(
+test('keys that the simulated stores encode are read back as TiDB writes them', async () => {
+  await fc.assert(
     fc.property(id, id, (table, row) => {
       const text = `t${table}_r${row}`;
       expect(describeKey(Buffer.from(encodeRawKey(text), 'latin1').toString('hex'))).toBe(text);
@@ -40,9 +40,9 @@ test('keys that the simulated stores encode are read back as TiDB writes them', 
   );
 });
 
-test('any text is a key of whole bytes, or none', () => {
+test('any text is a key of whole bytes, or none', async () => {
   const text = fc.string({ unit: fc.constantFrom('\\', 'x', '0', '7', 'F', 't', '键', '\n') });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (each) => {
       expect(readKey(each) ?? '').toMatch(/^([\da-f]{2})*$/);
     }),
@@ -50,7 +50,7 @@ test('any text is a key of whole bytes, or none', () => {
   );
 });
 
-test('boundaries keep their order and their tables, and leave room for the load', () => {
+test('boundaries keep their order and their tables, and leave room for the load', async () => {
   const ofTidb = fc
     .tuple(id, fc.oneof(fc.constant(0), id))
     .map(([table, row]) => encodedTidbRowKey(table, row));
@@ -65,7 +65,7 @@ test('boundaries keep their order and their tables, and leave room for the load'
   const other = fc.tuple(prefix, anyBytes).map(([head, raw]) => encodeHexKey(head + hexOf(raw).repeat(2)));
   const borders = (tables: string[]): boolean[] => tables.map((table, i) => table === (tables[i - 1] ?? ''));
   let spelled = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(ofTidb, other)).map(sorted), (keys) => {
       spelled += Number(readableKeys(keys) !== null);
       for (const names of [anonymizedKeys(keys), readableKeys(keys) ?? anonymizedKeys(keys)]) {
@@ -97,8 +97,8 @@ test.each([
   expect(readableKeys(keys.map((key) => encodeHexKey(hexOf(key))))).toEqual(names);
 });
 
-test('times agree with the platform', () => {
-  fc.assert(
+test('times agree with the platform', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1.5e12, max: 4e12 }), fc.nat(262_143), (ms, logical) => {
       const iso = new Date(ms).toISOString();
       expect(tsoPhysicalMs(String(BigInt(ms) * 262_144n + BigInt(logical)))).toBe(ms);

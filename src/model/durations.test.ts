@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration, formatTimeToUs, parseDuration } from './time.ts';
 
@@ -23,8 +23,8 @@ test.each(['', 's', '1,000ms', '1m30', '30s1m', '1s1s', '1 2', '-1s', '1e3', '5 
   },
 );
 
-test('what Raftide prints it reads again', () => {
-  fc.assert(
+test('what Raftide prints it reads again', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.nat(1e5), fc.nat(1e7), fc.nat(2e9)), (us) => {
       expect(parseDuration(formatTimeToUs(us))).toBe(us);
       expect(Math.abs((parseDuration(formatDuration(us)) ?? NaN) - us)).toBeLessThanOrEqual(us / 200);

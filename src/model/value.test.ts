@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawValue } from './key.ts';
 import { paddedValue, simulatedSizeOf, expandPadding } from './value.ts';
 
-test('a padded value has the size and the text of one with all its dots, also within a record', () => {
+test('a padded value has the size and the text of one with all its dots, also within a record', async () => {
   const property = fc.property(
     fc.string({ maxLength: 2_000, size: 'max' }),
     fc.nat(60_000),
@@ -14,5 +14,5 @@ test('a padded value has the size and the text of one with all its dots, also wi
       expect(expandPadding(kept)).toBe(whole);
     },
   );
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -27,7 +27,9 @@ const start = () => valueOf(createEngine(STORY, { history: true }));
 test('times may be texts, and give the same run as microseconds', async () => {
   const engine = start();
   let records = 0;
-  engine.onRecord = () => void records++;
+  engine.onRecord = () => {
+    records++;
+  };
   expect(engine.advance('1s').at).toBe(1_000_000);
   expect(records).toBeGreaterThan(engine.events / 10);
   engine.seek('500ms');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   changeConfig,
@@ -55,8 +55,8 @@ function someConfig(list: readonly ConfChangeSingle[]): MemberConfig {
 }
 
 describe('membership changes equal a dumb twin', () => {
-  it('simple', () => {
-    fc.assert(
+  it('simple', async () => {
+    await fc.assert(
       fc.property(changes, changes, (before, list) => {
         const config = someConfig(before);
         const expected = dumbChange(config, false, list);
@@ -72,8 +72,8 @@ describe('membership changes equal a dumb twin', () => {
     );
   });
 
-  it('joint, there and back', () => {
-    fc.assert(
+  it('joint, there and back', async () => {
+    await fc.assert(
       fc.property(changes, changes, fc.boolean(), (before, list, autoLeave) => {
         const config = someConfig(before);
         const expected = dumbChange(config, true, list);

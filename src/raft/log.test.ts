@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { makeEntry } from './entry.ts';
 import { Inflights } from './inflights.ts';
@@ -28,8 +28,8 @@ function logOf(list: readonly number[], stable: number): RaftLog {
 }
 
 describe('conflict search equals a dumb twin', () => {
-  it('findConflict: the first entry that is missing or differs', () => {
-    fc.assert(
+  it('findConflict: the first entry that is missing or differs', async () => {
+    await fc.assert(
       fc.property(terms, terms, fc.nat(12), (ours, theirs, stable) => {
         const log = logOf(ours, Math.min(stable, ours.length));
         const index = theirs.findIndex((term, i) => ours[i] !== term);
@@ -39,8 +39,8 @@ describe('conflict search equals a dumb twin', () => {
     );
   });
 
-  it('findConflictByTerm: the last index at or below with a term not above', () => {
-    fc.assert(
+  it('findConflictByTerm: the last index at or below with a term not above', async () => {
+    await fc.assert(
       fc.property(terms, fc.nat(12), fc.nat(40), fc.nat(12), (ours, at, term, stable) => {
         const log = logOf(ours, Math.min(stable, ours.length));
         const from = Math.min(at, ours.length);
@@ -55,8 +55,8 @@ describe('conflict search equals a dumb twin', () => {
     );
   });
 
-  it('maybeAppend gives the log that cutting and pasting arrays gives', () => {
-    fc.assert(
+  it('maybeAppend gives the log that cutting and pasting arrays gives', async () => {
+    await fc.assert(
       fc.property(
         terms,
         terms,
@@ -85,8 +85,8 @@ describe('conflict search equals a dumb twin', () => {
     );
   });
 
-  it('slice crosses the border of storage and cuts by size, never to nothing', () => {
-    fc.assert(
+  it('slice crosses the border of storage and cuts by size, never to nothing', async () => {
+    await fc.assert(
       fc.property(
         terms,
         fc.nat(12),
@@ -138,9 +138,9 @@ describe('memory storage', () => {
     expect(storage.slice(4, 6, Infinity).map((entry) => entry.term)).toEqual([2, 4]);
   });
 
-  it('equals an array under any appends, compactions and clones', () => {
+  it('equals an array under any appends, compactions and clones', async () => {
     const step = fc.record({ at: fc.nat(30), count: fc.integer({ min: 1, max: 5 }), compact: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         let storage = new MemoryStorage();
         let twin: number[] = [];
@@ -175,9 +175,9 @@ describe('memory storage', () => {
 });
 
 describe('inflights', () => {
-  it('equals a plain list', () => {
+  it('equals a plain list', async () => {
     const op = fc.oneof(fc.record({ add: fc.integer({ min: 1, max: 9 }) }), fc.record({ free: fc.nat(60) }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(op, { maxLength: 80 }), fc.integer({ min: 1, max: 20 }), (ops, max) => {
         const limits = { maxInflightMsgs: max, maxInflightBytes: 50 };
         let window = new Inflights(limits);

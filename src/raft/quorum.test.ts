@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   groupMajorityCommitted,
@@ -37,8 +37,8 @@ function dumbVote(voters: readonly PeerId[], known: ReadonlyMap<PeerId, boolean>
 }
 
 describe('quorum arithmetic equals its definition', () => {
-  it('commits what a majority has', () => {
-    fc.assert(
+  it('commits what a majority has', async () => {
+    await fc.assert(
       fc.property(ids, acks, (voters, known) => {
         expect(majorityCommitted(voters, known)).toBe(dumbCommitted(voters, known));
       }),
@@ -46,8 +46,8 @@ describe('quorum arithmetic equals its definition', () => {
     );
   });
 
-  it('commits jointly what both majorities have', () => {
-    fc.assert(
+  it('commits jointly what both majorities have', async () => {
+    await fc.assert(
       fc.property(ids, ids, acks, (incoming, outgoing, known) => {
         const both = Math.min(dumbCommitted(incoming, known), dumbCommitted(outgoing, known));
         expect(jointCommitted(incoming, outgoing, known)).toBe(both);
@@ -57,8 +57,8 @@ describe('quorum arithmetic equals its definition', () => {
     );
   });
 
-  it('decides a vote as soon as nothing can change it', () => {
-    fc.assert(
+  it('decides a vote as soon as nothing can change it', async () => {
+    await fc.assert(
       fc.property(ids, votes, (voters, known) => {
         expect(majorityVote(voters, known)).toBe(dumbVote(voters, known));
       }),
@@ -66,8 +66,8 @@ describe('quorum arithmetic equals its definition', () => {
     );
   });
 
-  it('wins a joint vote only in both halves', () => {
-    fc.assert(
+  it('wins a joint vote only in both halves', async () => {
+    await fc.assert(
       fc.property(ids, ids, votes, (incoming, outgoing, known) => {
         const halves = [dumbVote(incoming, known), dumbVote(outgoing, known)];
         const expected = ['lost', 'pending', 'won'].find((worst) => halves.includes(worst));
@@ -76,8 +76,8 @@ describe('quorum arithmetic equals its definition', () => {
     );
   });
 
-  it('with commit groups, commits what a majority and two groups have', () => {
-    fc.assert(
+  it('with commit groups, commits what a majority and two groups have', async () => {
+    await fc.assert(
       fc.property(ids, acks, (voters, known) => {
         // Grouped voters only; without an acknowledgement the group is unknown.
         const grouped = voters.filter((id) => (known.get(id)?.zone ?? 0) > 0);

@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../model/command.ts';
 import { ACTIONS, formatAction, formatTimedCommand } from './actions/index.ts';
@@ -174,8 +174,8 @@ const document: fc.Arbitrary<ScenarioDoc> = fc.record({
 });
 
 describe('what is written reads back the same', () => {
-  test('a document, whatever it says', () => {
-    fc.assert(
+  test('a document, whatever it says', async () => {
+    await fc.assert(
       fc.property(document, (scenario) => {
         expect(parseScenario(omitDefaults(scenario))).toEqual({ ok: true, value: scenario });
       }),
@@ -193,8 +193,8 @@ describe('what is written reads back the same', () => {
     }
   });
 
-  test('an action as text', () => {
-    fc.assert(
+  test('an action as text', async () => {
+    await fc.assert(
       fc.property(action, (what) => {
         expect(parseAction(formatAction(what))).toEqual({ ok: true, value: what });
       }),
@@ -202,8 +202,8 @@ describe('what is written reads back the same', () => {
     );
   });
 
-  test('a command with its moment as text', () => {
-    fc.assert(
+  test('a command with its moment as text', async () => {
+    await fc.assert(
       fc.property(moment, action, (at, what) => {
         expect(parseTimedCommand(formatTimedCommand({ at, action: what }))).toEqual({
           ok: true,
@@ -216,7 +216,7 @@ describe('what is written reads back the same', () => {
 
   test('a link, with moment and selection', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         document,
         fc.option(moment),
         fc.constantFrom(null, 'region:3', 'peer:3@2', 'capture:capture-a'),
@@ -281,7 +281,7 @@ describe('damaged links', () => {
       }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(mutation, { minLength: 1, maxLength: 3 }), async (mutations) => {
+      fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), async (mutations) => {
         let mutated = good;
         for (const { at, cut, insert } of mutations)
           mutated = mutated.slice(0, at) + insert + mutated.slice(at + cut);
@@ -297,7 +297,7 @@ describe('damaged links', () => {
 
   test('of any text answer with one line', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(
           fc.string({ maxLength: 200 }),
           fc.string({ maxLength: 200, unit: 'binary' }).map((text) => `#/run/v1.${text}`),
@@ -313,7 +313,7 @@ describe('damaged links', () => {
 
   test('of any packed text answer with one line', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(
           fc.json(),
           fc.json().map((json) => `{"doc":${json}}`),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NORMALISE_LAYOUT_METHOD } from '../base/normalise.ts';
 import type { NetConfig } from '../model/config.ts';
@@ -146,7 +146,7 @@ test.each([
   expect([lossesBy(world, 200), toyActorOf(world, 'b').happened]).toEqual([1, ['start with nothing']]);
 });
 
-test('under any faults, messages keep their order, are never lost unnoticed, and never reach a later process', () => {
+test('under any faults, messages keep their order, are never lost unnoticed, and never reach a later process', async () => {
   const acts = [
     'send',
     'send',
@@ -161,7 +161,7 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
     'back',
   ] as const;
   const step = fc.tuple(fc.constantFrom(...acts), fc.boolean(), fc.constantFrom(0, 0.5, 3, 3, 15, 40));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), (steps) => {
       const world = connected({ backlogMessages: 4 });
       const b = world.process('b');

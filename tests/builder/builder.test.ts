@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
@@ -46,7 +46,7 @@ test(
     });
     const made = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(fc.noBias(starts), draws, async (start, sequence) => {
+      fc.property(fc.noBias(starts), draws, async (start, sequence) => {
         let scenario = editableCopy(start, 'Mine');
         const warned = sinkWarnings(scenario, 0).length;
         for (const [kind, which] of sequence) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
@@ -110,7 +110,7 @@ test('a city is removed once the others can hold all replicas', () => {
   expect(left.cluster.pd.priorities).toEqual([3, 3, 2, 2]);
 });
 
-test('after any edits of the places, the steppers still count all replicas @full', () => {
+test('after any edits of the places, the steppers still count all replicas @full', async () => {
   const editsOf = (scenario: ScenarioDoc): readonly ScenarioEdit[] => {
     const cities = upstreamCities(scenario).map(({ id }) => id);
     return [
@@ -135,7 +135,7 @@ test('after any edits of the places, the steppers still count all replicas @full
   const starts = [newScenario(''), ...PRESET_IDS.map((id) => presetScenario(id, ''))];
   const draws = fc.array(fc.noBias(fc.nat()), { minLength: 10, maxLength: 10 });
   let counted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...starts), draws, (start, sequence) => {
       let scenario = start;
       for (const draw of sequence) {

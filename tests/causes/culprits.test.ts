@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createEngineCore } from '../../src/engine/core.ts';
@@ -87,7 +87,7 @@ const CASES = STORIES.flatMap((id, i) =>
 
 test.each(CASES)(
   'a cost in $id on $timers timers names the command without which it is gone',
-  ({ id, timers, seed }) => {
+  async ({ id, timers, seed }) => {
     const { from, lasts, perS } = TIMES[timers];
     const story = withLightLoad(withTimers(storyOf(id, { commands: [], beats: [] }), timers), perS);
     const draw = fc.tuple(
@@ -97,7 +97,7 @@ test.each(CASES)(
       fc.integer({ min: 2, max: 9 }),
     );
     let judged = 0;
-    for (const [drawn, tenths] of fc.sample(fc.noBias(draw), { seed, numRuns: 30 })) {
+    for (const [drawn, tenths] of await fc.sample(fc.noBias(draw), { seed, numRuns: 30 })) {
       if (judged >= drawsOf(3)) break;
       const script = drawn.map(({ text }, i) => `${(from + (i * tenths) / 10).toFixed(1)}s ${text}`);
       const stretch = [from * US_PER_S, (from + lasts) * US_PER_S] as const;

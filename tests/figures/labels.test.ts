@@ -22,8 +22,8 @@ const SHOWN_US = 10 * US_PER_S;
 
 test.each([...new Set([...DRAWN, ...ONCE_FAILED])])(
   'the labels at random moment %i fit their plots',
-  (seed) => {
-    const { engine, story } = drawMoment(seed, false);
+  async (seed) => {
+    const { engine, story } = await drawMoment(seed, false);
     const wrong = wrongLabels(engine, Math.max(0, engine.at - SHOWN_US));
     expect(wrong, `${story.id} at ${engine.at} µs`).toEqual([]);
   },

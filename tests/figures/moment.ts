@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { must } from '../../src/base/assert.ts';
 import { createEngineCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
@@ -82,14 +82,14 @@ export function measured(scenario: ScenarioDoc, from: number, to: number) {
 }
 
 /** A story some time after one to three offered clicks. `refused` has what was offered on the way, but cannot be done. */
-export function drawMoment(seed: number, mayTouch = true, id?: string) {
+export async function drawMoment(seed: number, mayTouch = true, id?: string) {
   const {
     drawnStory,
     isOnProductionTimers,
     clicks,
     lookAfterMs,
     touch: drawn,
-  } = must(fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0], 'a plan');
+  } = must((await fc.sample(fc.noBias(PLAN), { seed, numRuns: 1 }))[0], 'a plan');
   const perS = REQUESTS_PER_S[isOnProductionTimers ? 'real' : 'watchable'];
   const plain = id === undefined ? withLightLoad(drawnStory, perS) : storyOf(id);
   const story = isOnProductionTimers ? withTimers(plain, 'real') : plain;

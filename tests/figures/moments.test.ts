@@ -31,7 +31,7 @@ const ONCE_FAILED = new Map([
 const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED.keys()])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
-type Moment = ReturnType<typeof drawMoment>;
+type Moment = Awaited<ReturnType<typeof drawMoment>>;
 type Narration = ReturnType<typeof narrateRun>;
 
 function wrongTables(
@@ -178,7 +178,7 @@ test('a row or a promised step that the judge does not know is wrong', () => {
 });
 
 test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', async (seed) => {
-  const moment = drawMoment(seed, !ONCE_FAILED.has(seed), ONCE_FAILED.get(seed));
+  const moment = await drawMoment(seed, !ONCE_FAILED.has(seed), ONCE_FAILED.get(seed));
   const { engine, story, refused } = moment;
   const [description, frame] = [narrateRun(engine, story, 0, Infinity), engine.frame()];
   const records = recordsOf(engine.doc, engine.at);

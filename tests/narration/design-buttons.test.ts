@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { DisasterDrill, runToCompletion } from '../../src/engine/drill/drill.ts';
@@ -242,7 +242,7 @@ describe.each(partOf(STORIES, 2))('in %s', (story) => {
       const tab = await openTab(`#/${story}?t=0.6s`);
       tab.controller.pause();
       for (const { afterMs, which } of must(
-        fc.sample(CLICKS, { seed, numRuns: 1, unbiased: true })[0],
+        (await fc.sample(fc.noBias(CLICKS), { seed, numRuns: 1 }))[0],
         'clicks',
       )) {
         await wait(tab, afterMs);

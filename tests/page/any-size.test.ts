@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
@@ -70,7 +70,10 @@ const LENGTH = fc.oneof(
 /** A layout takes milliseconds. This limit only turns an endless loop into a failure with its size. */
 const ENDLESS_MS = 30_000;
 
-function expectToEndForAnySize(layOut: (size: Size, isPhone: boolean) => unknown, numRuns = 100): void {
+async function expectToEndForAnySize(
+  layOut: (size: Size, isPhone: boolean) => unknown,
+  numRuns = 100,
+): Promise<void> {
   const property = fc.property(fc.record({ w: LENGTH, h: LENGTH }), fc.boolean(), (size, isPhone) => {
     const layout: unknown = runInNewContext(
       'go()',
@@ -79,7 +82,7 @@ function expectToEndForAnySize(layOut: (size: Size, isPhone: boolean) => unknown
     );
     expect(layout).toBeDefined();
   });
-  fc.assert(property, { numRuns, endOnFailure: true });
+  await fc.assert(property, { numRuns, endOnFailure: true });
 }
 
 function runOf(story: string, atS: number, ...commands: string[]) {
@@ -149,17 +152,17 @@ test.each([
   ['dr-undo', 1.5, []],
   ['ckpt-global-vs-partial', 1, []],
   ['fr-vs-leader', 0.7, []],
-])('the stage and the chart of %s', (story, atS, commands) => {
-  expectToEndForAnySize(stageOf(runOf(story, atS, ...commands)), 50);
+])('the stage and the chart of %s', async (story, atS, commands) => {
+  await expectToEndForAnySize(stageOf(runOf(story, atS, ...commands)), 50);
 });
 
-test('the picture of any story', () => {
+test('the picture of any story', async () => {
   const pictures = Object.values(readRecordings(thumbnails)).map(({ picture }) => picture);
   const page = { store: createUiStore() } as Page;
   for (const is of new Set(pictures.map((picture) => picture.is))) {
     const ofKind = pictures.filter((picture) => picture.is === is);
     let turn = 0;
-    expectToEndForAnySize((size, isThumbnail) => {
+    await expectToEndForAnySize((size, isThumbnail) => {
       const picture = must(ofKind[turn++ % ofKind.length], 'a picture');
       const drawn = drawPicture(picture, drawingAreaOf(size, !isThumbnail));
       const markup = renderToStaticMarkup(createElement(PageContext.Provider, { value: page }, drawn));
@@ -169,18 +172,18 @@ test('the picture of any story', () => {
   }
 });
 
-test('all messages, and the heatmap', () => {
+test('all messages, and the heatmap', async () => {
   const { engine, frame } = runOf('a-store-dies', 0.5);
   const [diagram, heat] = [engine.spaceTime(0.45 * S, frame.at), engine.heat(0, frame.at, 50, 20)];
   const filter = { region: null, process: null, hidden: [], familiesOff: [], showsPd: true };
   const input = { diagram, filter, processes: frame.processes, replicas: [], cursor: frame.at };
-  expectToEndForAnySize(({ w, h }) => [
+  await expectToEndForAnySize(({ w, h }) => [
     layoutSpaceTime({ ...input, width: w, height: h }),
     layoutHeatMap(heat, 'writes', w, h),
   ]);
 });
 
-test('a flow, and a race', () => {
+test('a flow, and a race', async () => {
   const flow = testDiagram(
     makeStepColumn(0, null, 'it begins'),
     makeArrowColumn(100, 0, 1, 'vote?'),
@@ -194,14 +197,17 @@ test('a flow, and a race', () => {
     ],
     marks: [0, 1, 2].map((card) => makeTestMark(card, { label: 'a step with a long label' })),
   });
-  expectToEndForAnySize((size) => [layoutFlow(flow, size, () => ''), layoutHistory(race, size.w, size.h)]);
+  await expectToEndForAnySize((size) => [
+    layoutFlow(flow, size, () => ''),
+    layoutHistory(race, size.w, size.h),
+  ]);
 });
 
-test('the flags of the run strip and of the builder', () => {
+test('the flags of the run strip and of the builder', async () => {
   const flags = [0, 1, 1.01, 9].map(
     (s, command) => ({ at: s * S, words: 'kill store 1', kind: 'command', command, pending: false }) as const,
   );
-  expectToEndForAnySize(({ w, h }) => [
+  await expectToEndForAnySize(({ w, h }) => [
     layoutStripFlags(stripAxis(w, 10 * S), flags, (words) => 6 * words.length),
     layoutFlags(
       flags.map(({ at, words }) => ({ x: (w * at) / (10 * S), name: words })),
@@ -211,14 +217,14 @@ test('the flags of the run strip and of the builder', () => {
   ]);
 });
 
-test('the curves of a trade-off', () => {
+test('the curves of a trade-off', async () => {
   const plan = orThrow(planVary(storyOf('dr-undo'), [], { over: [] }));
   const curves = {
     plan,
     answers: RECORDED_RESULTS.dials['dr-undo'].answers,
     chosen: must(plan.points[0], 'a point'),
   };
-  expectToEndForAnySize(({ w, h }) =>
+  await expectToEndForAnySize(({ w, h }) =>
     layoutCurves(curves, 'medianLagMs', rect(0, 0, w, h), 20, TEST_PALETTE),
   );
 });

@@ -91,7 +91,7 @@ export class TestBrowser {
   }
 
   get location() {
-    return { ...must(this.entries[this.index], 'an entry'), reload: () => void this.reloads++ };
+    return { ...must(this.entries[this.index], 'an entry'), reload: () => this.reloads++ };
   }
 
   get earlier(): string[] {

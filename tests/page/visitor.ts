@@ -56,8 +56,9 @@ export function largeDocument(rng: Rng, commands = 40, valueChars = 1_990): Scen
 
 const looking =
   (act: (tab: TestTab, rng: Rng) => unknown): Act =>
-  async (tab, rng) =>
-    void (await act(tab, rng));
+  async (tab, rng) => {
+    await act(tab, rng);
+  };
 
 /** These controls are only on the whole page. */
 const outside =

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -13,9 +13,9 @@ import { RACES } from './races.ts';
 /** `broken-rules.test.ts` has the histories of the rules' own stories. */
 
 /** Another seed, and each moment of the script up to 40 ms later. */
-function varied(story: ScenarioDoc, seed: number): ScenarioDoc {
+async function varied(story: ScenarioDoc, seed: number): Promise<ScenarioDoc> {
   const moments = [...new Set(story.commands.map(({ at }) => at))];
-  const delays = fc.sample(fc.nat(40_000), { seed, numRuns: moments.length });
+  const delays = await fc.sample(fc.nat(40_000), { seed, numRuns: moments.length });
   let last = 0;
   const later = moments.map((at, i) => (last = Math.max(last, at + (delays[i] ?? 0))));
   const commands = story.commands.map((each) => ({ ...each, at: later[moments.indexOf(each.at)] ?? 0 }));
@@ -32,7 +32,7 @@ test.each(TEST_ALL ? RACES : SAMPLE)(
     const story = must(libraryDoc(rule.story), 'the story');
     // Some races are lost by chance, so this takes the first seed on which it is one.
     for (let seed = 101; seed <= 112; seed++) {
-      const both = await runWithAndWithoutRule(startEngine, rule, varied(story, seed));
+      const both = await runWithAndWithoutRule(startEngine, rule, await varied(story, seed));
       if (!both.ok || both.value === null) continue;
       const { history, origin } = await forkOf(both.value);
       if (history === null) continue;

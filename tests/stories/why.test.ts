@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
@@ -124,14 +124,15 @@ const QUICK = [
 /** No run of those stories consults them. */
 const UNRELATED = ['R-STREAM-ALIGN', 'R-DDL-ONCE', 'R-TXN-DEADLOCK', 'R-REDO-FIRST'];
 
-test.each(
-  fc
-    .sample(fc.tuple(fc.constantFrom(...UNRELATED), fc.integer({ min: 2, max: 9 })), {
-      seed: 132,
-      numRuns: drawsOf(QUICK.length),
-    })
-    .map(([other, tenths], i) => ({ rule: QUICK[i] ?? '', other, share: tenths / 10 })),
-)(
+const DISTRACTIONS = await fc.sample(
+  fc.tuple(fc.constantFrom(...UNRELATED), fc.integer({ min: 2, max: 9 })),
+  {
+    seed: 132,
+    numRuns: drawsOf(QUICK.length),
+  },
+);
+
+test.each(DISTRACTIONS.map(([other, tenths], i) => ({ rule: QUICK[i] ?? '', other, share: tenths / 10 })))(
   '$rule is explained the same with a harmless fault, and $other off',
   async ({ rule: id, other, share }) => {
     const rule = must(ruleById(id), 'the rule');

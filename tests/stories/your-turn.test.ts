@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { performClickedAction } from '../../src/engine/free-play.ts';
@@ -121,7 +121,7 @@ describe.each(YOUR_TURNS)('$name', (turn) => {
     expect(new Set(seen)).toEqual(new Set(Object.keys(must(answers, 'answers').sentences)));
   });
 
-  test('takes presses in any order, and every answer is true of the trace', () => {
+  test('takes presses in any order, and every answer is true of the trace', async () => {
     expect(switches.length).toBeLessThanOrEqual(5);
     // A replay forgets the presses before it.
     const length = switches.every((each) => 'replays' in each) ? 3 : 24;
@@ -138,6 +138,6 @@ describe.each(YOUR_TURNS)('$name', (turn) => {
       expect(reader.engine.frame().run).not.toBe('violated');
       expect(reader.engine.refusals).toEqual([]);
     });
-    fc.assert(holds, { numRuns: drawsOf(3), endOnFailure: true, unbiased: true });
+    await fc.assert(holds, { numRuns: drawsOf(3), endOnFailure: true, plugins: [fc.unbiased()] });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeText } from '../../base/text.ts';
 import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../synthetic-cluster.ts';
@@ -329,9 +329,9 @@ describe('tables as people save them', () => {
       ],
     ]);
 
-  test('give the same result as clean ones, or name the cause', () => {
+  test('give the same result as clean ones, or name the cause', async () => {
     let same = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, styles, (tables, style) => {
         const resultOf = (each: Style) => {
           const imported = clusterFromTexts(...tables.map((rows) => saved(rows, each)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { reduceToLayout } from '../../scenario/layouts/layout.ts';
@@ -420,9 +420,9 @@ test.each(Object.entries(CLUSTERS))('a link made of %s carries no name, address 
   expect(JSON.stringify(opened.value.doc)).not.toMatch(secrets);
 });
 
-test('damage anywhere in these texts gets words', () => {
+test('damage anywhere in these texts gets words', async () => {
   const junk = fc.constantFrom('', '"', '{', ']', '\n', '|', ': ', '*a', '-1', '…', '\t');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...Object.values(CLUSTERS)),
       fc.nat(),

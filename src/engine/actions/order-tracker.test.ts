@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TEST_ALL } from '../../../tests/matrix.ts';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
@@ -221,7 +221,7 @@ const deaths = fc.array(
 
 test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CASES[kind]] as const])))(
   '%s takes effect, is refused, or is named as not carried out',
-  (kind, { line, happened, before, story }) => {
+  async (kind, { line, happened, before, story }) => {
     const property = fc.property(fc.constantFrom(...Object.values(LAYOUTS)), deaths, (layout, dying) => {
       const script = [
         ...(before === undefined ? [] : [`at=2500ms ${before}`]),
@@ -257,6 +257,6 @@ test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CA
       expect(isNamed, warnings.join('\n')).toBe(!(happened({ engine, has }) ?? !isNamed));
       expect(warnings.some((each) => /was not carried out|recovery/.test(each)) || !isNamed).toBe(true);
     });
-    fc.assert(property, { numRuns: TEST_ALL ? 6 : 1, endOnFailure: true });
+    await fc.assert(property, { numRuns: TEST_ALL ? 6 : 1, endOnFailure: true });
   },
 );

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SketchedTimeSeries } from './observations.ts';
 
-test('any stretch has what a plain list has, also after a cut, and a clone is left alone', () => {
+test('any stretch has what a plain list has, also after a cut, and a clone is left alone', async () => {
   const moment = fc.integer({ min: 0, max: 1_200 });
-  fc.assert(
+  await fc.assert(
     fc.property(moment, moment, moment, (from, to, cut) => {
       const all = Array.from({ length: 3_500 }, (_, i) => ({
         at: Math.floor(i / 3),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -15,9 +15,9 @@ function engineOf(scenario: ScenarioDoc): Engine {
   return built.value;
 }
 
-test('after an action in the past, the journal is that of a run which only ever had that action', () => {
+test('after an action in the past, the journal is that of a run which only ever had that action', async () => {
   const engine = engineOf(STORY);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 2 * S, max: 5 * S }),
       fc.constantFrom('store-1', 'capture-b'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';
@@ -107,9 +107,9 @@ describe('a run that has drained is the replay of its document', () => {
     expect(engine.report()).toEqual(engineAt(engine.doc, CASE.untilUs).report());
   });
 
-  test('after any edits of its commands and any seeks', () => {
+  test('after any edits of its commands and any seeks', async () => {
     const moments = fc.array(fc.integer({ min: 1, max: 110 }), { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(moments, fc.nat(120)), { minLength: 1, maxLength: 4 }),
         fc.boolean(),
@@ -160,7 +160,7 @@ describe('what a run did not get to is not judged', () => {
   });
 });
 
-test('in any mix of actions the counts add up, nothing is written after draining, and a frame has the outcome of the report @full', () => {
+test('in any mix of actions the counts add up, nothing is written after draining, and a frame has the outcome of the report @full', async () => {
   const stories = fc.constantFrom(
     'rawkv-case-1',
     'txn-bank',
@@ -171,7 +171,7 @@ test('in any mix of actions the counts add up, nothing is written after draining
     'busy-feed',
   );
   let drained = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(stories, fc.nat(10_000), fc.integer({ min: 1, max: 99 }), (story, seed, percent) => {
       const trial = runTrial(storyOf(story, { seed, untilUs: 12 * S }), {
         nemesis: false,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, withLighterLoad, storyOf } from '../testing.ts';
@@ -191,12 +191,12 @@ test('short gaps within a long one count once, also when there are too many to k
   expect(service.withoutServiceMs).toBe(4_000);
 });
 
-test('the time without service is the length of the union of the gaps', () => {
+test('the time without service is the length of the union of the gaps', async () => {
   const gaps = fc.array(fc.record({ after: fc.nat(20), length: fc.integer({ min: 1, max: 30 }) }), {
     maxLength: 600,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(gaps, fc.nat(40), (closed, openFor) => {
       const real = new ServiceGapLog();
       const covered = new Set<number>();

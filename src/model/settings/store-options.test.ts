@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readStoreOption, STORE_OPTIONS, storeOptionSpec, storeOptionText } from './store-options.ts';
 
@@ -25,9 +25,9 @@ test('a time needs a unit, and a count has none', () => {
   ).toEqual([12, null, null, null]);
 });
 
-test.each(STORE_OPTIONS)('any value of %s is read back from its text', (option) => {
+test.each(STORE_OPTIONS)('any value of %s is read back from its text', async (option) => {
   const { min, max } = storeOptionSpec(option);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min, max }), (value) => {
       expect(readStoreOption(option, storeOptionText(option, value))).toBe(value);
     }),

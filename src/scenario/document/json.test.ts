@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseJson } from './json.ts';
 
@@ -24,8 +24,8 @@ test.each([
   expect(errorOf(text)).toBe(error);
 });
 
-test('no part of valid JSON is taken for the mistake', () => {
-  fc.assert(
+test('no part of valid JSON is taken for the mistake', async () => {
+  await fc.assert(
     fc.property(fc.json(), (json) => {
       expect(errorOf(`${json} 1`)).toBe(`the end of the text, got 1 at line 1, column ${json.length + 2}`);
     }),

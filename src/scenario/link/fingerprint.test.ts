@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LIMITS } from '../document/limits.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
@@ -24,8 +24,8 @@ test('a print looks at up to sixteen moments, closer together at the beginning, 
   expect(fingerprintSteps(125)).toEqual([1, 2, 5, 8, 13, 18, 24, 32, 40, 49, 60, 71, 83, 96, 110, 125]);
 });
 
-test('a print reads back as it was written, in at most 21 characters', () => {
-  fc.assert(
+test('a print reads back as it was written, in at most 21 characters', async () => {
+  await fc.assert(
     fc.property(fingerprints, (fingerprint) => {
       const text = formatLinkFingerprint(fingerprint, 'first-light 7');
       expect(text.length).toBeLessThanOrEqual(21);
@@ -35,9 +35,9 @@ test('a print reads back as it was written, in at most 21 characters', () => {
   );
 });
 
-test('a spoilt print is none, but for one in some thousands', () => {
+test('a spoilt print is none, but for one in some thousands', async () => {
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fingerprints,
       fc.nat(),

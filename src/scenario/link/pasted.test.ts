@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { aStoreDiesStory } from '../library/a-store-dies.ts';
 import { decodeLink, encodeLink } from './codec.ts';
@@ -25,7 +25,7 @@ test('a link opens whole however mail and chat have wrapped and decorated it', a
   const viewpoint = { at: 2_500_000, selection: 'region:3' };
   const docs = fc.constantFrom(aStoreDiesStory, { ...aStoreDiesStory, untilUs: 9_000_000 });
   await fc.assert(
-    fc.asyncProperty(docs, around, gap, fc.nat(), async (scenario, decorate, between, place) => {
+    fc.property(docs, around, gap, fc.nat(), async (scenario, decorate, between, place) => {
       const link = await encodeLink(scenario, viewpoint);
       const text = decorate(`/raftide/${link.ok ? link.value : ''}`);
       const at = place % text.length;
@@ -39,7 +39,7 @@ test('a link opens whole however mail and chat have wrapped and decorated it', a
 
 test('a comparison keeps the punctuation that it ends with', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.string(), fc.constantFrom('', ')', '.', "'", '"', '*'), async (text, end) => {
+    fc.property(fc.string(), fc.constantFrom('', ')', '.', "'", '"', '*'), async (text, end) => {
       const viewpoint = { at: null, selection: null, versus: text + end };
       const link = await encodeLink(aStoreDiesStory, viewpoint);
       for (const form of formsOf(`(${link.ok ? link.value : ''})`))

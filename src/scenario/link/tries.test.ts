@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
@@ -32,7 +32,7 @@ test('any name comes back from a link', async () => {
   );
   const tries = must(parseTries(TEXT), 'tries');
   await fc.assert(
-    fc.asyncProperty(name, async (text) => {
+    fc.property(name, async (text) => {
       const view = {
         at: null,
         selection: null,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { orThrow } from '../../model/arguments.ts';
@@ -12,8 +12,8 @@ import { formatVary, parseVary, parseValueLists } from './request.ts';
 
 const story = (id: string) => must(libraryDoc(id), 'a story');
 
-test('flags survive a link, whatever their quotes', () => {
-  fc.assert(
+test('flags survive a link, whatever their quotes', async () => {
+  await fc.assert(
     fc.property(
       fc.record({
         over: fc.array(fc.string()),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Result } from '../../base/result.ts';
 import { digestOfRows, evaluateQuery } from '../../checks/streaming/oracle.ts';
@@ -35,7 +35,7 @@ test.each([
   'SELECT count(*), sum(a.balance), sum(b.id) FROM t a JOIN t b ON b.note = a.note WHERE a.id < 4',
   'SELECT b.id, a.balance, count(*) FROM t a JOIN t b ON a.note = b.note GROUP BY b.id, a.balance',
   'SELECT b.balance FROM t a JOIN t b ON a.note = b.note',
-])('%s, kept up to date, equals the query over the whole table', (sql) => {
+])('%s, kept up to date, equals the query over the whole table', async (sql) => {
   const select = valueOf(parseSelect(sql, 'bank'));
   const plan = valueOf(planSelect(select, [TABLE]));
   const holds = fc.property(upserts, (steps) => {
@@ -60,5 +60,5 @@ test.each([
     for (const row of rows) downstream.add({ row, weight: -1 });
     expect(downstream.all).toEqual([]);
   });
-  fc.assert(holds, { numRuns: 60 });
+  await fc.assert(holds, { numRuns: 60 });
 });

@@ -12,13 +12,12 @@ export class Listener implements Actor {
   readonly received: (CdcEventBatch | CdcResolved)[] = [];
 
   start(): void {}
-  receive(from: ProcessId, message: Message, ctx: ActorContext): void {
+  receive(_from: ProcessId, message: Message, ctx: ActorContext): void {
     if (message.kind === 'test.subscribe') {
       const { store, register } = message as Message & { store: ProcessId; register: CdcRegister };
       ctx.send(store, register);
     } else if (message.kind === 'cdc.events') this.received.push(message as CdcEventBatch);
     else if (message.kind === 'cdc.resolved') this.received.push(message as CdcResolved);
-    void from;
   }
   timer(): void {}
   written(): void {}

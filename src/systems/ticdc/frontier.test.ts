@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import { SpanFrontier } from './frontier.ts';
@@ -30,8 +30,8 @@ const letter = fc.constantFrom('', ...LETTERS);
 const forwards = fc.array(fc.tuple(letter, letter, fc.integer({ min: 1, max: 50 })), { maxLength: 60 });
 
 describe('the span frontier', () => {
-  test('agrees with one number per key on any sequence of forwards', () => {
-    fc.assert(
+  test('agrees with one number per key on any sequence of forwards', async () => {
+    await fc.assert(
       fc.property(forwards, letter, letter, (steps, from, to) => {
         const frontier = new SpanFrontier(WHOLE, TS_ZERO);
         const twin = new Twin();

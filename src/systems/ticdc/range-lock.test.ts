@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { RangeLock, type LockedRange } from './range-lock.ts';
@@ -61,7 +61,7 @@ describe('the range lock', () => {
     expect(lock.heldRanges).toHaveLength(2);
   });
 
-  test('held ranges are disjoint whatever is locked and unlocked', () => {
+  test('held ranges are disjoint whatever is locked and unlocked', async () => {
     const letter = fc.constantFrom(...'abcdefghijklmnopqrstuvwxy'.split(''));
     const step = fc.tuple(
       fc.integer({ min: 1, max: 4 }),
@@ -70,7 +70,7 @@ describe('the range lock', () => {
       letter,
       fc.boolean(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const lock = new RangeLock(SPAN, 5 as Ts);
         for (const [region, version, a, b, release] of steps) {

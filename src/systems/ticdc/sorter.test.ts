@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RuleSet } from '../../model/config.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -22,8 +22,8 @@ const inputs = fc.array(fc.tuple(fc.integer({ min: 1, max: 20 }), fc.integer({ m
 });
 
 describe('the sorter', () => {
-  test('emits in ts order, nothing above the gate, equal ts in order of arrival, and loses nothing', () => {
-    fc.assert(
+  test('emits in ts order, nothing above the gate, equal ts in order of arrival, and loses nothing', async () => {
+    await fc.assert(
       fc.property(inputs, (steps) => {
         const sorter = new Sorter();
         const out: CdcRow[] = [];

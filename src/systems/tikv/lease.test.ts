@@ -23,7 +23,9 @@ test('a leader renews its lease though nobody reads or writes, until it sleeps',
 function readingAlone(c: MiniCluster, stores: readonly number[]): number[] {
   const copy = c.world.clone();
   const alone: number[] = [];
-  copy.onRecord = ({ event }) => void (event.kind === 'raft.lease-read' && alone.push(event.store));
+  copy.onRecord = ({ event }) => {
+    if (event.kind === 'raft.lease-read') alone.push(event.store);
+  };
   for (const store of stores) {
     const epoch = c.regionOn(store, 1)?.epoch;
     if (epoch === undefined) continue;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { excerpt } from '../../model/excerpt.ts';
 import { balanceOfBankRow, shortValue } from './short-text.ts';
@@ -13,10 +13,10 @@ test.each([
   expect(shortValue(value)).toBe(shown);
 });
 
-test('two different values never look the same, also after a violation has cut them', () => {
+test('two different values never look the same, also after a violation has cut them', async () => {
   const text = (maxLength: number) =>
     fc.string({ unit: fc.constantFrom('a', 'b', '.'), maxLength, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(text(60), text(30), text(30), (start, endA, endB) => {
       fc.pre(endA !== endB);
       const [a, b] = [start + endA, start + endB];

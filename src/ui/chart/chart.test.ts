@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { WriteAndLagWindow, WriteRow } from '../../model/journal.ts';
 import { outcomeWith } from '../../model/testing.ts';
@@ -23,10 +23,10 @@ const COLOURS = { ink: 'ink', ink2: 'ink2', ink3: 'ink3', accent: 'accent', pane
 const flat = (...moments: readonly number[]) => moments.map((at) => ({ at, value: 1 }));
 
 describe('ticks', () => {
-  test('of time are round, inside the window, and as many as there is room for', () => {
+  test('of time are round, inside the window, and as many as there is room for', async () => {
     expect(timeTicks({ from: 0.9 * S, to: 3 * S }, 5)).toEqual([S, 1.5 * S, 2 * S, 2.5 * S, 3 * S]);
     expect(timeTicks({ from: 0, to: 100 * S }, 4)).toEqual([0, 30 * S, 60 * S, 90 * S]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1e9), fc.maxSafeNat(), fc.nat(30), (from, length, count) => {
         const to = from + (length % 1e13);
         const ticks = timeTicks({ from, to }, count);
@@ -80,8 +80,8 @@ describe('scales', () => {
     expect(scale.ticks(5)).toEqual([0, S]);
   });
 
-  test('of latency have two ticks or more when logarithmic, however low the plot', () => {
-    fc.assert(
+  test('of latency have two ticks or more when logarithmic, however low the plot', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 50_000 }),
         fc.nat(5_000),
@@ -94,8 +94,8 @@ describe('scales', () => {
     );
   });
 
-  test('of latency and of lag have a tick above 0, however low the plot', () => {
-    fc.assert(
+  test('of latency and of lag have a tick above 0, however low the plot', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 100, max: 50_000 }), fc.nat(9), fc.nat(40), (medianUs, times, tenths) => {
         const latency = latencyScale(medianUs, times * medianUs, new Easing().after(null));
         for (const scale of [latency, downwardLagScale(medianUs, medianUs)]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReadClientRow, ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -73,12 +73,12 @@ test('the read that is drawn is one that waits, else one that went wrong, else t
   expect(drawn({ ended: [read(5_000_000)] })).toEqual([undefined]);
 });
 
-test('pills lie in their zones, below the stores and apart, at any size', () => {
+test('pills lie in their zones, below the stores and apart, at any size', async () => {
   const frame = testFrame();
   const zones = [...frame.azs, { id: 'edge', name: 'edge' }];
   const places = fc.array(fc.constantFrom(...zones.map(({ id }) => id)), { minLength: 1, maxLength: 6 });
   const sizes = [fc.integer({ min: 340, max: 2_400 }), fc.integer({ min: 100, max: 1_200 })] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(...sizes, places, fc.boolean(), (w, h, readerZones, hasChangefeed) => {
       const unit = w <= 700 ? 0.8 : Math.max(0.66, Math.min(w / 1_376, h / 640));
       const parts = { hasChangefeed, captures: 2, hasPd: false, hasSubject: false, hasSwitch: true };

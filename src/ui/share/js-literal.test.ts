@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Json } from '../../scenario/document/omit-defaults.ts';
 import { jsLiteral } from './js-literal.ts';
@@ -15,9 +15,9 @@ test('a list that does not fit on a line has one item on each', () => {
   expect(jsLiteral({ keys: [word, word] })).toBe(`{\n  keys: [\n    '${word}',\n    '${word}',\n  ],\n}`);
 });
 
-test('any text stays text', () => {
+test('any text stays text', async () => {
   const unit = fc.constantFrom("'", '"', '`', '\\', '\n', '\r', '\u2028', '${', '}', '*/', 'a', '键');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (text) => {
       const value: Json = { [`k${text}`]: [text] };
       expect(runInNewContext(`(${jsLiteral(value)})`)).toEqual(value);

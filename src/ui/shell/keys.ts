@@ -40,64 +40,68 @@ export function installKeyboardShortcuts(page: Page): () => void {
     void controller[step]();
   };
   const stopTypeAhead = keepKeysForPalette(store);
-  const stopShortcuts = tinykeys(window, {
-    Space: nonLessonShortcut(() => controller.toggle()),
-    Period: nonLessonShortcut(() => void controller.step('event')),
-    KeyM: nonLessonShortcut(() => void controller.step('message')),
-    KeyT: nonLessonShortcut(() => void controller.step('tick')),
-    BracketRight: nonLessonShortcut(() => void selectMessage(controller, 1)),
-    BracketLeft: nonLessonShortcut(() => void selectMessage(controller, -1)),
-    KeyO: nonLessonShortcut(() => void controller.step('selection')),
-    KeyU: nonLessonShortcut(() =>
-      store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool })),
-    ),
-    '$mod+KeyZ': inHistory('undo'),
-    '$mod+Shift+KeyZ': inHistory('redo'),
-    Comma: nonLessonShortcut(() => void controller.stepBack()),
-    KeyA: nonLessonShortcut(() => void seekByFraction(-0.01)),
-    KeyD: nonLessonShortcut(() => void seekByFraction(0.01)),
-    'Shift+KeyA': nonLessonShortcut(() => void seekByFraction(-0.1)),
-    'Shift+KeyD': nonLessonShortcut(() => void seekByFraction(0.1)),
-    'Shift+ArrowLeft': nonLessonShortcut(() => void seekByFraction(-0.1)),
-    'Shift+ArrowRight': nonLessonShortcut(() => void seekByFraction(0.1)),
-    KeyW: nonLessonShortcut(() => controller.faster()),
-    KeyS: nonLessonShortcut(() => controller.slower()),
-    Home: nonLessonShortcut(() => void controller.seek(0)),
-    End: nonLessonShortcut(() => void controller.seek(store.getState().newest)),
-    Digit1: nonLessonShortcut(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
-    Digit2: nonLessonShortcut(() => {
-      showView(controller, 'tide');
-      focus('.stage-target');
-    }),
-    Digit3: nonLessonShortcut(() => focus('.story [data-seeker] input')),
-    Digit4: nonLessonShortcut(() => focus('.dock [role=tab][tabindex="0"]')),
-    KeyI: nonLessonShortcut(() => tool('inspector')),
-    KeyL: nonLessonShortcut(() => tool('log')),
-    KeyC: nonLessonShortcut(() => tool('checks')),
-    KeyP: nonLessonShortcut(() => toggleDock(controller)),
-    KeyB: nonLessonShortcut(() => void breakIt(page)),
-    KeyF: globalShortcut(() => void toggleFullScreen()),
-    KeyG: globalShortcut(() => store.setState({ dialog: 'stories' })),
-    KeyE: nonLessonShortcut(() => tool('script')),
-    KeyH: globalShortcut(() => store.setState({ dialog: 'glossary' })),
-    KeyV: nonLessonShortcut(() => tool('variant')),
-    KeyN: globalShortcut(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
-    KeyY: globalShortcut(() => void page.copyLink()),
-    'Shift+?': globalShortcut(() => store.setState({ dialog: 'help' })),
-    '?': globalShortcut(() => store.setState({ dialog: 'help' })),
-    '$mod+KeyK': (event) => {
-      event.preventDefault();
-      store.setState((state) => ({ paletteOpen: !state.paletteOpen, typedAhead: '' }));
+  const stopShortcuts = tinykeys(
+    window,
+    {
+      Space: nonLessonShortcut(() => controller.toggle()),
+      Period: nonLessonShortcut(() => void controller.step('event')),
+      KeyM: nonLessonShortcut(() => void controller.step('message')),
+      KeyT: nonLessonShortcut(() => void controller.step('tick')),
+      BracketRight: nonLessonShortcut(() => void selectMessage(controller, 1)),
+      BracketLeft: nonLessonShortcut(() => void selectMessage(controller, -1)),
+      KeyO: nonLessonShortcut(() => void controller.step('selection')),
+      KeyU: nonLessonShortcut(() =>
+        store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool })),
+      ),
+      '$mod+KeyZ': inHistory('undo'),
+      '$mod+Shift+KeyZ': inHistory('redo'),
+      Comma: nonLessonShortcut(() => void controller.stepBack()),
+      KeyA: nonLessonShortcut(() => void seekByFraction(-0.01)),
+      KeyD: nonLessonShortcut(() => void seekByFraction(0.01)),
+      'Shift+KeyA': nonLessonShortcut(() => void seekByFraction(-0.1)),
+      'Shift+KeyD': nonLessonShortcut(() => void seekByFraction(0.1)),
+      'Shift+ArrowLeft': nonLessonShortcut(() => void seekByFraction(-0.1)),
+      'Shift+ArrowRight': nonLessonShortcut(() => void seekByFraction(0.1)),
+      KeyW: nonLessonShortcut(() => controller.faster()),
+      KeyS: nonLessonShortcut(() => controller.slower()),
+      Home: nonLessonShortcut(() => void controller.seek(0)),
+      End: nonLessonShortcut(() => void controller.seek(store.getState().newest)),
+      Digit1: nonLessonShortcut(() => focus('.stage [data-spot][tabindex="0"]', '.story-body button')),
+      Digit2: nonLessonShortcut(() => {
+        showView(controller, 'tide');
+        focus('.stage-target');
+      }),
+      Digit3: nonLessonShortcut(() => focus('.story [data-seeker] input')),
+      Digit4: nonLessonShortcut(() => focus('.dock [role=tab][tabindex="0"]')),
+      KeyI: nonLessonShortcut(() => tool('inspector')),
+      KeyL: nonLessonShortcut(() => tool('log')),
+      KeyC: nonLessonShortcut(() => tool('checks')),
+      KeyP: nonLessonShortcut(() => toggleDock(controller)),
+      KeyB: nonLessonShortcut(() => void breakIt(page)),
+      KeyF: globalShortcut(() => void toggleFullScreen()),
+      KeyG: globalShortcut(() => store.setState({ dialog: 'stories' })),
+      KeyE: nonLessonShortcut(() => tool('script')),
+      KeyH: globalShortcut(() => store.setState({ dialog: 'glossary' })),
+      KeyV: nonLessonShortcut(() => tool('variant')),
+      KeyN: globalShortcut(() => page.setTheme(store.getState().theme === 'dark' ? 'light' : 'dark')),
+      KeyY: globalShortcut(() => void page.copyLink()),
+      '[Shift]+?': globalShortcut(() => store.setState({ dialog: 'help' })),
+      '$mod+KeyK': (event) => {
+        event.preventDefault();
+        store.setState((state) => ({ paletteOpen: !state.paletteOpen, typedAhead: '' }));
+      },
+      Escape: (event) => {
+        if (busy(event) || screenHidesRun(store.getState().screen)) return;
+        const { screen, selection, range } = store.getState();
+        if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
+        else if (selection !== null) controller.select(null);
+        else if (range !== null) selectRange(controller, null);
+        else showTool(controller, null);
+      },
     },
-    Escape: (event) => {
-      if (busy(event) || screenHidesRun(store.getState().screen)) return;
-      const { screen, selection, range } = store.getState();
-      if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
-      else if (selection !== null) controller.select(null);
-      else if (range !== null) selectRange(controller, null);
-      else showTool(controller, null);
-    },
-  });
+    // By default the library ignores held keys and all input fields. Each shortcut decides that for itself.
+    { ignore: (event) => event.isComposing },
+  );
   return () => {
     stopTypeAhead();
     stopShortcuts();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RegionRow } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -54,9 +54,9 @@ describe('the key axis', () => {
     expect([40, 75, 300].map((count) => widthsOf(count, true)[0])).toEqual([369, 461, 461]);
   });
 
-  test('has every Region once and in order, and puts a key into its Region’s column', () => {
+  test('has every Region once and in order, and puts a key into its Region’s column', async () => {
     const keys = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/), { maxLength: 300, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(keys, fc.nat(300), fc.stringMatching(/^[a-z]{1,5}$/), (splits, chosen, key) => {
         const regions = regionsAt(splits);
         const axis = keyAxisOf(regions, { firstKeys: [], splitKeys: splits.map(encodeRawKey) }, BOX, chosen);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { overlaps, rect } from '../base/geometry.ts';
@@ -53,7 +53,7 @@ test('a disk stands below its store, and a process without a row is named', () =
   expect(placed.map(({ box }) => cells.filter(({ y }) => y < box.y).length)).toEqual([2, 3]);
 });
 
-test('at any size every fault is drawn, and no words lie on a cell or on each other', () => {
+test('at any size every fault is drawn, and no words lie on a cell or on each other', async () => {
   const end = fc.constantFrom('store-1', 'store-2', 'store-3', 'az:az-2', 'client-1', 'capture-a');
   const fault = fc.oneof(
     fc.tuple(end, end).map(([a, b]): FaultStatement => ['fault.link-cut', a, b, 'both']),
@@ -64,7 +64,7 @@ test('at any size every fault is drawn, and no words lie on a cell or on each ot
     fc.integer({ min: 200, max: 900 }),
     fc.boolean(),
   ] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fault, { maxLength: 3 }), ...size, (faults, w, h, hasChangefeed) => {
       const { notes, placed, cells } = laidOut(faults, w, h, hasChangefeed);
       expect(new Set(placed.map(({ note }) => note.id))).toEqual(new Set(notes.map(({ id }) => id)));

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { overlaps } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
 import { layoutStage } from './layout.ts';
 
-test('the rows of the stage and the plots of its chart lie inside its height and apart, at any size', () => {
+test('the rows of the stage and the plots of its chart lie inside its height and apart, at any size', async () => {
   const parts = fc.record({
     hasChangefeed: fc.boolean(),
     captures: fc.integer({ min: 1, max: 6 }),
@@ -14,7 +14,7 @@ test('the rows of the stage and the plots of its chart lie inside its height and
     openZone: fc.constant(null),
     only: fc.constant(null),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 340, max: 2_400 }),
       fc.integer({ min: 100, max: 1_200 }),

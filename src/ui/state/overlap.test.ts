@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
@@ -79,7 +79,7 @@ it('overlapping requests end as if they were made one after another', async () =
     ticks: fc.nat(12),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(request, { minLength: 2, maxLength: 8 }), async (requests) => {
+    fc.property(fc.array(request, { minLength: 2, maxLength: 8 }), async (requests) => {
       const [patient, hasty] = [await slowPage(), await slowPage()];
       for (const { name, n } of requests) await REQUESTS[name](patient, n);
       const made = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ViewRow } from '../../model/streaming/rows.ts';
 import { layoutStreams } from './layout-streams.ts';
@@ -19,7 +19,7 @@ const CALM = {
   logFor: [],
 } as const;
 
-test('each view has a cell of its own, right of its input and inside the line of its graph alone', () => {
+test('each view has a cell of its own, right of its input and inside the line of its graph alone', async () => {
   const holds = fc.property(fc.array(fc.tuple(fc.nat(3), fc.nat(6))), (drawn) => {
     const views = drawn.map(([graph, input], i): ViewRow => ({
       ...CALM,
@@ -44,5 +44,5 @@ test('each view has a cell of its own, right of its input and inside the line of
       );
     }
   });
-  fc.assert(holds);
+  await fc.assert(holds);
 });

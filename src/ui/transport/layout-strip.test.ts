@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TimelineFlag } from '../state/timeline-flags.ts';
 import { stripEndTimeOf, layoutStripFlags, timeAtStripX, stripXOf, stripAxis } from './layout-strip.ts';
@@ -34,11 +34,11 @@ test('a label with no room on its right stands on the left, and one with no room
   ]);
 });
 
-test('no label covers a flag or another label', () => {
+test('no label covers a flag or another label', async () => {
   const flags = fc.array(fc.tuple(fc.nat(10_000_000), fc.string({ minLength: 1, maxLength: 25 })), {
     maxLength: 8,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(flags, (given) => {
       const placed = layoutStripFlags(
         axis,

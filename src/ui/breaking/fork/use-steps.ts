@@ -11,15 +11,12 @@ export function useShownStepCount(count: number): readonly [shown: number, move:
   );
   useEffect(() => {
     const key = (by: number) => (event: KeyboardEvent) => {
-      if (
-        event.target instanceof Element &&
-        event.target.closest('[role=dialog], [role=menu], input, select') !== null
-      )
-        return;
       event.preventDefault();
       moveStep(by);
     };
-    return tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) });
+    const ignore = ({ target }: KeyboardEvent) =>
+      target instanceof Element && target.closest('[role=dialog], [role=menu], input, select') !== null;
+    return tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) }, { ignore });
   }, [moveStep]);
   return [count - hidden, moveStep];
 }

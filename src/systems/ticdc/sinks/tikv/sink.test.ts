@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeRawKey } from '../../../../model/key.ts';
 import type { Ts } from '../../../../model/ts.ts';
@@ -35,8 +35,8 @@ function perKey(rows: readonly CdcRow[], key: string): number[] {
 }
 
 describe('a sink worker', () => {
-  test('writes each key in order, in batches of one op type, and loses nothing', () => {
-    fc.assert(
+  test('writes each key in order, in batches of one op type, and loses nothing', async () => {
+    await fc.assert(
       fc.property(sortedRows, fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 60 }), (rows, script) => {
         const worker = new SinkWorker();
         const written: CdcRow[] = [];
@@ -217,7 +217,7 @@ describe('the sink and its client', () => {
     expect(bench.sink.inFlight).toBe(1);
   });
 
-  test('the rows of one key never overtake each other, whatever errors come', () => {
+  test('the rows of one key never overtake each other, whatever errors come', async () => {
     const errors: RegionError[] = [
       { type: 'NotLeader', region: 1_001, leaderStore: 102 },
       { type: 'NotLeader', region: 1_001, leaderStore: 0 },
@@ -226,7 +226,7 @@ describe('the sink and its client', () => {
       { type: 'ServerIsBusy', reason: ['busy.clock-not-set'] },
       { type: 'ProposalInMergingMode', region: 1_001 },
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         sortedRows,
         fc.array(fc.integer({ min: 0, max: 11 }), { maxLength: 40 }),
