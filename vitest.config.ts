@@ -52,6 +52,8 @@ const common = {
   testTimeout: 60_000,
   hookTimeout: 60_000,
   setupFiles: ['scripts/test/setup.mjs'],
+  // Node's own `localStorage` warns when the page's state reads it. A test that needs storage brings its own.
+  execArgv: ['--no-webstorage'],
 };
 
 /** Hundreds of runs follow each other, and no core is free to help collecting; see also src/cli/memory.ts. */
@@ -69,7 +71,15 @@ function bundled(name: string, include: string[], exclude: string[]) {
   const server = { deps: { external: [BUNDLE] } };
   return {
     plugins: [plugin],
-    test: { ...common, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
+    test: {
+      ...common,
+      name,
+      include,
+      exclude,
+      isolate: false,
+      execArgv: [...common.execArgv, ...COLLECTOR],
+      server,
+    },
   };
 }
 

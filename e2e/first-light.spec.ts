@@ -6,7 +6,6 @@ import {
   choose,
   copiedBy,
   copyLink,
-  escape,
   expect,
   expectAnnounced,
   frameOf,
@@ -250,12 +249,7 @@ test('stories of the gallery open and play @full', async ({ page }) => {
   for (const title of partOf(titles.filter((_, index) => index % 12 === 0))) {
     await page.keyboard.press('g');
     await page.getByRole('searchbox').fill(title);
-    await page
-      .getByRole('dialog')
-      .getByRole('listitem')
-      .getByRole('button', { name: new RegExp(escape(title)) })
-      .first()
-      .click();
+    await page.getByRole('dialog').getByRole('listitem').getByRole('button', { name: title }).first().click();
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
     const from = (await frameOf(page)).traceLength;
     await expect.poll(async () => (await frameOf(page)).traceLength).toBeGreaterThan(from);

@@ -193,7 +193,7 @@ export async function expectAnnounced(page: Page, words: string): Promise<void> 
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
-    page.getByRole('button', { name: new RegExp(`^${escape(flagged)}, at `) }).first(),
+    page.getByRole('button', { name: new RegExp(`^${RegExp.escape(flagged)}, at `) }).first(),
   ).toBeAttached();
 }
 
@@ -205,10 +205,6 @@ export async function typeIntoPalette(page: Page, words: string): Promise<void> 
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.evaluate(() => window.raftide.idle());
-}
-
-export function escape(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** What `press` puts on the clipboard, which the page does some time after the click. */

@@ -201,8 +201,7 @@ freshTest('a paste into the plan’s field is a plan, and no text of the cluster
 freshTest(
   'what is typed before the palette has loaded goes into it, and presses no key of the page',
   async ({ page }) => {
-    let arrive = () => {};
-    const arrived = new Promise<void>((resolve) => (arrive = resolve));
+    const { promise: arrived, resolve: arrive } = Promise.withResolvers<void>();
     await page.route(/palette-[\w-]+\.js/, (route) => arrived.then(() => route.continue()));
     await openAt(page, 'a-store-dies', '2s');
     await clickAt(page, '2s', 'kill');

@@ -43,7 +43,7 @@ async function differenceOf(page: Page, pane: 'Story' | 'Tools', part: string): 
       const origin = element.closest(given.view)?.getBoundingClientRect() ?? box;
       const [columns, rows] = [box.width >> 3, box.height >> 3];
       const squaresOf = async (file: string, x: number, y: number, scale: number) => {
-        const blob = new Blob([Uint8Array.from(atob(file), (byte) => byte.charCodeAt(0))]);
+        const blob = new Blob([Uint8Array.fromBase64(file)]);
         const side = 8 * scale;
         const pen = new OffscreenCanvas(columns * side, rows * side).getContext('2d', {
           willReadFrequently: true,

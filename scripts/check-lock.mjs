@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { pathToFileURL } from 'node:url';
 import { root } from './sources.mjs';
 
 /**
@@ -30,7 +29,7 @@ function isLocked(packages, where, name) {
   }
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (import.meta.main) {
   const missing = missingFromLock(JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8')));
   for (const line of missing) process.stderr.write(`package-lock.json lacks ${line}\n`);
   if (missing.length === 0) process.stdout.write('package-lock.json is complete\n');

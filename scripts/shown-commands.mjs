@@ -44,9 +44,7 @@ export function stepsOf(markdown) {
  */
 function patternOf(lines) {
   const parts = lines.map((line) =>
-    line === '…'
-      ? '(?:.*\\n)*'
-      : `${line.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}\\n`,
+    line === '…' ? '(?:.*\\n)*' : `${RegExp.escape(line).replaceAll('…', '.*')}\\n`,
   );
   return new RegExp(`^${parts.join('')}$`);
 }

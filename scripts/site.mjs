@@ -2,7 +2,6 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { pathToFileURL } from 'node:url';
 import { buildPage } from './build-page.mjs';
 import { ensureInstalled } from './install.mjs';
 import { root } from './sources.mjs';
@@ -102,7 +101,7 @@ async function main([given = path.join(root, 'dist-site'), ...more]) {
   }
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
+if (import.meta.main)
   process.exitCode = await main(process.argv.slice(2)).catch((/** @type {Error} */ error) => {
     process.stderr.write(`site: ${error.message}\n`);
     return 2;

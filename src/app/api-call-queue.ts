@@ -16,11 +16,9 @@ export class ApiCallQueue {
    */
   next<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
     const previousCall = this.last;
-    return new Promise((resolve) => {
-      this.last = new Promise<void>((release) =>
-        resolve(previousCall.then(() => call(release)).finally(release)),
-      );
-    });
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    this.last = released;
+    return previousCall.then(() => call(release)).finally(release);
   }
 
   /** Like `next`, but also waits until a pending seek or load has finished. For calls that depend on the run and its playhead. */

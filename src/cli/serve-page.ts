@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Args } from './args.ts';
@@ -31,7 +30,7 @@ async function servePage(args: Args, io: Io): Promise<Result<number>> {
   const portText = args.value('--port') ?? process.env['PORT'] ?? DEFAULT_PORT;
   if (!/^\d{1,5}$/.test(portText) || Number(portText) > 65_535)
     return fail(`serve: expected a port from 0 to 65535, got ${JSON.stringify(portText)}`);
-  const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
+  const folder = path.join(import.meta.dirname, 'page');
   if (!existsSync(folder))
     return fail('serve: only an installed package has the page; in a checkout use npm start');
   const serveResult = await startPageServer(folder, Number(portText));

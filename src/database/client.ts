@@ -65,10 +65,8 @@ class Client implements Database {
     await this.ready;
     const sqlHistory = await this.source(this.position);
     if (sqlHistory === null) return fail('there is no such database at this moment');
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const timeout = new Promise<null>((resolve) => {
-      timer = setTimeout(() => resolve(null), QUERY_TIMEOUT_MS);
-    });
+    const { promise: timeout, resolve } = Promise.withResolvers<null>();
+    const timer = setTimeout(() => resolve(null), QUERY_TIMEOUT_MS);
     const reply = await Promise.race([this.remote.query(sqlHistory, text), timeout]);
     clearTimeout(timer);
     if (reply === null) {

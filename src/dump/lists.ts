@@ -10,16 +10,9 @@ export function maxBy<T>(items: readonly T[], of: (item: T) => number): T | unde
   return items[values.indexOf(values.reduce((most, value) => Math.max(most, value), -Infinity))];
 }
 
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, [T, ...T[]]> {
-  const groups = new Map<K, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
+/** `Map.groupBy`, with a type which says that no group is empty. */
+export const groupBy = <T, K>(items: readonly T[], keyOf: (item: T) => K) =>
+  Map.groupBy(items, keyOf) as Map<K, [T, ...T[]]>;
 
 /** Returns the item with the highest value for each key. Of equal items, the last wins. */
 export function maxByPerKey<T>(

@@ -1,4 +1,3 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { utf8fromStringLoose } from '@exodus/bytes/utf8.js';
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
@@ -73,7 +72,7 @@ export function apiV2Key(key: string): string {
 }
 
 /** Encodes the UTF-8 bytes of a text. A lone surrogate becomes U+FFFD, as in Go. */
-const base64 = (text: string): string => toBase64(utf8fromStringLoose(text));
+const base64 = (text: string): string => utf8fromStringLoose(text).toBase64();
 
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
 export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenProtocolEvent {

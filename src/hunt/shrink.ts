@@ -308,12 +308,11 @@ function causesOf(commands: readonly ScenarioCommand[]): Groups {
  * the others.
  */
 function incidentsOf(commands: readonly ScenarioCommand[], units: Groups): Groups {
-  const incidents = new Map<number, readonly number[]>();
-  for (const unit of units) {
-    const { at } = must(commands[unit[0] ?? 0], 'the first command of a unit');
-    incidents.set(at, [...(incidents.get(at) ?? []), ...unit]);
-  }
-  return [...incidents.values()];
+  const incidents = Map.groupBy(
+    units,
+    (unit) => must(commands[unit[0] ?? 0], 'the first command of a unit').at,
+  );
+  return [...incidents.values()].map((incident) => incident.flat());
 }
 
 /** Returns a key for the fault or process that a command affects; '' for a command that stands alone. */

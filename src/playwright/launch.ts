@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type * as Playwright from 'playwright-core';
 import { startPageServer } from '../cli/page-server.ts';
 import { browserPath } from './chromium.mjs';
@@ -89,7 +88,7 @@ async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
 }
 
 async function serveOwnPage(): Promise<{ readonly port: number; close(): void }> {
-  const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
+  const folder = path.join(import.meta.dirname, 'page');
   if (!existsSync(folder)) throw new DemoError('url: required, since only an installed package has the page');
   const pageServer = await startPageServer(folder, 0);
   if ('problem' in pageServer)

@@ -1,4 +1,4 @@
-import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
+import { BASE64URL } from './link/payload.ts';
 import { assert, must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import { checksum } from './link/checksum.ts';
@@ -139,18 +139,21 @@ function twice(rng: Rng, link: string): string {
 function flipped(rng: Rng, link: string): string {
   const query = link.indexOf('?');
   if (!link.startsWith(RUN_LINK_PREFIX)) return changed(rng, link);
-  const bytes = fromBase64url(link.slice(RUN_LINK_PREFIX.length, query < 0 ? undefined : query));
+  const bytes = Uint8Array.fromBase64(
+    link.slice(RUN_LINK_PREFIX.length, query < 0 ? undefined : query),
+    BASE64URL,
+  );
   for (let n = 1 + rng.below(3); n > 0; n--) {
     const offset = rng.below(bytes.length);
     bytes[offset] = (bytes[offset] ?? 0) ^ (1 << rng.below(8));
   }
-  return RUN_LINK_PREFIX + toBase64url(bytes);
+  return RUN_LINK_PREFIX + bytes.toBase64(BASE64URL);
 }
 
 function noise(rng: Rng, length: number): string {
   const bytes = new Uint8Array(Math.ceil((length * 3) / 4));
   for (let i = 0; i < bytes.length; i++) bytes[i] = rng.next() & 0xff;
-  return toBase64url(bytes).slice(0, length);
+  return bytes.toBase64(BASE64URL).slice(0, length);
 }
 
 function parameters(rng: Rng): string {

@@ -143,7 +143,7 @@ function wrongHistories(picture: PictureData, { undo }: Frame, events: readonly 
         .map(({ ts }) => ts),
     );
   const [there, lacking] = [tssWhere(true), tssWhere(false)];
-  const torn = [...lacking].filter((ts) => there.has(ts)).length;
+  const torn = lacking.intersection(there).size;
   const balances = new Map(copies.map(({ key, value }) => [key, Number(/-?\d+/.exec(value ?? '')?.[0])]));
   const sum = [...balances.values()].reduce((all, each) => all + each, 0);
   const { counts, pairs, isLost, crossing } = picture;

@@ -4,7 +4,7 @@
  */
 void (async () => {
   const { textContent: packed, dataset } = document.getElementById('files');
-  const bytes = Uint8Array.from(atob(packed), (char) => char.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(packed);
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   const { entry, page, engine } = await new Response(stream).json();
   const blob = (code) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));

@@ -1,4 +1,3 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import loader from './loader.js?raw';
 
 /** The list of the build's files, written by `scripts/offline.mjs`. */
@@ -101,12 +100,12 @@ async function withFonts(styles: string, folder: string): Promise<string> {
   let text = styles;
   for (const [whole, name] of styles.matchAll(/url\(["']?(?:\.\/)?([\w.-]+\.woff2)["']?\)/g)) {
     const font = await (await get(`${folder}assets/${name}`)).arrayBuffer();
-    text = text.replace(whole, `url(data:font/woff2;base64,${toBase64(new Uint8Array(font))})`);
+    text = text.replace(whole, `url(data:font/woff2;base64,${new Uint8Array(font).toBase64()})`);
   }
   return text;
 }
 
 async function packed(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
-  return toBase64(new Uint8Array(await new Response(stream).arrayBuffer()));
+  return (await new Response(stream).bytes()).toBase64();
 }

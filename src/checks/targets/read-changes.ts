@@ -1,3 +1,4 @@
+import { decodeText } from '../../base/text.ts';
 import { must } from '../../base/assert.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
@@ -164,12 +165,7 @@ function framed(bytes: string): readonly string[] {
   return parts;
 }
 
-/** Decodes base64. It is a global in browsers, workers and Node. */
-declare function atob(text: string): string;
-
 /** Decodes base64 whose bytes are UTF-8 text. */
 function fromBase64(text: string): string {
-  return atob(text).replaceAll(/[\x80-\xff]+/g, (bytes) =>
-    decodeURIComponent(bytes.replaceAll(/./g, (byte) => `%${byte.charCodeAt(0).toString(16)}`)),
-  );
+  return decodeText(Uint8Array.fromBase64(text));
 }

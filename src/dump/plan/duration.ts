@@ -50,7 +50,7 @@ export function minMoveDuration(layout: ReplicaLayout, inSnapshot: number, atOnc
       ...demands.map((demand) => demand.sites),
       new Set(demands.flatMap((demand) => [...demand.sites])),
     ].flatMap((group) => {
-      const demandsInGroup = demands.filter((demand) => [...demand.sites].every((site) => group.has(site)));
+      const demandsInGroup = demands.filter((demand) => demand.sites.isSubsetOf(group));
       return receiveBounds(
         [...group],
         sum(demandsInGroup, ({ cost }) => cost),

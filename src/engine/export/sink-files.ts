@@ -1,4 +1,3 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { latin1fromString } from '@exodus/bytes/single-byte.js';
 import { createSchemaStatements } from '../../formats/ddl.ts';
 import type { Process } from '../../sim/process.ts';
@@ -14,7 +13,7 @@ export function brokerFiles(process: Process): WrittenFile[] {
   const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
     value.startsWith('{')
       ? `${value}\n`
-      : `{"key":"${toBase64(latin1fromString(key))}","value":"${toBase64(latin1fromString(value))}"}\n`;
+      : `{"key":"${latin1fromString(key).toBase64()}","value":"${latin1fromString(value).toBase64()}"}\n`;
   return [...brokerActor(process).status()].flatMap(([topic, logs]) =>
     logs.map((log, partition) => ({
       path: `${topic}/${partition}.jsonl`,

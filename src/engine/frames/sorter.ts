@@ -181,12 +181,8 @@ function changesOf(table: Table, { records, matched, oldestKept }: TraceWindow):
 }
 
 function byCommit(changes: readonly Change[]): [Ts, Change[]][] {
-  const commits = new Map<Ts, Change[]>();
-  for (const change of changes.toSorted((a, b) => a.ts - b.ts || (a.key < b.key ? -1 : 1))) {
-    const rows = commits.get(change.ts) ?? [];
-    if (rows.push(change) === 1) commits.set(change.ts, rows);
-  }
-  return [...commits];
+  const sorted = changes.toSorted((a, b) => a.ts - b.ts || (a.key < b.key ? -1 : 1));
+  return [...Map.groupBy(sorted, ({ ts }) => ts)];
 }
 
 function rowsOf(changes: readonly Change[], streamOf: (change: Change) => number): SorterRow[] {

@@ -1,4 +1,3 @@
-import type { SimTime } from '../../model/time.ts';
 import { absentCommandPredicate, sameCommand, userAddedPredicate } from './commands.ts';
 import type { OriginalScenario } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
@@ -72,9 +71,7 @@ export function authorshipAfter(before: AuthoredDocument, commands: Commands, ad
 
 /** Returns for each of `commands` the index of an equal one in `former`, or −1. No index is used twice. */
 export function formerIndexes(former: Commands, commands: Commands): number[] {
-  const unusedByTime = new Map<SimTime, [number, ScenarioCommand][]>();
-  for (const entry of former.entries())
-    unusedByTime.set(entry[1].at, [...(unusedByTime.get(entry[1].at) ?? []), entry]);
+  const unusedByTime = Map.groupBy(former.entries(), ([, { at }]) => at);
   return commands.map((command) => {
     const unused = unusedByTime.get(command.at) ?? [];
     const place = unused.findIndex(([, each]) => sameCommand(each, command));

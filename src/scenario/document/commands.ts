@@ -28,8 +28,7 @@ export function sameCommand(a: ScenarioCommand, b: ScenarioCommand): boolean {
 export function absentCommandPredicate(
   commands: readonly ScenarioCommand[],
 ): (command: ScenarioCommand) => boolean {
-  const byMoment = new Map<SimTime, ScenarioCommand[]>();
-  for (const command of commands) byMoment.set(command.at, [...(byMoment.get(command.at) ?? []), command]);
+  const byMoment = Map.groupBy(commands, ({ at }) => at);
   return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }
 

@@ -13,7 +13,7 @@ test('a payload is raw deflate in URL-safe Base64', async () => {
 
 test.each([
   ['A', 'not-base64'],
-  ['AB', 'not-base64'],
+  ['A+', 'not-base64'],
   ['+/8', 'not-base64'],
   ['-_8', 'not-deflate'],
 ])('%s is refused as %s', async (payload, error) => {

@@ -1,4 +1,3 @@
-import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { latin1fromString, latin1toString } from '@exodus/bytes/single-byte.js';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
@@ -11,10 +10,12 @@ declare const ReadableStream: new (source: {
   start(queue: { enqueue(chunk: Uint8Array): void; close(): void }): void;
 }) => { pipeThrough(transform: object): { pipeTo(sink: object): Promise<void> } };
 
+export const BASE64URL = { alphabet: 'base64url', omitPadding: true } as const;
+
 /** Packs ASCII text as a link's payload: raw deflate, in URL-safe Base64 without padding. */
 export async function packPayload(text: string): Promise<string> {
   const deflated = await transformed(latin1fromString(text), new CompressionStream('deflate-raw'), Infinity);
-  return toBase64url(latin1fromString(deflated));
+  return latin1fromString(deflated).toBase64(BASE64URL);
 }
 
 /** Unpacks a link's payload. Fails as soon as the text exceeds `maxBytes`, without decompressing the rest. */
@@ -24,7 +25,7 @@ export async function unpackPayload(
 ): Promise<Result<string, 'not-base64' | 'not-deflate' | 'too-large'>> {
   let bytes: Uint8Array;
   try {
-    bytes = fromBase64url(payload);
+    bytes = Uint8Array.fromBase64(payload, BASE64URL);
   } catch {
     return fail('not-base64');
   }

@@ -30,8 +30,7 @@ export function survives(region: Region, failed: readonly StoreId[]): boolean {
 
 /** Returns the next stage of the recovery, given the replicas that the surviving stores reported. */
 export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): Plan {
-  const byRegion = new Map<RegionId, Survivor[]>();
-  for (const peer of peers) byRegion.set(peer.region.id, [...(byRegion.get(peer.region.id) ?? []), peer]);
+  const byRegion = Map.groupBy(peers, (peer) => peer.region.id);
   const newest = newestOf(peers);
   const members = (region: Region) =>
     (byRegion.get(region.id) ?? []).filter((peer) => isMember(peer, region));

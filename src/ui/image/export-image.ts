@@ -1,4 +1,3 @@
-import { toBase64 } from '@exodus/bytes/base64.js';
 import { must } from '../../base/assert.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 import { paneToSvg } from './svg.ts';
@@ -45,7 +44,7 @@ export async function embeddedFonts(): Promise<string> {
       const [, path = ''] = /url\("?([^")]+)/.exec(cssText) ?? [];
       const file = await fetch(new URL(path, parentStyleSheet?.href ?? document.baseURI));
       const bytes = new Uint8Array(await file.arrayBuffer());
-      return cssText.replace(path, `data:font/woff2;base64,${toBase64(bytes)}`);
+      return cssText.replace(path, `data:font/woff2;base64,${bytes.toBase64()}`);
     });
   // If a font cannot be fetched, the exported image falls back to the system's fonts.
   return (await Promise.all(fontFaceRules.map((face) => face.catch(() => '')))).join('');

@@ -29,11 +29,10 @@ export function InspectorFacts({
     'inspect.label',
     inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',
   ]);
-  const groups = new Map<string, Fact[]>();
-  for (const fact of inspection.facts) {
-    if (fact.group.startsWith(shownElsewhere)) continue;
-    groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
-  }
+  const groups = Map.groupBy(
+    inspection.facts.filter(({ group }) => !group.startsWith(shownElsewhere)),
+    ({ group }) => group,
+  );
   const oldValues = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
   return [...groups].map(([group, facts]) => {
     const shape = shapeOf(facts);

@@ -56,13 +56,9 @@ export class MessageExchanges {
   update(delivered: readonly RaftMessageRow[], now: SimTime, lifeUs: number): MessageArrow[] {
     if (now < this.lastAt || now - this.lastAt > ARROW_LOOKBACK_FACTOR * lifeUs) this.shown.clear();
     this.lastAt = now;
-    const byRegion = new Map<RegionId, RaftMessageRow[]>();
-    for (const row of delivered) {
-      // Skip a message that is not delivered yet, or that was in flight long enough to be drawn at its true speed.
-      if (row.dueAt > now || row.dueAt - row.sentAt >= lifeUs) continue;
-      const rows = byRegion.get(row.region) ?? [];
-      if (rows.push(row) === 1) byRegion.set(row.region, rows);
-    }
+    // Skip a message that is not delivered yet, or that was in flight long enough to be drawn at its true speed.
+    const tooQuick = delivered.filter((row) => row.dueAt <= now && row.dueAt - row.sentAt < lifeUs);
+    const byRegion = Map.groupBy(tooQuick, (row) => row.region);
     return [...byRegion].flatMap(([region, rows]) => {
       const exchange = nextExchange(this.shown.get(region), rows, now, lifeUs);
       if (exchange === undefined) return [];
