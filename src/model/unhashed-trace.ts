@@ -12,7 +12,6 @@ export const UNHASHED_TRACE_PARTS: {
   'cdc.sent': ['oldValue'],
   'cdc.sent-txn': ['oldValue'],
   'changefeed.checkpoint': ['heldBy'],
-  'command.applied': ['says'],
   'gc.rows-collected': 'record',
   'queue.appended': ['request'],
   'quorum.answered': 'record',

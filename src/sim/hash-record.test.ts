@@ -14,13 +14,14 @@ const KILL = {
   kind: 'command.applied',
   id: 'c1',
   action: 'kill',
-  given: ['do.kill', 'store-1'],
   says: ['do.kill', 'store-1'],
 } as const;
 
 test('a field that only explains is not hashed, and the other fields are', () => {
-  expect(fingerprintOf({ ...KILL, says: ['do.disaster'] })).toBe(fingerprintOf(KILL));
-  expect(fingerprintOf({ ...KILL, given: ['do.kill', 'store-2'] })).not.toBe(fingerprintOf(KILL));
+  const appended = { kind: 'queue.appended', request: 1, offset: 7 };
+  const hashOf = (change: object) => fingerprintOf({ ...appended, ...change } as TraceEvent);
+  expect(hashOf({ request: 2 })).toBe(hashOf({}));
+  expect(hashOf({ offset: 8 })).not.toBe(hashOf({}));
 });
 
 test('a record that only explains is not hashed, nor is its time or its process', () => {

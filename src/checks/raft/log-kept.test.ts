@@ -13,7 +13,7 @@ function verdictOn(panic: string) {
     ({ kind: 'raft.persisted', region: 1, store: 2, index, term: 5 }) as const;
   const { records } = new TraceBuilder()
     .add(persisted(20), process)
-    .add({ kind: 'command.applied', id: 'c1', action: 'fault', given: command, says: command })
+    .add({ kind: 'command.applied', id: 'c1', action: 'fault', says: command })
     .add({ kind: 'fault.began', id: 'f', fault: 'lying-disk', says })
     .add(persisted(22), process)
     .add(persisted(30), process)

@@ -181,7 +181,7 @@ class Walk {
     const checkpoint = (this.ts - rng.below(5)) as Ts;
     const command = (action: 'resumeChangefeed' | 'updateChangefeed') => {
       const says = ['do.remove-changefeed', changefeed] as const;
-      return trace.add({ kind: 'command.applied', id: `c${this.ts}`, action, given: says, says });
+      return trace.add({ kind: 'command.applied', id: `c${this.ts}`, action, says });
     };
     const operations = [
       () => command('resumeChangefeed').add({ kind: 'changefeed.overwritten', changefeed, checkpoint }),

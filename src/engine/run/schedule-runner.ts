@@ -1,7 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
-import { ACTION_DECLARATIONS, actionStatement } from '../../model/actions/index.ts';
-import { typedActionStatement } from '../../model/actions/raw.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -257,10 +256,7 @@ export class ScheduleRunner implements StateFromCommands {
       if (refusal !== null)
         this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: refusal }];
       const says = describeActionWithNames(action, world);
-      const hashedStatement = ACTION_DECLARATIONS[action.do].hashedAsTyped
-        ? typedActionStatement(action)
-        : says;
-      world.trace('', { kind: 'command.applied', id, action: action.do, given: hashedStatement, says });
+      world.trace('', { kind: 'command.applied', id, action: action.do, says });
       performAction(action, stage({ command: this.executed - 1, says }));
     });
   }

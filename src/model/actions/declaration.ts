@@ -135,11 +135,6 @@ export interface ActionDeclaration<P extends Params = Params> {
   /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
   readonly says: (action: ActionFields<P> & { readonly do: string }) => ActionStatement;
   /**
-   * True if the run's fingerprint hashes the action as a user would type it. Its description (`says`) can then change without changing the
-   * fingerprint.
-   */
-  readonly hashedAsTyped?: true;
-  /**
    * Returns the remedies for a trouble that this action is the point of. A remedy gives nothing up: it heals no fault, lowers no load, loses
    * no data, and leaves the changefeed that waits running.
    */

@@ -40,7 +40,6 @@ export const PD_ACTIONS = {
       where: choiceParam(['in', 'out', 'any'], 'in, out, or any to lift the zone’s rule'),
     },
     says: ({ az, where }) => ['do.place-leaders', az, where],
-    hashedAsTyped: true,
     remedies: ({ cause, suspect }) =>
       suspect?.store && cause === 'cause.link-slow' ? [[`placeLeaders az=${suspect.zone} where=out`]] : [],
     realCommand: ({ az, where }) =>

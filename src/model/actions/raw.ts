@@ -114,7 +114,7 @@ export const rawActionWords: TranslationsFor<RawActionSentences> = {
 /** A typed operation is described by its own text, cut to this length because a pasted key can be kilobytes long. */
 const TYPED_CHARS_MAX = 200;
 
-export function typedActionStatement(given: { readonly do: string }): ActionStatement {
+function typedActionStatement(given: { readonly do: string }): ActionStatement {
   return ['do.typed', typedActionText(given)];
 }
 

@@ -84,7 +84,6 @@ export const STORE_ACTIONS = {
       store: optional(param('store', 'the store; all upstream stores when omitted')),
     },
     says: ({ name, value, store = null }) => ['do.set-store-option', name, value, store, []],
-    hashedAsTyped: true,
     remedies: ({ cause, suspect }) =>
       (LIMITS_BEHIND[cause] ?? []).flatMap(([name, times]) =>
         suspect?.store

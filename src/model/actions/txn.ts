@@ -25,7 +25,6 @@ export const TXN_ACTIONS = {
       process: optional(param('process', 'the client that runs it; client-1 when omitted')),
     },
     says: ({ txn, mode = 'pessimistic', process = null }) => ['do.txn-begin', txn, mode, process],
-    hashedAsTyped: true,
     example: 'txnBegin txn=a',
     source: REFERENCE_SOURCE,
   }),
@@ -47,7 +46,6 @@ export const TXN_ACTIONS = {
       to === undefined || amount === undefined
         ? ['do.txn-update', txn, account, rows]
         : ['do.txn-transfer', txn, amount, account, to],
-    hashedAsTyped: true,
     example: 'txnUpdate txn=a account=3',
     source: REFERENCE_SOURCE,
   }),
@@ -55,7 +53,6 @@ export const TXN_ACTIONS = {
     words: 'Commit a named transaction.',
     params: { txn: TXN_PARAM },
     says: ({ txn }) => ['do.txn-commit', txn],
-    hashedAsTyped: true,
     example: 'txnCommit txn=a',
     source: REFERENCE_SOURCE,
   }),
@@ -63,7 +60,6 @@ export const TXN_ACTIONS = {
     words: 'Roll a named transaction back.',
     params: { txn: TXN_PARAM },
     says: ({ txn }) => ['do.txn-rollback', txn],
-    hashedAsTyped: true,
     example: 'txnRollback txn=a',
     source: REFERENCE_SOURCE,
   }),

@@ -22,7 +22,7 @@ export type ProcessEvent =
   | { kind: 'net.connection-lost'; from: ProcessId; to: ProcessId }
   | { kind: 'fault.began'; id: string; fault: string; says: FaultStatement }
   | { kind: 'fault.healed'; id: string; fault: string; says: FaultStatement }
-  /** One of the scenario's timed commands was carried out. `given` identifies it in the run's fingerprint, and `says` describes it. */
-  | { kind: 'command.applied'; id: string; action: ActionKind; given: ActionStatement; says: ActionStatement }
+  /** One of the scenario's timed commands was carried out. */
+  | { kind: 'command.applied'; id: string; action: ActionKind; says: ActionStatement }
   /** A command was refused as impossible, and had no effect. */
   | { kind: 'command.refused'; id: string; action: ActionKind; reason: RefusalStatement };

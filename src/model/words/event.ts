@@ -21,7 +21,6 @@ type StatedField = {
 /** Maps each trace event field that holds a translatable message to the name under which it is printed. */
 const STATED: Readonly<Record<StatedField, string>> = {
   says: 'words',
-  given: 'given',
   reason: 'reason',
   heldBy: 'heldBy',
   error: 'error',

@@ -1,6 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
 import { actionStatement } from '../../model/actions/index.ts';
-import { typedActionStatement } from '../../model/actions/raw.ts';
 import type { Action } from '../../model/command.ts';
 import { loadLanguage, tell, eventLogText } from './index.ts';
 
@@ -43,7 +42,6 @@ test.each<[Action, string, string]>([
       kind: 'command.applied',
       id: 'c',
       action: action.do,
-      given: typedActionStatement(action),
       says,
     }),
   ).toContain(english);

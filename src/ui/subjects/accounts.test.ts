@@ -86,7 +86,6 @@ test('after a disaster the accounts are those of the second cluster, torn as the
       kind: 'command.applied',
       id: '',
       action: 'disaster',
-      given: ['do.disaster'],
       says: ['do.disaster'],
     }),
   ];
