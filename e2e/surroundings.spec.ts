@@ -97,7 +97,7 @@ test('window.raftide has its calls, and what it loads stands in the title and th
 }) => {
   await open(page);
   const promised =
-    'version ready idle load play pause step runUntil undo redo commands edit branches openBranch seek do inspect select report link frame';
+    'version ready idle load play pause step runUntil undo redo commands edit seek do inspect select report link frame';
   expect(await page.evaluate(() => Object.keys(window.raftide))).toEqual(
     expect.arrayContaining(promised.split(' ')),
   );

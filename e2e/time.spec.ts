@@ -31,16 +31,13 @@ async function act(page: Page, action: string): Promise<void> {
 }
 
 const commands = (page: Page) => page.evaluate(() => window.raftide.commands());
-const branches = (page: Page) => page.evaluate(() => window.raftide.branches());
 const flag = (page: Page, words: string | RegExp) =>
   page.locator('[data-command]').and(page.getByRole('button', { name: words }));
 const strip = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 /** The seconds at the run strip's end. */
 const horizonOf = async (page: Page) => Number(await strip(page).getAttribute('max')) / 1_000;
 
-test('acting in the past keeps the former future as a branch, and a script goes back to it', async ({
-  page,
-}) => {
+test('acting in the past replaces later clicks, and undo brings them back', async ({ page }) => {
   await openQuiet(page);
   await seek(page, '2s');
   await act(page, 'kill process=store-1');
@@ -49,23 +46,20 @@ test('acting in the past keeps the former future as a branch, and a script goes 
   await seek(page, '1s');
   await act(page, 'put key=g value=hello');
   expect(await commands(page)).toEqual([{ at: 1, action: 'put key=g value=hello' }]);
-  expect(await branches(page)).toMatchObject([{ newest: 6, commands: [{ at: 2 }] }]);
   await seek(page, '6s');
   expect((await momentOf(page)).fingerprint).not.toBe(former.fingerprint);
 
-  await page.evaluate(() => window.raftide.openBranch(0));
+  await page.evaluate(() => window.raftide.undo());
+  await seek(page, '6s');
   await expect.poll(() => commands(page)).toMatchObject([{ at: 2, action: 'kill process=store-1' }]);
   await page.evaluate(() => window.raftide.idle());
   expect(await momentOf(page)).toEqual(former);
-  expect(await branches(page)).toMatchObject([{ commands: [{ at: 1 }] }]);
 
-  // A link carries the present run and none of its branches.
   const link = await page.evaluate(() => window.raftide.link());
   if (!link.ok) throw new Error(link.error);
   await page.goto('about:blank');
   await open(page, link.value);
   expect(await momentOf(page)).toEqual(former);
-  expect(await branches(page)).toEqual([]);
 });
 
 test('undo and redo by keyboard and by click', async ({ page }) => {
@@ -207,7 +201,7 @@ test('steps: one event, one message, one tick, the selection’s next event', as
   expect(after.traceLength).toBeGreaterThan(before.traceLength);
 });
 
-test('flags, branches and Run until fit the page @full', async ({ page }, info) => {
+test('flags and Run until fit the page @full', async ({ page }, info) => {
   await openAt(page, 'first-light', '9s', 'script');
   await act(page, 'kill process=store-1');
   await seek(page, '14s');

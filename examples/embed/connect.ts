@@ -1,6 +1,6 @@
 import type { Moment, RaftideApi } from 'raftide';
 
-type Calls = Omit<RaftideApi, 'version' | 'ready' | 'edit' | 'branches' | 'openBranch'>;
+type Calls = Omit<RaftideApi, 'version' | 'ready' | 'edit'>;
 
 export type Call = <Name extends keyof Calls>(
   name: Name,

@@ -9,10 +9,9 @@ import { interactiveEndTime, isContinueRunCommand } from '../scenario/document/c
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
-import { editCommand, switchToAbandonedBranch, removeCommand } from '../ui/state/command-edits.ts';
+import { editCommand, removeCommand } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
-import { divergenceTimeOf } from '../ui/state/history.ts';
 import { crashOf } from '../ui/state/store.ts';
 import type { Commands } from '../ui/state/history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
@@ -47,7 +46,6 @@ export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): 
     'undo',
     'redo',
     'edit',
-    'openBranch',
     'seek',
     'do',
     'link',
@@ -179,24 +177,6 @@ function editingCalls(page: Page, order: ApiCallQueue) {
           page,
           wanted && { texts: wanted.tries ?? [], at: at.value, until: until.value || null },
         );
-      }),
-    branches: () =>
-      order.onArrival(async () => {
-        const { history, commands } = store.getState();
-        return Promise.all(
-          (history?.present.branches ?? []).map(async (branch) => ({
-            from: divergenceTimeOf(branch, commands) / 1e6,
-            newest: branch.newest / 1e6,
-            commands: await timedTexts(branch.commands),
-          })),
-        );
-      }),
-    openBranch: (index) =>
-      order.onArrival(async () => {
-        const branch = store.getState().history?.present.branches[index];
-        return branch === undefined
-          ? fail(say.timeline.noBranch)
-          : withMoment(page, await switchToAbandonedBranch(controller, branch));
       }),
   } satisfies Partial<RaftideApi>;
 }

@@ -7,7 +7,7 @@ import { replyToMessage, needsReply } from './embed.ts';
 type Name = Exclude<keyof RaftideApi, 'version' | 'ready'>;
 
 const NAMES: readonly Name[] = [
-  ...(['load', 'seek', 'do', 'show', 'runUntil', 'playUntil', 'openBranch', 'edit'] as const),
+  ...(['load', 'seek', 'do', 'show', 'runUntil', 'playUntil', 'edit'] as const),
   ...(['play', 'step', 'select', 'inspect', 'pause'] as const),
 ];
 
@@ -62,7 +62,7 @@ test.each<[Name, unknown[], string]>([
   ],
   ['playUntil', [], `goal: ${CONDITION}, got nothing`],
   ['playUntil', ['5 apples'], `goal: ${TIME}, got "5 apples"`],
-  ['openBranch', ['length'], 'index: expected a whole number from 0 to 1000, got "length"'],
+  ['edit', ['length', null], 'index: expected a whole number from 0 to 1000, got "length"'],
   ['edit', [0.5, null], 'index: expected a whole number from 0 to 1000, got 0.5'],
   ['edit', [0], 'command: expected an object, got nothing'],
   ['edit', [0, { at: 1, action: 7 }], 'command.action: expected a text, got 7'],

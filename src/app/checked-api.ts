@@ -31,7 +31,6 @@ export function withArgumentChecks(api: RaftideApi): RaftideApi {
     runUntil: (condition) =>
       ifGood(runConditionValidator('condition', condition), (good) => api.runUntil(good)),
     playUntil: (goal) => ifGood(playGoal('goal', goal), (good) => api.playUntil(good)),
-    openBranch: (index) => ifGood(indexValidator('index', index), (good) => api.openBranch(good)),
     edit: (index, command) =>
       ifGood(indexValidator('index', index), () =>
         ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),

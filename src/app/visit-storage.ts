@@ -44,8 +44,7 @@ export class Visits {
 function withoutSteps(visit: Visit): Visit {
   const { history } = visit;
   if (!hasSteps(history)) return visit;
-  const present = { ...history.present, branches: [] };
-  return { ...visit, history: { ...history, isCut: true, past: [], present, future: [] } };
+  return { ...visit, history: { ...history, isCut: true, past: [], future: [] } };
 }
 
 function takeSlot(slot: number): (readonly [entry: string, Visit])[] {

@@ -71,10 +71,6 @@ export interface RaftideApi {
     index: number,
     command: { readonly at: string | number; readonly action: string } | null,
   ): Promise<Result<Moment>>;
-  /** Returns the run's branches, oldest first: the earlier continuations that a change of commands replaced. */
-  branches(): Promise<readonly BranchInfo[]>;
-  /** Switches to the branch at `index` of `branches()`. */
-  openBranch(index: number): Promise<Result<Moment>>;
   /** Moves the playhead to a time such as `12.5s`, or to a number of seconds. */
   seek(at: string | number): Promise<Result<Moment>>;
   /** Performs an action, given as text (`splitRegion region=3`) or as an object. */
@@ -133,13 +129,6 @@ export interface Moment {
 export interface TimedText {
   readonly at: number;
   readonly action: string;
-}
-
-export interface BranchInfo {
-  /** When the branch diverges from the current run, and how far it was computed, in seconds. */
-  readonly from: number;
-  readonly newest: number;
-  readonly commands: readonly TimedText[];
 }
 
 export type StepKind = 'event' | 'message' | 'tick' | 'selection';

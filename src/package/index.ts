@@ -15,7 +15,6 @@ export type { Frame } from '../model/frame.ts';
 export type { EntityRef, Inspection } from '../model/inspection.ts';
 export type { Delivery, Effect, Gap, Outcome, RunResult, Safety, Service } from '../model/outcome.ts';
 export type {
-  BranchInfo,
   Moment,
   RaftideApi,
   StepKind,

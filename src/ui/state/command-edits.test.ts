@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
-import {
-  editCommand,
-  moveCommand,
-  switchToAbandonedBranch,
-  removeCommand,
-  setCommands,
-} from './command-edits.ts';
+import { editCommand, moveCommand, removeCommand, setCommands } from './command-edits.ts';
 import { loadedTestPage } from './testing.ts';
 
 const S = 1_000_000;
@@ -14,32 +8,6 @@ const KILL: Action = { do: 'kill', process: 'store-1' };
 const RESTART: Action = { do: 'restart', process: 'store-1' };
 
 describe('commands of a run', () => {
-  it('acting in the past keeps the former future, which can be gone back to', async () => {
-    const { controller, store } = await loadedTestPage();
-    await controller.seek(5 * S);
-    await controller.act(KILL);
-    await controller.seek(9 * S);
-    await controller.act(RESTART);
-    expect(store.getState().history?.present.branches).toEqual([]);
-    await controller.seek(2 * S);
-    await controller.act(KILL);
-    const former = [
-      { at: 5 * S, ...KILL },
-      { at: 9 * S, ...RESTART },
-    ];
-    expect(store.getState().commands).toEqual([{ at: 2 * S, ...KILL }]);
-    expect(store.getState().history?.present.branches).toMatchObject([{ commands: former, newest: 9 * S }]);
-    await controller.seek(4 * S);
-    const [branch] = store.getState().history?.present.branches ?? [];
-    if (branch === undefined) throw new Error('no branch');
-    await switchToAbandonedBranch(controller, branch);
-    expect(store.getState()).toMatchObject({ commands: former, cursor: 4 * S });
-    expect(store.getState().history?.present.branches.map((each) => each.commands)).toEqual([
-      [{ at: 2 * S, ...KILL }],
-    ]);
-    expect(await switchToAbandonedBranch(controller, branch)).toMatchObject({ ok: false });
-  });
-
   it('a test write is moved and removed with its operation', async () => {
     const { controller, store } = await loadedTestPage();
     await controller.seek(S);

@@ -9,7 +9,7 @@ import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts'
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import type { AbandonedBranch, Commands } from './history.ts';
+import type { Commands } from './history.ts';
 
 /** Replaces all of the run's commands. */
 export function setCommands(
@@ -18,18 +18,6 @@ export function setCommands(
 ): Promise<Result<true, RefusalReason>> {
   return controller.edit(({ document }) =>
     ok({ document: { ...document, commands: sortCommands(commands) }, names: ['commands'] }),
-  );
-}
-
-/** Switches to a branch, a list of commands that was abandoned earlier. The present commands become a branch in its place. */
-export function switchToAbandonedBranch(
-  controller: Controller,
-  branch: AbandonedBranch,
-): Promise<Result<true, RefusalReason>> {
-  return controller.edit(({ document, branches }) =>
-    branches.includes(branch)
-      ? ok({ document: { ...document, commands: branch.commands }, authorship: branch, names: ['commands'] })
-      : fail(say.timeline.noBranch),
   );
 }
 

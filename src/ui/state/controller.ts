@@ -332,7 +332,7 @@ export class Controller {
     gesture?: object,
   ): Promise<Result<true, RefusalReason>> {
     const actionPromise = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
-      const { history, newest, lesson } = this.store.getState();
+      const { history, lesson } = this.store.getState();
       if (history === null) return fail(say.errors.notReady);
       const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : undefined;
       const actionResult = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
@@ -342,7 +342,7 @@ export class Controller {
       const isRewriteIntended = click === undefined || (gesture !== undefined && gesture === lesson?.press);
       const document = { ...history.present.document, commands: actionResult.value.commands };
       const edit = { document, names: isRewriteIntended ? ['commands'] : [], gesture };
-      this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment, newest) });
+      this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
       this.showCommands(actionResult.value);
       return ok(true);
     });
@@ -355,8 +355,7 @@ export class Controller {
     return this.change(async (history) => {
       const edit = await plan(history.present, this.store.getState());
       if (!edit.ok) return edit;
-      const { newest } = this.store.getState();
-      return ok({ ...edit.value, history: withEdit(history, edit.value, this.run.moment, newest) });
+      return ok({ ...edit.value, history: withEdit(history, edit.value, this.run.moment) });
     });
   }
 

@@ -7,7 +7,6 @@ import {
   formerIndexes,
 } from '../../scenario/document/authorship.ts';
 import type { AuthoredDocument, Authorship } from '../../scenario/document/authorship.ts';
-import { firstDifferingTime } from '../../scenario/document/commands.ts';
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
@@ -18,20 +17,9 @@ export type Commands = readonly ScenarioCommand[];
 
 /** The most changes that can be undone. */
 export const UNDO_MAX = 100;
-/** The most branches (abandoned lists of commands) that are kept for `window.raftide.branches()`. */
-export const BRANCHES_MAX = 8;
-
-/** A continuation of the run that an edit abandoned. Its commands fully determine it. */
-export interface AbandonedBranch extends Authorship {
-  readonly commands: Commands;
-  /** How far the branch had been computed when it was abandoned. */
-  readonly newest: SimTime;
-}
 
 /** The user's work after one change. */
 export interface Version extends AuthoredDocument {
-  /** Oldest first. None has the document's commands. */
-  readonly branches: readonly AbandonedBranch[];
   /** Where the playhead was when the user left this version. */
   readonly leftAt?: SimTime;
   /** The token of the gesture that made this version, compared by identity. */
@@ -91,20 +79,19 @@ export function historyOf(opened: AuthoredDocument): History {
     return {
       document: { ...document, commands: commands.filter((_command, i) => isKept[i]) },
       ...authorshipFrom(authors.filter((_author, i) => isKept[i])),
-      branches: [],
     };
   });
   return {
     id: Math.random().toString(36),
     isCut: clicks.length < allClicks.length,
     past: pastVersions,
-    present: { document, ...authorshipFrom(authors), branches: [] },
+    present: { document, ...authorshipFrom(authors) },
     future: [],
   };
 }
 
-/** Returns the history after an edit that was made with the playhead at `now`, in a run that was computed up to `newest`. */
-export function withEdit(former: History, edit: Edit, now: SimTime, newest: SimTime): History {
+/** Returns the history after an edit that was made with the playhead at `now`. */
+export function withEdit(former: History, edit: Edit, now: SimTime): History {
   const history = edit.tries === undefined ? former : { ...former, tries: edit.tries ?? undefined };
   const { past, present } = history;
   const triesOnReturn = edit.dropsTries === true ? former.tries : undefined;
@@ -120,7 +107,7 @@ export function withEdit(former: History, edit: Edit, now: SimTime, newest: SimT
     ...history,
     isCut: history.isCut || steps.length > UNDO_MAX,
     past: steps.slice(-UNDO_MAX),
-    present: { document, clicks, captioned, gesture, branches: branchesAfter(present, document, newest) },
+    present: { document, clicks, captioned, gesture },
     future: [],
   };
 }
@@ -166,24 +153,4 @@ export function hasSteps({ past, future }: History): boolean {
 /** True if a command or a moment of one document means the same in the other: they have the same cluster and the same timers. */
 export function sharesTimeline(a: ScenarioDoc, b: ScenarioDoc): boolean {
   return isDeepEqual([a.cluster, a.config.raft], [b.cluster, b.config.raft]);
-}
-
-/** If an edit discards computed time, the old commands become a branch. */
-function branchesAfter(
-  { document, clicks, captioned, branches }: Version,
-  next: ScenarioDoc,
-  newest: SimTime,
-) {
-  if (!sharesTimeline(document, next)) return [];
-  const { commands } = document;
-  const abandonedBranches =
-    firstDifferingTime(commands, next.commands) < newest ? [{ commands, clicks, captioned, newest }] : [];
-  return [...branches, ...abandonedBranches]
-    .filter((branch) => firstDifferingTime(branch.commands, next.commands) < Infinity)
-    .slice(-BRANCHES_MAX);
-}
-
-/** Returns the time at which a branch diverges from the present run. */
-export function divergenceTimeOf(branch: AbandonedBranch, now: Commands): SimTime {
-  return Math.min(branch.newest, firstDifferingTime(branch.commands, now));
 }

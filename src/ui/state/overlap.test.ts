@@ -50,10 +50,7 @@ const REQUESTS = {
     Promise.all([controller.act(put('p')), Promise.resolve(controller.pause())]),
 } satisfies Record<string, (page: TestPage, n: number) => Promise<unknown>>;
 
-/**
- * Returns the page's final state, for comparison. Branches are left out: they record how far the run was computed, and an interrupted seek
- * computes less.
- */
+/** Returns the page's final state, for comparison. */
 function endOf({ store, engine, crashes, host }: TestPage) {
   const { scenario, commands, history, cursor, shownAt, playing, rate, pendingSeek, frame } =
     store.getState();

@@ -33,7 +33,6 @@ export const timeControlStringsEn = {
     undoEnds: 'Older changes can no longer be undone.',
     nothingToRedo: 'There is nothing to redo.',
     noCommand: 'There is no such command any more.',
-    noBranch: 'There is no such branch any more.',
     help: 'What would help?',
     tryElse: 'Try something else',
     tryElseHint: 'Go back to the moment of your action, and keep it as a try to compare',

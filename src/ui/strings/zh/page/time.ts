@@ -33,7 +33,6 @@ export const timeControlStringsZh: TranslationOf<typeof english> = {
     undoEnds: '更早的修改已无法撤销。',
     nothingToRedo: '没有可重做的操作。',
     noCommand: '这条命令已不存在。',
-    noBranch: '这个分支已不存在。',
     help: '怎么办才好？',
     tryElse: '换个办法',
     tryElseHint: '回到操作的那一刻，并把它保留为一次尝试以便比较',
