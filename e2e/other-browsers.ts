@@ -1,12 +1,12 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import process from 'node:process';
-import { expect, firefox } from '@playwright/test';
+import { expect } from '@playwright/test';
 
-/** One window of a browser, with the little that Playwright and WebDriver have in common. */
+/** One window of a browser, driven by WebDriver. */
 export interface Tab {
   goto(url: string): Promise<void>;
   /** `script` runs in the page, so it can use nothing from its surroundings but `argument`. */
@@ -19,19 +19,25 @@ export interface Tab {
 interface Browser {
   readonly name: string;
   readonly installed: boolean;
-  /** The Debian packages that have it. */
+  /** The packages that have it, Debian's unless another source is named. */
   readonly packages: string;
   /** `home` is a folder for whatever the browser writes. */
   open(home: string): Promise<Tab>;
 }
 
 const FIREFOX = process.env['FIREFOX_PATH'] ?? ['/usr/bin/firefox-esr', '/usr/bin/firefox'].find(existsSync);
+const GECKODRIVER = 'geckodriver';
 const WEBKIT_DRIVER = '/usr/bin/WebKitWebDriver';
 const XVFB = '/usr/bin/xvfb-run';
 
-/** The system's own builds: they are what people use, and Playwright's cannot be downloaded everywhere. */
+/** The system's own builds: they are what people use, and Playwright's cannot be downloaded everywhere. Playwright cannot drive Firefox ESR, which lacks a command that it sends to every page. */
 export const BROWSERS: readonly Browser[] = [
-  { name: 'Firefox', installed: FIREFOX !== undefined, packages: 'firefox-esr', open: openFirefox },
+  {
+    name: 'Firefox',
+    installed: FIREFOX !== undefined && spawnSync(GECKODRIVER, ['--version']).status === 0,
+    packages: 'firefox-esr, and geckodriver from conda-forge',
+    open: openFirefox,
+  },
   {
     name: 'WebKit',
     installed: existsSync(WEBKIT_DRIVER) && existsSync(XVFB),
@@ -48,33 +54,25 @@ function environment(home: string): NodeJS.ProcessEnv {
   return { ...process.env, HOME: home };
 }
 
-async function openFirefox(home: string): Promise<Tab> {
-  // On this channel Playwright speaks WebDriver BiDi, which an unpatched Firefox understands.
-  const browser = await firefox.launch({
-    channel: 'moz-firefox',
-    executablePath: FIREFOX ?? 'firefox',
-    args: [],
-    env: environment(home),
-  });
-  const page = await browser.newPage({ permissions: [], serviceWorkers: 'allow' });
-  return {
-    goto: async (url) => {
-      await page.goto(url);
-    },
-    evaluate: (script, argument = '') => page.evaluate(script, argument),
-    click: (button) => page.locator(buttonPath(button)).click(),
-    close: () => browser.close(),
-  };
+function openFirefox(home: string): Promise<Tab> {
+  const options = { binary: FIREFOX, args: ['--headless', '--width=1440', '--height=900'] };
+  return openWith([GECKODRIVER], environment(home), { 'moz:firefoxOptions': options });
 }
 
-async function openWebKit(home: string): Promise<Tab> {
+function openWebKit(home: string): Promise<Tab> {
+  const env = { ...environment(home), WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
+  return openWith([XVFB, '-a', '-s', '-screen 0 1440x900x24', WEBKIT_DRIVER], env, {});
+}
+
+/** Starts a WebDriver server by its command line, and opens a window with it. */
+async function openWith(
+  [program, ...args]: readonly [string, ...string[]],
+  env: NodeJS.ProcessEnv,
+  capabilities: object,
+): Promise<Tab> {
   const port = await freePort();
   // In a process group of its own, so that the display, the driver and the browser end together.
-  const driver = spawn(XVFB, ['-a', '-s', '-screen 0 1440x900x24', WEBKIT_DRIVER, `--port=${port}`], {
-    stdio: 'ignore',
-    detached: true,
-    env: { ...environment(home), WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
-  });
+  const driver = spawn(program, [...args, `--port=${port}`], { stdio: 'ignore', detached: true, env });
   const close = async (): Promise<void> => {
     if (driver.pid === undefined || driver.exitCode !== null) return;
     process.kill(-driver.pid);
@@ -83,16 +81,17 @@ async function openWebKit(home: string): Promise<Tab> {
   const post = async <T>(path: string, body: object): Promise<T> => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify(body),
     });
     const { value } = (await response.json()) as { value: T };
-    if (!response.ok) throw new Error(`WebKit: ${JSON.stringify(value)}`);
+    if (!response.ok) throw new Error(`WebDriver: ${JSON.stringify(value)}`);
     return value;
   };
   try {
     await expect(() => fetch(`http://127.0.0.1:${port}/status`)).toPass({ timeout: 30_000 });
     const { sessionId } = await post<{ sessionId: string }>('/session', {
-      capabilities: { alwaysMatch: { timeouts: { script: 120_000 } } },
+      capabilities: { alwaysMatch: { ...capabilities, timeouts: { script: 120_000 } } },
     });
     const session = `/session/${sessionId}`;
     return {

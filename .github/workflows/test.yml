@@ -43,12 +43,12 @@ jobs:
           apt-get update -q
           apt-get install -qy --no-install-recommends chromium-headless-shell fonts-liberation ${{ matrix.programs }}
       # The tests with Slurm and Kubernetes need namespaces, which this container may not make, so they are skipped here.
-      - name: Install actionlint
+      - name: Install actionlint and geckodriver
         if: matrix.script == 'test:long'
         uses: mamba-org/setup-micromamba@v2
         with:
           environment-name: programs
-          create-args: -c conda-forge actionlint=1.7
+          create-args: -c conda-forge actionlint=1.7 geckodriver
           init-shell: none
           micromamba-root-path: /opt/micromamba
       - if: matrix.script == 'test:long'
