@@ -9,20 +9,88 @@ const wordsOf = (text: string): string[] =>
 /** A number or a single letter names a target, such as store 1 or capture A. */
 const isTarget = (word: string): boolean => /^(\d+|[a-z])$/.test(word);
 
+/** A number or a letter in a text, with the noun that it belongs to and the preposition before that noun. */
+interface Target {
+  readonly name: string;
+  readonly noun: string | undefined;
+  readonly preposition: string | undefined;
+}
+
+const prepositionOf = (word = '') => ['from', 'to', 'into'].find((each) => each === word);
+
+/** Returns the targets that a row's label or hint names. A remark in brackets, such as "(3 processes)", names none. */
+function targetsOfRow(text: string): Target[] {
+  const words = wordsOf(text.replaceAll(/[(（][^)）]*[)）]/g, ''));
+  return words.flatMap((name, i) =>
+    isTarget(name) && !isArticle(words, i)
+      ? { name, noun: words[i - 1], preposition: prepositionOf(words[i - 2]) }
+      : [],
+  );
+}
+
+const isArticle = (words: readonly string[], index: number): boolean =>
+  words[index] === 'a' && /^(add|change|create|make|at|of)$/.test(words[index - 1] ?? '');
+
+/** Returns the typed targets. Each belongs to the noun before it, or else to a noun after it that has no target of its own. */
+function typedTargets(words: readonly string[], nouns: readonly string[]): Target[] {
+  const asNoun = (word?: string) =>
+    word !== undefined && !isTarget(word) && nouns.some((noun) => noun.startsWith(word)) ? word : undefined;
+  return words.flatMap((name, i) => {
+    if (!isTarget(name) || isArticle(words, i)) return [];
+    const next = isTarget(words[i + 2] ?? '') ? undefined : asNoun(words[i + 1]);
+    return { name, noun: asNoun(words[i - 1]) ?? next, preposition: prepositionOf(words[i - 2]) };
+  });
+}
+
+/**
+ * Scores a row's targets: 1 if each typed one is the row's next of that noun, 0.5 if it is a later one, and 0 if the row lacks it. Targets
+ * without a noun stand for the row's remaining ones, from the first on.
+ */
+function targetScore(ofRow: readonly Target[], typed: readonly Target[]): number {
+  const left = new Set(ofRow);
+  let score = 1;
+  for (const { name, noun = '', preposition } of typed.filter((each) => each.noun !== undefined)) {
+    const ofNoun = [...left].filter((each) => each.noun?.startsWith(noun));
+    const marked = ofNoun.filter((each) => preposition !== undefined && each.preposition === preposition);
+    const candidates = marked.length > 0 ? marked : ofNoun;
+    const found = candidates.find((each) => each.name === name);
+    if (found === undefined) return 0;
+    if (found !== candidates[0]) score = 0.5;
+    left.delete(found);
+  }
+  const remaining = [...left];
+  return typed.filter(({ noun }) => noun === undefined).every(({ name }, i) => remaining[i]?.name === name)
+    ? score
+    : 0;
+}
+
+/** Returns the words that stand before a target in some row, such as "store" and "zone". */
+function nounsOf(values: readonly string[]): string[] {
+  const targets = values.flatMap((value) => value.toLowerCase().split('	', 2).flatMap(targetsOfRow));
+  return [...new Set(targets.flatMap(({ noun }) => noun ?? []))];
+}
+
 /**
  * Scores a palette row against the search text, from 0 (no match) to 1 (best). `value` is the row's label, its hint and its extra search
- * terms, with a tab between them.
+ * terms, with a tab between them. `nouns` are those of all rows.
  */
-export function paletteMatchScore(value: string, sought: string): number {
+export function paletteMatchScore(value: string, sought: string, nouns = nounsOf([value])): number {
   const text = value.toLowerCase();
   const query = sought.trim().toLowerCase();
-  const [label = '', hint = ''] = text.split('\t');
+  const [label = '', hint = ''] = text.split('	');
   if (query === '' || label === query) return 1;
   const queryWords = wordsOf(query);
   // A single letter at the end may also be the start of the label's next word, which is still being typed.
   const endsMidWord = /[a-z]$/.test(query) && ` ${label}`.includes(` ${query}`);
-  const targets = queryWords.slice(0, endsMidWord ? -1 : undefined).filter(isTarget);
-  if (![label, hint].some((each) => hasInOrder(wordsOf(each), targets))) return 0;
+  const targets = typedTargets(
+    queryWords.slice(0, endsMidWord && isTarget(queryWords.at(-1) ?? '') ? -1 : undefined),
+    nouns,
+  );
+  const ofTargets = Math.max(...[label, hint].map((each) => targetScore(targetsOfRow(each), targets)));
+  return ofTargets * wordScore(label, text, query);
+}
+
+function wordScore(label: string, text: string, query: string): number {
   if (label.startsWith(query)) return 0.95;
   if (` ${label}`.includes(` ${query}`)) return 0.9;
   if (label.includes(query)) return 0.8;
@@ -30,10 +98,6 @@ export function paletteMatchScore(value: string, sought: string): number {
   const parts = query.split(/\s+/);
   if (parts.every((part) => label.includes(part))) return 0.6;
   return parts.every((part) => text.includes(part)) ? 0.4 : 0;
-}
-
-function hasInOrder(words: readonly string[], wanted: readonly string[]): boolean {
-  return words.reduce((found, word) => (word === wanted[found] ? found + 1 : found), 0) === wanted.length;
 }
 
 /**
@@ -51,8 +115,9 @@ export function rankPaletteRows(
   ];
   if (sought.trim() === '')
     return [...commands.filter(({ isRedundant }) => isRedundant !== true), ...library];
+  const nouns = nounsOf(commands.map(searchTextOfPaletteRow));
   const rankedRows = commands
-    .map((row) => ({ row, score: paletteMatchScore(searchTextOfPaletteRow(row), sought) }))
+    .map((row) => ({ row, score: paletteMatchScore(searchTextOfPaletteRow(row), sought, nouns) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || Number(a.row.impossible !== '') - Number(b.row.impossible !== ''))
     .map(({ row }) => row);
