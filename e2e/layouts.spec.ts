@@ -31,6 +31,8 @@ test('the presets are there without a run, and a cell is watched with its figure
   await page.goBack();
   await expect(sentence(page)).toContainText('Only Three cities');
   await expect(first).toBeInViewport();
+  await first.getByRole('button', { name: /^Watch/ }).click();
+  await expect(page.locator('[data-view=map]')).toBeVisible();
 });
 
 test('a layout of the builder is run beside two presets, and its link opens elsewhere @full', async ({

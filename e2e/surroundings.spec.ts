@@ -21,6 +21,39 @@ noisy(
   },
 );
 
+noisy('a screen or a tool that throws says so, and the run is kept', async ({ page }) => {
+  await openAt(page, 'first-light', '2s');
+  expect(await act(page, 'kill process=store-2')).toBe('');
+  const before = await page.evaluate(() => window.raftide.commands());
+  await page.evaluate(() => {
+    const { observe } = ResizeObserver.prototype;
+    ResizeObserver.prototype.observe = function (...given) {
+      if (document.body.dataset['broken'] && given[0].closest(document.body.dataset['broken']))
+        throw new Error('planted by a test');
+      observe.apply(this, given);
+    };
+  });
+  const breakWithin = (selector: string) =>
+    page.evaluate((each) => void (document.body.dataset['broken'] = each), selector);
+  const failure = page.locator('[data-failed]');
+
+  await breakWithin('.dock-tool');
+  await page.evaluate(() => window.raftide.show({ view: 'heat' }));
+  await expect(failure).toContainText(/could not be shown.*planted by a test/);
+  await expect(page.locator('[data-view=map]')).toBeVisible();
+  await breakWithin('');
+  await failure.getByRole('button', { name: 'Try again' }).click();
+  await expect(page.locator('[data-view=heat]')).toBeVisible();
+
+  await breakWithin('main');
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(failure).toContainText('This screen could not be shown');
+  await breakWithin('');
+  await failure.getByRole('button', { name: 'Back to the run' }).click();
+  await expect(page.locator('[data-view=map]')).toBeVisible();
+  expect(await page.evaluate(() => window.raftide.commands())).toEqual(before);
+});
+
 noisy('a script gets one line where a part cannot be fetched', async ({ page }) => {
   await page.route('**/assets/address-*', (route) => route.abort());
   await open(page, '');

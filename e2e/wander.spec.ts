@@ -8,6 +8,7 @@ import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import { readGolden } from '../tests/goldens.ts';
 import { drawsOf } from '../tests/matrix.ts';
 import { expect, frameOf, open, freshTest as test } from './helpers.ts';
+import { SCREEN_ROUTES } from '../src/scenario/link/route.ts';
 
 const SEED = Number(process.env['WANDER_SEED'] ?? 1);
 const DURATION_MS = Number(process.env['WANDER_S'] ?? drawsOf(40)) * 1_000;
@@ -18,6 +19,11 @@ const HANGS = 'a move that got no answer';
 const STORIES = CATALOGUE.map(({ id }) => readGolden(id))
   .filter(({ scenario, events }) => events < 50_000 && scenario !== 'huge')
   .map(({ scenario }) => scenario);
+
+const SCREENS = [
+  ...SCREEN_ROUTES.filter((route) => route !== 'design').map((route) => `#/${route}`),
+  '#/first-light',
+];
 
 const CONTROLS = ['button', 'menuitem', 'tab', 'option', 'radio', 'switch', 'checkbox'];
 const KEYS = [
@@ -78,6 +84,14 @@ const changeStory: Move = async (page, rng) => {
   await page.evaluate((next) => location.assign(next), hash);
   return `open ${hash}`;
 };
+
+const openScreen =
+  (hash?: string): Move =>
+  async (page, rng) => {
+    const next = hash ?? pick(rng, SCREENS) ?? '';
+    await page.evaluate((each) => location.assign(each), next);
+    return `open ${next}`;
+  };
 
 const seek: Move = async (page, rng) => {
   const seconds = rng.below(8_000) / 1_000;
@@ -166,6 +180,7 @@ const MOVES = (
     [reload, 1],
     [press(...KEYS), 3],
     [changeStory, 2],
+    [openScreen(), 2],
     [seek, 2],
     [passTheEnd, 2],
     [click('left', '.story-verbs'), 4],
@@ -174,9 +189,24 @@ const MOVES = (
   ] as const
 ).flatMap(([move, weight]) => Array.from({ length: weight }, () => move));
 
+/** The first moves: on each screen, click about, go Back and Forward, and click again. */
+const TOUR = SCREENS.flatMap((hash) => {
+  const inside = click('left', 'main');
+  return [
+    openScreen(hash),
+    inside,
+    inside,
+    travel('Back'),
+    inside,
+    travel('Forward'),
+    travel('Back'),
+    travel('Forward'),
+  ];
+});
+
 /** What is wrong with the page, or ''. Runs in the page. The stage is the first named section of `main`, or else all of it. */
 function fault(): string {
-  const box = document.querySelector('[role=alertdialog]');
+  const box = document.querySelector('[role=alertdialog], [data-failed]');
   if (box !== null) return `an error box: ${box.textContent}`;
   const sections = document.querySelectorAll<HTMLElement>('main section[aria-label]');
   const stage = [...sections].find(({ offsetHeight }) => offsetHeight > 0) ?? document.querySelector('main');
@@ -218,17 +248,19 @@ async function isTrapped(page: Page): Promise<boolean> {
 }
 
 test(`a restless visitor meets no error and no empty stage @full (seed ${SEED})`, async ({ page }) => {
-  test.setTimeout(DURATION_MS + 3 * PATIENCE_MS);
+  test.setTimeout(DURATION_MS + 5 * PATIENCE_MS);
   const rng = Rng.fromSeed(SEED);
   const done: string[] = [];
   const thrown: string[] = [];
   page.on('pageerror', (error) => thrown.push(error.stack ?? error.message));
+  page.on('console', (message) => void (message.type() === 'error' && thrown.push(message.text())));
   // With a listener, no file dialog opens.
   page.on('filechooser', () => undefined);
   await open(page, '');
   // The seed fixes the choices, but a run plays in real time: what there is to choose from can differ.
-  for (const end = Date.now() + DURATION_MS; Date.now() < end;) {
-    const move = (pick(rng, MOVES) ?? seek)(page, rng);
+  for (let end = Infinity; Date.now() < end;) {
+    if (done.length === TOUR.length) end = Date.now() + DURATION_MS;
+    const move = (TOUR[done.length] ?? pick(rng, MOVES) ?? seek)(page, rng);
     done.push(await Promise.race([move, setTimeout(PATIENCE_MS, HANGS, { ref: false })]));
     const since = Math.max(0, done.findLastIndex((each) => each.startsWith('open')) - 3);
     const message = `after ${done.length} moves:\n${done.slice(since).join('\n')}\n`;

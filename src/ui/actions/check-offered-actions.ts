@@ -43,9 +43,10 @@ export function useCheckedOfferedActions<O extends OfferedMenuAction>(
         checkOfferedActions(page, offers).then(storeCheckedOffers, page.crashed);
     };
     checkOffers();
-    return page.store.subscribe(({ shown }, before) => {
+    const unsubscribe = page.store.subscribe(({ shown }, before) => {
       if (shown !== before.shown) checkOffers();
     });
+    return unsubscribe;
   }, [page, offers]);
   return judged;
 }

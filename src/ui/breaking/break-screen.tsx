@@ -47,7 +47,9 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const givenRule = ruleById(id);
   // Playback pauses, but a running seek continues, so that Back finds the run at the seek's target.
-  useEffect(() => page.store.setState(PAUSED), [page, givenRule]);
+  useEffect(() => {
+    page.store.setState(PAUSED);
+  }, [page, givenRule]);
   const state = useBrokenRuleResult(givenRule);
   const comparison = 'both' in state ? state.both : null;
   const playableSides = playable(comparison);

@@ -39,7 +39,10 @@ const LAYOUT_MOMENT_US = 60 * US_PER_S;
 export function BuilderScreen({ from }: { from: BuilderStartingPoint }) {
   const page = usePage();
   const [session] = useState(() => new BuilderSession(page));
-  useEffect(() => session.start(), [session]);
+  useEffect(() => {
+    const stop = session.start();
+    return stop;
+  }, [session]);
   // Starting from a scenario also changes `from`, so a remount, as for another language, goes on with the edited scenario.
   useEffect(() => {
     if (from === 'new') session.startFrom(newScenario(say.builder.ownTitle));

@@ -81,7 +81,9 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const startOnMount = useRef(() => {
     if (!hasNoChanges && store.getState().variant === null) runComparison(changes, until);
   });
-  useEffect(() => startOnMount.current(), []);
+  useEffect(() => {
+    startOnMount.current();
+  }, []);
 
   const isRunning = progress?.stage === 'running';
   return (

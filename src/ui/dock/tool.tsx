@@ -5,6 +5,7 @@ import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { hasWaterfallChart } from '../base/refs.ts';
+import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 
 const InspectorPanel = lazyWithPrefetch(
   async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel,
@@ -42,8 +43,10 @@ export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {
   if (isLoading && !OF_DOCUMENT.includes(id))
     return <p className="tool-empty chart-voice">{say.waiting.tool}</p>;
   return (
-    <Suspense fallback={null}>
-      <Shown />
-    </Suspense>
+    <ErrorBoundary name={say.dock.tools[id]} shows={id}>
+      <Suspense fallback={null}>
+        <Shown />
+      </Suspense>
+    </ErrorBoundary>
   );
 });

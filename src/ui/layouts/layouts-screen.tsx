@@ -54,11 +54,15 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
     lastOpened = cell && { ...cell, column: columns[cell.index] };
     setOpened(lastOpened);
   };
-  useEffect(() => document.querySelector('.layouts-detail')?.scrollIntoView({ block: 'center' }), []);
+  useEffect(() => {
+    document.querySelector('.layouts-detail')?.scrollIntoView({ block: 'center' });
+  }, []);
   const [showsPublished, showPublished] = useState(false);
   const isWide = useWindowSize().w >= TABLE_MIN_WIDTH_PX;
   const words = say.layouts;
-  useEffect(() => page.controller.pause(), [page]);
+  useEffect(() => {
+    page.controller.pause();
+  }, [page]);
   const view = { request, columns, opened, open };
   const loadSwitch = (
     <Switch

@@ -21,7 +21,8 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
       slider.parentElement?.style.setProperty('--at', `${(100 * slider.valueAsNumber) / Math.max(1, last)}%`);
     };
     syncSlider(store.getState());
-    return store.subscribe(syncSlider);
+    const unsubscribe = store.subscribe(syncSlider);
+    return unsubscribe;
   }, [store, last]);
   const commitPosition = () => {
     if (!isDragged.current) return;

@@ -91,10 +91,11 @@ function useAble(switches: readonly ExerciseButton[]) {
       );
     };
     checkAvailability();
-    return page.store.subscribe((state, before) => {
+    const unsubscribe = page.store.subscribe((state, before) => {
       if ((['shown', 'commands', 'navigation', 'playing'] as const).some((key) => state[key] !== before[key]))
         checkAvailability();
     });
+    return unsubscribe;
   }, [page, switches]);
   return { able, isBusy };
 }

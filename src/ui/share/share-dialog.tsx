@@ -19,7 +19,9 @@ import { useLink } from './use-link.ts';
 export function ShareDialog() {
   const { store } = usePage();
   // Pause, so that all exports are of the same moment. A seek that is under way goes on.
-  useEffect(() => store.setState(PAUSED), [store]);
+  useEffect(() => {
+    store.setState(PAUSED);
+  }, [store]);
   const shown = useShown();
   const run = shown?.run ?? null;
   const hasPicture = useUi(({ screen }) => !screenHidesRun(screen));

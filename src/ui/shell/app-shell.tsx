@@ -58,9 +58,10 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 };
 
 export function AppShell({ page }: { page: Page }) {
-  useEffect(() => installKeyboardShortcuts(page), [page]);
-  useEffect(() => installPresenterKeys(page), [page]);
-  useEffect(installDoubleClickGuard, []);
+  useEffect(() => {
+    const removers = [installKeyboardShortcuts(page), installPresenterKeys(page), installDoubleClickGuard()];
+    return () => removers.forEach((remove) => remove());
+  }, [page]);
   return (
     <PageContext.Provider value={page}>
       <Everything />
@@ -70,37 +71,39 @@ export function AppShell({ page }: { page: Page }) {
 
 /** The whole page. It is remounted when the language changes, so that no pane keeps text in the old language. */
 function Everything() {
-  const page = usePage();
-  const { language, embed } = useUi((state) => ({ language: state.language, embed: state.embed }));
-  if (embed !== null) {
-    return (
-      <Suspense key={language} fallback={null}>
-        <Embedded view={embed} />
-        <CommandEditor />
-      </Suspense>
-    );
-  }
-
+  const { language, embed, screen } = useUi((state) => ({
+    language: state.language,
+    embed: state.embed,
+    screen: state.screen,
+  }));
+  // React reports an error in a clean-up to the nearest boundary that stays mounted, so this one outlasts every screen and language.
   return (
-    <Fragment key={language}>
-      <div className="flex h-full min-h-0 flex-col">
-        <CurrentScreen />
-      </div>
-
-      <Toasts />
-      <CommandEditor />
-      <ScreenReaderAnnouncer />
-      <DropHint />
-      <CrashAlert />
-      <ErrorBoundary page={page}>
-        <Dialogs />
+    <>
+      <ErrorBoundary name={say.errors.part.page} shows={screen}>
+        {embed === null ? (
+          <Fragment key={language}>
+            <div className="flex h-full min-h-0 flex-col">
+              <CurrentScreen />
+            </div>
+            <Toasts />
+            <CommandEditor />
+            <ScreenReaderAnnouncer />
+            <DropHint />
+            <Dialogs />
+          </Fragment>
+        ) : (
+          <Suspense key={language} fallback={null}>
+            <Embedded view={embed} />
+            <CommandEditor />
+          </Suspense>
+        )}
       </ErrorBoundary>
-    </Fragment>
+      <CrashAlert />
+    </>
   );
 }
 
 function CurrentScreen() {
-  const page = usePage();
   const screen = useUi((state) => state.screen);
   const { hasDocument, hasLesson, isFramed } = useUi((state) => ({
     hasDocument: state.history !== null,
@@ -111,7 +114,7 @@ function CurrentScreen() {
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
   if (hasCrashed && screenHidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const withErrorBoundary = (content: ReactNode, fallback: ReactNode) => (
-    <ErrorBoundary page={page}>
+    <ErrorBoundary name={say.errors.part.screen} shows={screen}>
       <Suspense
         fallback={
           <>
@@ -148,7 +151,7 @@ function CurrentScreen() {
       {screen.kind === 'run' && <HeaderBar />}
       {screen.kind === 'run' && withErrorBoundary(hasLesson ? <LessonView /> : <StoryView />, null)}
       {rule === null && !isFramed && (
-        <ErrorBoundary page={page}>
+        <ErrorBoundary name={say.dock.title} shows={screen}>
           <Dock />
         </ErrorBoundary>
       )}
@@ -161,9 +164,10 @@ function CourseScreen() {
   const { store } = usePage();
   useEffect(() => {
     store.setState({ dialog: 'stories' });
-    return store.subscribe(({ dialog, screen }) => {
+    const unsubscribe = store.subscribe(({ dialog, screen }) => {
       if (dialog === null && screen.kind === 'course') store.setState({ screen: RUN_SCREEN });
     });
+    return unsubscribe;
   }, [store]);
   return <HeaderBar title={say.stories.title} hasLink={false} />;
 }
@@ -188,10 +192,12 @@ function CommandEditor() {
   const isEditing = useUi((state) => state.editing !== null);
   const formRequest = useUi((state) => state.asking);
   return (
-    <Suspense fallback={null}>
-      {isEditing && <EditCommand />}
-      {formRequest !== null && <NewAction key={JSON.stringify(formRequest)} question={formRequest} />}
-    </Suspense>
+    <ErrorBoundary name={say.errors.part.dialog} shows={formRequest ?? isEditing} floats>
+      <Suspense fallback={null}>
+        {isEditing && <EditCommand />}
+        {formRequest !== null && <NewAction key={JSON.stringify(formRequest)} question={formRequest} />}
+      </Suspense>
+    </ErrorBoundary>
   );
 }
 
@@ -209,16 +215,21 @@ function DropHint() {
 function Dialogs() {
   // Prefetching must not compete with the download of the engine, or with a long seek.
   const isBusy = useUi((state) => state.frame === null || state.pendingSeek !== null);
-  useEffect(() => (isBusy ? undefined : prefetchWhenIdle()), [isBusy]);
+  useEffect(() => {
+    const stop = isBusy ? undefined : prefetchWhenIdle();
+    return stop;
+  }, [isBusy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,
   }));
   const Dialog = dialog === null ? null : DIALOGS[dialog];
   return (
-    <Suspense fallback={null}>
-      {paletteOpen && <Palette />}
-      {Dialog !== null && <Dialog />}
-    </Suspense>
+    <ErrorBoundary name={say.errors.part.dialog} shows={dialog ?? paletteOpen} floats>
+      <Suspense fallback={null}>
+        {paletteOpen && <Palette />}
+        {Dialog !== null && <Dialog />}
+      </Suspense>
+    </ErrorBoundary>
   );
 }

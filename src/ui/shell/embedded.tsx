@@ -10,7 +10,7 @@ import { TimestampSourceSwitch } from '../widgets/timestamp-source-switch.tsx';
 import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { HeaderNotes } from '../widgets/notes.tsx';
-import { CrashAlert, Toasts } from './notices.tsx';
+import { Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { lessonIfOpen } from '../state/lesson.ts';
@@ -28,7 +28,6 @@ const Path = lazy(async () => ({
 
 /** The page as embedded in another site: a story, one part of a story, one tool, a lesson, or the screen that breaks a rule. */
 export function EmbeddedPage({ view }: { view: EmbedView }) {
-  const page = usePage();
   const tool = toolOfView(view);
   const screen = useUi((state) => state.screen);
   const rule = view === 'story' ? brokenRuleOf(screen) : null;
@@ -43,7 +42,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
       <div className="embedded flex h-full min-h-0 flex-col">
         <EmbedHeader isFramed={isLessonOrRuleView} />
         <HeaderNotes hasRun />
-        <ErrorBoundary page={page}>
+        <ErrorBoundary name={say.errors.part.screen} shows={screen}>
           {hasLesson || rule !== null ? (
             framedView
           ) : (
@@ -65,7 +64,6 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
         </ErrorBoundary>
       </div>
       <Toasts />
-      <CrashAlert />
     </>
   );
 }

@@ -20,7 +20,9 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
   );
   const progress = streams.map(({ answer, running }) => `${running} ${answer?.at}`).join();
   // In a low window the answers lie below the clusters, out of view.
-  useEffect(() => reveal(isOwnQuery && progress !== '' ? answers.current : null), [isOwnQuery, progress]);
+  useEffect(() => {
+    reveal(isOwnQuery && progress !== '' ? answers.current : null);
+  }, [isOwnQuery, progress]);
   const example = `SELECT * FROM ${streams[0]?.views.at(-1)?.name ?? 'accounts'}`;
   return (
     <section className="streams-sql" aria-label="SQL">

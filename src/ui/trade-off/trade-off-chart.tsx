@@ -170,7 +170,9 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
     return points.find(({ line }) => line === chosen.line) ?? points[0] ?? chosen;
   };
   // Take over the focus, since the lesson's button that opened this chart has been removed.
-  useEffect(() => focusIfFocusWasLost(input.current), []);
+  useEffect(() => {
+    focusIfFocusWasLost(input.current);
+  }, []);
   // Use the native `change` event, which fires on release. React's onChange fires throughout a drag.
   useEffect(() => {
     const element = input.current;

@@ -13,6 +13,11 @@ export function lazyWithPrefetch<P extends object>(load: () => Promise<Component
   return lazy(async () => ({ default: await load() }));
 }
 
+/** True for the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */
+export function isModuleLoadError(error: string): boolean {
+  return /dynamically imported module|Importing a module script failed|Unable to preload/.test(error);
+}
+
 /** A scheduler for the browser's idle time. Tests supply their own. */
 interface Idle {
   request(work: () => void): number;

@@ -19,7 +19,10 @@ export function HeadlineSentence({ words, children }: { words: string; children?
     'short',
   );
   const box = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => (box.current === null ? undefined : keepFitted(box.current)), [words]);
+  useLayoutEffect(() => {
+    const stop = box.current === null ? undefined : keepFitted(box.current);
+    return stop;
+  }, [words]);
   return (
     <p
       ref={box}

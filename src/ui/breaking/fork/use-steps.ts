@@ -16,7 +16,8 @@ export function useShownStepCount(count: number): readonly [shown: number, move:
     };
     const ignore = ({ target }: KeyboardEvent) =>
       target instanceof Element && target.closest('[role=dialog], [role=menu], input, select') !== null;
-    return tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) }, { ignore });
+    const unbind = tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) }, { ignore });
+    return unbind;
   }, [moveStep]);
   return [count - hidden, moveStep];
 }

@@ -27,7 +27,9 @@ export function PasteDialog() {
   const { readings, zoneLabel } = useStore(pastedClusterStore);
   const importedCluster = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
   // Pause the run: the dialog hides it, and parsing a large text needs the CPU.
-  useEffect(() => controller.pause(), [controller]);
+  useEffect(() => {
+    controller.pause();
+  }, [controller]);
   return (
     <ModalDialog
       title={say.header.inspect}
