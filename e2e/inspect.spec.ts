@@ -88,7 +88,9 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);
   await seek(page, '6s');
-  expect((await frameOf(page)).regions.filter(({ leader }) => leader === 0).map(({ id }) => id)).toEqual([6]);
+  expect((await frameOf(page)).regions.filter(({ leader }) => leader === 0).map(({ id }) => id)).toEqual([
+    60,
+  ]);
   await expect(page.locator('[data-caption]')).toContainText(
     /1 of \d+ Regions is unavailable, without a majority/,
   );
@@ -124,7 +126,7 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
   expect((await axeOn(page).include('[data-view=story]').analyze()).violations).toEqual([]);
   await press(page, 'Region 60: no majority');
-  await expect(inspector(page).getByText('real id')).toBeVisible();
+  await expect(inspector(page).getByRole('heading', { name: /^Region 60/ })).toBeVisible();
   await press(page, 'Tools');
   await expect(inspector(page)).toHaveCount(0);
 

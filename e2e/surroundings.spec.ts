@@ -1,5 +1,5 @@
 import { test as noisy } from '@playwright/test';
-import { act, expect, momentOf, open, openAt, seek, freshTest as test } from './helpers.ts';
+import { act, expect, momentOf, open, openAt, seek, freshTest as test, chooseInMenu } from './helpers.ts';
 
 // The browser prints each request that fails.
 noisy(
@@ -46,7 +46,7 @@ noisy('a screen or a tool that throws says so, and the run is kept', async ({ pa
   await expect(page.locator('[data-view=heat]')).toBeVisible();
 
   await breakWithin('main');
-  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await chooseInMenu(page, 'Edit');
   await expect(failure).toContainText('This screen could not be shown');
   await breakWithin('');
   await failure.getByRole('button', { name: 'Back to the run' }).click();

@@ -253,7 +253,9 @@ test(`a restless visitor meets no error and no empty stage @full (seed ${SEED})`
   const done: string[] = [];
   const thrown: string[] = [];
   page.on('pageerror', (error) => thrown.push(error.stack ?? error.message));
-  page.on('console', (message) => void (message.type() === 'error' && thrown.push(message.text())));
+  page.on('console', (message) => {
+    if (message.type() === 'error') thrown.push(message.text());
+  });
   // With a listener, no file dialog opens.
   page.on('filechooser', () => undefined);
   await open(page, '');

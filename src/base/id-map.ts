@@ -1,24 +1,35 @@
 /** The number of ids in each page (sub-array) of an `IdArray`. It is a round number because ranges of ids start just after round numbers. */
 const PAGE_SIZE = 1_000;
 
-/** Maps integer ids to values. Ids come in dense ranges, so paged arrays suffice: a lookup takes one memory read where a `Map` takes three. */
+/** The most pages, and the most unused places before a new id in its page. Both bound the memory that scattered ids could waste. */
+const PAGES_MAX = 256;
+const GAP_MAX = 128;
+
+/**
+ * Maps integer ids to values. Most ids come in dense ranges, which paged arrays hold: a lookup takes one memory read where a `Map` takes
+ * three. The scattered ids of an imported cluster go to a `Map`.
+ */
 export class IdArray<V> {
   private pages: ((V | undefined)[] | undefined)[] = [];
+  private scattered: Map<number, V | undefined> | null = null;
 
   get(id: number): V | undefined {
-    return this.pages[Math.floor(id / PAGE_SIZE)]?.[id % PAGE_SIZE];
+    return this.pages[Math.floor(id / PAGE_SIZE)]?.[id % PAGE_SIZE] ?? this.scattered?.get(id);
   }
 
   set(id: number, value: V | undefined): void {
     const page = Math.floor(id / PAGE_SIZE);
-    put(put(this.pages, page, this.pages[page] ?? []), id % PAGE_SIZE, value);
+    const isFar = page >= PAGES_MAX || id % PAGE_SIZE > (this.pages[page]?.length ?? 0) + GAP_MAX;
+    if (isFar || this.scattered?.has(id) === true) (this.scattered ??= new Map()).set(id, value);
+    else put(put(this.pages, page, this.pages[page] ?? []), id % PAGE_SIZE, value);
   }
 
   clone(copyOf: (value: V) => V): IdArray<V> {
+    const copyValue = (value: V | undefined) => (value === undefined ? value : copyOf(value));
     const copy = new IdArray<V>();
-    copy.pages = this.pages.map((page) =>
-      page?.map((value) => (value === undefined ? value : copyOf(value))),
-    );
+    copy.pages = this.pages.map((page) => page?.map(copyValue));
+    copy.scattered =
+      this.scattered && new Map([...this.scattered].map(([id, value]) => [id, copyValue(value)]));
     return copy;
   }
 }

@@ -65,8 +65,7 @@ describe('inspect --document --keep-names', () => {
     expect(scenario.cluster.replicas).toBe(3);
     const engine = engineAt(scenario, 4_000_000);
     expect(engine.refusals).toEqual([]);
-    // The leaders are on the imported cluster's stores 4, 4 and 7, which become the simulated stores 2, 2 and 3.
-    expect(engine.frame().regions.map((row) => row.leader)).toEqual([2, 2, 3]);
+    expect(engine.frame().regions.map((row) => row.leader)).toEqual([4, 4, 7]);
     expect(engine.report().ok).toBe(true);
   });
 
@@ -103,7 +102,7 @@ describe('inspect --document --keep-names', () => {
     expect(scenario.cluster.splitKeys).toEqual(['t5']);
     expect(scenario.cluster.azs.map((zone) => zone.name)).toContain('no zone label');
     expect(scenario.commands).toEqual(
-      ['store-4', 'store-5'].map((process) => ({ at: 0, do: 'kill', process })),
+      ['store-8', 'store-9'].map((process) => ({ at: 0, do: 'kill', process })),
     );
     expect(notes).toMatch(/stores 8, 9.*Left out: 1 tombstone.*Voters are left on store 9/s);
   });

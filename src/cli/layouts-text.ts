@@ -4,12 +4,7 @@ import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { healthyMetricsOf, minMaxOf } from '../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../scenario/layouts/cells.ts';
-import {
-  dataCopyCountOf,
-  customTimersOf,
-  isImportedLayout,
-  withRealStoreIds,
-} from '../scenario/layouts/layout.ts';
+import { dataCopyCountOf, customTimersOf, isImportedLayout } from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
 import { formatTable } from './table.ts';
 import { countWithNoun } from '../model/words/amounts.ts';
@@ -64,11 +59,11 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
     `a write        ${formatEach(healthyMetrics.writeMs, (ms) => ms)}`,
     `a leader read  ${formatEach(healthyMetrics.reads, ({ leaderMs }) => leaderMs)}`,
     `a stale read   ${formatEach(healthyMetrics.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
-    formatTable([headings, ...results.cellsOf(layout).map((cell) => rowOf(cell, layout))]),
+    formatTable([headings, ...results.cellsOf(layout).map(rowOf)]),
   ].join('\n');
 }
 
-function rowOf(cell: LayoutFailureResult, layout: ScenarioDoc): string[] {
+function rowOf(cell: LayoutFailureResult): string[] {
   const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
   const stoppedText = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
   return [
@@ -78,30 +73,27 @@ function rowOf(cell: LayoutFailureResult, layout: ScenarioDoc): string[] {
     spanOf(lostWrites, 1, '') ?? 'unknown',
     spanOf(writeMsAfter, 1, ' ms') ?? '-',
     `${spanOf(cell.stoppedRegions, 1, '')} of ${cell.regions}`,
-    notesOf(cell, layout),
+    notesOf(cell),
   ];
 }
 
-function notesOf(
-  {
-    violated,
-    remedy,
-    runs,
-    slower,
-    isUneven,
-    slowdown,
-    slowestMsAfter,
-    isStandbyStuck,
-    shown: { stoppedRealIds = [] },
-  }: LayoutFailureResult,
-  layout: ScenarioDoc,
-): string {
+function notesOf({
+  violated,
+  remedy,
+  runs,
+  slower,
+  isUneven,
+  slowdown,
+  slowestMsAfter,
+  isStandbyStuck,
+  shown: { stoppedRealIds = [] },
+}: LayoutFailureResult): string {
   const steps = runs.flatMap(({ step }) => step ?? []);
   const writesResumeText = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
   const stepResultText =
     steps[0] === undefined
       ? 'not played'
-      : `${withRealStoreIds(steps[0].commands.join(', '), layout)}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
+      : `${steps[0].commands.join(', ')}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     violated.length > 0 && `NOT ok: ${violated.join(', ')}`,

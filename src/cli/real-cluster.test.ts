@@ -86,8 +86,8 @@ test('the simulated PD gives each Region the reason of the facts', () => {
   for (const [imported, at] of moments) {
     const engine = started(imported);
     engine.advance(at);
-    for (const [i, { why, ofNeighbour, region }] of mergeVerdicts(imported).entries()) {
-      const { facts } = must(engine.inspect(`region:${i + 1}`), 'the Region');
+    for (const { why, ofNeighbour, region } of mergeVerdicts(imported)) {
+      const { facts } = must(engine.inspect(`region:${region.id}`), 'the Region');
       const said = JSON.stringify(facts.find(({ name }) => name === 'merge-checker')?.says ?? []);
       expect(said.match(/(?<=rest\.)[\w-]+/g) ?? [null], `Region ${region.id} at ${at}`).toEqual(
         ofNeighbour ? ['neighbour', why] : [why],
@@ -118,9 +118,7 @@ test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', 
     engine.advance(6 * US_PER_S);
     const unled = engine.frame().regions.filter(({ leader }) => leader === 0);
     const already = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
-    expect(sortedUnique(unled.map(({ id }) => imported.regions[id - 1]?.id ?? 0))).toEqual(
-      sortedUnique([...regions, ...already]),
-    );
+    expect(sortedUnique(idsOf(unled))).toEqual(sortedUnique([...regions, ...already]));
     expect([engine.refusals, engine.report().ok]).toEqual([[], true]);
   }
 });

@@ -1,6 +1,7 @@
 import { workerTaskTagOfRegion } from '../model/fault-effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
+import { ID_MAX } from '../model/ids.ts';
 
 /** The lanes (workers) of a store that can be stalled. `scan` has several workers, which stall together. */
 const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'log-read'];
@@ -8,7 +9,7 @@ const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'l
 const params = [
   processParam('process', 'a store'),
   choiceParam('lane', 'which worker', LANES, 'apply'),
-  numberParam('region', 'only the work of this Region; 0 for all', 0, 0, 1_000_000_000, 'region'),
+  numberParam('region', 'only the work of this Region; 0 for all', 0, 0, ID_MAX, 'region'),
 ];
 
 export const stallLaneFault: FaultKind = {

@@ -3,6 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from './condition.ts';
 import { parseStopCondition, STOP_CONDITION_METRICS } from './condition.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
+import { ID_MAX } from './ids.ts';
 
 /**
  * Argument validators shared by the package and `window.raftide`. They use no schema library, which would add 5 kB to the page's first
@@ -89,7 +90,7 @@ export function fieldsValidator<T extends object>(shapes: {
 
 export const ENGINE_STEP_KINDS = ['event', 'message', 'tick'] as const;
 
-const region = nullableValidator(wholeNumberValidator(1, 1_000_000_000));
+const region = nullableValidator(wholeNumberValidator(1, ID_MAX));
 
 const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;

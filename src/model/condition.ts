@@ -42,7 +42,7 @@ export function parseStopCondition(text: string): RunCondition | null {
   const tail = rest.join(' ');
   switch (word) {
     case 'leader': {
-      const match = /^(?:region=(\d{1,9}))?$/.exec(tail);
+      const match = /^(?:region=(\d{1,15}))?$/.exec(tail);
       if (match !== null) return { on: 'leader', region: match[1] === undefined ? null : Number(match[1]) };
       break;
     }

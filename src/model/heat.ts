@@ -14,9 +14,9 @@ export interface HeatMapWindow {
   readonly startKeys: readonly string[];
   readonly startWords: readonly string[];
   /** For each cell of the heat map, the Region that holds its keys; 0 if none was known. */
-  readonly regions: Int32Array;
+  readonly regions: Float64Array;
   /** For each cell of the heat map, the store that led its Region; 0 if none did. */
-  readonly leaders: Int16Array;
+  readonly leaders: Float64Array;
   /** For each cell of the heat map, the applied writes per second. */
   readonly writes: Float32Array;
   /** For each cell of the heat map, the age of its resolved ts in ms; −1 if no capture subscribes to it. */

@@ -4,7 +4,7 @@
 export type RegionId = number;
 /** One replica of a Region; unique in its cluster. */
 export type PeerId = number;
-/** A TiKV store as PD knows it. Recovery-cluster stores start at 101, so ids never collide in a trace. */
+/** A TiKV store as PD knows it. The downstream cluster's stores have other ids than the upstream's, so ids never collide in a trace. */
 export type StoreId = number;
 /** The name of a simulated process, which can crash: `store-1`, `pd-1`, `etcd-1`, `capture-a`, `client-1`, `r-store-101`, `r-pd-1`. */
 export type ProcessId = string;
@@ -14,6 +14,13 @@ export type CaptureId = string;
 /** Which of the two clusters a process belongs to. */
 export type ClusterName = 'upstream' | 'recovery';
 export type ZoneId = string;
+
+/** The highest id of a store or Region. An imported cluster keeps its real ids, which can exceed 32 bits. */
+export const ID_MAX = 999_999_999_999_999;
+
+export function storeProcessIn(cluster: ClusterName, store: StoreId): ProcessId {
+  return cluster === 'recovery' ? `r-store-${store}` : `store-${store}`;
+}
 
 /** Returns the cluster of a process. Stores, PD, captures and clients of the downstream cluster are named `r-…`. */
 export function clusterOf(process: ProcessId): ClusterName {

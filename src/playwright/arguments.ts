@@ -10,6 +10,7 @@ import {
 import type { Validator } from '../model/arguments.ts';
 import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { DemoError } from './errors.ts';
+import { ID_MAX } from '../model/ids.ts';
 
 /**
  * The arguments that the driver's calls accept. No compiler checks a script in an `.mjs` file, and a step that ignored a mistyped argument
@@ -48,7 +49,7 @@ function fields(checks: Readonly<Record<string, Check>>): Check {
 }
 
 const checkBoolean = checkFromPredicate('true or false', (input) => typeof input === 'boolean');
-const id = wholeNumberValidator(1, 1_000_000_000);
+const id = wholeNumberValidator(1, ID_MAX);
 const ref = text('a reference such as "region:3"');
 const file = text('the name of a file');
 const checkTextPattern = checkFromPredicate(

@@ -15,14 +15,14 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { suggestFieldToVary, variableFieldsOf } from '../../src/scenario/trade-off/fields.ts';
 import { sideEffectsOf } from './side-effects.ts';
 
-const DEAD = 9;
+const DEAD = 19;
 
 /** Twelve Regions on nine stores, of which the last is Down. */
 function pasted(): ScenarioDoc {
   const { stores, regions } = randomSyntheticCluster(12, 1);
   const sketch = {
     regions,
-    stores: stores.map((store, i) => (i + 1 === DEAD ? { ...store, state: 'Down' as const } : store)),
+    stores: stores.map((store) => (store.id === DEAD ? { ...store, state: 'Down' as const } : store)),
   };
   const cluster = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
   return must(scenarioOfImportedCluster(cluster).scenario, 'a scenario');
@@ -41,7 +41,7 @@ test('PD counts a pasted Down store as down from the start, and moves nothing to
   const scenario = pasted();
   const { peers, stores } = engineAt(scenario, 4 * US_PER_S).frame();
   expect(stores.find(({ id }) => id === DEAD)).toMatchObject({ health: 'down' });
-  expect(scenario.cluster.stores[DEAD - 1]?.down).toBe(true);
+  expect(scenario.cluster.stores.at(-1)?.down).toBe(true);
   expect(peers.filter(({ store }) => store === DEAD).length).toBeLessThanOrEqual(replicasOn(scenario, DEAD));
 });
 
@@ -73,8 +73,8 @@ test('the edits of stores, replicas and load keep the placement, and give a Down
   expect(replicasOn(edited(start, { do: 'replicas', value: 2 }), DEAD)).toBe(0);
   expect(edited(start, { do: 'load', load: 'bank' }).cluster.regions).toEqual(start.cluster.regions);
   const smaller = edited(start, { do: 'removeServer', kind: 'store', index: 0 });
-  expect(replicasOn(smaller, DEAD - 1)).toBe(before);
-  expect(smaller.commands).toEqual([{ at: 0, do: 'kill', process: `store-${DEAD - 1}` }]);
+  expect(replicasOn(smaller, DEAD)).toBe(before);
+  expect(smaller.commands).toEqual([{ at: 0, do: 'kill', process: `store-${DEAD}` }]);
   expect(smaller.cluster.regions?.map(({ voters }) => voters.length)).toEqual(Array(12).fill(3));
 });
 
@@ -93,7 +93,7 @@ test('a baseline keeps a Down store dead, and Trade-off does not take its death 
 test('a notice names stores by their real ids', () => {
   const before = edited(pasted(), {
     do: 'addCommand',
-    command: { at: US_PER_S, do: 'kill', process: 'store-2' },
+    command: { at: US_PER_S, do: 'kill', process: 'store-12' },
   });
   const edit = { do: 'removeServer', kind: 'store', index: 1 } as const;
   expect(sideEffectsOf(edit, before, edited(before, edit))).toContain('removed “kill store 12” at 1.000 s');

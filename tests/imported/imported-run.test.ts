@@ -18,7 +18,6 @@ import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { outageAndProgressCurves } from '../../src/ui/cluster/board/imported-curves.ts';
 import { storeBarsAt } from '../../src/ui/cluster/board/imported-stores.ts';
-import { withRealIds } from '../../src/ui/subjects/imported.ts';
 
 /** The picture and the sentence of an imported cluster, held against the sketch that it was made of. */
 
@@ -85,7 +84,7 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   );
   act({ do: 'killAz', az: 'az-2' });
   engine.advance(4 * S);
-  expect(counts().stopped).toEqual([{ id: 5, hasMajority: false }]);
+  expect(counts().stopped).toEqual([{ id: SKETCH.regions[4]?.id, hasMajority: false }]);
   expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions are unavailable, without a majority.');
   const led = SKETCH.regions.filter(({ leader = 0 }) => leader >= 14 && leader <= 16).length;
   expect(Math.max(...curves().stopped.map(({ value }) => value))).toBe(JOINED * led);
@@ -151,7 +150,7 @@ test('a plan that the visitor cancels is not called done', () => {
   const scenario = documentOf(SKETCH, 'remove 11');
   const { engine, act, sentence } = watch(scenario);
   engine.advance(S / 2);
-  act({ do: 'cancelDeleteStore', store: 1 });
+  act({ do: 'cancelDeleteStore', store: 11 });
   engine.advance(scenario.untilUs);
   expect(sentence()).toMatch(/^Store 11 stays in service, against the plan\. PD /);
   expect(sentence()).not.toMatch('Done');
@@ -181,12 +180,6 @@ test('an Offline store without a plan is emptied, or PD’s reason is given', ()
   expect(sentenceWith([11, 12, 13, 14])).toMatch(/^Store 11 is empty at .* PD moved 1 replica\.$/);
   expect(sentenceWith([11, 12, 13])).toBe(
     'Stalled with 1 replica on store 11. No store can take a replica of Region 700.',
-  );
-});
-
-test('stores and Regions are named by their real ids, and new stores are counted', () => {
-  expect(withRealIds('Store 2 sends Region 3 to store-11', documentOf(SKETCH, 'add 3'))).toBe(
-    'Store 12 sends Region 102 to new store 2',
   );
 });
 

@@ -14,6 +14,7 @@ import { validate } from '../../src/scenario/document/validate.ts';
 import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
 import { cityPairKey, withCityMap } from '../../src/scenario/layouts/city-map.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
+import { storeSpecOf } from '../../src/scenario/document/ids.ts';
 
 const { stores, regions } = randomSyntheticCluster(40, 1);
 
@@ -47,7 +48,7 @@ function played(layout: ScenarioDoc, run: string) {
 test('a pasted cluster keeps its misplaced Region, and is the same layout when its link is opened', () => {
   const layout = pasted();
   const zonesOf = (voters: readonly number[]) =>
-    new Set(voters.map((id) => layout.cluster.stores[id - 1]?.az)).size;
+    new Set(voters.map((id) => storeSpecOf(layout.cluster, id)?.az)).size;
   expect(validate(layout)).toBeNull();
   expect(layout.config.raft).toEqual(DEFAULT_CONFIG.raft);
   expect(layout.cluster.regions?.map(({ voters }) => zonesOf(voters)).sort((a, b) => a - b)).toEqual([

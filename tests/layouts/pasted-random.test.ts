@@ -15,6 +15,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { possibleFailuresOf } from '../../src/scenario/layouts/failures.ts';
 import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
 import { TEST_ALL } from '../matrix.ts';
+import { storeSpecOf } from '../../src/scenario/document/ids.ts';
 
 /** Six stores in three zones. Regions are small, and some are misplaced, leaderless, in a joint state or have a silent replica. */
 function randomCluster(seed: number, count = 8): SyntheticCluster {
@@ -110,11 +111,12 @@ test('the sample of a cluster of any size has a Region that stops wherever the d
   for (const [i, sketch] of sketches.entries()) {
     const imported = pasted(sketch);
     const layout = layoutOf(imported);
-    const { regions = [], stores } = layout.cluster;
+    const { regions = [] } = layout.cluster;
     const isKilled = (store: number) =>
       layout.commands.some((each) => each.do === 'kill' && each.process === `store-${store}`);
     for (const [id, expected] of diagnosed(imported, layout).filter(([each]) => each.startsWith('zone:'))) {
-      const survives = (store: number) => !isKilled(store) && `zone:${stores[store - 1]?.az}` !== id;
+      const survives = (store: number) =>
+        !isKilled(store) && `zone:${storeSpecOf(layout.cluster, store)?.az}` !== id;
       const stops = regions.some(({ voters }) => 2 * voters.filter(survives).length <= voters.length);
       expect([i, id, stops]).toEqual([i, id, expected.length > 0]);
     }

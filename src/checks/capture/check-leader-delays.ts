@@ -49,14 +49,14 @@ export class CheckLeaderDelays {
 
   /**
    * True if a CheckLeader round of the store `asker` may have timed out. That needs a voter that has been silent at some time after
-   * `since`, and a Region (id up to `newest`) without a responsive majority to end the round early.
+   * `since`, and one of `regions` without a responsive majority to end the round early.
    */
-  delayRoundOf(asker: StoreId, since: SimTime, newest: RegionId): boolean {
+  delayRoundOf(asker: StoreId, since: SimTime, regions: readonly RegionId[]): boolean {
     const isSilent = (store: StoreId) =>
       this.paused.includes(`store-${store}`) ||
       (this.lostAt.get(`store-${asker}>store-${store}`) ?? -Infinity) >= since;
     let [isWaiting, lacksMajority] = [false, false];
-    for (let region = 1; region <= newest; region++) {
+    for (const region of regions) {
       const voters = this.voters.get(region, asker);
       if (voters === undefined) continue;
       const refusers = this.refusers.get(region, asker) ?? [];

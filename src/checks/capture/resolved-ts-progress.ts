@@ -82,7 +82,8 @@ class ResolvedTsProgress extends CheckBase {
   private storeCalmSince = new Map<StoreId, SimTime>();
   private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
   private down: readonly (StoreId | null)[] = [];
-  private newestRegion: RegionId = 0;
+  /** The Regions that have been seen. Clones share the list, so it is replaced and never changed. */
+  private regions: readonly RegionId[] = [];
   private grantedAt = new Map<StoreId, SimTime>();
   /**
    * When PD last granted a timestamp to a client. It proves that PD responds even if a store has no timestamp cache, and so asks PD only
@@ -151,7 +152,7 @@ class ResolvedTsProgress extends CheckBase {
         return;
       case 'region.updated': {
         this.silent.onRegion(event);
-        this.newestRegion = Math.max(this.newestRegion, event.region);
+        if (this.ranges.get(event.region) === undefined) this.regions = [...this.regions, event.region];
         const leader = this.leaders.get(event.region);
         if (leader !== undefined) this.leaders.set(event.region, { ...leader, since: at });
         if (event.version >= (this.ranges.get(event.region)?.version ?? 0)) {
@@ -217,7 +218,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.subscriptions = new Map(this.subscriptions);
     copy.faults = this.faults;
     copy.down = this.down;
-    copy.newestRegion = this.newestRegion;
+    copy.regions = this.regions;
     copy.calmSince = this.calmSince;
     copy.storeCalmSince = new Map(this.storeCalmSince);
     copy.grantedAt = new Map(this.grantedAt);
@@ -323,7 +324,7 @@ class ResolvedTsProgress extends CheckBase {
       }
       // Excuse the stall if a CheckLeader round may be waiting for its timeout. Such a round may have begun just before the last resolved
       // ts was published.
-      if (this.silent.delayRoundOf(store, each.since - BLOCKER_AGE_MIN_US, this.newestRegion)) continue;
+      if (this.silent.delayRoundOf(store, each.since - BLOCKER_AGE_MIN_US, this.regions)) continue;
       const statement = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, statement));
     }
@@ -382,7 +383,7 @@ class ResolvedTsProgress extends CheckBase {
   private ledSince(key: string): SimTime {
     const encodedKey = encodeRawKey(key);
     let [holder, version] = [0, -1];
-    for (let region = 1; region <= this.newestRegion; region++) {
+    for (const region of this.regions) {
       const range = this.ranges.get(region);
       if (range !== undefined && range.version > version && rangeContains(range, encodedKey))
         [holder, version] = [region, range.version];

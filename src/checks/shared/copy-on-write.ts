@@ -72,16 +72,18 @@ export class CopyOnWriteList<T> {
   }
 }
 
+const INT32_MAX = 0x7fff_ffff;
+
 /**
- * Three 32-bit words for each index of a raft log; all 0 where nothing was set. Chunks are small because the
- * newest chunk of every log is copied at every keyframe.
+ * Three integers for each index of a raft log; all 0 where nothing was set. Chunks are small because the newest chunk of every log is
+ * copied at every keyframe. A chunk has 32-bit words until an id of an imported cluster needs more.
  */
 export class CopyOnWriteTriples {
   private static readonly SIZE = 128;
   /** The position of the chunk written last, cached while this array owns that chunk: nearly every access is to the end of a log. */
   private openAt = -1;
-  private open: Int32Array | null = null;
-  private chunks: (Chunk<Int32Array> | undefined)[] = [];
+  private open: Int32Array | Float64Array | null = null;
+  private chunks: (Chunk<Int32Array | Float64Array> | undefined)[] = [];
   private token: object = {};
 
   /** Word `field` (0, 1 or 2) of the entry at `index`. */
@@ -92,7 +94,13 @@ export class CopyOnWriteTriples {
   }
 
   set(index: number, first: number, second: number, third: number): void {
-    const data = this.own(Math.floor(index / CopyOnWriteTriples.SIZE));
+    const page = Math.floor(index / CopyOnWriteTriples.SIZE);
+    let data = this.own(page);
+    if (Math.max(second, third) > INT32_MAX && data instanceof Int32Array) {
+      data = Float64Array.from(data);
+      this.chunks[page] = { owner: this.token, data };
+      this.open = data;
+    }
     const offset = (index % CopyOnWriteTriples.SIZE) * 3;
     data[offset] = first;
     data[offset + 1] = second;
@@ -107,7 +115,7 @@ export class CopyOnWriteTriples {
     return copy;
   }
 
-  private own(page: number): Int32Array {
+  private own(page: number): Int32Array | Float64Array {
     if (page === this.openAt && this.open !== null) return this.open;
     let chunk = this.chunks[page];
     if (chunk === undefined || chunk.owner !== this.token) {

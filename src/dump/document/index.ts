@@ -9,7 +9,7 @@ import type { ClusterChangePlan } from '../plan/index.ts';
 import { withoutFalse } from '../questions/fact.ts';
 import type { ConditionalList, Outage } from '../questions/fact.ts';
 import { isPdMemberLiving, zoneOfPdMember } from '../questions/loss-members.ts';
-import { sortedUnique, idsOf, sum } from '../lists.ts';
+import { sortedUnique, idsOf, sum, maxBy } from '../lists.ts';
 import type { Store } from '../read/parsed-text.ts';
 import { hasMajority, unresponsiveStoresOf, votersOf } from '../voting.ts';
 import { englishSentences } from '../words/index.ts';
@@ -76,7 +76,7 @@ export function scenarioOfImportedCluster(
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
   const { isKnown: isPdKnown, dead: deadMembers, ...pd } = pdOf(imported, zones, homes);
-  const here = (ids: readonly number[]): number[] => ids.map((id) => stores.indexOf(id) + 1).filter(Boolean);
+  const here = (ids: readonly number[]): number[] => ids.filter((id) => stores.includes(id));
   const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
   const { labelsOf, ...placement } = scenarioPlacementRules(
@@ -116,6 +116,7 @@ export function scenarioOfImportedCluster(
       })),
       splitKeys,
       regions: groups.map((group) => regionOf(group, here, imported)),
+      firstNewIds: firstNewIdsOf(pasted, voting),
       replicas: Math.min(imported.settings.maxReplicas, stores.length),
       ...placement,
       pd,
@@ -148,7 +149,6 @@ export function scenarioOfImportedCluster(
     imported.isInvented && ['layout.invented', imported.regions.length],
     ...ofPlan,
     groupSize > 1 && ['run.reduced', imported.regions.length, groups.length, alone, groupSize],
-    ['run.renumbered', stores.flatMap((id, i) => (id === i + 1 ? [] : `${id} → ${i + 1}`)).join(', ')],
     renamedZones(zones, keepNames),
     spelled === null && ['run.keys-replaced'],
     diskNote(disks, imported),
@@ -156,6 +156,12 @@ export function scenarioOfImportedCluster(
     ['run.assumed', isPdKnown],
   ]);
   return { scenario: parsed.value, notes };
+}
+
+/** The ids above all of the paste's, so that nothing new in the run takes the id of a store or Region that is not simulated. */
+function firstNewIdsOf({ stores, regions }: ImportedCluster, voting: readonly number[]) {
+  const idAfter = (ids: readonly number[]): number => 1 + (maxBy(ids, Number) ?? 0);
+  return { store: idAfter([...stores.keys(), ...voting]), region: idAfter(idsOf(regions)) };
 }
 
 function whyNoSimulation(
@@ -281,7 +287,7 @@ function outageCommands(
   return kills(FIRST_PD_ROUND_US, here(stores.filter((id) => !dead.includes(id))));
 }
 
-/** Converts a group of real Regions to one simulated Region. `here` maps real store ids to simulated ones. */
+/** Converts a group of real Regions to one simulated Region. `here` leaves out the stores that are not simulated. */
 function regionOf(
   group: RegionGroup,
   here: (ids: readonly number[]) => number[],

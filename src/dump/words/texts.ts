@@ -78,8 +78,6 @@ export const importSentences = {
   'run.other-cluster': 'No voter lies on a listed store: expected stores and Regions of one cluster.',
   'run.too-many-stores': (count: number, max: number) => `At most ${max} stores are simulated, got ${count}.`,
   'run.invalid': (why: string) => `This cluster cannot be simulated: ${why}`,
-  'run.renumbered': (pairs: string) =>
-    `${pairs === '' ? '' : `Stores get new numbers: ${pairs}. `}Regions count from 1 in key order. The inspector shows the real ids.`,
   'run.renamed': (pairs: string) => `Zones get new names: ${pairs}.`,
   'run.one-zone': (count: number, max: number) =>
     `The map draws at most ${max} zones, not ${count}: all stores stand in one.`,

@@ -53,7 +53,7 @@ export const REGION_HANDLERS = {
       if (region === null) return ['no.region', id];
       if (peerOnStore(region, store) === null) return ['no.peer', id, store];
       return (
-        whyProcessIsNotUp(storeProcess(store), world) ??
+        whyProcessIsNotUp(storeProcess(store, world), world) ??
         whyPd(id, { type: 'transfer-leader', toStore: store }, world)
       );
     },
@@ -115,7 +115,7 @@ function whyChangePeers(
   if (target !== null && peerOnStore(region, target) === null) {
     if (!storeIds(world).includes(target)) return ['no.store', target];
     // A new replica on a store that cannot answer would never catch up.
-    const unavailableReason = whyProcessIsNotUp(storeProcess(target), world);
+    const unavailableReason = whyProcessIsNotUp(storeProcess(target, world), world);
     if (unavailableReason !== null) return unavailableReason;
   }
   return whyPd(id, order, world);
@@ -128,7 +128,7 @@ function whyPd(id: RegionId, step: Step | Order, world: World): RefusalStatement
   if (refusal !== null) return refusal;
   const leader = pd.regionById(id)?.leaderStore ?? 0;
   if (leader === 0) return ['no.leader', id];
-  const process = storeProcess(leader);
+  const process = storeProcess(leader, world);
   const { health } = world.process(process);
   return health === 'up' ? null : ['no.leader-running', id, process, health];
 }

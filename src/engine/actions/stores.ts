@@ -53,7 +53,7 @@ export const STORE_HANDLERS = {
       }
       // Wipe the old store's disk, as `tiup cluster prune` does.
       wipe(addressOf, world);
-      const oldProcess = storeProcess(addressOf);
+      const oldProcess = storeProcess(addressOf, world);
       const first =
         [...world.allProcesses()].find(({ successor }) => successor === oldProcess)?.id ?? oldProcess;
       handAddressOver(world, oldProcess, joinStore({ ...placement, address: first }, scenario, world));
@@ -79,7 +79,7 @@ export const STORE_HANDLERS = {
       if (store === undefined)
         return storeIds(world).some((id) => isUp(id, world)) ? null : ['no.store-runs'];
       return storeIds(world).includes(store)
-        ? whyProcessIsNotUp(storeProcess(store), world)
+        ? whyProcessIsNotUp(storeProcess(store, world), world)
         : ['no.store', store];
     },
     says: ({ name, value, store = null }, world) => {
@@ -93,7 +93,7 @@ export const STORE_HANDLERS = {
         value: must(readStoreOption(name, value), 'a value that was judged'),
       };
       for (const id of store === undefined ? storeIds(world) : [store])
-        if (isUp(id, world)) tell(storeProcess(id), request, world);
+        if (isUp(id, world)) tell(storeProcess(id, world), request, world);
     },
   },
   rollingRestart: {
@@ -118,18 +118,18 @@ export const STORE_HANDLERS = {
   loseDisk: {
     whyNot: ({ store }, { world }) => {
       if (!storeIds(world).includes(store)) return ['no.store', store];
-      return storeOf(world, store).diskLost ? ['no.disk', storeProcess(store)] : null;
+      return storeOf(world, store).diskLost ? ['no.disk', storeProcess(store, world)] : null;
     },
     perform: ({ store }, { world }) => wipe(store, world),
   },
 } satisfies Partial<ActionHandlers>;
 
 function isUp(store: StoreId, world: World): boolean {
-  return world.process(storeProcess(store)).health === 'up';
+  return world.process(storeProcess(store, world)).health === 'up';
 }
 
 function wipe(store: StoreId, world: World): void {
-  const process = world.process(storeProcess(store));
+  const process = world.process(storeProcess(store, world));
   if (process.health !== 'down') world.kill(process.id);
   process.actor = storeOf(world, store).withoutDisk();
 }
@@ -142,7 +142,7 @@ function whyNoLabels(text: string): RefusalStatement | null {
 /** PD registers no second store at the address of one that is not Tombstone (pd: server/cluster/cluster.go). */
 function whyNoAddress(store: StoreId, zone: ZoneId, world: World): RefusalStatement | null {
   if (!storeIds(world).includes(store)) return ['no.store', store];
-  const { id, zone: storeZone, successor } = world.process(storeProcess(store));
+  const { id, zone: storeZone, successor } = world.process(storeProcess(store, world));
   if (storeZone !== zone) return ['no.address-in-zone', store, storeZone];
   const isFree = successor === null && pdOf(world).state.storeStatus(store)?.state === 'Tombstone';
   return isFree ? null : ['no.free-address', successor ?? id];
@@ -153,5 +153,5 @@ function idsOf(stores: string): StoreId[] {
   return stores
     .split(',')
     .filter((each) => each.trim() !== '')
-    .map((each) => (/^\s*\d{1,4}\s*$/.test(each) ? Number(each) : 0));
+    .map((each) => (/^\s*\d{1,15}\s*$/.test(each) ? Number(each) : 0));
 }

@@ -57,6 +57,7 @@ import { SketchedTimeSeries } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 import { whyNotCarried } from '../../scenario/document/sinks.ts';
+import { storeIdsOf, storeSpecOf } from '../../scenario/document/ids.ts';
 
 /**
  * The most time-axis marks and incidents that a run keeps. No time axis has room for more, and later ones are still in the trace. Commands
@@ -121,7 +122,7 @@ export class RunAnalysis {
     this.counter =
       forPage && isImportedScenario(scenario) ? new ImportedRegionCounter(scenario, from?.counter) : null;
     this.freshness = new CrossZoneLagMeter(
-      scenario.cluster.stores.map(({ az: zone }) => zone),
+      new Map(storeIdsOf(scenario.cluster).map((id) => [id, storeSpecOf(scenario.cluster, id)?.az])),
       shared.rows,
     );
     const copy = (name: keyof RunAnalysis['observations']) =>

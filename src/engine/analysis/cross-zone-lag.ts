@@ -23,9 +23,8 @@ interface Led {
 export class CrossZoneLagMeter {
   private readonly led: RegionColumn<Led>;
 
-  /** `zones[i]` is the zone of store `i + 1`. */
   constructor(
-    private readonly zones: readonly ZoneId[],
+    private readonly zones: ReadonlyMap<StoreId, ZoneId | undefined>,
     rows: RegionStateTable,
   ) {
     this.led = rows.byRegion('freshness', (led) => ({ ...led, newest: led.newest.slice() }));
@@ -51,8 +50,8 @@ export class CrossZoneLagMeter {
    */
   ageOnPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime): number {
     const ledRegion = this.led.get(region);
-    const zone = this.zones[store - 1];
-    if (ledRegion === undefined || zone === undefined || zone === this.zones[ledRegion.leader - 1]) return -1;
+    const zone = this.zones.get(store);
+    if (ledRegion === undefined || zone === undefined || zone === this.zones.get(ledRegion.leader)) return -1;
     const since = sinceWhen(ledRegion, index);
     return since < 0 ? -1 : at - since;
   }

@@ -208,8 +208,8 @@ function paint(
 ): HeatMapWindow {
   const bandCount = startKeys.length;
   const size = columns.length * bandCount;
-  const regions = new Int32Array(size);
-  const leaders = new Int16Array(size);
+  const regions = new Float64Array(size);
+  const leaders = new Float64Array(size);
   const writes = new Float32Array(size);
   const lags = new Float32Array(size).fill(-1);
   columns.forEach(({ rows }, column) => {

@@ -16,6 +16,7 @@ import type { UnavailabilityInterval } from '../outcome/gaps.ts';
 import { pdOf } from '../servers/pd.ts';
 import { regionExistsAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
+import { storeSpecOf } from '../../scenario/document/ids.ts';
 
 /**
  * After a maintenance plan has made no progress for this long, PD is asked what blocks it. It is asked again only once a second, because
@@ -113,7 +114,7 @@ function firstCounts(scenario: ScenarioDoc): ImportedRegionCounts {
     regions: (scenario.cluster.regions ?? []).reduce((sum, { standsFor = 1 }) => sum + standsFor, 0),
     stores: stores.filter(({ replicas }) => replicas > 0),
     leaving: stores.flatMap(({ id, replicas }) =>
-      scenario.cluster.stores[id - 1]?.offline === true ? { id, had: replicas } : [],
+      storeSpecOf(scenario.cluster, id)?.offline === true ? { id, had: replicas } : [],
     ),
     ...{ stopped: [], outage: null, done: 0, doneAt: 0, obstacle: null },
   };
@@ -123,7 +124,7 @@ function firstCounts(scenario: ScenarioDoc): ImportedRegionCounts {
 function survey(world: World): { regions: Region[]; leaders: Map<RegionId, StoreId> } {
   const leaders = new Map<RegionId, StoreId>();
   for (const id of storeIds(world)) {
-    const process = world.process(storeProcess(id));
+    const process = world.process(storeProcess(id, world));
     if (process.health !== 'up') continue;
     for (const { region, isLeader } of storeActor(process).replicas())
       if (isLeader) leaders.set(region.id, id);

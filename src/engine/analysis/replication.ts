@@ -26,7 +26,7 @@ export function replicationReportOf(
   const fallbacks = new Map<string, number>();
   const agents = new Map<string, number>();
   const links = new Map<string, ReplicationReport['links'][number]>();
-  const zoneOf = (store: StoreId): ZoneId => world.process(storeProcess(store)).zone;
+  const zoneOf = (store: StoreId): ZoneId => world.process(storeProcess(store, world)).zone;
   for (const process of world.allProcesses()) {
     if (!isStore(process) || process.cluster !== 'upstream') continue;
     const actor = storeActor(process);

@@ -148,7 +148,9 @@ function ofReplicaRead(
       roundTripObstacle(each, leader, ctx),
       applyObstacle(each, id, ctx),
     );
-  const mildestOfReplicas = mildestObstacle(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
+  const mildestOfReplicas = mildestObstacle(
+    peers.map(({ storeId }) => ofReplica(storeProcess(storeId, ctx.world))),
+  );
   if (store === null) return mildestOfReplicas;
   const isBehind = appliedAt(store, id, ctx) < appliedAt(leader, id, ctx);
   return worstObstacle(

@@ -97,7 +97,7 @@ function ofStep(
   leader: ProcessId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const ofStore = (store: StoreId) => serverObstacle(leader, storeProcess(store), ctx);
+  const ofStore = (store: StoreId) => serverObstacle(leader, storeProcess(store, ctx.world), ctx);
   switch (step.type) {
     case 'merge':
       return prependCauseLink(
@@ -105,7 +105,10 @@ function ofStep(
         worstObstacle(...peers.map(({ storeId }) => ofStore(storeId))),
       );
     case 'transfer-leader':
-      return worstObstacle(ofStore(step.toStore), applyObstacle(storeProcess(step.toStore), id, ctx));
+      return worstObstacle(
+        ofStore(step.toStore),
+        applyObstacle(storeProcess(step.toStore, ctx.world), id, ctx),
+      );
     case 'add-peer':
     case 'move-peer':
       return worstObstacle(

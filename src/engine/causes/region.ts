@@ -178,7 +178,7 @@ export function markIfEvictionWillUnblock(found: MaybeObstacle, ctx: CauseSearch
 }
 
 function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {
-  const voters = region.peers.filter(isVoter).map(({ storeId }) => storeProcess(storeId));
+  const voters = region.peers.filter(isVoter).map(({ storeId }) => storeProcess(storeId, world));
   let bestVoter: { readonly voter: ProcessId; readonly term: number } | null = null;
   for (const voter of voters) {
     const process = world.process(voter);
@@ -189,6 +189,6 @@ function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {
   return {
     voters,
     leader: bestVoter?.voter ?? null,
-    isMajority: (some) => hasQuorum(region, ({ storeId }) => some.includes(storeProcess(storeId))),
+    isMajority: (some) => hasQuorum(region, ({ storeId }) => some.includes(storeProcess(storeId, world))),
   };
 }

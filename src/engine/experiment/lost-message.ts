@@ -8,7 +8,8 @@ import type { World } from '../../sim/world.ts';
 import type { RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
 import { raftLabel } from '../servers/in-flight-messages.ts';
-import { storeActor, storeProcess } from '../servers/stores.ts';
+import { storeActor } from '../servers/stores.ts';
+import { clusterOf, storeProcessIn } from '../../model/ids.ts';
 
 type Ending = NonNullable<LostMessageRecovery['end']>['how'];
 
@@ -53,7 +54,7 @@ export class LostMessageWatcher {
   onRecord({ at, event }: TraceRecord): void {
     if (event.kind !== 'raft.role-changed' || event.role !== 'leader' || event.region !== this.item.region)
       return;
-    const winner = storeProcess(event.store);
+    const winner = storeProcessIn(clusterOf(this.flight.from), event.store);
     this.end(winner === this.candidate && !this.isRepeated ? 'won' : 'elected', at, winner);
   }
 

@@ -28,6 +28,7 @@ import { defaultMergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { buildOfferedAction } from './offer.ts';
+import { regionSpecOf } from '../../scenario/document/ids.ts';
 
 /** How many log entries the inspector shows side by side, which is what fits its panel. */
 const LOG_ENTRIES_SHOWN = 24;
@@ -47,7 +48,7 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
     title: `Region ${id}`,
     subtitle: ['inspect.region', row.startWords, row.endWords, row.leader],
     facts: [
-      ...importedClusterFacts(run.scenario.cluster.regions?.[id - 1]),
+      ...importedClusterFacts(regionSpecOf(run.scenario.cluster, id)),
       ...regionFacts(row),
       ...safeTsFacts(row.id, null, run),
       ...(row.cluster === 'upstream' ? idleFacts(id, run) : []),
@@ -63,7 +64,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   const peerRow = frame.peers.find((peer) => peer.region === region && peer.store === store);
   if (peerRow === undefined) return null;
   const row = frame.regions.find((each) => each.id === region);
-  const process = run.world.process(storeProcess(store));
+  const process = run.world.process(storeProcess(store, run.world));
   const detail = storeActor(process).detail(region, 1, 0, run.world.now);
   const facts = [
     inspectorFact(
@@ -389,7 +390,7 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
 function detailsOf(row: RegionRow, run: Run): Detail[] {
   const details: Detail[] = [];
   for (const store of row.stores) {
-    const process = run.world.process(storeProcess(store));
+    const process = run.world.process(storeProcess(store, run.world));
     const peer = storeActor(process).detail(row.id, 1, 0, run.world.now);
     if (peer !== null) details.push({ store, process, peer });
   }

@@ -7,7 +7,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { inspectorFact, inspectorLabel, importedClusterFacts, untranslatedText } from './inspection.ts';
+import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 import { buildOfferedAction } from './offer.ts';
 
 /** The most Regions for which the inspector explains why they are still on a leaving store. The first few are enough. */
@@ -42,16 +42,13 @@ function behind(clockTs: Ts, run: Run): string {
 }
 
 /** Lists a store's state in PD, and what keeps a leaving store from being emptied. */
-function statusFacts(process: Process, { world, scenario }: Run): InspectionFact[] {
+function statusFacts(process: Process, { world }: Run): InspectionFact[] {
   const { store } = storeActor(process).status(world.now);
   if (store.cluster !== 'upstream') return [];
   const pd = pdOf(world).state;
   const status = pd.storeStatus(store.id);
   if (status === null) return [];
-  const facts = [
-    ...importedClusterFacts(scenario.cluster.stores[store.id - 1]),
-    inspectorFact('pd', 'state', status.state),
-  ];
+  const facts = [inspectorFact('pd', 'state', status.state)];
   const labels = Object.entries(status.labels).map(([key, value]) => `${key}=${value}`);
   if (labels.length > 0) facts.push(inspectorFact('pd', 'labels', labels.join(', ')));
   if (status.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));

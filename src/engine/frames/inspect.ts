@@ -43,7 +43,7 @@ export function inspect(ref: EntityRef, run: Run): Inspection | null {
       return inspectPeer(Number(region), Number(store), run);
     }
     case 'store':
-      return inspectProcess(storeProcess(Number(name)), ref, run);
+      return inspectProcess(storeProcess(Number(name), run.world), ref, run);
     case 'process':
     case 'capture':
       return inspectProcess(name, ref, run);

@@ -48,13 +48,7 @@ export const yesOrNo = (isSo: boolean): Statement => inspectorLabel(isSo ? 'yes'
 /** Wraps a name that is data, such as a key or a path, and so is the same in every language. */
 export const untranslatedText = (text: string | number): Statement => ['inspect.verbatim', String(text)];
 
-/** Lists what a store or Region corresponds to in the imported cluster: its real id, and how many it represents. */
-export function importedClusterFacts(
-  spec: { readonly realId?: number; readonly standsFor?: number } = {},
-): InspectionFact[] {
-  const { realId, standsFor } = spec;
-  return [
-    ...(realId === undefined ? [] : [inspectorFact('realCluster', 'realId', realId)]),
-    ...(standsFor === undefined ? [] : [inspectorFact('realCluster', 'standsFor', standsFor)]),
-  ];
+/** Says how many Regions of the imported cluster a Region represents, if more than itself. */
+export function importedClusterFacts({ standsFor }: { readonly standsFor?: number } = {}): InspectionFact[] {
+  return standsFor === undefined ? [] : [inspectorFact('realCluster', 'standsFor', standsFor)];
 }

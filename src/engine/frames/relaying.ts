@@ -15,7 +15,7 @@ export function followerRelayRowOf(world: World, { id, leader, stores }: RegionR
         .map((item) => ({ from: storeIdOf(from), to: storeIdOf(to), ...contentOf(item) })),
     );
   const reads = stores.flatMap((store) => {
-    const read = world.process(storeProcess(store)).lanes.get('log-read')?.first()?.work as
+    const read = world.process(storeProcess(store, world)).lanes.get('log-read')?.first()?.work as
       | LogRead
       | undefined;
     if (read?.region !== id || read.fetch.relay === undefined) return [];

@@ -19,6 +19,7 @@ import type { LayoutJob } from '../../scenario/layouts/runs.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import { AckedWrites } from './acked-writes.ts';
+import { regionIdsOf, storeSpecOf } from '../../scenario/document/ids.ts';
 
 /** A failure counts as needing an operator if, at the end of the run, some Region has accepted no write for this long. */
 const NEEDS_OPERATOR_AFTER_US = 20 * US_PER_S;
@@ -118,10 +119,11 @@ function stoppedRegionsOf(
 /** Says how a run's Regions differ from those of an imported layout, or returns null. A verdict on other Regions could be a false all-clear. */
 function whyPlacementDiffers({ cluster }: ScenarioDoc, { regions, peers }: Frame): string | null {
   if (cluster.regions === undefined) return null;
-  for (const [i, { voters, realId = i + 1 }] of cluster.regions.entries()) {
-    const now = peers.filter(({ region, learner }) => region === i + 1 && !learner);
+  for (const [i, { voters, realId }] of cluster.regions.entries()) {
+    const id = regionIdsOf(cluster)[i];
+    const now = peers.filter(({ region, learner }) => region === id && !learner);
     if (now.length !== voters.length || now.some(({ store }) => !voters.includes(store)))
-      return `Region ${realId} is no longer where it was pasted when the failure comes`;
+      return `Region ${realId ?? id} is no longer where it was pasted when the failure comes`;
   }
   const count = regions.filter((region) => region.cluster === 'upstream').length;
   return count === cluster.regions.length
@@ -178,6 +180,16 @@ function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | nul
   return { do: 'removeFailedStores', stores: failedStores.map(({ id }) => id).join() };
 }
 
+/** Leaves out the stores that hold an imported cluster's silent replicas, since an operator has no such stores. */
+function withoutStandIns(action: Action, { cluster }: ScenarioDoc): Action {
+  if (action.do !== 'removeFailedStores' || cluster.firstNewIds === undefined) return action;
+  const stores = action.stores.split(',').filter((id) => {
+    const { realId, down } = storeSpecOf(cluster, Number(id)) ?? {};
+    return realId !== undefined || down !== true;
+  });
+  return { ...action, stores: stores.join() };
+}
+
 function playStep(engine: Engine, action: Action | null, writes: AckedWrites): FailureRunResult['step'] {
   if (action === null || engine.impossible(action) !== null) return null;
   engine.act(action);
@@ -190,7 +202,7 @@ function playStep(engine: Engine, action: Action | null, writes: AckedWrites): F
   const at = servedAt();
   engine.advance(Math.min(engine.at + AFTER_STEP_US, LAYOUT_OBSERVED_UNTIL + REMEDY_TIMEOUT_US));
   return {
-    commands: [formatAction(action)],
+    commands: [formatAction(withoutStandIns(action, engine.doc))],
     writesAfterMs: at === null ? null : Math.round((at - LAYOUT_OBSERVED_UNTIL) / US_PER_MS),
   };
 }

@@ -161,7 +161,7 @@ export class RegionOutageTracker {
 }
 
 function runs({ storeId }: Peer, world: World): boolean {
-  return world.process(storeProcess(storeId)).health === 'up';
+  return world.process(storeProcess(storeId, world)).health === 'up';
 }
 
 /**

@@ -44,7 +44,7 @@ export function isRefusalOver({ key, cluster }: WriteRefusalPeriod, world: World
   const region = pdRegionOfKey(key, cluster, world);
   if (region === null) return true;
   return region.peers.some(({ storeId }) => {
-    const process = world.process(storeProcess(storeId));
+    const process = world.process(storeProcess(storeId, world));
     const store = storeActor(process);
     const isLeader = process.health === 'up' && store.replica(region.id)?.isLeader === true;
     return isLeader && store.waits(region.id, world.now)?.isOutOfTimestamps === false;

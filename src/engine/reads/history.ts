@@ -112,7 +112,7 @@ export class ReadHistory {
  */
 function safeTsOfZone(reader: ReadClientRow, world: World): Ts {
   const lowestTs = storeIds(world)
-    .filter((store) => world.process(storeProcess(store)).zone === reader.az)
+    .filter((store) => world.process(storeProcess(store, world)).zone === reader.az)
     .flatMap((store) => replicaSafeTsOf(store, world))
     .filter(({ region }) => readerOverlapsRange(reader, region))
     .reduce((ts, replica) => minTs(ts, replica.ts), TS_MAX);

@@ -65,7 +65,7 @@ export function readClientRowOf(spec: ReadsWorkload, { scenario, world }: Run): 
 
 /** Returns a store's replicas, each with what the store knows of its safe ts; empty if the store is down. */
 export function replicaSafeTsOf(store: StoreId, world: World) {
-  if (world.process(storeProcess(store)).health === 'down') return [];
+  if (world.process(storeProcess(store, world)).health === 'down') return [];
   return storeOf(world, store).replicaReads?.status(world.now) ?? [];
 }
 
@@ -103,7 +103,10 @@ export function safeTsRows(run: Run, ctx = new CauseSearchContext(run)): SafeTsR
     const cause =
       newestRegion === undefined
         ? null
-        : causeOfObstacle(safeTsObstacle(storeProcess(store), newestRegion, ctx), world.now - ctx.ageUs(ts));
+        : causeOfObstacle(
+            safeTsObstacle(storeProcess(store, world), newestRegion, ctx),
+            world.now - ctx.ageUs(ts),
+          );
     return { region: region.id, store, ts, heldBy, cause };
   });
 }

@@ -27,7 +27,7 @@ export function crossAzBytesOf(reader: Process, world: World): number {
 }
 
 function readIndexBytes(reader: ProcessId, world: World): number {
-  const zoneOf = (store: StoreId) => world.process(storeProcess(store)).zone;
+  const zoneOf = (store: StoreId) => world.process(storeProcess(store, world)).zone;
   let bytes = 0;
   for (const store of storeIds(world))
     for (const each of storeOf(world, store).replicaReads?.followers.traffic.values() ?? [])

@@ -126,7 +126,7 @@ export class RegionChurn {
     const moves: { readonly region: RegionId; readonly store: StoreId }[] = [];
     for (const { region, leaderStore } of regions) {
       for (const { storeId } of region.peers) {
-        if (storeId === leaderStore || world.process(storeProcess(storeId)).health !== 'up') continue;
+        if (storeId === leaderStore || world.process(storeProcess(storeId, world)).health !== 'up') continue;
         if (pd.state.refusal(region.id, { type: 'transfer-leader', toStore: storeId }) === null)
           moves.push({ region: region.id, store: storeId });
       }

@@ -8,6 +8,7 @@ import type { World } from '../../sim/world.ts';
 import { whyPdIsUnavailable } from '../actions/refusals.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
+import { regionSpecOf, storeSpecOf } from '../../scenario/document/ids.ts';
 
 /** The progress of a maintenance plan that is tried out on a cluster imported from a real one. Immutable: each step makes a new object. */
 export interface PlanRehearsalState extends RehearsalProgress {
@@ -42,7 +43,7 @@ export function updateRehearsalOnRecord(
   { cluster }: ScenarioDoc,
 ): PlanRehearsalState {
   if (event.kind === 'raft.snapshot-sent') {
-    const crossesZones = cluster.stores[event.store - 1]?.az !== cluster.stores[event.to - 1]?.az;
+    const crossesZones = storeSpecOf(cluster, event.store)?.az !== storeSpecOf(cluster, event.to)?.az;
     return {
       ...before,
       bytes: before.bytes + event.bytes,
@@ -53,7 +54,7 @@ export function updateRehearsalOnRecord(
     return { ...before, restarted: before.restarted + 1, lastAt: at, busyAt: at };
   const effect = event.kind === 'pd.operator-finished' ? OPERATOR_EFFECTS[event.says[0]] : undefined;
   if (event.kind !== 'pd.operator-finished' || effect === undefined) return before;
-  const { voters = [], learners = [], standsFor = 1 } = cluster.regions?.[event.region - 1] ?? {};
+  const { voters = [], learners = [], standsFor = 1 } = regionSpecOf(cluster, event.region) ?? {};
   // A learner that a cancelled move has left behind was never one of the cluster's replicas.
   const isLeftOver =
     event.says[0] === 'operator.remove-orphaned-learner' && ![...voters, ...learners].includes(event.says[2]);
@@ -80,8 +81,8 @@ export function updatePlanRehearsalStatus(
   // While a store is down, PD may only be waiting for it, so the maintenance plan is not done.
   const isWhole = storeIds(world).every(
     (id) =>
-      world.process(storeProcess(id)).health === 'up' ||
-      scenario.cluster.stores[id - 1]?.offline === true ||
+      world.process(storeProcess(id, world)).health === 'up' ||
+      storeSpecOf(scenario.cluster, id)?.offline === true ||
       isKilledAtOnce(id, scenario),
   );
   // A maintenance plan that is a rolling restart counts as done even if PD still has repairs to make.
@@ -99,7 +100,7 @@ function lowestLimit({ cluster, config }: ScenarioDoc): number {
 
 function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
   return commands.some(
-    (command) => command.at === 0 && command.do === 'kill' && command.process === storeProcess(store),
+    (command) => command.at === 0 && command.do === 'kill' && command.process === `store-${store}`,
   );
 }
 

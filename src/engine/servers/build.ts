@@ -19,14 +19,9 @@ import { initialPdClusterInfo, explicitlyPlacedRegions } from './explicit-layout
 import type { StorePlacement } from './layout.ts';
 import { placeInitialRegions } from './layout.ts';
 import { addPd } from './pd.ts';
-import {
-  addStores,
-  FIRST_RECOVERY_PEER,
-  firstRecoveryRegion,
-  recoveryStores,
-  upstreamStores,
-} from './stores.ts';
+import { addStores, FIRST_RECOVERY_PEER, recoveryStores, upstreamStores } from './stores.ts';
 import { addSinkTargetServers } from './targets.ts';
+import { firstRecoveryRegionOf, nextRegionIdOf, regionIdsOf } from '../../scenario/document/ids.ts';
 
 /**
  * Builds the world of a scenario at time 0, with its processes in a fixed order: PD, stores, etcd, captures, clients, the downstream
@@ -53,7 +48,7 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
       regions,
       replicas,
       rules: initialPlacementRules(scenario.cluster),
-      firstRegionId: 1,
+      firstRegionId: regionIdsOf(scenario.cluster)[0] ?? 1,
       firstPeerId: 1,
     },
   });
@@ -61,12 +56,12 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   addCaptures(builder);
   addClients(builder);
   if (recovery !== null) {
-    addCluster(builder, 'recovery', recoveryStores(recovery.stores, recovery.az), {
+    addCluster(builder, 'recovery', recoveryStores(scenario, recovery.stores, recovery.az), {
       pdZones: [recovery.az],
       splitKeys: recovery.splitKeys ?? [],
       replicas: recovery.replicas,
       rules: null,
-      firstRegionId: firstRecoveryRegion(scenario),
+      firstRegionId: firstRecoveryRegionOf(scenario.cluster),
       firstPeerId: FIRST_RECOVERY_PEER,
     });
   }
@@ -110,7 +105,7 @@ function addCluster(
   const placedRegions =
     plan.regions === undefined
       ? placeInitialRegions({ stores, ...plan })
-      : explicitlyPlacedRegions(plan.splitKeys, plan.regions);
+      : explicitlyPlacedRegions(plan.splitKeys, plan.regions, regionIdsOf(builder.scenario.cluster));
   // Initialise PD's state directly if the scenario configures it, since PD could not learn that from the stores' heartbeats.
   const isGiven =
     plan.regions !== undefined ||
@@ -122,11 +117,14 @@ function addCluster(
   addPd(builder, cluster, {
     zones: plan.pdZones,
     rules: plan.rules,
-    firstRegionId: plan.firstRegionId + placedRegions.length,
+    firstRegionId:
+      plan.regions === undefined
+        ? plan.firstRegionId + placedRegions.length
+        : nextRegionIdOf(builder.scenario.cluster),
     firstPeerId: plan.firstPeerId + placedRegions.reduce((sum, { region }) => sum + region.peers.length, 0),
     regions: placedRegions.map((entry) => entry.region),
     leaders: placedRegions.map((entry) => entry.leaderStore),
-    ...(isGiven ? { known: initialPdClusterInfo(stores, placedRegions, plan.replicas) } : {}),
+    ...(isGiven ? { known: initialPdClusterInfo(cluster, stores, placedRegions, plan.replicas) } : {}),
   });
   addStores(builder, cluster, stores, placedRegions);
 }

@@ -4,12 +4,14 @@ import { MIB } from '../../model/settings/setting.ts';
 import type { RegionSpec } from '../../scenario/document/document.ts';
 import type { Known } from '../../systems/pd/index.ts';
 import type { PlacedRegion, StorePlacement } from './layout.ts';
-import { storeProcess } from './stores.ts';
+import { storeProcessIn } from '../../model/ids.ts';
+import type { ClusterName, RegionId } from '../../model/ids.ts';
 
 /** Returns the upstream cluster's Regions on the stores that the document assigns them to. */
 export function explicitlyPlacedRegions(
   splitKeys: readonly string[],
   regions: readonly RegionSpec[],
+  ids: readonly RegionId[],
 ): PlacedRegion[] {
   const bounds = splitKeys.map(encodeRawKey);
   let peerId = 1;
@@ -22,7 +24,7 @@ export function explicitlyPlacedRegions(
     const pendingPeerIds = peers.filter(({ storeId }) => pending.includes(storeId)).map(({ id }) => id);
     return {
       region: {
-        id: i + 1,
+        id: ids[i] ?? 0,
         startKey: bounds[i - 1] ?? '',
         endKey: bounds[i] ?? '',
         epoch: { confVer: 1, version: 1 },
@@ -35,6 +37,7 @@ export function explicitlyPlacedRegions(
 }
 
 export function initialPdClusterInfo(
+  cluster: ClusterName,
   stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
   replicas: number,
@@ -43,7 +46,16 @@ export function initialPdClusterInfo(
     replicas,
     reports: placed.flatMap(({ given }) => given ?? []),
     stores: stores.map(({ id, az: zone, labels, disk, regionWeight, limits, learners, down, offline }) => ({
-      ...{ store: id, process: storeProcess(id), zone, labels, disk, regionWeight, limits, wasDown: down },
+      ...{
+        store: id,
+        process: storeProcessIn(cluster, id),
+        zone,
+        labels,
+        disk,
+        regionWeight,
+        limits,
+        wasDown: down,
+      },
       ...(learners === true ? { learners } : {}),
       ...(offline === true ? { leaving: 'offline', isLifted: limits?.removePeer === undefined } : {}),
     })),

@@ -17,7 +17,8 @@ import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.ts';
 import type { WorldBuilder } from './builder.ts';
 import { ETCD, pdMemberIdsOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
-import { firstRecoveryRegion, storeProcess } from './stores.ts';
+import { storeProcess } from './stores.ts';
+import { firstRecoveryRegionOf } from '../../scenario/document/ids.ts';
 
 /** How many Region ids are reserved for the downstream cluster. */
 const RECOVERY_REGION_IDS = 50_000;
@@ -46,7 +47,7 @@ export function addPd(builder: WorldBuilder, cluster: ClusterName, start: PdInit
       ? { ...configWithRules, readers: common.reads }
       : configWithRules;
   // Reserve the downstream cluster's Region ids. Each new PD leader skips a block of ids, so a dozen failovers would reach them.
-  const from = firstRecoveryRegion(builder.scenario);
+  const from = firstRecoveryRegionOf(builder.scenario.cluster);
   const config: PdOptions['config'] =
     cluster === 'upstream' && builder.scenario.cluster.recovery !== null
       ? { ...withReaders, reservedRegionIds: { from, to: from + RECOVERY_REGION_IDS } }
@@ -164,7 +165,7 @@ export function pdRows(world: World): PdRow[] {
             .regions()
             .filter(
               ({ leaderStore }) =>
-                leaderStore === 0 || world.process(storeProcess(leaderStore)).health !== 'up',
+                leaderStore === 0 || world.process(storeProcess(leaderStore, world)).health !== 'up',
             )
         : [];
       const settings = pd.state.changedSettings();

@@ -45,7 +45,7 @@ export function regionsOf(
   if (!storesIn(cluster, world).some(({ store }) => store.diskLost)) return regions;
   // Only PD remembers a Region that has lost every replica.
   for (const { region } of pdOf(world).state.regions())
-    if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId)))))
+    if (region.peers.every(({ storeId }) => !hasDisk(world.process(storeProcess(storeId, world)))))
       regions.set(region.id, region);
   return regions;
 }

@@ -11,8 +11,8 @@ export function regionsWithUnequalReplicas(world: World): readonly RegionId[] {
   const divergedRegions: RegionId[] = [];
   for (const { region } of pdOf(world).state.regions()) {
     const [first, ...others] = region.peers
-      .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
-      .filter(({ storeId }) => !isStoreDeclaredFailed(storeProcess(storeId), world))
+      .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId, world))))
+      .filter(({ storeId }) => !isStoreDeclaredFailed(storeProcess(storeId, world), world))
       .map(({ storeId }) => storeOf(world, storeId));
     if (first !== undefined && !others.every((other) => first.agreesWith(other, region.id)))
       divergedRegions.push(region.id);

@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import type { ZoneId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ZoneId, ClusterName, PeerId, ProcessId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -13,29 +13,29 @@ import { WorldBuilder } from './builder.ts';
 import type { PlacedRegion, StorePlacement } from './layout.ts';
 import { pdMemberIdsOf } from './members.ts';
 import { storesWithCities } from '../../scenario/document/cities.ts';
+import {
+  firstRecoveryStoreOf,
+  nextStoreIdOf,
+  possibleStoreIdsOf,
+  storeIdsOf,
+} from '../../scenario/document/ids.ts';
+import { storeProcessIn } from '../../model/ids.ts';
 
-/** The first store id of the downstream cluster. The scenario limits allow at most a hundred upstream stores. */
-const FIRST_RECOVERY_STORE: StoreId = 101;
 /** Downstream peer ids start far above upstream ones, so that they are easy to tell apart in a trace. */
 export const FIRST_RECOVERY_PEER: PeerId = 100_001;
 
-const MANY_REGIONS = 400;
-
-/** The first Region id of the downstream cluster. If the upstream cluster begins with many Regions, it is far above their ids. */
-export function firstRecoveryRegion(scenario: ScenarioDoc): RegionId {
-  return scenario.cluster.splitKeys.length < MANY_REGIONS ? 1_001 : 100_001;
+export function storeProcess(id: StoreId, world: Pick<World, 'hasProcess'>): ProcessId {
+  const isDownstream = id > LIMITS.stores && world.hasProcess(storeProcessIn('recovery', id));
+  return storeProcessIn(isDownstream ? 'recovery' : 'upstream', id);
 }
 
-export function storeProcess(id: StoreId): ProcessId {
-  return id >= FIRST_RECOVERY_STORE ? `r-store-${id}` : `store-${id}`;
+export function upstreamStores({ cluster }: ScenarioDoc): StorePlacement[] {
+  return storesWithCities(cluster).map((store, i) => ({ id: storeIdsOf(cluster)[i] ?? 0, ...store }));
 }
 
-export function upstreamStores(scenario: ScenarioDoc): StorePlacement[] {
-  return storesWithCities(scenario.cluster).map((store, i) => ({ id: i + 1, ...store }));
-}
-
-export function recoveryStores(count: number, zone: ZoneId): StorePlacement[] {
-  return Array.from({ length: count }, (_, i) => ({ id: FIRST_RECOVERY_STORE + i, az: zone }));
+export function recoveryStores({ cluster }: ScenarioDoc, count: number, zone: ZoneId): StorePlacement[] {
+  const first = firstRecoveryStoreOf(cluster);
+  return Array.from({ length: count }, (_, i) => ({ id: first + i, az: zone }));
 }
 
 export function addStores(
@@ -50,12 +50,12 @@ export function addStores(
   const regions = placed.map((entry) => entry.region);
   const pdMembers = pdMemberIdsOf(cluster, scenario);
   const [pd = ''] = pdMembers;
-  const storeProcesses = processesOf(cluster, stores);
+  const storeProcesses = processesOf(cluster, stores, scenario);
   const sizes = new Map(
     placed.flatMap(({ region, given }) => (given === undefined ? [] : [[region.id, given]])),
   );
   for (const { id: storeId, az: zone, labels, disk, learners, rawResolvedTs } of stores) {
-    const process = storeProcess(storeId);
+    const process = storeProcessIn(cluster, storeId);
     const options: StoreOptions = {
       ...{ process, storeId, cluster, zone, config, rules, pd, storeProcesses, strings, cachesTimestamps },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
@@ -78,19 +78,18 @@ export function addStores(
 function processesOf(
   cluster: ClusterName,
   stores: readonly StorePlacement[],
+  scenario: ScenarioDoc,
 ): ReadonlyMap<StoreId, ProcessId> {
-  const ids =
-    cluster === 'upstream'
-      ? Array.from({ length: LIMITS.stores }, (_, i) => i + 1)
-      : stores.map(({ id }) => id);
-  return new Map(ids.map((id) => [id, storeProcess(id)]));
+  const ids = cluster === 'upstream' ? possibleStoreIdsOf(scenario.cluster) : stores.map(({ id }) => id);
+  return new Map(ids.map((id) => [id, storeProcessIn(cluster, id)]));
 }
 
 /** The ids of the upstream stores, in the order in which they joined. */
 export function storeIds(world: World): StoreId[] {
-  return Array.from({ length: LIMITS.stores }, (_, i) => i + 1).filter((id) =>
-    world.hasProcess(storeProcess(id)),
-  );
+  const ids: StoreId[] = [];
+  for (const process of world.allProcesses())
+    if (isStore(process) && process.cluster === 'upstream') ids.push(storeActor(process).storeId);
+  return ids;
 }
 
 /** Adds an empty store to the running upstream cluster, and returns its process id. */
@@ -100,8 +99,8 @@ export function joinStore(
   world: World,
 ): ProcessId {
   const ids = storeIds(world);
-  const storeId = Math.max(...ids) + 1;
-  const process = storeProcess(storeId);
+  const storeId = nextStoreIdOf(scenario.cluster) + ids.length - scenario.cluster.stores.length;
+  const process = storeProcess(storeId, world);
   const builder = new WorldBuilder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);
   const actor = storeOf(world, ids[0] ?? 0).createJoiningStore({
@@ -139,7 +138,7 @@ export function isStore(process: Process): boolean {
 }
 
 export function storeOf(world: World, store: StoreId): StoreActor {
-  return storeActor(world.process(storeProcess(store)));
+  return storeActor(world.process(storeProcess(store, world)));
 }
 
 export function storeActor(process: Process): StoreActor {

@@ -70,7 +70,7 @@ function suspectOf(process: ProcessId, { world }: Run): Suspect {
   return {
     ...{ process, zone, health: health === 'up' || health === 'paused' ? health : 'down' },
     kind: kind === 'store' || kind === 'capture' || kind === 'pd' ? kind : 'other',
-    store: storeIds(world).find((id) => storeProcess(id) === process) ?? null,
+    store: storeIds(world).find((id) => storeProcess(id, world) === process) ?? null,
     settingOf: (option) => storeOptionIn(storeActor(world.process(process)).config, option),
     leads: process === cdcOwner(world) || process === pdLeader(world),
   };

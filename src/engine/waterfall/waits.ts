@@ -1,15 +1,15 @@
 import type { AwaitedReply } from '../../model/awaited.ts';
-import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { WAIT_KINDS } from '../../model/waterfall.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
 import { commitsEntry } from '../experiment/write-steps.ts';
 import type { ProposedEntry } from '../experiment/write-steps.ts';
-import { storeProcess } from '../servers/stores.ts';
+import { clusterOf, storeProcessIn } from '../../model/ids.ts';
 
 interface Progress {
-  readonly store: ProcessId;
+  readonly store: StoreId;
   readonly at: SimTime;
   readonly is: WaitKind;
   readonly entry?: ProposedEntry | undefined;
@@ -45,7 +45,8 @@ export class WaitClassifier {
     if (awaited.on !== 'region') return null;
     if (awaited.store === null) return 'backoff';
     const regionProgress = this.progress.get(awaited.region);
-    return regionProgress?.store === awaited.store && regionProgress.at >= awaited.sentAt
+    const reached = regionProgress && storeProcessIn(clusterOf(awaited.store), regionProgress.store);
+    return regionProgress !== undefined && reached === awaited.store && regionProgress.at >= awaited.sentAt
       ? regionProgress.is
       : 'request';
   }
@@ -56,6 +57,6 @@ export class WaitClassifier {
     is: WaitKind,
     entry?: ProposedEntry,
   ): void {
-    this.progress.set(region, { store: storeProcess(store), at, is, entry });
+    this.progress.set(region, { store, at, is, entry });
   }
 }

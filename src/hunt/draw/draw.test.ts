@@ -62,6 +62,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.waitsUs': 'changes only what is reported',
   '.basedOn': 'changes only what the page draws',
   '.cluster.regions': 'describes an imported cluster',
+  '.cluster.firstNewIds': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',
   '.cluster.stores.down': 'describes an imported cluster',
   ...Object.fromEntries(

@@ -3,6 +3,7 @@ import { captureProcess, type ProcessId } from '../../model/ids.ts';
 import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { logUniformUs, pick } from '../random-draws.ts';
 import type { FaultInjectionTarget } from './target.ts';
+import { firstRecoveryStoreOf } from '../../scenario/document/ids.ts';
 
 /** A temporary fault: the actions that begin it, and those that end it. */
 export interface TemporaryFault {
@@ -30,7 +31,8 @@ function serviceLinks(place: FaultInjectionTarget): (readonly [ProcessId, Proces
   const { changefeeds, recovery, etcd, pd } = place.scenario.cluster;
   const store = storeProcess(place.victim);
   const sinkTargets = changefeeds.flatMap(({ sink }) => {
-    if (sink === undefined) return recovery === null ? [] : 'r-store-101';
+    if (sink === undefined)
+      return recovery === null ? [] : `r-store-${firstRecoveryStoreOf(place.scenario.cluster)}`;
     const parsed = parseSinkUri(sink);
     return (parsed.ok ? sinkServerOf(parsed.value)?.id : undefined) ?? [];
   });

@@ -5,6 +5,7 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import { firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../random-draws.ts';
 import type { FaultInjectionTarget } from './target.ts';
+import { storeSpecOf, nextRegionIdOf, nextStoreIdOf, regionIdsOf } from '../../scenario/document/ids.ts';
 
 /** The actions, in order, that make up one operation of an operator or a client. */
 type Operation = readonly Action[];
@@ -21,9 +22,9 @@ export function regionOperations({
 }: FaultInjectionTarget): Operation[] {
   const followerStores = stores.filter((store) => store !== leader);
   const other = victim === leader ? pick(followerStores.length > 0 ? followerStores : stores, rng) : victim;
-  const neighbourRegion = region === 1 ? 2 : region - 1;
-  // The Region that a split creates gets the next free id.
-  const childRegion = scenario.cluster.splitKeys.length + 2;
+  const childRegion = nextRegionIdOf(scenario.cluster);
+  const regions = [...regionIdsOf(scenario.cluster), childRegion];
+  const neighbourRegion = regions[region === regions[0] ? 1 : regions.indexOf(region) - 1] ?? region - 1;
   const transfer = (id: number, store: number): Action => ({ do: 'transferLeader', region: id, store });
   const split: Action = { do: 'splitRegion', region, ...(rng.chance(1, 2) && { key: pick(KEYS, rng) }) };
   const merge: Action = rng.chance(1, 2)
@@ -43,9 +44,9 @@ export function regionOperations({
 }
 
 /** Returns an operation that replaces a store: a temporary store takes its replicas, and hands them to a new store on the same machine. */
-function ofStores({ scenario, region, leader, stores }: FaultInjectionTarget): Operation[] {
-  const az = scenario.cluster.stores[leader - 1]?.az ?? '';
-  const standIn = stores.length + 1;
+function ofStores({ scenario, region, leader }: FaultInjectionTarget): Operation[] {
+  const az = storeSpecOf(scenario.cluster, leader)?.az ?? '';
+  const standIn = nextStoreIdOf(scenario.cluster);
   return [
     [
       { do: 'addStore', az },

@@ -7,6 +7,7 @@ import { logUniformUs, pick } from '../random-draws.ts';
 import { drawTemporaryFault } from './faults.ts';
 import { regionOperations } from './operations.ts';
 import { drawFaultInjectionTarget, type FaultInjectionTarget } from './target.ts';
+import { storeSpecOf, nextStoreIdOf } from '../../scenario/document/ids.ts';
 
 /**
  * Generates random operations on neighbouring Regions, during up to three overlapping faults that are all healed at the end. Times count
@@ -56,9 +57,9 @@ function operation(place: FaultInjectionTarget, from: SimTime): ScenarioCommand[
  * Returns the actions that move a replica to a newly added store. In these small clusters every store has every Region, so there is no
  * other target.
  */
-function moveToNewStore({ scenario, region, victim, stores }: FaultInjectionTarget): readonly Action[] {
+function moveToNewStore({ scenario, region, victim }: FaultInjectionTarget): readonly Action[] {
   return [
-    { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },
-    { do: 'movePeer', region, from: victim, to: stores.length + 1 },
+    { do: 'addStore', az: storeSpecOf(scenario.cluster, victim)?.az ?? '' },
+    { do: 'movePeer', region, from: victim, to: nextStoreIdOf(scenario.cluster) },
   ];
 }

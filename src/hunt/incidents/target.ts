@@ -2,6 +2,7 @@ import type { Rng } from '../../base/rng.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pick } from '../random-draws.ts';
+import { regionIdsOf, storeIdsOf } from '../../scenario/document/ids.ts';
 
 /** The Region and stores at which random faults and operations are aimed. Most failures need two or three events in the same place. */
 export interface FaultInjectionTarget {
@@ -19,12 +20,13 @@ export interface FaultInjectionTarget {
 export function drawFaultInjectionTarget(
   scenario: ScenarioDoc,
   rng: Rng,
-  region = rng.between(1, scenario.cluster.splitKeys.length + 1),
+  region = regionIdsOf(scenario.cluster)[rng.between(1, scenario.cluster.splitKeys.length + 1) - 1] ?? 0,
   preferred: readonly string[] = [],
 ): FaultInjectionTarget {
-  const stores = scenario.cluster.stores.map((_, i) => i + 1);
-  // Regions are numbered from 1. Assume that their initial leaders were assigned to the stores round-robin.
-  const leader = 1 + ((region - 1) % stores.length);
+  const stores = storeIdsOf(scenario.cluster);
+  const index = regionIdsOf(scenario.cluster).indexOf(region);
+  // Assume that the initial leaders were assigned to the stores round-robin.
+  const leader = stores[(index < 0 ? region - 1 : index) % stores.length] ?? 0;
   const preferredStores = stores.filter((store) => preferred.includes(`store-${store}`));
   const victim = pick(preferredStores.length > 0 ? preferredStores : [leader, pick(stores, rng)], rng);
   return { scenario, region, leader, victim, stores, rng };

@@ -160,7 +160,6 @@ const LABELS = {
   readsPerSecond: 'reads per second',
   realCluster: 'real cluster',
   realName: 'real name',
-  realId: 'real id',
   refused: 'refused',
   regionsInitialized: 'Regions initialized',
   relayTo: 'to be passed on to',

@@ -9,7 +9,7 @@ import { runsOnUpstreamCluster, writesRawKeys, writesRows } from '../workloads/t
 import { moveZoneToCity, hasCityNames, unusedCityName, withCityNames } from './cities.ts';
 import { RECOVERY_ZONE, shownZones } from './distances.ts';
 import { withFieldChanges, type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
-import { replaceCommands } from './renaming.ts';
+import { replaceCommands } from '../document/renaming.ts';
 import { removeZone } from './servers.ts';
 
 export const CHANGEFEED_TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];

@@ -29,7 +29,7 @@ import {
 } from './load.ts';
 import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts';
 import { type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
-import { replaceCommands } from './renaming.ts';
+import { replaceCommands } from '../document/renaming.ts';
 import {
   addCity,
   addServer,

@@ -12,7 +12,7 @@ import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { fitChangefeedsToWorkload, sinkKindOf, withChangefeed } from './changefeeds.ts';
 import { divideRanges, resampleRegions } from './placed-regions.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
-import { replaceCommands } from './renaming.ts';
+import { replaceCommands } from '../document/renaming.ts';
 
 export const WORKLOAD_PRESETS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
 export type WorkloadPreset = (typeof WORKLOAD_PRESETS)[number];

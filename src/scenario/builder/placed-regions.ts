@@ -4,6 +4,7 @@ import type { RegionSpec, ScenarioDoc } from '../document/document.ts';
 import { deadStoresOf } from '../document/imported-state.ts';
 import type { RangesWorkload } from '../workloads/ranges.ts';
 import { type EditResult, withClusterChanges, withFieldChanges } from './refusal.ts';
+import { storeIdsOf, storeSpecOf } from '../document/ids.ts';
 
 /** Edits of a cluster whose Regions are placed one by one, as an imported cluster's are. Replicas that an edit does not concern stay put. */
 
@@ -109,18 +110,21 @@ export function refitRegions(
   idOf: (before: StoreId) => StoreId | null,
   voterCount?: number,
 ): ScenarioDoc {
-  const { stores, regions } = scenario.cluster;
+  const { cluster } = scenario;
+  const { stores, regions } = cluster;
   if (regions === undefined) return scenario;
   const dead = deadStoresOf(scenario);
   const eligibleStores = stores.flatMap(({ learners, labels, offline }, i) =>
-    learners === true || labels?.['engine'] === 'tiflash' || offline === true ? [] : i + 1,
+    learners === true || labels?.['engine'] === 'tiflash' || offline === true
+      ? []
+      : (storeIdsOf(cluster)[i] ?? []),
   );
-  const replicasGained = stores.map(() => 0);
+  const replicasGained = new Map<StoreId, number>();
   const refitRegion = (region: RegionSpec): RegionSpec => {
     const remapStoreIds = (ids: readonly StoreId[] = []) => ids.flatMap((id) => idOf(id) ?? []);
     const [voters, learners] = [remapStoreIds(region.voters), remapStoreIds(region.learners)];
     const countVotersInZone = (id: StoreId) =>
-      voters.filter((each) => stores[each - 1]?.az === stores[id - 1]?.az).length;
+      voters.filter((each) => storeSpecOf(cluster, each)?.az === storeSpecOf(cluster, id)?.az).length;
     const wantedVoterCount = voterCount ?? region.voters.length;
     while (voters.length > wantedVoterCount)
       voters.splice(
@@ -133,13 +137,13 @@ export function refitRegions(
         freeStores[
           indexOfLeast(
             freeStores.map(
-              (each) => countVotersInZone(each) * regions.length + (replicasGained[each - 1] ?? 0),
+              (each) => countVotersInZone(each) * regions.length + (replicasGained.get(each) ?? 0),
             ),
           )
         ];
       if (id === undefined) break;
       voters.push(id);
-      replicasGained[id - 1] = (replicasGained[id - 1] ?? 0) + 1;
+      replicasGained.set(id, (replicasGained.get(id) ?? 0) + 1);
     }
     const pendingStores = remapStoreIds(region.pending).filter((id) => [...voters, ...learners].includes(id));
     const outgoing = remapStoreIds(region.outgoing);

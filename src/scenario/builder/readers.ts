@@ -10,7 +10,7 @@ import { DEFAULT_READS, type ReadsWorkload } from '../workloads/reads.ts';
 import { firstBankWorkload, hasReadWorkloads, readWorkloadsOf } from '../workloads/traits.ts';
 import { bankLoad, workloadPresetOf, setWorkloadPreset } from './load.ts';
 import type { EditResult, EditRefusal } from './refusal.ts';
-import { applyRenaming, replaceCommands } from './renaming.ts';
+import { applyRenaming, replaceCommands } from '../document/renaming.ts';
 
 export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): ZoneId {
   return reader.az ?? cluster.clientAz;

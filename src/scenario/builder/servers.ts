@@ -5,8 +5,9 @@ import { LIMITS } from '../document/limits.ts';
 import { cityOfZone, unusedCityName, moveZoneToCity, withCityNames } from './cities.ts';
 import { upstreamZones } from './distances.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
-import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
+import { renamingAfterRemoval, applyRenaming } from '../document/renaming.ts';
 import { refitRegions } from './placed-regions.ts';
+import { storeIdsOf } from '../document/ids.ts';
 
 /** The kinds of servers that the scenario editor can add. A `learner` is a store that holds a learner of every Region. */
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
@@ -159,15 +160,18 @@ function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boole
   if (stores.length === scenario.cluster.stores.length) return scenario;
   const voting = votingStores(stores);
   if (voting.length < replicas) return 'too-few-stores';
-  const names = renamingAfterRemoval(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
+  const formerIds = storeIdsOf(scenario.cluster);
+  const keptIds = formerIds.filter((_, i) => !isRemoved(i));
+  const newIds = storeIdsOf({ ...scenario.cluster, stores });
+  const idOf = (id: number) => newIds[keptIds.indexOf(id)] ?? null;
+  const names = new Map(
+    formerIds.map((id) => [`store-${id}`, idOf(id) === null ? null : `store-${idOf(id)}`]),
+  );
   const next = withClusterChanges(applyRenaming(scenario, names), {
     stores,
     leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
   });
-  const remainingStoreIds = scenario.cluster.stores.flatMap((_, i) => (isRemoved(i) ? [] : i + 1));
-  return refitRegions(next, (id) =>
-    remainingStoreIds.includes(id) ? remainingStoreIds.indexOf(id) + 1 : null,
-  );
+  return refitRegions(next, idOf);
 }
 
 function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {

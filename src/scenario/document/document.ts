@@ -71,12 +71,22 @@ export interface ClusterSpec {
   readonly azs: readonly ZoneSpec[];
   /** Pairs of zones that are not `config.net.crossAzUs` apart. */
   readonly distances?: readonly ZoneDistance[];
-  /** The upstream TiKV stores. Their ids are 1, 2, 3 and so on, in this order. */
+  /** The upstream TiKV stores. Their ids are 1, 2, 3 and so on, in this order, unless they have a `realId`. */
   readonly stores: readonly StoreSpec[];
   /** The user keys between the initial Regions, in ascending order: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   /** The initial Regions in key order, one more than `splitKeys`. Absent: they are empty, and spread evenly. */
   readonly regions?: readonly RegionSpec[];
+  /**
+   * In an imported cluster, the ids from which stores and Regions without a `realId` are numbered. Absent: the document names stores and
+   * Regions by position, and is converted to real ids when it is read.
+   */
+  readonly firstNewIds?: {
+    /** The id of the first new store. */
+    readonly store: number;
+    /** The id of the first new Region. */
+    readonly region: number;
+  };
   /** Voting replicas of each Region. */
   readonly replicas: number;
   /** The zone that leads the Regions whenever it can. Naming one switches PD's rule checker on. */
@@ -115,7 +125,7 @@ export interface ClusterSpec {
    * keys, but a lock never shares a key with plain puts.
    */
   readonly clients: number;
-  /** The downstream cluster, or `null` for none. The ids of its stores start at 101, and those of its Regions at 1001. */
+  /** The downstream cluster, or `null` for none. The ids of its stores start at 101, and those of its Regions at 1001, or higher if the upstream cluster needs those. */
   readonly recovery: {
     /** How many stores the downstream cluster has. */
     readonly stores: number;
@@ -188,7 +198,7 @@ export interface StoreSpec {
   readonly down?: boolean;
   /** Whether PD is emptying the store from the start. Its limit on removals is then lifted, unless `limits` gives one. */
   readonly offline?: boolean;
-  /** The store's id in the real cluster from which the document was imported. */
+  /** The store's id in the real cluster from which the document was imported. It has this id in the run too. */
   readonly realId?: number;
 }
 
@@ -210,7 +220,7 @@ export interface RegionSpec {
   readonly mib: number;
   /** The Region's number of keys, as reported to PD. */
   readonly keys: number;
-  /** The Region's id in the real cluster from which the document was imported. */
+  /** The Region's id in the real cluster from which the document was imported. It has this id in the run too. */
   readonly realId?: number;
   /** How many real Regions this Region represents, from `realId` on in key order. Absent: one. */
   readonly standsFor?: number;

@@ -1,6 +1,7 @@
 import type { StoreId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
+import { storeIdsOf } from './ids.ts';
 
 /** When an imported cluster's `evict-leader` schedulers are added: once PD serves, and before its first round. */
 export const IMPORTED_EVICTION_AT = 0.9 * US_PER_S;
@@ -20,7 +21,7 @@ export function deadStoresOf({ cluster, commands }: ScenarioDoc): StoreId[] {
   const killedProcesses = commands.flatMap((command) =>
     command.do === 'kill' && isImportedState(cluster, command) ? command.process : [],
   );
-  return cluster.stores.flatMap(({ down }, i) =>
-    down === true || killedProcesses.includes(`store-${i + 1}`) ? i + 1 : [],
+  return storeIdsOf(cluster).filter(
+    (id, i) => cluster.stores[i]?.down === true || killedProcesses.includes(`store-${id}`),
   );
 }

@@ -1,5 +1,6 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from './document.ts';
+import { regionSpecOf, storeIdsOf } from './ids.ts';
 
 /** True if the scenario was imported from a real cluster. */
 export function isImportedScenario(scenario: ScenarioDoc | null): boolean {
@@ -8,20 +9,20 @@ export function isImportedScenario(scenario: ScenarioDoc | null): boolean {
 
 /** Returns how many real Regions a Region of the run represents. One that a split created counts as one. */
 export function realRegionCountOf({ cluster }: ScenarioDoc, region: RegionId): number {
-  return cluster.regions?.[region - 1]?.standsFor ?? 1;
+  return regionSpecOf(cluster, region)?.standsFor ?? 1;
 }
 
 /** The real replicas and leaders of each store before the run begins. */
 export function initialStoreCounts({
   cluster,
 }: ScenarioDoc): { id: StoreId; replicas: number; leaders: number }[] {
-  const stores = cluster.stores.map((_, i) => ({ id: i + 1, replicas: 0, leaders: 0 }));
+  const stores = new Map(storeIdsOf(cluster).map((id) => [id, { id, replicas: 0, leaders: 0 }]));
   for (const { voters, learners = [], leader, standsFor = 1 } of cluster.regions ?? [])
-    for (const store of [...voters, ...learners].flatMap((id) => stores[id - 1] ?? [])) {
+    for (const store of [...voters, ...learners].flatMap((id) => stores.get(id) ?? [])) {
       store.replicas += standsFor;
       if (store.id === leader) store.leaders += standsFor;
     }
-  return stores;
+  return [...stores.values()];
 }
 
 /** True if the plan that the scenario rehearses is a rolling restart. */

@@ -207,7 +207,7 @@ describe('a bad document gets one line naming the path and what was expected', (
     [
       'a bad action',
       { ...minimal, commands: [{ at: 1, do: 'splitRegion', region: '3' }] },
-      'commands[0].region: expected a whole number from 1 to 1000000000, got "3"',
+      'commands[0].region: expected a whole number from 1 to 999999999999999, got "3"',
     ],
     [
       'a negative moment',

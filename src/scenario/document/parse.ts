@@ -15,6 +15,7 @@ import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';
 import { filledIn, upgrade } from './upgrades.ts';
 import { validate } from './validate.ts';
+import { RealIdUpgrade } from './real-ids.ts';
 
 /** The result of parsing a document. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
 export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: readonly string[] };
@@ -24,6 +25,20 @@ export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: r
  * is one line with the path in the document and what was expected there.
  */
 export function parseScenario(json: unknown): ParsedScenario {
+  return parseWithIdUpgrade(json).parsed;
+}
+
+/** Like {@link parseScenario}, and also returns how the document's ids were upgraded, for what else its link names. */
+export function parseWithIdUpgrade(json: unknown): { parsed: ParsedScenario; ids: RealIdUpgrade | null } {
+  const read = readFields(json);
+  if (!read.ok) return { parsed: read, ids: null };
+  const ids = RealIdUpgrade.of(read.value);
+  const scenario = ids?.document(read.value) ?? read.value;
+  const problem = validate(scenario);
+  return { parsed: problem === null ? { ...read, value: scenario } : fail(problem), ids };
+}
+
+function readFields(json: unknown): ParsedScenario {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     return fail(`scenario: expected an object such as {"v": 2, "id": "my-run"}, got ${formatArgument(json)}`);
   }
@@ -45,8 +60,6 @@ export function parseScenario(json: unknown): ParsedScenario {
     config,
     commands: sortCommands(parsed.output.commands),
   };
-  const problem = validate(scenario);
-  if (problem !== null) return fail(problem);
   return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };
 }
 

@@ -5,6 +5,7 @@ import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
 import { pathText } from './path-text.ts';
 import { didYouMean } from '../nearest-spelling.ts';
+import { ID_MAX } from '../../model/ids.ts';
 
 /**
  * The small schemas that documents and actions are built from. Each error says what was expected. The functions that build them are marked
@@ -147,7 +148,7 @@ export const keyBoundarySchema = patternSchema(
 );
 
 /** The schema of a Region or store id. */
-export const numericIdSchema = integerSchema(1, 1_000_000_000);
+export const numericIdSchema = integerSchema(1, ID_MAX);
 
 /** The schema that accepts only one literal value, such as a version. */
 /* @__NO_SIDE_EFFECTS__ */

@@ -37,6 +37,7 @@ import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
 import { SELECTION_PATTERN } from '../link/viewpoint.ts';
 import { DOCUMENT_VERSION } from './upgrades.ts';
+import { ID_MAX } from '../../model/ids.ts';
 
 /** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
@@ -96,18 +97,18 @@ const store = strictObjectSchema({
   rawResolvedTs: v.exactOptional(enumSchema(RAW_RESOLVED_TS)),
   realId: v.exactOptional(amountSchema),
 });
-const storeIds = (min: number) => listSchema(integerSchema(1, LIMITS.stores), LIMITS.replicas, min);
+const storeIds = (min: number) => listSchema(numericIdSchema, LIMITS.replicas, min);
 const region = strictObjectSchema({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
   pending: v.exactOptional(storeIds(0)),
   down: v.exactOptional(storeIds(0)),
   outgoing: v.exactOptional(storeIds(1)),
-  leader: withDefault(integerSchema(0, LIMITS.stores), 0),
+  leader: withDefault(integerSchema(0, ID_MAX), 0),
   mib: withDefault(integerSchema(0, LIMITS.regionMib), 0),
   keys: withDefault(amountSchema, 0),
   realId: v.exactOptional(amountSchema),
-  standsFor: v.exactOptional(numericIdSchema),
+  standsFor: v.exactOptional(integerSchema(1, 1_000_000_000)),
 });
 
 const redoSchema = strictObjectSchema({
@@ -164,12 +165,15 @@ const table = strictObjectSchema({
   rows: v.exactOptional(integerSchema(0, 1_000_000_000)),
 });
 
+const firstNewIdSchema = integerSchema(1, Math.ceil(ID_MAX / 2));
+
 const clusterSchema = strictObjectSchema({
   azs: v.optional(listSchema(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),
   distances: v.exactOptional(listSchema(distanceSchema, (LIMITS.azs * (LIMITS.azs - 1)) / 2)),
   stores: v.optional(listSchema(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
   splitKeys: v.optional(listSchema(userKeySchema, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
   regions: v.exactOptional(listSchema(region, LIMITS.regions, 1)),
+  firstNewIds: v.exactOptional(strictObjectSchema({ store: firstNewIdSchema, region: firstNewIdSchema })),
   replicas: withDefault(integerSchema(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
   leaderAz: v.exactOptional(nameSchema),
   placement: v.exactOptional(placementSchema),

@@ -7,6 +7,7 @@ import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
 import type { Path } from './path-text.ts';
 import { expectedError, firstDuplicate, pathText } from './path-text.ts';
 import { validatePlacement } from './validate-placement.ts';
+import { storeIdsOf, storeSpecOf } from './ids.ts';
 
 /** Returns why a document's cluster cannot be built, as one line; null if it can. */
 export function clusterProblemOf(scenario: ScenarioDoc): string | null {
@@ -115,7 +116,11 @@ function validateAscending(path: Path, keys: readonly string[]): string | null {
   return null;
 }
 
-function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDoc): string | null {
+function validateRegions({ cluster }: ScenarioDoc): string | null {
+  const { regions, splitKeys, stores } = cluster;
+  const known =
+    cluster.firstNewIds === undefined ? `from 1 to ${stores.length}` : `of ${storeIdsOf(cluster).join(', ')}`;
+  const specOf = (store: number) => storeSpecOf(cluster, store);
   if (regions === undefined) return null;
   if (regions.length !== splitKeys.length + 1)
     return expectedError(
@@ -127,12 +132,11 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
     const { voters, learners = [], pending = [], down = [], outgoing = [], leader } = region;
     const path = ['cluster', 'regions', i];
     const replicaStores = [...voters, ...learners];
-    if (replicaStores.some((store, k) => store > stores.length || replicaStores.indexOf(store) < k))
-      return expectedError(path, `stores from 1 to ${stores.length}, each once`, replicaStores);
+    if (replicaStores.some((store, k) => specOf(store) === undefined || replicaStores.indexOf(store) < k))
+      return expectedError(path, `stores ${known}, each once`, replicaStores);
     if (
       voters.some(
-        (store) =>
-          stores[store - 1]?.learners === true || stores[store - 1]?.labels?.['engine'] === 'tiflash',
+        (store) => specOf(store)?.learners === true || specOf(store)?.labels?.['engine'] === 'tiflash',
       )
     )
       return expectedError([...path, 'voters'], 'no store of learners', voters);
@@ -140,8 +144,8 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
       return expectedError([...path, 'leader'], 'a voter, or 0', leader);
     if (pending.some((store) => !replicaStores.includes(store)))
       return expectedError([...path, 'pending'], 'stores with a replica', pending);
-    if (outgoing.some((store, k) => store > stores.length || outgoing.indexOf(store) < k))
-      return expectedError([...path, 'outgoing'], `stores from 1 to ${stores.length}, each once`, outgoing);
+    if (outgoing.some((store, k) => specOf(store) === undefined || outgoing.indexOf(store) < k))
+      return expectedError([...path, 'outgoing'], `stores ${known}, each once`, outgoing);
     if (down.some((store) => !voters.includes(store) && !outgoing.includes(store)))
       return expectedError([...path, 'down'], 'stores with a voter', down);
   }

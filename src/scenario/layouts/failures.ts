@@ -7,6 +7,7 @@ import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { deadStoresOf } from '../document/imported-state.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
+import { storeIdsOf } from '../document/ids.ts';
 
 /** The kinds of failures that a layout is tested against, in the order of the table's rows. */
 export const FAILURE_KINDS = [
@@ -59,7 +60,9 @@ export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const cityPairs = pairsOf(cities);
   return [
     ...azs
-      .filter(({ id }) => stores.some(({ az }, i) => az === id && !dead.includes(i + 1)))
+      .filter(({ id }) =>
+        stores.some(({ az }, i) => az === id && !dead.includes(storeIdsOf(layout.cluster)[i] ?? 0)),
+      )
       .map(({ id }) => makeFailure('store', 'store', singleZonePlace(id))),
     ...azs.map(({ id }) => makeFailure('zone', 'zone', singleZonePlace(id))),
     ...cities.map((city) => makeFailure('city', 'city', city)),

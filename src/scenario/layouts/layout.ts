@@ -73,19 +73,6 @@ export function regionCount({ cluster }: ScenarioDoc): number {
   return cluster.regions?.length ?? REGION_COUNT;
 }
 
-/** Returns a command of a layout's run, written as for `--do`, with the real ids of an imported cluster's stores in place of the run's. */
-export function withRealStoreIds(command: string, { cluster }: ScenarioDoc): string {
-  return command.replace(/(?<=\bstores=)[\d,]+/, (ids) =>
-    ids
-      .split(',')
-      .flatMap((id) => {
-        const { realId, down } = cluster.stores[Number(id) - 1] ?? {};
-        return realId ?? (down === true ? [] : id);
-      })
-      .join(),
-  );
-}
-
 /** Returns the number of copies of the data: voters, learners and the downstream cluster's replicas. */
 export function dataCopyCountOf({ cluster }: ScenarioDoc): number {
   const { placement, replicas, stores, recovery, changefeeds } = cluster;

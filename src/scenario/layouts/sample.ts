@@ -1,6 +1,7 @@
 import type { StoreId } from '../../model/ids.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../document/document.ts';
 import { deadStoresOf } from '../document/imported-state.ts';
+import { nextStoreIdOf, storeSpecOf } from '../document/ids.ts';
 
 /** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
 export const REGION_COUNT = 6;
@@ -17,12 +18,12 @@ export function sampleOfImportedCluster(scenario: ScenarioDoc): {
   stores: readonly StoreSpec[];
 } {
   const dead = deadStoresOf(scenario);
-  const stores = [...scenario.cluster.stores];
-  const firstAdded = stores.length + 1;
+  const added: StoreSpec[] = [];
+  const firstAdded = nextStoreIdOf(scenario.cluster);
   const regions = regionsToKeep(scenario, dead).map(({ voters, learners, down = [], leader, realId }) => {
     const silent = voters.filter((id) => down.includes(id));
     for (const [i, id] of silent.entries())
-      stores[firstAdded + i - 1] ??= { az: stores[id - 1]?.az ?? '', down: true };
+      added[i] ??= { az: storeSpecOf(scenario.cluster, id)?.az ?? '', down: true };
     const live = voters.filter((id) => !silent.includes(id) && !dead.includes(id));
     return {
       voters: voters.map((id) => (silent.includes(id) ? firstAdded + silent.indexOf(id) : id)),
@@ -33,7 +34,7 @@ export function sampleOfImportedCluster(scenario: ScenarioDoc): {
       ...(realId !== undefined && { realId }),
     };
   });
-  return { regions, stores };
+  return { regions, stores: [...scenario.cluster.stores, ...added] };
 }
 
 /**
@@ -55,7 +56,7 @@ function regionsToKeep({ cluster }: ScenarioDoc, dead: readonly StoreId[]): Regi
     [voters, learners]
       .map((ids) =>
         ids
-          .map((id) => (dead.includes(id) || down.includes(id) ? '' : (cluster.stores[id - 1]?.az ?? '')))
+          .map((id) => (dead.includes(id) || down.includes(id) ? '' : (storeSpecOf(cluster, id)?.az ?? '')))
           .sort()
           .join(),
       )

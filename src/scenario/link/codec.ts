@@ -23,7 +23,9 @@ import { formatTries, parseTries } from './tries.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
 import { isPageMode, isTool, NO_VIEWPOINT, SELECTION_PATTERN, EXPLAIN_ANY_VIOLATION } from './viewpoint.ts';
 import { didYouMean } from '../nearest-spelling.ts';
-import { parseScenario } from '../document/parse.ts';
+import { parseWithIdUpgrade } from '../document/parse.ts';
+import type { RealIdUpgrade } from '../document/real-ids.ts';
+import { upgradeViewpointIds } from './former-ids.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, omitDefaults } from '../document/omit-defaults.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
@@ -147,7 +149,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   // Ignore the fingerprint in the link's payload if a parameter overrides the seed.
   const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
   const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
-  const { value: view, dropped } = dropSecrets(params.value.viewpoint);
+  const { value: view, dropped } = dropSecrets(upgradeViewpointIds(params.value.viewpoint, run.value.ids));
   const link = {
     doc,
     view,
@@ -169,11 +171,12 @@ interface LinkedRun {
   readonly params: readonly QueryParam[];
   /** The fields from which a secret was removed. */
   readonly dropped: readonly string[];
+  readonly ids: RealIdUpgrade | null;
 }
 
 function findStory(id: string): Result<LinkedRun> {
   const scenario = libraryDoc(id);
-  if (scenario !== null) return ok({ scenario, fp: '', params: [], dropped: [] });
+  if (scenario !== null) return ok({ scenario, fp: '', params: [], dropped: [], ids: null });
   const ids = libraryList().map((entry) => entry.id);
   return fail(`link: no story ${formatArgument(id)}${didYouMean(id, ids)}`);
 }
@@ -226,7 +229,7 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   if (typeof scenario !== 'object' || scenario === null || !('v' in scenario) || scenario.v !== version) {
     return fail(damaged(`its document is not of version ${version}`));
   }
-  const parsed = parseScenario(scenario);
+  const { parsed, ids } = parseWithIdUpgrade(scenario);
   if (!parsed.ok) return fail(`link: ${parsed.error}`);
   const story = libraryDoc(parsed.value.id);
   return ok({
@@ -237,6 +240,7 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
     fp,
     params,
     dropped: parsed.droppedSecrets ?? [],
+    ids,
   });
 }
 

@@ -66,7 +66,7 @@ const CHOICES: { readonly [K in keyof DisplayChoices]: Choice<DisplayChoices[K]>
   pinnedLog: {
     usual: null,
     param: 'log',
-    read: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
+    read: (text) => (/^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined),
   },
   reader: { usual: null, param: 'reader', read: readName },
   openZone: { usual: null, param: 'zone', read: readName },

@@ -3,7 +3,6 @@ import { isOneClickAction, type OfferedMenuAction } from '../offers/offer.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { useCheckedOfferedActions } from './check-offered-actions.ts';
 import { runActionOrOpenForm } from './run-action-or-open-form.ts';
 
@@ -58,17 +57,14 @@ export function ActionMenuItem({
   onFocus?: () => void;
 }) {
   const page = usePage();
-  const withRealIds = useRealIds();
-  const words = withRealIds(offer.words);
+  const { words } = offer;
   const isRefused = offer.impossible !== '';
   const hasShortName = shortName !== undefined;
   const data = {
     'data-action': isOneClickAction(offer) ? JSON.stringify(offer.action) : undefined,
   };
   const reason = isRefused && (
-    <span className={hasShortName ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>
-      {withRealIds(offer.impossible)}
-    </span>
+    <span className={hasShortName ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>{offer.impossible}</span>
   );
   // A row that is omitted from the menu stays in the DOM, hidden. The Playwright driver takes the first row whose text matches, and can
   // then report why the action is refused.
@@ -88,12 +84,12 @@ export function ActionMenuItem({
       aria-busy={!isJudged}
       aria-disabled={isRefused || undefined}
       disabled={isRefused && !hasShortName}
-      title={withRealIds(offer.impossible)}
+      title={offer.impossible}
       onFocus={onFocus}
       onSelect={(event) => (isRefused ? event.preventDefault() : runActionOrOpenForm(page, offer))}
     >
       {hasShortName ? <div className="sr-only">{words}</div> : words}
-      {hasShortName && <div aria-hidden="true">{withRealIds(shortName)}</div>}
+      {hasShortName && <div aria-hidden="true">{shortName}</div>}
       {reason}
     </MenuItem>
   );

@@ -14,7 +14,6 @@ import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { GroupedActionMenuItems } from './grouped-menu-items.tsx';
 import { ActionMenuItems } from './action-menu-items.tsx';
 import { clientActionVerbs, runActionButtonVerb } from './action-button-verbs.ts';
@@ -42,12 +41,11 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
   const verbs = given ?? (target === CLIENT_REF ? clientActionVerbs(store.getState()) : []);
-  const toRealIds = useRealIds();
   if (frame === null) return null;
   const offers = offeredActionsFor(frame, target).toSorted(
     (a, b) => ACTION_GROUPS.indexOf(a.group) - ACTION_GROUPS.indexOf(b.group),
   );
-  const name = toRealIds(describeEntity(frame, target)?.name ?? '');
+  const name = describeEntity(frame, target)?.name ?? '';
   const isGrouped =
     verbs.length + offers.filter((offer) => !isRedundantAction(offer, frame)).length > LISTED_MAX;
   return (

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { groupMenuActionsByTarget, menuStrings } from './group-menu-actions.ts';
 import { ActionMenuItem, useActionMenuRows } from './action-menu-items.tsx';
 import './offer-groups.css';
@@ -18,7 +17,6 @@ export function GroupedActionMenuItems({
   frame: Frame;
 }) {
   const rows = useActionMenuRows(offers);
-  const withRealIds = useRealIds();
   const [focused, setFocused] = useState<string | null>(null);
   const offer = rows.find(({ key }) => key === focused)?.offer;
   // Every item has its full text as its accessible name, so a screen reader needs neither titles nor labels.
@@ -27,10 +25,10 @@ export function GroupedActionMenuItems({
       <div className="offer-groups" onBlur={() => setFocused(null)}>
         {groupMenuActionsByTarget(rows, frame).map(({ title, lines }) => (
           <div key={title} className="offer-group">
-            <b aria-hidden="true">{withRealIds(title)}</b>
+            <b aria-hidden="true">{title}</b>
             {lines.map(({ label, items }) => (
               <div key={label} className="offer-line">
-                {label !== '' && <small aria-hidden="true">{withRealIds(label)}</small>}
+                {label !== '' && <small aria-hidden="true">{label}</small>}
                 <div>
                   {items.map(({ name, row }) => (
                     <ActionMenuItem
@@ -47,8 +45,8 @@ export function GroupedActionMenuItems({
         ))}
       </div>
       <p className="offer-in-full" aria-hidden="true">
-        {offer === undefined ? menuStrings().hint : withRealIds(offer.words)}
-        {offer !== undefined && <span className="text-warn">{withRealIds(offer.impossible)}</span>}
+        {offer === undefined ? menuStrings().hint : offer.words}
+        {offer !== undefined && <span className="text-warn">{offer.impossible}</span>}
       </p>
     </>
   );

@@ -6,7 +6,6 @@ import { xOfTime } from '../chart/time-scale.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { useBuilder } from './context.ts';
 import { FLAG_ROW_HEIGHT_PX, type FlagLayout } from './layout-flags.ts';
@@ -94,6 +93,5 @@ export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTim
 function useRefusal(index: number): string | undefined {
   const marks = useUi((state) => state.marks);
   const mark = marks.find(({ kind, command }) => kind === 'refused' && command === index);
-  const { scenario } = useBuilder();
-  return mark === undefined ? undefined : withRealIds(tell(mark.says), scenario);
+  return mark === undefined ? undefined : tell(mark.says);
 }

@@ -3,7 +3,6 @@ import { describeRunDifference } from '../narration/describe-difference.ts';
 import { commandAt } from '../narration/side-effects.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { useBuilder } from './context.ts';
 import { METRIC_FORMATTERS, hasCommandsOrOutages } from './metrics.ts';
 
@@ -57,7 +56,7 @@ export function LastEditSummary() {
       {former !== null && <span className="builder-former">{say.builder.former}</span>}
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={areEffectsKnown ? effects.length : undefined}>
-        {areEffectsKnown && withRealIds(describeRunDifference(effects, 'edit', isTooSoon), scenario)}
+        {areEffectsKnown && describeRunDifference(effects, 'edit', isTooSoon)}
       </span>
     </p>
   );

@@ -4,7 +4,6 @@ import type { SpareEngine } from '../../worker/protocol.ts';
 import { commandAt } from '../narration/side-effects.ts';
 import { BUDGET_SEEK_CHUNK_MS } from '../state/run.ts';
 import { say, tell } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 
 type Engine = Pick<SpareEngine, 'load' | 'seek'>;
 
@@ -25,7 +24,7 @@ export async function describeNewlyRefused(
     ({ command }) => !earlier.some((each) => isDeepEqual(each.command, command)),
   );
   if (first === undefined) return null;
-  const why = withRealIds(tell(first.says), after);
+  const why = tell(first.says);
   return say.sideEffects.impossible(commandAt(first.command, after), why, others.length);
 }
 

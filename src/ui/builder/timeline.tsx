@@ -18,7 +18,6 @@ import { shownCommandLabel } from '../narration/side-effects.ts';
 import { formatCommandAction } from '../state/command-text.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
@@ -181,7 +180,7 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
 }
 
 function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuItem[] }) {
-  const { scenario, session } = useBuilder();
+  const { session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
   const strings = say.builder;
   return (
@@ -191,7 +190,7 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
       </MenuLabel>
       {offers.slice(0, shown).map(({ edit, words: name }) => (
         <MenuItem key={JSON.stringify(edit)} className="menu-item" onSelect={() => session.edit(edit)}>
-          {sentenceCase(withRealIds(name, scenario))}
+          {sentenceCase(name)}
         </MenuItem>
       ))}
       {offers.length > shown && (

@@ -16,11 +16,11 @@ import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from '../base/city-name.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { ReadClientItem } from './read-client-item.tsx';
 import { ZoneRoundTripsDialog } from './dialogs.tsx';
+import { storeIdsOf } from '../../scenario/document/ids.ts';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
 const CELLS_MAX = 12;
@@ -246,8 +246,8 @@ function Servers({ zone }: { zone: string }) {
           ...store,
           kind: 'store',
           index,
-          id: `store-${index + 1}`,
-          name: withRealIds(say.map.storeName(index + 1), scenario),
+          id: `store-${storeIdsOf(cluster)[index]}`,
+          name: say.map.storeName(storeIdsOf(cluster)[index] ?? 0),
         }) as const,
     ),
     ...cluster.captures.map(

@@ -3,7 +3,6 @@ import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { isEntryUnapplied, type LogPicture, type LogRow, type LogSlot } from '../subjects/log.ts';
 import { regionChangeOf, type ReplicaLogEntry, type KeyWrite } from '../subjects/replicas.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import './log.css';
 
 /** The width that a log entry needs to show a short write. */
@@ -48,17 +47,12 @@ interface EntriesProps {
 
 /** One store's Raft log entries. The colour is the term, hollow is in memory and filled is on disk. A line is drawn after the commit index. */
 export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
-  const withIds = useRealIds();
   const maxCommitIndex = Math.max(...log.rows.map(({ commit }) => commit));
   const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
   const slotW = w / Math.max(1, totalWidthInSlots(log, indexes));
   return (
-    <ol
-      className="log-entries"
-      aria-label={withIds(say.causes.log.of(log.region, row.store))}
-      data-store={row.store}
-    >
+    <ol className="log-entries" aria-label={say.causes.log.of(log.region, row.store)} data-store={row.store}>
       {slots.map((slot, i) => {
         const state = stateOf(slot, row, maxCommitIndex);
         const width = slotW * entryWidthInSlots(log, slot.index);

@@ -16,7 +16,6 @@ import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { startComparison } from '../state/start-comparison.ts';
 import { say, tell } from '../strings/index.ts';
-import { withRealRegions } from '../subjects/imported.ts';
 import { CompareForm } from './compare-form.tsx';
 import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
@@ -192,7 +191,7 @@ function SideOutcome({ side: { scenario, report } }: { side: ComparedRunResult }
       )}
       <span className="min-w-[240px] flex-1 text-xs text-ink-2">
         {first === undefined
-          ? describeOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
+          ? describeOutcome(outcome).map(tell).join(say.story.space)
           : say.compare.firstAt(formatTimeToMs(first.atMs * US_PER_MS), first.words)}
       </span>
     </>

@@ -13,8 +13,8 @@ const HEAT: HeatMapWindow = {
   bands: 4,
   startKeys: ['', 'e', 'm', 't'],
   startWords: ['−∞', 'e', 'm', 't'],
-  regions: Int32Array.from([1, 1, 1, 1, 1, 1, 1, 2]),
-  leaders: Int16Array.from([3, 3, 3, 3, 3, 3, 3, 1]),
+  regions: Float64Array.from([1, 1, 1, 1, 1, 1, 1, 2]),
+  leaders: Float64Array.from([3, 3, 3, 3, 3, 3, 3, 1]),
   writes: Float32Array.from([2, 2, 2, 2, 4, 4, 4, 9]),
   lags: Float32Array.from([-1, -1, -1, -1, 10, 10, 10, 20]),
 };

@@ -9,6 +9,7 @@ import { zoneNameIn } from '../base/zone-name.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './text.ts';
+import { storeIdsOf } from '../../scenario/document/ids.ts';
 
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
 const MARKS_MAX = 4;
@@ -79,7 +80,7 @@ function marksOf(layout: ScenarioDoc): { az: string; mark: Mark; n: number }[] {
   const rules = initialPlacementRules(cluster)?.[0]?.rules;
   const role = rules?.some((rule) => rule.role === 'leader') === true ? 'leader' : 'voter';
   const first = storesWithCities(cluster).map((store, i) => {
-    if (dead.includes(i + 1)) return { az: store.az, mark: 'dead' } as const;
+    if (dead.includes(storeIdsOf(cluster)[i] ?? 0)) return { az: store.az, mark: 'dead' } as const;
     const mayLead =
       rules?.some((rule) => rule.role === role && meetsConstraints(withZoneLabel(store), rule.constraints)) ??
       true;

@@ -4,10 +4,9 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { minMaxOf } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
-import { isImportedLayout, withRealStoreIds } from '../../scenario/layouts/layout.ts';
+import { isImportedLayout } from '../../scenario/layouts/layout.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { say, translateStory } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import type { LayoutColumn } from './columns.ts';
 
 export function layoutTitle({ preset, layout }: Pick<LayoutColumn, 'preset' | 'layout'>): string {
@@ -136,7 +135,10 @@ export function explainFailureCell(
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
   const { leaderZones, pdZone, step, stoppedRealIds = [], commands } = shown;
-  const killed = commands.findLast((command) => command.includes(' kill process=store-'))?.split('=')[1];
+  const killed = commands
+    .findLast((command) => command.includes(' kill process=store-'))
+    ?.split('=')
+    .at(-1);
   const writesResumeMs = minMaxOf(
     runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])),
   );
@@ -146,7 +148,7 @@ export function explainFailureCell(
     failure.kind === 'store' &&
       killed !== undefined &&
       isImportedLayout(layout) &&
-      words.killed(withRealIds(killed, layout)),
+      words.killed(killed.replace('-', ' ')),
     words.from(name(failure.from)),
     stoppedRealIds.length > 0 && words.stopped(stoppedRealIds),
     remedy === null && pdZone !== null && words.leaders(leaderZones.map(name).join(', '), name(pdZone)),
@@ -155,10 +157,7 @@ export function explainFailureCell(
     needsOperatorStep &&
       (step === null
         ? words.notPlayed
-        : words.played(
-            withRealStoreIds(step.commands.join(', '), layout),
-            writesResumeMs && formatMinMax(writesResumeMs, 's'),
-          )),
+        : words.played(step.commands.join(', '), writesResumeMs && formatMinMax(writesResumeMs, 's'))),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

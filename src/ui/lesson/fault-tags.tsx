@@ -1,15 +1,13 @@
 import type { Frame } from '../../model/frame.ts';
 import { activeFaultLabels } from '../causes/status-notes.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** Lists the active faults as tags. Used while the cluster's picture, which normally shows the faults, is hidden. */
 export function FaultTags({ frame }: { frame: Frame | null }) {
-  const withIds = useRealIds();
   return (
     <p className="lesson-faults">
       {(frame === null ? [] : activeFaultLabels(frame)).map((words) => (
         <span key={words} data-mark="fault">
-          {withIds(words)}
+          {words}
         </span>
       ))}
     </p>

@@ -11,7 +11,6 @@ import {
   type Lesson,
 } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
 /**
@@ -31,7 +30,6 @@ export type LessonNavigation = ReturnType<typeof useLessonNavigation>;
  */
 export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: AdjacentLessons) {
   const { controller, store } = usePage();
-  const withIds = useRealIds();
   const leaveLesson = (to: number, open: () => void) => {
     updateLessonState(store, { move: { to } });
     open();
@@ -70,7 +68,7 @@ export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: Adj
     back: goBack,
     canGoBack,
     isOver: !shown.isOpen,
-    label: labelOf(shown, onward?.label ?? say.lesson.again, withIds),
+    label: labelOf(shown, onward?.label ?? say.lesson.again),
   };
 }
 
@@ -79,7 +77,7 @@ function isChanging({ move }: Lesson, isOpening: boolean): boolean {
   return isOpening || !Number.isFinite(move?.to ?? 0);
 }
 
-function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
+function labelOf(lesson: Lesson, last: string): string {
   if (!lesson.isOpen) return last;
   // Before a lesson asks its question, use the generic label: the specific label names an action that comes only after the question.
   if (lesson.index === questionStopIndex(lesson) && !lesson.isAsking) return say.lesson.go;
@@ -88,7 +86,7 @@ function labelOf(lesson: Lesson, last: string, withIds: (words: string) => strin
   if (button !== '') return translateStory(lesson.run.id, button);
   if (stop === undefined || next === undefined) return lesson.endsPath === true ? say.lesson.openPage : last;
   return lesson.isFromCaptions
-    ? capitaliseWithServerNames(withIds(playButtonLabel(lesson.run.commands, stop.at, next.at)))
+    ? capitaliseWithServerNames(playButtonLabel(lesson.run.commands, stop.at, next.at))
     : say.lesson.go;
 }
 

@@ -4,7 +4,6 @@ import { refTo } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { usePage } from '../state/context.ts';
 
 /** The tooltip for the message or event under the pointer. */
@@ -56,9 +55,8 @@ export const LaneName = memo(function LaneName({
   isSelected: boolean;
 }) {
   const { store, controller } = usePage();
-  const withIds = useRealIds();
   // A compute node's whole name would be cut off before its number. Its lane follows that of its cluster's meta node.
-  const name = /compute-\d+$/.exec(id)?.[0] ?? withIds(serverName(id));
+  const name = /compute-\d+$/.exec(id)?.[0] ?? serverName(id);
   return (
     <span
       className="group absolute left-[8px] flex h-[24px] w-[96px] items-center justify-between"

@@ -9,17 +9,11 @@ import { simulatesRollingRestart } from '../../scenario/document/imported.ts';
 import { unavailableRegions, zonesWithStores } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import {
-  realRegionCount,
-  plannedStepCount,
-  realStoreName,
-  upstreamStores,
-  withRealIds,
-  withRealRegions,
-} from '../subjects/imported.ts';
+import { realRegionCount, plannedStepCount, upstreamStores } from '../subjects/imported.ts';
 import { describePdOutage } from './situation.ts';
 import type { TimedSentence } from './describe-episode.ts';
 import { worstProblemOfRun } from './run-problems.ts';
+import { storeSpecOf } from '../../scenario/document/ids.ts';
 
 /** A sentence names at most this many stores. Beyond that it gives their number. */
 const NAMES_MAX = 3;
@@ -54,11 +48,11 @@ export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Ti
     : { at: frame.run === 'running' ? (until ?? since) : frame.at, words: sentence };
 }
 
-function namesOf(scenario: ScenarioDoc, stores: readonly StoreId[]): string {
+function namesOf(stores: readonly StoreId[]): string {
   const words = say.imported;
   return stores.length > NAMES_MAX
     ? words.stores(stores.length)
-    : words.list(stores.map((id) => realStoreName(scenario, id)));
+    : words.list(stores.map((id) => say.map.storeName(id)));
 }
 
 function tellOutage(
@@ -80,10 +74,7 @@ function tellOutage(
     stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
   const subjectText = isWholeZoneOut
     ? words.list(zones.map(({ id }) => zoneInSentence(frame, id)))
-    : namesOf(
-        scenario,
-        unhealthyStores.map(({ id }) => id),
-      );
+    : namesOf(unhealthyStores.map(({ id }) => id));
   const isDown = unhealthyStores.every(({ health }) => health === 'down');
   const cause =
     unhealthyStores.length === 0
@@ -97,7 +88,7 @@ function tellOutage(
   if (stoppedCount > 0) return words.standStill(cause, stoppedCount, regions, lostCount);
   // Clients can be stalled although every Region is available, if they cannot reach a Region.
   if (frame.outcome.service.stalled)
-    return describeOpenOutages(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
+    return describeOpenOutages(frame.outcome).map(tell).join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.
   if (isBrief) return cause === null || simulatesRollingRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
@@ -110,15 +101,11 @@ function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedRegio
   const { leaving, done, doneAt, obstacle } = counts;
   const plannedSteps = plannedStepCount(scenario, counts);
   if (plannedSteps === 0) return null;
-  const storeNames = namesOf(
-    scenario,
-    leaving.map(({ id }) => id),
-  );
+  const storeNames = namesOf(leaving.map(({ id }) => id));
   if (done === plannedSteps) return words.emptied(storeNames, leaving.length, plannedSteps, doneAt);
   if (frame.run !== 'running' && obstacle === null)
     return words.notEmptied(storeNames, plannedSteps - done, plannedSteps);
-  const reasonText =
-    describePdOutage(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
+  const reasonText = describePdOutage(frame) ?? (obstacle && words.because(tell(obstacle)));
   return reasonText === null
     ? words.emptying(storeNames, leaving.length, percentOf(done, plannedSteps), plannedSteps)
     : `${words.stalledEmptying(storeNames, plannedSteps - done)}${say.story.space}${reasonText}`;
@@ -137,10 +124,9 @@ function tellRehearsal(
   const plannedSteps = plannedStepCount(scenario, counts);
   const doneSteps = isRestart ? restarted : moved + dropped;
   const keptStores = upstreamStores(frame).flatMap(({ id, service }) =>
-    service === 'Up' && scenario.cluster.stores[id - 1]?.offline === true && frame.at >= US_PER_S ? id : [],
+    service === 'Up' && storeSpecOf(scenario.cluster, id)?.offline === true && frame.at >= US_PER_S ? id : [],
   );
-  const keptStoresText =
-    keptStores.length === 0 ? null : words.kept(namesOf(scenario, keptStores), keptStores.length);
+  const keptStoresText = keptStores.length === 0 ? null : words.kept(namesOf(keptStores), keptStores.length);
   const joinSentences = (...parts: (string | null)[]) =>
     parts.filter((part) => part !== null).join(say.story.space);
   if (state === 'done') {
@@ -161,7 +147,7 @@ function tellRehearsal(
   }
   if (state === 'stalled') {
     const { obstacle } = counts;
-    const reasonText = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
+    const reasonText = obstacle === null ? words.waits : words.because(tell(obstacle));
     return joinSentences(
       keptStoresText,
       words.stalled(doneSteps, plannedSteps, isRestart),

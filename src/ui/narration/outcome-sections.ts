@@ -11,7 +11,6 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
-import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { isLockWaitGap } from '../../model/outcome.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 
@@ -39,7 +38,7 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
   const { scenario, outcome } = run;
   const words = say.outcome;
   const { withoutServiceMs, gaps } = outcome.service;
-  const service = describeWriteService(withRealRegions(outcome, scenario)).map(tell);
+  const service = describeWriteService(outcome).map(tell);
   if (withoutServiceMs > 0 && !gaps.every(isLockWaitGap))
     service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
@@ -53,7 +52,7 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
   const waitLines = currentWaitsOf(outcome)
     .slice(0, WAITS_MAX)
     .map((wait) =>
-      isImportedScenario(scenario) ? tellRealWait(wait, scenario) : describeCause(describeWait(wait), stage),
+      isImportedScenario(scenario) ? tellRealWait(wait) : describeCause(describeWait(wait), stage),
     );
   return [
     ...(waitLines.length > 0 ? [{ id: 'waiting', sentences: waitLines } as const] : []),
@@ -66,15 +65,9 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
   ];
 }
 
-/**
- * Describes a wait in an imported cluster, with the real ids. Regions are not listed, since one simulated Region may represent many real
- * ones.
- */
-function tellRealWait({ what, cause }: WaiterWithCause, scenario: ScenarioDoc): string {
-  return withRealIds(
-    tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),
-    scenario,
-  );
+/** Describes a wait in an imported cluster. Regions are not listed, since one simulated Region may represent many real ones. */
+function tellRealWait({ what, cause }: WaiterWithCause): string {
+  return tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause }));
 }
 
 function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {

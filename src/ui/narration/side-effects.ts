@@ -6,7 +6,6 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { cityName } from '../base/city-name.ts';
 import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import { commandLabel } from './command-labels.ts';
 
 /** More round trips than this, or commands of the user's or of the script, are not named one by one. */
@@ -61,7 +60,7 @@ function partsAt(paths: readonly (readonly string[])[], { document, clicks }: Be
 /** Returns a command's label, with the names that the page shows for zones, stores and Regions. */
 export function shownCommandLabel(command: ScenarioCommand, document: ScenarioDoc): string {
   const label = withZoneNames(commandLabel(command, document.commands), document.cluster);
-  return withRealIds(withDisplayNames(label), document);
+  return withDisplayNames(label);
 }
 
 export function commandAt(command: ScenarioCommand, document: ScenarioDoc): string {

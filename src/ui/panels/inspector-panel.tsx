@@ -21,7 +21,6 @@ import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
 import { ActionMenuItems } from '../actions/action-menu-items.tsx';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
 export function InspectorPanel() {
@@ -33,7 +32,6 @@ export function InspectorPanel() {
     before: state.inspectionBefore,
     frame: state.shown,
   }));
-  const withIds = useRealIds();
   if (selection === null || frame === null) return <RunSummary />;
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
@@ -49,11 +47,9 @@ export function InspectorPanel() {
     <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
-          {capitaliseWithServerNames(withIds(now.title))}
+          {capitaliseWithServerNames(now.title)}
         </h3>
-        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
-          {withDisplayNames(withIds(now.subtitle))}
-        </p>
+        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">{withDisplayNames(now.subtitle)}</p>
         <Actions
           offers={offeredActionsFor(frame, selection).toSorted((a, b) => selectionRank(b) - selectionRank(a))}
         />

@@ -16,7 +16,6 @@ import { say, tell, eventLogText } from '../strings/index.ts';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 const EVENT_FAMILIES: readonly string[] = [
   ...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.')))),
@@ -62,7 +61,6 @@ export function LogPanel() {
 
 function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { isNow: boolean }) {
   const { controller, store } = usePage();
-  const withIds = useRealIds();
   const line = withTxnNames(lineOfRecord(record, store.getState()), record.event, txnNames);
   const goToEvent = () => {
     controller.pause();
@@ -75,13 +73,13 @@ function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { i
     <button
       type="button"
       data-line={record.n}
-      title={withDisplayNames(withIds(record.by))}
+      title={withDisplayNames(record.by)}
       onClick={goToEvent}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {capitaliseWithServerNames(withIds(line))}
+        {capitaliseWithServerNames(line)}
         {others !== undefined && say.log.others['request' in record.event ? 'requests' : 'senders'](others)}
       </span>
       {times > 1 && (

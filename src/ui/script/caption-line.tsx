@@ -12,7 +12,6 @@ import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { isRunUnchanged, unreachedLessonStops } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
@@ -39,7 +38,6 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
     if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatTimeToMs(untilUs)));
     return ok(withCaptionTriggerChanged(texts, id, { on: { at }, at }, marks));
   };
-  const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
   const captionAt = captionTimeOf(beat, marks);
   const isMissed = useUi(
@@ -53,7 +51,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const toNext =
     captionAt === null || nextAt === null
       ? ''
-      : capitaliseWithServerNames(withIds(playButtonLabel(commands, captionAt, nextAt)));
+      : capitaliseWithServerNames(playButtonLabel(commands, captionAt, nextAt));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">

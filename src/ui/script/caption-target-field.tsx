@@ -3,7 +3,6 @@ import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionTargetOf } from './authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 interface Props {
   readonly points: EntityRef | undefined;
@@ -16,7 +15,6 @@ interface Props {
  */
 export function CaptionTargetField({ points, onChange }: Props) {
   const selectedTarget = useUi(({ selection }) => captionTargetOf(selection));
-  const withIds = useRealIds();
   const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
   const parts = new Map<string, string>(Object.entries(say.author.parts));
   const offeredTargets = [...parts.keys()].filter((ref) => hasTide || ref === 'stage:chart');
@@ -34,7 +32,7 @@ export function CaptionTargetField({ points, onChange }: Props) {
         <option value="">{say.author.nothing}</option>
         {choices.map((ref) => (
           <option key={ref} value={ref}>
-            {parts.get(ref) ?? capitaliseWithServerNames(withIds(nameOf(ref)))}
+            {parts.get(ref) ?? capitaliseWithServerNames(nameOf(ref))}
           </option>
         ))}
       </select>

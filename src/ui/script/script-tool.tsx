@@ -11,7 +11,6 @@ import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
 import { SuggestedActionButton } from './suggested-action-button.tsx';
@@ -75,7 +74,6 @@ function CommandList() {
     marks: state.marks,
     original: state.original,
   }));
-  const withIds = useRealIds();
   const isUserAdded = userAddedPredicate(original);
   const flags = timelineFlagsOf({
     marks,
@@ -92,7 +90,7 @@ function CommandList() {
         if (isContinueRunCommand(command)) return null;
         const flag = flags.find((each) => each.command === index);
         const commandText = capitaliseWithServerNames(
-          withIds(withZoneNames(flag?.words ?? commandLabel(command, commands), { azs })),
+          withZoneNames(flag?.words ?? commandLabel(command, commands), { azs }),
         );
         return (
           <li key={`${index} ${command.at}`} className={ROW_CLASS}>

@@ -1,12 +1,9 @@
 import type { ProcessRow, StoreRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { refTo } from '../base/refs.ts';
-import { useUi } from '../state/context.ts';
 import { formatClockOffset, sentenceCase, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { realStoreName } from '../subjects/imported.ts';
 import { Card } from './card.tsx';
 
 /** A store's card shows its clock offset only from this size on, since every clock is slightly off. */
@@ -14,11 +11,7 @@ const CLOCK_SAID_US = 5_000;
 
 /** A card with a store's queue lengths, fsync latency and clock. */
 export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }) {
-  const name = useUi(({ scenario }) =>
-    scenario !== null && isImportedScenario(scenario) && row.cluster === 'upstream'
-      ? realStoreName(scenario, row.id)
-      : say.map.storeName(row.id),
-  );
+  const name = say.map.storeName(row.id);
   const facts = [
     row.fsyncUs === null ? '' : say.map.fsync(formatDuration(row.fsyncUs)),
     Math.abs(server.clockOffsetUs) < CLOCK_SAID_US

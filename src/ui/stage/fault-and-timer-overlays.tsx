@@ -4,7 +4,6 @@ import type { ProcessId } from '../../model/ids.ts';
 import { TimerBar } from '../causes/cell-mark.tsx';
 import { LogLegend } from '../causes/log-entries.tsx';
 import { endpointName, statusNotesInFrame } from '../causes/status-notes.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 import { zoneRoundTripTagOf } from './round-trip-tag.ts';
 import { layoutStatusNotes, freeStripBelowZones } from './layout-notes.ts';
 import type { NetworkLinkLine, PlacedStatusNote } from './layout-notes.ts';
@@ -33,7 +32,6 @@ const RECONNECT_BUTTON_PX = { w: 160, h: 22 };
 /** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
 export function FaultAndTimerOverlays(props: StageRowProps) {
   const { layout, axis, frame, state } = props;
-  const withIds = useRealIds();
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
   const isLogOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
@@ -45,7 +43,7 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
     isLogOpen && freeStrip.h >= 14 && freeStrip.w > 2 * LEGEND_WIDTH_PX
       ? [{ ...freeStrip, x: layout.header.x + 2, w: keyW }]
       : [];
-  const nameOf = (end: ProcessId) => withIds(endpointName(end, frame));
+  const nameOf = (end: ProcessId) => endpointName(end, frame);
   const buttons = layout.bands.flatMap(({ zone, box }) =>
     zoneCutFault(frame.faults, zone.id) === undefined
       ? []
@@ -86,7 +84,7 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
       {placedNotes.map((each) => (
         <Fragment key={`${each.note.id}/${each.words === ''}`}>
           {each.link !== null && <LinkLine {...each.link} />}
-          <Pill {...each} sentence={withIds(each.note.sentence)} />
+          <Pill {...each} sentence={each.note.sentence} />
         </Fragment>
       ))}
     </>

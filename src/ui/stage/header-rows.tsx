@@ -95,7 +95,7 @@ function AxisName({ layout, frame, axis, state }: StageRowProps) {
 }
 
 /** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
-function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: StageRowProps) {
+function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state }: StageRowProps) {
   const typedSplitKeys = state.commands.flatMap((command) =>
     command.do === 'splitRegion' ? (command.key ?? []) : [],
   );
@@ -104,7 +104,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
   const columnHeaders = axis.columns.flatMap((column, index) => {
     const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
     if (column.isBin || region === undefined) return [];
-    const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
+    const { id } = region;
     const isNew = isMarked && narrative.highlights.cut?.region === region.id;
     const isHighlighted = lit.has(refTo.region(region.id)) || isNew;
     const isChosen = region.id === chosen?.id;

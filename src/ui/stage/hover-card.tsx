@@ -6,7 +6,6 @@ import { clamp } from '../base/geometry.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { describeEntity } from '../state/describe.ts';
 import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** The pointer must rest this long before the hover card appears. */
 const HOVER_DELAY_MS = 350;
@@ -15,7 +14,6 @@ const CARD_W = 268;
 /** A card that describes the element under the mouse. The card is placed below the element, and never covers it. */
 export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | null>; frame: Frame }) {
   const [hovered, setHovered] = useState<{ readonly ref: EntityRef; readonly box: DOMRect } | null>(null);
-  const withIds = useRealIds();
   const timer = useRef(0);
   const clearHover = () => {
     clearTimeout(timer.current);
@@ -44,7 +42,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
       className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
     >
-      <div className="text-xs font-semibold">{capitaliseWithServerNames(withIds(description.name))}</div>
+      <div className="text-xs font-semibold">{capitaliseWithServerNames(description.name)}</div>
       {description.lines.map((line) => (
         <div key={line} className="num text-2xs text-ink-2">
           {line}

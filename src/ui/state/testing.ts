@@ -280,8 +280,8 @@ class FakeEngine implements EngineCalls {
       bands: 0,
       startKeys: [],
       startWords: [],
-      regions: new Int32Array(),
-      leaders: new Int16Array(),
+      regions: new Float64Array(),
+      leaders: new Float64Array(),
       writes: new Float32Array(),
       lags: new Float32Array(),
     });

@@ -10,7 +10,6 @@ import { useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import type { DraggedCommand, TimelineFlag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /**
  * Returns the flags that mark a run's commands and notable events, labelled with display names. The timeline and the chart both use it, so
@@ -21,7 +20,6 @@ export function useTimelineFlags(
   commands: readonly ScenarioCommand[],
   draft: DraggedCommand | null,
 ): TimelineFlag[] {
-  const withIds = useRealIds();
   const zones = useUi((state) => state.scenario?.cluster.azs);
   return useMemo(
     () =>
@@ -32,7 +30,7 @@ export function useTimelineFlags(
         draft,
         wordsOf: (command) => withZoneNames(commandLabel(command, commands), { azs: zones ?? [] }),
         refusedWords: say.timeline.refused,
-      }).map((flag) => ({ ...flag, words: withDisplayNames(replaceNodeIds(withIds(flag.words))) })),
-    [marks, commands, draft, withIds, zones],
+      }).map((flag) => ({ ...flag, words: withDisplayNames(replaceNodeIds(flag.words)) })),
+    [marks, commands, draft, zones],
   );
 }

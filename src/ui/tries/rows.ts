@@ -4,7 +4,6 @@ import type { TriesReport, TryResult } from '../../model/tries.ts';
 import { cellsOfTry, describeTries } from '../../model/words/tries.ts';
 import { realCommandOf } from '../../scenario/actions/real-command.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import type { Try } from '../../scenario/document/tries.ts';
@@ -13,7 +12,6 @@ import { commandLabel } from '../narration/command-labels.ts';
 import { triesEn } from '../strings/en/tries.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { lazyStrings, tell } from '../strings/index.ts';
-import { withRealIds } from '../subjects/imported.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlayedTries } from './runner.ts';
 
@@ -108,6 +106,5 @@ export function labelOf(
 
 /** Names servers, zones and Regions as the stage does. */
 function asOnStage(text: string, scenario: ScenarioDoc): string {
-  const named = withZoneNames(text, scenario.cluster);
-  return withDisplayNames(isImportedScenario(scenario) ? withRealIds(named, scenario) : named);
+  return withDisplayNames(withZoneNames(text, scenario.cluster));
 }

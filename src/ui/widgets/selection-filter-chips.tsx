@@ -6,7 +6,6 @@ import { usePage, useUi } from '../state/context.ts';
 import { canFilterBy } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
-import { useRealIds } from './use-real-ids.ts';
 
 /** Returns the display name of a Region or a process. */
 function focusName(ref: EntityRef, frame: Frame | null): string {
@@ -21,7 +20,6 @@ export function SelectionFilterChips({ all }: { all: string }) {
     name: canFilterBy(state.focus) ? focusName(state.focus, state.shown) : null,
     isFocused: state.isFocused,
   }));
-  const withIds = useRealIds();
   if (name === null) return null;
   return (
     <Switch
@@ -30,7 +28,7 @@ export function SelectionFilterChips({ all }: { all: string }) {
       chosen={isFocused ? 'own' : 'all'}
       onChoose={(id) => store.setState({ isFocused: id === 'own' })}
       choices={[
-        { id: 'own', words: withIds(name) },
+        { id: 'own', words: name },
         { id: 'all', words: all },
       ]}
     />

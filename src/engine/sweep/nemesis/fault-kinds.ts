@@ -3,7 +3,6 @@ import { FAULTS } from '../../../faults/index.ts';
 import type { Action } from '../../../model/command.ts';
 import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import { injectableErrorsOf } from '../../../model/target-errors.ts';
-import { storeProcess } from '../../servers/stores.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { NemesisContext } from './target.ts';
 import { targetedRegion, targetedStore } from './target.ts';
@@ -25,6 +24,7 @@ import {
   drawServiceLinkFaults,
   drawSinkLinkFaults,
 } from './link-faults.ts';
+import { storeProcessIn } from '../../../model/ids.ts';
 
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
 export type FaultActionGenerator = (ctx: NemesisContext) => readonly Action[];
@@ -99,7 +99,10 @@ const TARGET_ERROR = must(
   'fault of targets',
 );
 
-const replicasOf = (ctx: NemesisContext) => (targetedRegion(ctx)?.stores ?? []).map(storeProcess);
+const storeProcess = (store: number, ctx: NemesisContext) =>
+  storeProcessIn(targetedRegion(ctx)?.cluster ?? 'upstream', store);
+const replicasOf = (ctx: NemesisContext) =>
+  (targetedRegion(ctx)?.stores ?? []).map((store) => storeProcess(store, ctx));
 
 /** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
 const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electionUs / 2, 5, rng);
@@ -126,7 +129,7 @@ const isolate: FaultActionGenerator = (ctx) => peerLinks(ctx, 'cut-link');
 const depose: FaultActionGenerator = (ctx) => {
   const leader = targetedRegion(ctx)?.leader ?? 0;
   if (leader === 0) return [];
-  const from = storeProcess(leader);
+  const from = storeProcess(leader, ctx);
   return replicasOf(ctx).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
 };
 const slowPeers: FaultActionGenerator = (ctx) => peerLinks(ctx, 'slow-link', { addUs: lag(ctx) });
@@ -135,7 +138,7 @@ const slowPeers: FaultActionGenerator = (ctx) => peerLinks(ctx, 'slow-link', { a
 const slowLeader: FaultActionGenerator = (ctx) => {
   const leader = targetedRegion(ctx)?.leader ?? 0;
   if (leader === 0) return [];
-  const [to, addUs] = [storeProcess(leader), drawDuration(ctx.electionUs / 3, 3, ctx.rng)];
+  const [to, addUs] = [storeProcess(leader, ctx), drawDuration(ctx.electionUs / 3, 3, ctx.rng)];
   const directions = oneOf(['one', 'one', 'both'], ctx.rng);
   return replicasOf(ctx).flatMap((from) =>
     from === to ? [] : [fault('slow-link', { from, to, ways: directions, addUs })],
@@ -147,7 +150,13 @@ const loseFollower: FaultActionGenerator = (ctx) => {
   const row = targetedRegion(ctx);
   const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], ctx.rng);
   if (store === undefined) return [];
-  return either(crash, isolate)({ ...ctx, aim: { ...ctx.aim, process: storeProcess(store) } });
+  return either(
+    crash,
+    isolate,
+  )({
+    ...ctx,
+    aim: { ...ctx.aim, process: storeProcess(store, ctx) },
+  });
 };
 
 const slowClients: FaultActionGenerator = (ctx) => {

@@ -1,4 +1,3 @@
-import { storeProcess } from '../../servers/stores.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { REDO_STORE } from '../../../model/recovery.ts';
 import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
@@ -6,6 +5,7 @@ import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
 import type { NemesisTarget } from './target.ts';
+import { clusterOf, storeProcessIn } from '../../../model/ids.ts';
 
 /** A kind of trace event that shows an operation in progress, such as a split, and that can trigger a fault of the nemesis. */
 export interface FaultTrigger {
@@ -23,16 +23,19 @@ export interface FaultTrigger {
 function cue<K extends TraceKind>(
   name: string,
   kind: K,
-  aim: (event: EventOf<K>) => Partial<NemesisTarget> | null,
+  aim: (event: EventOf<K>, by: ProcessId) => Partial<NemesisTarget> | null,
   needs?: string,
 ): FaultTrigger {
-  return { name, kind, needs, aim: ({ event }) => aim(event as EventOf<K>) };
+  return { name, kind, needs, aim: ({ event, by }) => aim(event as EventOf<K>, by) };
 }
 
 const inRegion = ({ region }: { region: number }): Partial<NemesisTarget> => ({ region });
-const targetOfPeerMessage = ({ region, to }: { region: number; to: number }): Partial<NemesisTarget> => ({
+const targetOfPeerMessage = (
+  { region, to }: { region: number; to: number },
+  by: ProcessId,
+): Partial<NemesisTarget> => ({
   region,
-  other: storeProcess(to),
+  other: storeProcessIn(clusterOf(by), to),
 });
 const targetIfUpstream = ({ region, cluster }: { region: number; cluster: string }) =>
   cluster === 'upstream' ? { region } : null;

@@ -1,8 +1,8 @@
 import type { Rng } from '../../../base/rng.ts';
 import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
-import { storeProcess } from '../../servers/stores.ts';
 import { drawByWeight, oneOf } from './chance.ts';
+import { storeProcessIn } from '../../../model/ids.ts';
 
 /** The target of a nemesis move: a Region, a process, and a second process. */
 export interface NemesisTarget {
@@ -76,8 +76,9 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
 /** Draws the missing parts of a fault's target. More often than not, the process is the Region's leader or another of its replicas. */
 export function completeNemesisTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
   const region = frame.regions.find(({ id }) => id === given.region) ?? drawBusyRegion(frame, rng);
-  const replicas = (region?.stores ?? []).map(storeProcess);
-  const leader = region === undefined || region.leader === 0 ? undefined : storeProcess(region.leader);
+  const replicas = region?.stores.map((store) => storeProcessIn(region.cluster, store)) ?? [];
+  const leader =
+    region === undefined || region.leader === 0 ? undefined : storeProcessIn(region.cluster, region.leader);
   const process =
     given.process ??
     oneOf([leader, leader, oneOf(replicas, rng), undefined, undefined], rng) ??

@@ -1,5 +1,4 @@
 import { type Ref, useId, useState } from 'react';
-import { useRealIds } from '../../widgets/use-real-ids.ts';
 import { type FormField, formStrings } from './fields.ts';
 import type { DropdownOption } from './options.ts';
 import { isBareNumber } from './values.ts';
@@ -19,7 +18,6 @@ interface Props {
 /** One row of a form: a label, its input, and any validation error. */
 export function FieldRow({ field, options, text, note, problem, ref, onChange }: Props) {
   const id = useId();
-  const withRealIds = useRealIds();
   const [initial] = useState(text);
   const strings = formStrings();
   const controlProps = {
@@ -60,7 +58,7 @@ export function FieldRow({ field, options, text, note, problem, ref, onChange }:
             ))}
             {options.map(([value, name]) => (
               <option key={value} value={value}>
-                {withRealIds(name)}
+                {name}
               </option>
             ))}
           </select>
@@ -74,17 +72,16 @@ export function FieldRow({ field, options, text, note, problem, ref, onChange }:
         )}
         <span id={`${id}-unit`}>{(text === '' || isBareNumber(text)) && field.unit}</span>
       </div>
-      {note !== undefined && <small id={`${id}-note`}>{withRealIds(note)}</small>}
+      {note !== undefined && <small id={`${id}-note`}>{note}</small>}
       <FieldErrorMessage id={`${id}-problem`} words={problem} />
     </div>
   );
 }
 
 export function FieldErrorMessage({ id, words }: { id?: string; words: string | undefined }) {
-  const withRealIds = useRealIds();
   return words === undefined ? null : (
     <p id={id} role="alert">
-      {withRealIds(words)}
+      {words}
     </p>
   );
 }

@@ -6,10 +6,11 @@ import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
-import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
+import { upstreamStores } from '../../subjects/imported.ts';
 import { MoreActionsMenu } from '../../actions/action-button-bar.tsx';
 import { useImportedCluster } from './use-imported.ts';
 import { compareLayoutsWithOpenRun } from '../../state/navigate.ts';
+import { storeSpecOf } from '../../../scenario/document/ids.ts';
 
 type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }, target: string];
 
@@ -32,11 +33,11 @@ export function ImportedClusterActionButtons() {
   const store =
     stores.find(({ id }) => id === storeOfRef(selection)) ??
     stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??
-    stores.find(({ id }) => scenario.cluster.stores[id - 1]?.offline === true) ??
+    stores.find(({ id }) => storeSpecOf(scenario.cluster, id)?.offline === true) ??
     stores[0];
   if (store === undefined) return <div />;
   const { id, process, az: zone, health, service } = store;
-  const name = realStoreName(scenario, id);
+  const name = say.map.storeName(id);
   const isZoneDown = stores.every((each) => each.az !== zone || each.health === 'down');
   const verbs: readonly Verb[] = [
     [{ do: PROCESS_VERBS[health], process }, name],

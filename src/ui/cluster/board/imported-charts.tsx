@@ -9,7 +9,7 @@ import { refTo } from '../../base/refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import { outageAndProgressCurves } from './imported-curves.ts';
-import { realRegionCount, plannedStepCount, realRegionName } from '../../subjects/imported.ts';
+import { realRegionCount, plannedStepCount } from '../../subjects/imported.ts';
 import { CountOverTimeChart } from './count-chart.tsx';
 import { useImportedCluster } from './use-imported.ts';
 
@@ -110,7 +110,7 @@ function StoppedRegions({
     <fieldset className="imported-regions" aria-label={words.which}>
       {listedRegions.map(({ id, hasMajority }) => {
         const otherRegionCount = realRegionCountOf(scenario, id) - 1;
-        const label = words.region(realRegionName(scenario, id), otherRegionCount, hasMajority);
+        const label = words.region(`Region ${id}`, otherRegionCount, hasMajority);
         return (
           <button
             key={id}
@@ -125,9 +125,7 @@ function StoppedRegions({
               showTool(controller, 'inspector');
             }}
           >
-            {stopped.length > 4
-              ? (scenario.cluster.regions?.[id - 1]?.realId ?? realRegionName(scenario, id))
-              : realRegionName(scenario, id)}
+            {stopped.length > 4 ? id : `Region ${id}`}
             {otherRegionCount > 0 && <small>+{formatCount(otherRegionCount)}</small>}
           </button>
         );

@@ -4,6 +4,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { initialStoreCounts } from '../../../scenario/document/imported.ts';
 import { zonesWithStores } from '../../base/lookup.ts';
 import { upstreamStores } from '../../subjects/imported.ts';
+import { storeSpecOf } from '../../../scenario/document/ids.ts';
 
 export interface StoreBar {
   readonly row: StoreRow;
@@ -31,10 +32,17 @@ export function storeBarsAt(
 ): StoreBarsByZone {
   const start = initialStoreCounts(scenario);
   const bars = upstreamStores(frame).map((row): StoreBar => {
-    const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;
+    const realId = storeSpecOf(scenario.cluster, row.id)?.realId ?? null;
     const { replicas = 0, leaders = 0 } = counts.stores.find(({ id }) => id === row.id) ?? {};
     const status = statusOf(row, realId);
-    return { row, realId, is: status, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
+    return {
+      row,
+      realId,
+      is: status,
+      began: start.find(({ id }) => id === row.id)?.replicas ?? 0,
+      replicas,
+      leaders,
+    };
   });
   const zones = zonesWithStores(frame).map((zone) => ({
     zone,

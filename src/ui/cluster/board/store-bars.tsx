@@ -1,7 +1,6 @@
 import { useRef } from 'react';
 import type { MouseEvent } from 'react';
 import type { EntityRef } from '../../../model/inspection.ts';
-import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { formatCount, sentenceCase } from '../../strings/format.ts';
 import { refTo, regionOfRef } from '../../base/refs.ts';
 import { zoneCutFault } from '../../base/cut-zones.ts';
@@ -10,7 +9,6 @@ import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import { storeBarsAt } from './imported-stores.ts';
 import type { StoreBar } from './imported-stores.ts';
-import { realStoreName } from '../../subjects/imported.ts';
 import { moveFocus } from '../../stage/stage-button.tsx';
 import { useSize } from '../../widgets/canvas-layer.tsx';
 import { useImportedCluster } from './use-imported.ts';
@@ -88,7 +86,7 @@ export function StoreBars() {
               {bars.map((bar) => (
                 <Bar
                   key={bar.row.id}
-                  {...{ bar, scenario, scale, selection, choose: selectTarget }}
+                  {...{ bar, scale, selection, choose: selectTarget }}
                   holdsChosen={replicaStores.includes(bar.row.id)}
                 />
               ))}
@@ -101,15 +99,13 @@ export function StoreBars() {
 }
 
 function Bar({
-  bar: { row, realId, is, began, replicas, leaders },
-  scenario,
+  bar: { row, is, began, replicas, leaders },
   scale,
   selection,
   holdsChosen,
   choose,
 }: {
   bar: StoreBar;
-  scenario: ScenarioDoc;
   scale: number;
   selection: EntityRef | null;
   /** True if this store has a replica of the selected Region. */
@@ -118,7 +114,7 @@ function Bar({
 }) {
   const words = say.board;
   const target = refTo.store(row.id);
-  const name = sentenceCase(realStoreName(scenario, row.id));
+  const name = sentenceCase(say.map.storeName(row.id));
   const states = [
     ...(row.health === 'up' || is === 'gone' ? [] : [words.states[row.health]]),
     ...(is === 'stays' ? [] : [words.states[is]]),
@@ -136,14 +132,14 @@ function Bar({
       data-health={row.health}
       data-holds={holdsChosen || undefined}
       tabIndex={-1}
-      title={`${label} (${words.inRun(row.id)})`}
+      title={label}
       aria-label={label}
       aria-pressed={selection === target}
       onClick={(event) => choose(target, event)}
     >
       <span className="imported-name">
         <b data-long="">{name}</b>
-        <b data-short="">{realId ?? (states[0] === words.states.new ? '' : words.states.new)}</b>
+        <b data-short="">{row.id}</b>
         {states.length > 0 && <em>{states[0]}</em>}
       </span>
       <span className="imported-bar">

@@ -15,8 +15,6 @@ const BYTES_PER_MIB = 1_048_576;
 /** English sentences that narrate an imported cluster's run. */
 export const importedClusterStringsEn = {
   imported: {
-    newStore: (number: number) => `new store ${number}`,
-    newRegion: (id: number) => `new Region ${id}`,
     stores: (stores: number) => countWithNoun(stores, 'store'),
     list,
 

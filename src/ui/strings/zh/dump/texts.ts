@@ -71,8 +71,6 @@ export const textsZh: typeof importSentences = {
   'run.other-cluster': '所列的 store 上没有任何 voter：store 与 Region 应来自同一个集群。',
   'run.too-many-stores': (count, max) => `最多模拟 ${max} 个 store，实有 ${count} 个。`,
   'run.invalid': (why) => `无法模拟此集群：${why}`,
-  'run.renumbered': (pairs) =>
-    `${pairs === '' ? '' : `store 重新编号：${pairs}。`}Region 按 key 顺序从 1 编号。检查器会显示真实 id。`,
   'run.renamed': (pairs) => `可用区改名：${pairs}。`,
   'run.one-zone': (count, max) =>
     `地图最多显示 ${max} 个可用区，而实际有 ${count} 个，因此所有 store 都放在同一个可用区。`,

@@ -149,7 +149,6 @@ const LABELS: Readonly<Record<InspectorLabelId, string>> = {
   readsPerSecond: '每秒读取',
   realCluster: '真实集群',
   realName: '真实名称',
-  realId: '真实 id',
   refused: '拒绝',
   regionsInitialized: '已初始化的 Region',
   relayTo: '转发给',

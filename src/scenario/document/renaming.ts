@@ -1,6 +1,6 @@
 import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { Params } from '../../model/actions/declaration.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
+import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /** Maps processes and zones (`az:az-2`) to their new names, or to null if removed. Unlisted ones keep their names. */
 export type ProcessAndZoneRenames = ReadonlyMap<string, string | null>;
@@ -45,7 +45,12 @@ export function replaceCommands(
   };
 }
 
-function renamedCommand(command: ScenarioCommand, names: ProcessAndZoneRenames): ScenarioCommand | null {
+/** Null if the command is about something that was removed. */
+export function renamedCommand(
+  command: ScenarioCommand,
+  names: ProcessAndZoneRenames,
+  regionOf = (id: number) => id,
+): ScenarioCommand | null {
   const params: Params = ACTION_DECLARATIONS[command.do].params;
   const rename = (value: unknown): unknown =>
     typeof value === 'string' && names.has(value) ? names.get(value) : value;
@@ -55,11 +60,13 @@ function renamedCommand(command: ScenarioCommand, names: ProcessAndZoneRenames):
     if (name === undefined) return value;
     return name === null ? null : Number(name.slice('store-'.length));
   };
+  const region = (value: unknown): unknown => (typeof value === 'number' ? regionOf(value) : value);
+  const ofFault: Partial<Record<string, typeof rename>> = { az: zone, region };
   const fields = Object.entries(command).map(([field, value]: [string, unknown]): [string, unknown] => {
     const type = params[field]?.type;
     if (type === 'faultParams' && command.do === 'fault') {
       const renamedParams = Object.entries(command.with).map(
-        ([name, each]) => [name, name === 'az' ? zone(each) : rename(each)] as const,
+        ([name, each]) => [name, (ofFault[name] ?? rename)(each)] as const,
       );
       return [
         field,
@@ -69,11 +76,12 @@ function renamedCommand(command: ScenarioCommand, names: ProcessAndZoneRenames):
     if (command.do === 'removeFailedStores' && field === 'stores') {
       const remainingStores = command.stores
         .split(',')
-        .map(store)
+        .map((id) => store(id.trim()))
         .filter((id) => id !== null);
       return [field, remainingStores.length === 0 ? null : remainingStores.map(Number).join()];
     }
     if (type === 'store') return [field, store(value)];
+    if (type === 'region') return [field, region(value)];
     if (type === 'az') return [field, zone(value)];
     return [field, type === 'process' ? rename(value) : value];
   });

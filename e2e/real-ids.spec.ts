@@ -1,0 +1,86 @@
+import { clusterWithHighIds, lowIdsIn } from '../tests/imported/high-ids.ts';
+import {
+  chooseInMenu,
+  expect,
+  frameOf,
+  freshTest as test,
+  open,
+  openTool,
+  pause,
+  seek,
+  TOOL_NAMES,
+  typeIntoPalette,
+} from './helpers.ts';
+
+test('a pasted cluster obeys its real ids, and no screen or tool shows another', async ({ page }) => {
+  test.slow();
+  const { stores, regions, text } = clusterWithHighIds(3, 1_001);
+  const expectOnlyRealIds = async (place: string) => {
+    const shown = await page.evaluate(() => {
+      const labels = [...document.querySelectorAll('[aria-label], [title], [placeholder], option')].flatMap(
+        (each) => [
+          ...['aria-label', 'title', 'placeholder'].map((name) => each.getAttribute(name)),
+          each.matches('option') ? each.textContent : '',
+        ],
+      );
+      return [document.body.innerText, ...labels].join('\n');
+    });
+    expect.soft(lowIdsIn(shown), place).toEqual([]);
+  };
+  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first().click();
+
+  await open(page, '');
+  await chooseInMenu(page, 'Your cluster');
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.getByRole('textbox').first().press('ControlOrMeta+v');
+  await press('Run this cluster');
+  await expect(page).toHaveTitle(/Imported from PD/);
+  await pause(page);
+  await seek(page, '2s');
+  for (const typed of [
+    `splitRegion region=${regions[2]}`,
+    `kill store ${stores[1]}`,
+    `kill process=store-${stores[2]}`,
+  ]) {
+    await typeIntoPalette(page, typed);
+    await pause(page);
+    await expectOnlyRealIds(typed);
+  }
+  await seek(page, '8s');
+  const dead = (await frameOf(page)).stores.filter(({ health }) => health === 'down');
+  expect(dead.map(({ id }) => id)).toEqual(stores.slice(1, 3));
+
+  for (const view of ['Board', 'Stage']) {
+    await press(view);
+    await expectOnlyRealIds(view);
+  }
+  for (const ref of [`store:${stores[0]}`, `region:${regions[0]}`, `peer:${regions[0]}@${stores[0]}`]) {
+    await page.evaluate((each) => window.raftide.select(each), ref);
+    await openTool(page, 'Inspector');
+    await expectOnlyRealIds(ref);
+  }
+  await page.evaluate(() => window.raftide.select(null));
+  for (const tool of [...TOOL_NAMES, 'Tries']) {
+    await openTool(page, tool);
+    await expectOnlyRealIds(tool);
+  }
+  await page.keyboard.press('ControlOrMeta+k');
+  await expect(page.getByRole('option').first()).toBeVisible();
+  await expectOnlyRealIds('the palette');
+  await page.keyboard.press('Escape');
+
+  await press('Share');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expectOnlyRealIds('Share');
+  await page.keyboard.press('Escape');
+  await chooseInMenu(page, 'Edit');
+  await expect(page.getByRole('button', { name: 'Try every failure' })).toBeVisible();
+  await expectOnlyRealIds('the builder');
+  await press('Try every failure');
+  await page
+    .locator('[data-column="0"] [data-failure^="store:"]:not([data-waiting])')
+    .first()
+    .click({ timeout: 60_000 });
+  await expect(page.locator('.layouts-detail')).toContainText(/The run kills store \d{4}\./);
+  await expectOnlyRealIds('Layouts');
+});

@@ -1,0 +1,34 @@
+import { formatTimedCommand } from '../actions/index.ts';
+import { parseTimedCommand } from '../actions/parse-action.ts';
+import type { RealIdUpgrade } from '../document/real-ids.ts';
+import type { Viewpoint } from './viewpoint.ts';
+
+/** Upgrades the ids in what a link names beside its document, if those of the document were upgraded. */
+export function upgradeViewpointIds(view: Viewpoint, ids: RealIdUpgrade | null): Viewpoint {
+  if (ids === null) return view;
+  const { selection, pinnedLog, tries, versus } = view;
+  const upgradeCommand = (text: string): string => {
+    const parsed = parseTimedCommand(text);
+    if (!parsed.ok) return text;
+    const { at, action } = parsed.value;
+    return formatTimedCommand({ at, action: ids.command({ at, ...action }) });
+  };
+  return {
+    ...view,
+    selection: selection && ids.ref(selection),
+    ...(pinnedLog !== undefined && { pinnedLog: ids.region(pinnedLog) }),
+    ...(tries && {
+      tries: {
+        ...tries,
+        kept: tries.kept.map((each) => ({ ...each, commands: each.commands.map(ids.command) })),
+      },
+    }),
+    // Among a variant's flags, only the quoted commands hold ids.
+    ...(versus !== undefined && {
+      versus: versus.replaceAll(
+        /(['"])(.*?)\1/g,
+        (_, quote: string, text: string) => quote + upgradeCommand(text) + quote,
+      ),
+    }),
+  };
+}
