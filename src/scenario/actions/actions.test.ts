@@ -116,3 +116,7 @@ describe('action text', () => {
     expect(parsed.ok ? 'accepted' : parsed.error).toBe(line);
   });
 });
+
+test.each(['"\\', '‘', '„a'])('300,000 times %s are refused within the test’s time limit', (piece) => {
+  expect(parseAction(piece.repeat(300_000)).ok).toBe(false);
+});

@@ -200,14 +200,18 @@ export function readCommandLine(source: string): Result<Fields> {
     .map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2'));
   const names: string[] = [];
   const flagValues = new Map<string, string>();
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+  const remainingWords = words.values();
+  for (const word of remainingWords) {
     const [, written, value] = /^(--?[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (written === undefined) {
       names.push(word);
       continue;
     }
     const flag = SHORT_FLAG_NAMES.get(written) ?? written.replace(/^--?/, '');
-    flagValues.set(flag, value ?? (BOOLEAN_FLAGS.has(flag) ? 'true' : (words.shift() ?? MISSING_VALUE)));
+    flagValues.set(
+      flag,
+      value ?? (BOOLEAN_FLAGS.has(flag) ? 'true' : (remainingWords.next().value ?? MISSING_VALUE)),
+    );
   }
   const name = names.join(' ').replace(/^tikv-cdc/, 'cdc');
   const line = LINES[name];

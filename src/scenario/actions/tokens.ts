@@ -45,7 +45,7 @@ export function tokenize(source: string): Result<Token[]> {
 /** Normalizes what people and word processors do to action text: spaces around `=` and before a unit, and single or curly quotes. */
 export function normalizeActionText(source: string): string {
   return source.replaceAll(
-    /("(?:[^"\\]|\\.)*")|['‘“„]([^'’“”]*)['’“”]| (=) ?|(?<=\d) (?=(?:us|ms|s|min|m|h)(?: |$))/g,
+    /("(?:[^"\\]|\\.?)*"?)|['‘“„]([^'‘’“”„]*)['’“”]| (=) ?|(?<=\d) (?=(?:us|ms|s|min|m|h)(?: |$))/g,
     (_, kept?: string, quoted?: string, equals?: string) =>
       kept ?? equals ?? (quoted === undefined ? '' : JSON.stringify(quoted)),
   );
