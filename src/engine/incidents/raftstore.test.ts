@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { engineAt } from '../testing.ts';
+import { engineAt, playScript } from '../testing.ts';
 import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 
 const QUICK_WRITERS = { ...WRITE_ONLY_WORKLOAD, threads: 4, thinkUs: '20ms' };
@@ -341,4 +341,13 @@ test('the log that a snapshot has replaced does not count towards the size limit
   expect(run.all('raft.snapshot-applied', 1)).toMatchObject([{ store: 3 }]);
   expect(run.leaders(1)).toMatchObject([{ store: 3 }]);
   expect(run.all('raft.log-compacted', 3.1)).toEqual([]);
+});
+
+test('PD does not give up a transfer whose step is repeated while the old leader steps down', () => {
+  const engine = playScript('fr-vs-leader', 2.1, [
+    '2.02s transferLeader region=1 store=2',
+    '2.03s transferLeader region=1 store=1',
+  ]);
+  const { regions, outcome } = engine.frame();
+  expect([regions[0]?.leader, outcome.notCarriedOut]).toEqual([1, []]);
 });

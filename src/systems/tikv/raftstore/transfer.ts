@@ -52,10 +52,14 @@ export function requestTransfer(
     failOperator(s, operator, peer.region.id, ['cancel.no-voter-on-store', toStore], ctx);
     return;
   }
+  // The peer may have stepped down earlier in this poll, which `isLeader` shows only at its end.
+  if (peer.raft.role !== 'leader') return;
   if (target.id === peer.id || peer.raft.leadTransferee === target.id) return;
   if (peer.transfer?.toStore === toStore) return;
   const lag = lagOf(peer, target.id);
-  if (tooFarBehind(s, lag)) {
+  // Raft resets its match indexes whenever leadership changes, so one of 0 says nothing about the target's log. The target then judges its
+  // own lag, in its answer to the pre-transfer request.
+  if (peer.raft.matchOf(target.id) > 0 && tooFarBehind(s, lag)) {
     failOperator(s, operator, peer.region.id, ['cancel.store-behind', toStore, lag], ctx);
     return;
   }
