@@ -230,8 +230,8 @@ function inMs(us: number | null): number | null {
 }
 
 /** A backlog that grows does not end by itself. */
-function withLastingBacklog(cause: Cause | null, id: ChangefeedId, { watch }: Run): Cause | null {
-  return cause?.says[0] === 'cause.backlog' && watch.positions.isBacklogGrowing(id)
+function withLastingBacklog(cause: Cause | null, id: ChangefeedId, { watch, world }: Run): Cause | null {
+  return cause?.says[0] === 'cause.backlog' && watch.positions.isBacklogGrowing(id, world.now)
     ? { ...cause, says: ['cause.sink-too-slow', cause.says[1]], end: 'capacity' }
     : cause;
 }

@@ -52,5 +52,8 @@ test.each<[string, number[][], boolean, number | undefined]>([
     (last, [at = 0, lag = 0]) => trendAfterMove(last, at * 1e6, composeTs((at - lag) * 1_000, 0)),
     undefined,
   );
-  expect([trend && isLagGrowing(trend), trend?.rise?.since]).toEqual([isGrowing, sinceS && sinceS * 1e6]);
+  expect([trend && isLagGrowing(trend, trend.at), trend?.rise?.since]).toEqual([
+    isGrowing,
+    sinceS && sinceS * 1e6,
+  ]);
 });

@@ -37,6 +37,7 @@ export function trendAfterMove(trend: LagTrend | undefined, at: SimTime, checkpo
   };
 }
 
-export function isLagGrowing({ growths }: LagTrend): boolean {
-  return growths >= GROWTHS_MIN;
+/** True if the lag has grown for two periods. It also grows while the checkpoint stands still. */
+export function isLagGrowing({ at, growths, rise }: LagTrend, now: SimTime): boolean {
+  return now - (growths > 0 ? (rise?.since ?? at) : at) >= GROWTHS_MIN * PERIOD_US;
 }

@@ -6,8 +6,8 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import { isLagGrowing, trendAfterMove, type LagTrend } from './lag-trend.ts';
 
-/** A sink's backlog drains if less than this share of it is left after a second. */
-const DRAINING_SHARE = 0.95;
+/** A sink's backlog drains if less than this share of it is left after one or two seconds. Rows leave in batches, so the count wavers. */
+const DRAINING_SHARE = 0.9;
 
 /** The progress that a changefeed persisted last. */
 export interface ChangefeedPosition {
@@ -17,8 +17,8 @@ export interface ChangefeedPosition {
   readonly movedAt: SimTime;
   readonly stoodUs: readonly [last: number, before: number];
   readonly trend?: LagTrend;
-  /** The rows in its sinks at the last two counts while its lag grew. */
-  readonly sinkRows?: readonly [before: number, now: number];
+  /** How many rows waited in the changefeed's sinks at each of the last three seconds, oldest first. */
+  readonly sinkRows?: readonly [number, number, number];
 }
 
 /** The state that a changefeed's owner last gave it. */
@@ -65,15 +65,20 @@ export class ChangefeedPositions {
 
   /** Call this once a second. */
   countSinkRows(count: (changefeed: ChangefeedId) => number): void {
-    for (const [id, position] of this.changefeeds)
-      if ((position.trend?.growths ?? 0) > 0)
-        this.changefeeds.set(id, { ...position, sinkRows: [position.sinkRows?.[1] ?? 0, count(id)] });
+    for (const [id, position] of this.changefeeds) {
+      const [, older, newer] = position.sinkRows ?? [0, 0, 0];
+      this.changefeeds.set(id, { ...position, sinkRows: [older, newer, count(id)] });
+    }
   }
 
-  /** After a spike the lag grows on until the sink is through it, so its rows must not be falling either. They come in batches. */
-  isBacklogGrowing(changefeed: ChangefeedId): boolean {
-    const { trend, sinkRows: [before, now] = [0, 0] } = this.changefeeds.get(changefeed) ?? {};
-    return trend !== undefined && isLagGrowing(trend) && now >= DRAINING_SHARE * before;
+  /**
+   * True if a changefeed's lag grows, and its sinks have had a backlog for two seconds without reducing it. The lag alone also grows while
+   * a sink works through the burst that follows a stall or a spike.
+   */
+  isBacklogGrowing(changefeed: ChangefeedId, now: SimTime): boolean {
+    const { trend, sinkRows: [first, second, third] = [0, 0, 0] } = this.changefeeds.get(changefeed) ?? {};
+    const isLasting = first > 0 && third >= DRAINING_SHARE * Math.max(first, second);
+    return trend !== undefined && isLasting && isLagGrowing(trend, now);
   }
 
   checkpointOf(changefeed: ChangefeedId): Ts {
