@@ -23,9 +23,7 @@ import { electionTimeoutUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
-import { placesLeaders } from './nemesis/leader-zones.ts';
-import { changesSinkWorkers } from './nemesis/sink-workers.ts';
-import { changesStoreSettings, drawStoreSetting } from './nemesis/store-settings.ts';
+import { drawStoreSetting } from './nemesis/store-settings.ts';
 import { drawStreamingFaults } from './nemesis/streams.ts';
 
 /** The durations of a run of random actions are in election timeouts, so that they fit the timers of any story. */
@@ -40,9 +38,6 @@ const TWICE_PERCENT = 15;
 const AT_ONCE_PERCENT = 40;
 const DRAWS_MAX = 12;
 
-/** The kinds of action that any run may draw. `storeConfig` and `placeLeaders` are drawn only if the script has one. */
-const COMMON_KINDS = ACTION_KINDS.filter((kind) => kind !== 'storeConfig' && kind !== 'placeLeaders');
-
 /**
  * Groups of actions that depend on each other. A run of random actions takes only a few groups: with all actions at once, no two would
  * interact.
@@ -53,9 +48,9 @@ const ACTION_GROUPS = [
   PROCESS_ACTIONS,
   CHANGEFEED_ACTIONS,
   DISASTER_ACTIONS,
-].map((group) => COMMON_KINDS.filter((kind) => kind in group));
+].map((group) => ACTION_KINDS.filter((kind) => kind in group));
 /** The kinds of action that a real operator can take, which excludes those that only control the simulation. */
-const OPERATIONS = COMMON_KINDS.filter(
+const OPERATIONS = ACTION_KINDS.filter(
   (kind) => !['reroll', 'expectRecovery', 'continueRun', 'setLoad', 'hotRegion'].includes(kind),
 );
 const SINGLE_KINDS = 8;
@@ -101,14 +96,12 @@ export class RandomActionMix implements FaultInjector {
   private readonly electionUs: number;
   private readonly kinds: readonly ActionKind[];
   private readonly config: ScenarioDoc['config'];
-  private readonly drawsWorkers: boolean;
   private last: Action | null = null;
 
   constructor(scenario: ScenarioDoc) {
     const rng = Rng.fromSeed(scenario.seed).fork(`mix/${scenario.id}`);
     this.rng = rng;
     this.config = scenario.config;
-    this.drawsWorkers = changesSinkWorkers(scenario);
     this.electionUs = electionTimeoutUsOf(scenario);
     this.readers = ['nobody', ...readWorkloadsOf(scenario).map(({ id }) => id)];
     this.untilUs = MIX_ELECTIONS * this.electionUs;
@@ -118,8 +111,6 @@ export class RandomActionMix implements FaultInjector {
       ...ACTION_GROUPS.filter(() => rng.below(5) < 2).flat(),
       ...OPERATIONS.filter(() => rng.below(OPERATIONS.length) < SINGLE_KINDS),
       ...ACTION_KINDS.filter((kind) => kind in STREAM_ACTIONS && scenario.cluster.streaming !== undefined),
-      ...(changesStoreSettings(scenario) ? (['storeConfig'] as const) : []),
-      ...(placesLeaders(scenario) ? (['placeLeaders'] as const) : []),
       'fault',
     ];
   }
@@ -154,7 +145,6 @@ export class RandomActionMix implements FaultInjector {
     if (kind === 'storeConfig') return drawStoreSetting(this.config, frame, rng);
     if (kind === 'sql') return drawStreamingFaults(frame, rng).find((action) => action.do === 'sql') ?? null;
     const paramTexts = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
-      .filter(([name]) => name !== 'workerCount' || this.drawsWorkers)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
       .map(
         ([name, param]) => `${name}=${JSON.stringify(this.one(this.values(kind, name, param, frame)) ?? '')}`,

@@ -87,8 +87,13 @@ describe('a sweep finds no failure in a story', () => {
     ['that pauses its changefeed', 'two-feeds'],
     ['that is short', 'late-feed'],
   ])('%s', (_, id) => {
+    // Two changefeeds that write the same keys to one target can overtake each other, so only the first gets a target.
+    const { cluster } = storyOf(id);
+    const changefeeds = cluster.changefeeds.map((spec, i) =>
+      i === 0 ? spec : { ...spec, sink: 'blackhole://' },
+    );
     for (const seed of [700_000, 700_001, 700_002])
-      expect(trialOf({ ...must(libraryDoc(id), id), seed }, true).failure).toBeNull();
+      expect(trialOf(storyOf(id, { seed, cluster: { ...cluster, changefeeds } }), true).failure).toBeNull();
   });
 });
 

@@ -16,12 +16,12 @@ import { isSurvivableAction } from './survivable.ts';
 import { isRenameAcrossFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
 import { inverseAction } from '../../../scenario/actions/inverse.ts';
 import { healAll, repairActionsOf } from './healing.ts';
-import { drawLeaderZone, placesLeaders } from './leader-zones.ts';
+import { drawLeaderZone } from './leader-zones.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
-import { changesSinkWorkers, drawSinkWorkers } from './sink-workers.ts';
-import { changesStoreSettings, drawStoreSetting } from './store-settings.ts';
+import { drawSinkWorkers } from './sink-workers.ts';
+import { drawStoreSetting, storeOptionsAtDefault } from './store-settings.ts';
 import { drawStreamingFaults } from './streams.ts';
 import type { SwarmFaultSelection } from './swarm.ts';
 import { drawSwarmFaultSelection } from './swarm.ts';
@@ -46,6 +46,8 @@ const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 /** The factors on the load that the nemesis draws from. */
 const LOAD_FACTORS = [0, 1, 2, 5] as const;
+/** One seed in this many has each kind of change. A run with all of them would rarely let its faults meet a steady cluster. */
+const CHANGES_ONE_IN = 4;
 const STRIKES_AT_A_MARK = 2;
 /** The longest pause between two checks for the next recovery step. */
 const ENDING_GAP_US = 200 * US_PER_MS;
@@ -103,7 +105,7 @@ export class Nemesis implements FaultInjector {
   private readonly unended: Action[] = [];
 
   /**
-   * With `asGiven`, the scenario's load, settings and filters stay unchanged. They also do with `branch`, a point in an earlier run at
+   * With `asGiven`, the run starts with the scenario's load, settings and filters. It also does with `branch`, a point in an earlier run at
    * which the faults then begin. The nemesis injects faults at the coverage points in `rare`, besides those that it draws.
    */
   constructor(
@@ -147,10 +149,7 @@ export class Nemesis implements FaultInjector {
         for (const action of drawStreamingFaults(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
-    this.planLoadChanges(rng.fork('load changes'));
-    this.planSettingChanges(rng.fork('setting changes'));
-    this.planLeaderZones(rng.fork('leader zones'));
-    this.planSinkWorkers(rng.fork('sink workers'));
+    this.planChanges(rng.fork('changes'));
     this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
@@ -288,11 +287,11 @@ export class Nemesis implements FaultInjector {
     this.agenda.splice(this.agenda.findLastIndex((task) => task.at <= at) + 1, 0, { at, run });
   }
 
-  private repeat(longestGapUs: number, run: Task['run'], after = this.swarm.fromUs): void {
-    const at = after + this.rng.between(1, Math.ceil(longestGapUs / US_PER_MS)) * US_PER_MS;
+  private repeat(longestGapUs: number, run: Task['run'], after = this.swarm.fromUs, rng = this.rng): void {
+    const at = after + rng.between(1, Math.ceil(longestGapUs / US_PER_MS)) * US_PER_MS;
     this.plan(at, (engine) => {
       run(engine);
-      this.repeat(longestGapUs, run, at);
+      this.repeat(longestGapUs, run, at, rng);
     });
   }
 
@@ -369,31 +368,19 @@ export class Nemesis implements FaultInjector {
     this.repeat(this.electionUs, repairFailedRenames);
   }
 
-  /** Changes the load at random, but only if the script does: a seed of any other document keeps its run. */
-  private planLoadChanges(rng: Rng): void {
-    if (this.givenScenario.commands.some((command) => command.do === 'setLoad'))
-      this.repeat(this.lengthUs / 2, (engine) =>
-        engine.act({ do: 'setLoad', times: oneOf(LOAD_FACTORS, rng) }),
-      );
-  }
-
-  private planLeaderZones(rng: Rng): void {
-    if (placesLeaders(this.givenScenario))
-      this.repeat(this.lengthUs / 4, (engine) => engine.act(drawLeaderZone(engine.frame(), rng)));
-  }
-
-  private planSinkWorkers(rng: Rng): void {
-    if (changesSinkWorkers(this.givenScenario))
-      this.repeat(this.lengthUs / 2, (engine) => {
-        for (const action of drawSinkWorkers(engine.frame(), rng)) engine.act(action);
-      });
-  }
-
-  private planSettingChanges(rng: Rng): void {
-    if (changesStoreSettings(this.givenScenario))
-      this.repeat(this.lengthUs / 4, (engine) =>
-        engine.act(drawStoreSetting(this.scenario.config, engine.frame(), rng)),
-      );
+  /** Plans changes of the load, the stores' settings, the leaders' zones and a sink's workers, each on some of the seeds. */
+  private planChanges(rng: Rng): void {
+    const options = storeOptionsAtDefault(this.givenScenario.config);
+    const change = (longestGapUs: number, draw: (frame: Frame) => readonly Action[]) => {
+      const run = (engine: Engine) => {
+        for (const action of draw(engine.frame())) engine.act(action);
+      };
+      if (rng.chance(1, CHANGES_ONE_IN)) this.repeat(longestGapUs, run, this.swarm.fromUs, rng);
+    };
+    change(this.lengthUs / 2, () => [{ do: 'setLoad', times: oneOf(LOAD_FACTORS, rng) }]);
+    change(this.lengthUs / 4, (frame) => [drawStoreSetting(this.scenario.config, frame, rng, options)]);
+    change(this.lengthUs / 4, (frame) => [drawLeaderZone(frame, rng)]);
+    change(this.lengthUs / 2, (frame) => drawSinkWorkers(frame, rng));
   }
 
   /**

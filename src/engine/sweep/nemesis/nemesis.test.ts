@@ -125,20 +125,17 @@ test('no thread of a long, thin load pauses for so long that it could outlast th
   expect(Math.max(...pauses)).toBe(2 * US_PER_S);
 });
 
-test.each([
-  { at: 0, do: 'storeConfig', name: 'split.qps-threshold', value: '3000' },
-  { at: 0, do: 'placeLeaders', az: 'az-1', where: 'out' },
-] as const)('$do is drawn only if the script has one', (change) => {
-  const changesIn = (scenario: ScenarioDoc) => {
-    const nemesis = new Nemesis(scenario, true);
+test('changes of the load, the settings, the leaders’ zones and a sink’s workers are drawn by default', () => {
+  const story = storyOf('sql-sink', { commands: [], workload: [] });
+  const missing = new Set(['setLoad', 'storeConfig', 'placeLeaders', 'updateChangefeed']);
+  for (let seed = 0; seed < 20 && missing.size > 0; seed++) {
+    const nemesis = new Nemesis({ ...story, seed });
     const engine = engineOf(nemesis.scenario, false);
     while (nemesis.nextAt < nemesis.untilUs) {
       engine.advance(nemesis.nextAt);
       nemesis.strike(engine);
     }
-    return engine.doc.commands.filter((command) => command.do === change.do).length;
-  };
-  const story = storyOf('nemesis-tikv', { workload: [] });
-  expect(changesIn(story)).toBe(0);
-  expect(changesIn({ ...story, commands: [change] })).toBeGreaterThan(3);
+    for (const command of engine.doc.commands) missing.delete(command.do);
+  }
+  expect([...missing]).toEqual([]);
 });

@@ -2,13 +2,7 @@ import type { Rng } from '../../../base/rng.ts';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import { workerCountChange } from '../../../scenario/document/clicks.ts';
-import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { oneOf } from './chance.ts';
-
-/** Random worker counts are set only if the script sets one, so that a seed of any other document keeps its run. */
-export function changesSinkWorkers({ commands }: ScenarioDoc): boolean {
-  return commands.some((command) => command.do === 'updateChangefeed' && command.workerCount !== undefined);
-}
 
 /** Draws the actions that give an SQL sink another number of workers; none if there is no such sink. */
 export function drawSinkWorkers({ targets }: Frame, rng: Rng): readonly Action[] {

@@ -9,12 +9,17 @@ import {
   storeOptionText,
 } from '../../../model/settings/store-options.ts';
 import type { StoreOption } from '../../../model/settings/store-options.ts';
-import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { oneOf } from './chance.ts';
 import { upstreamStores } from './target.ts';
 
 /** The factors on the scenario's value that are drawn. */
 const FACTORS = [0.25, 0.5, 1, 2, 4] as const;
+
+/**
+ * The deadlock detector forgets a wait after three times its own store's timeout, so it can miss a deadlock between stores with much longer
+ * ones. The factors on that timeout stay close together.
+ */
+const LOCK_WAIT_FACTORS = [1, 1.5, 2] as const;
 
 /** Values that a run with little data reaches, for the limits whose defaults it never does. */
 const TIGHT_VALUES: { readonly [O in StoreOption]?: readonly [number, ...number[]] } = {
@@ -28,20 +33,29 @@ const TIGHT_VALUES: { readonly [O in StoreOption]?: readonly [number, ...number[
   'split.qps-threshold': [30],
 };
 
-/** Random changes of settings are made only if the script has one, so that a seed of any other document keeps its run. */
-export function changesStoreSettings({ commands }: ScenarioDoc): boolean {
-  return commands.some((command) => command.do === 'storeConfig');
+/** Returns the options that have a default value. Any other may be what the story or the sweep is about. */
+export function storeOptionsAtDefault(config: SystemConfig): readonly StoreOption[] {
+  return STORE_OPTIONS.filter((name) => {
+    const { real, watchable } = storeOptionSpec(name);
+    return [real, watchable].includes(storeOptionIn(config, name));
+  });
 }
 
-/** Draws a change of one setting, on one store or on all. */
-export function drawStoreSetting(config: SystemConfig, frame: Frame, rng: Rng): Action {
-  const name = oneOf(STORE_OPTIONS, rng) ?? 'cdc.min-ts-interval';
+/** Draws a change of one of `options`, on one store or on all. */
+export function drawStoreSetting(
+  config: SystemConfig,
+  frame: Frame,
+  rng: Rng,
+  options = STORE_OPTIONS,
+): Action {
+  const name = oneOf(options, rng) ?? 'cdc.min-ts-interval';
   const { min, max } = storeOptionSpec(name);
   const tightValues = TIGHT_VALUES[name];
+  const factors = name === 'pessimistic-txn.wait-for-lock-timeout' ? LOCK_WAIT_FACTORS : FACTORS;
   const value =
     tightValues !== undefined && rng.chance(2, 3)
       ? oneOf(tightValues, rng)
-      : Math.round(storeOptionIn(config, name) * oneOf(FACTORS, rng));
+      : Math.round(storeOptionIn(config, name) * oneOf(factors, rng));
   const store = rng.chance(1, 2) ? oneOf(upstreamStores(frame), rng)?.id : undefined;
   const text = storeOptionText(name, Math.min(max, Math.max(min, value)));
   return { do: 'storeConfig', name, value: text, ...(store !== undefined && { store }) };
