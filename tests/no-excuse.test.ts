@@ -5,6 +5,8 @@ import { NoopCheck } from '../src/checks/check.ts';
 import { cli } from '../src/cli/testing.ts';
 import { storyOf } from '../src/engine/testing.ts';
 import type { Report } from '../src/model/report.ts';
+import { PD_OPTIONS, pdOptionTimeBounds } from '../src/model/settings/pd-options.ts';
+import { STORE_OPTIONS, storeOptionSpec, storeOptionText } from '../src/model/settings/store-options.ts';
 import { drawsOf } from './matrix.ts';
 
 const RAW_SINKS = ['tikv://', 'kafka://kafka-1:9092/t?protocol=open-protocol', 'blackhole://'];
@@ -49,7 +51,7 @@ const lieAndCrash = ({ at, pick }: Draw, process: string, liesMs = pick([10, 200
   `${at(liesMs + 20)} restart process=${process}`,
 ];
 
-const DESTRUCTIVE_COMMANDS: Readonly<Record<string, (draw: Draw) => string[]>> = {
+const COMMAND_DRAWS: Readonly<Record<string, (draw: Draw) => string[]>> = {
   'a lying disk of a store': (draw) => lieAndCrash(draw, `store-${draw.pick([1, 2, 3])}`),
   'a lying disk of PD': (draw) => lieAndCrash(draw, 'pd-1'),
   'a lying disk of etcd': (draw) => lieAndCrash(draw, 'etcd-1'),
@@ -74,6 +76,20 @@ const DESTRUCTIVE_COMMANDS: Readonly<Record<string, (draw: Draw) => string[]>> =
     lieAndCrash(draw, /kafka-1|mysql-1|^s3/.exec(draw.sink)?.[0] ?? 'r-store-101'),
   'a disaster': ({ at }) => [`${at(2_900)} disaster`],
   'a backup': ({ at }) => [`${at(0)} backup storage=s3://backup/a`],
+  'a setting of the stores': ({ at, pick }) => {
+    const name = pick(STORE_OPTIONS);
+    const { min, max, watchable } = storeOptionSpec(name);
+    const value = storeOptionText(
+      name,
+      pick([Math.max(min, Math.ceil(watchable / 10)), watchable + min, max]),
+    );
+    return [`${at(0)} storeConfig name=${name} value=${value} ${pick(['', 'store=1', 'store=3'])}`];
+  },
+  'a setting of PD': ({ at, pick }) => {
+    const name = pick(PD_OPTIONS);
+    const value = pick(pdOptionTimeBounds(name) === null ? ['1', '5'] : ['100ms', '1h']);
+    return [`${at(0)} pdConfig name=${name} value=${value}`];
+  },
 };
 
 function argumentsOf(
@@ -86,7 +102,7 @@ function argumentsOf(
   const fromMs = rng.between(100, failsAtMs - 1_000);
   const sink = pick(sinks);
   const at = (laterMs: number) => `at=${fromMs + laterMs}ms`;
-  const commands = must(DESTRUCTIVE_COMMANDS[kind], 'a kind of command')({ at, pick, sink, sinks });
+  const commands = must(COMMAND_DRAWS[kind], 'a kind of command')({ at, pick, sink, sinks });
   const changefeed =
     storyOf(story).cluster.changefeeds.length > 0
       ? [`cluster.changefeeds.0.sink=${sink}`]
@@ -108,7 +124,7 @@ test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120
   const everyCheck = Object.getPrototypeOf(NoopCheck.prototype) as { violation(): unknown };
   const findings = vi.spyOn(everyCheck, 'violation');
   const seeds = Array.from({ length: drawsOf(3) }, (_, i) => i + 1);
-  const kinds = Object.keys(DESTRUCTIVE_COMMANDS);
+  const kinds = Object.keys(COMMAND_DRAWS);
   let foundCount = 0;
   for (const argv of seeds.flatMap((seed) => kinds.map((kind) => argumentsOf(run, kind, seed)))) {
     findings.mockClear();

@@ -9,6 +9,7 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
+import { DurationInForce } from '../shared/duration-in-force.ts';
 import type { RegionColumn } from '../shared/region-state-table.ts';
 import { CheckLeaderDelays } from './check-leader-delays.ts';
 import type { PrewriteLock } from './prewrite-locks.ts';
@@ -19,7 +20,7 @@ const INFO = {
   id: 'resolved-ts-progress',
   title: 'The resolved ts keeps advancing',
   words:
-    'The resolved ts of every subscription to a healthy Region advances at least every 4.5 seconds. Healthy means that no fault is active, the Region keeps its leader and commits writes, PD supplies timestamps, no write on its store or transaction lock in the Region is pending for more than a second, and no Region of that store needs an unresponsive store for its majority. An expired lock is resolved within the time that captures need to notice it, provided that the Region of its primary key has a leader. A subscription to a Region that has left the store is closed.',
+    'The resolved ts of every subscription to a healthy Region advances at least every 4.5 seconds, plus what the store’s `cdc.min-ts-interval` has above 1 s and its timestamp cache above 3 s. Healthy means that no fault is active, the Region keeps its leader and commits writes, PD supplies timestamps, no write on its store or transaction lock in the Region is pending for more than a second, and no Region of that store needs an unresponsive store for its majority. An expired lock is resolved within the time that captures need to notice it, provided that the Region of its primary key has a leader. A subscription to a Region that has left the store is closed.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   noticeable: false,
   kinds: [
@@ -47,14 +48,15 @@ const INFO = {
     'quorum.answered',
     'net.waiting',
     'net.dropped',
+    'store.configured',
   ],
 } as const satisfies CheckInfo;
 
-/**
- * The longest that the resolved ts of a healthy Region may stall: timestamps are cached 3 s ahead, rounds run every second, and messages
- * take time.
- */
-const STALL_LIMIT_US = 4_500_000;
+/** TiKV's defaults: timestamps are cached 3 s ahead, and a round runs every second. Shorter settings are allowed as long. */
+const CACHED_AHEAD_US = 3 * US_PER_S;
+const INTERVAL_US = US_PER_S;
+/** The longest that the resolved ts of a healthy Region may stall with those defaults, with half a second for messages. */
+const STALL_LIMIT_US = CACHED_AHEAD_US + INTERVAL_US + US_PER_S / 2;
 /**
  * A pending write on a store, a lock in a Region, or silence from PD counts as the cause of a stalled resolved ts once it has lasted longer
  * than this. How long such a lock lasts is checked separately.
@@ -105,6 +107,7 @@ class ResolvedTsProgress extends CheckBase {
   private downstreamLocks = new PrewriteLocks('recovery');
   private downstreamStores: readonly StoreId[] = [];
   private silent: CheckLeaderDelays;
+  private intervals: DurationInForce;
   /** The expired locks that were already reported for holding back a resolved ts, keyed by start ts and key. */
   private reported = new Set<string>();
   /** The newest key range of each Region. */
@@ -115,6 +118,7 @@ class ResolvedTsProgress extends CheckBase {
     this.leaders = shared.rows.byRegion(`${INFO.id} leaders`);
     this.ranges = shared.rows.byRegion(`${INFO.id} ranges`);
     this.silent = new CheckLeaderDelays(shared.rows);
+    this.intervals = new DurationInForce(shared.resolvedTsTimes.intervalUs);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -142,6 +146,9 @@ class ResolvedTsProgress extends CheckBase {
       case 'raft.role-changed':
         if (event.role === 'leader') this.leaders.set(event.region, { store: event.store, since: at });
         else this.depose(event);
+        return;
+      case 'store.configured':
+        if (event.name === 'cdc.min-ts-interval') this.intervals = this.intervals.withChange(event, at);
         return;
       case 'quorum.answered':
         this.silent.onAnswer(event);
@@ -231,6 +238,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.downstreamLocks = this.downstreamLocks.clone();
     copy.downstreamStores = this.downstreamStores;
     copy.silent = this.silent.clone(shared.rows);
+    copy.intervals = this.intervals;
     copy.reported = new Set(this.reported);
     return copy;
   }
@@ -316,7 +324,11 @@ class ResolvedTsProgress extends CheckBase {
     for (const [name, each] of this.subscriptions) {
       if (each.store !== store || each.region !== region || each.since === null) continue;
       this.evaluations++;
-      if (!hasOldLock && !this.isCalm(store, each.since, at)) continue;
+      if (
+        !hasOldLock &&
+        !this.isCalm(store, each.since, at, STALL_LIMIT_US + this.extraUs(store, each.since))
+      )
+        continue;
       this.subscriptions.set(name, { ...each, since: at });
       if (hasOldLock) {
         if (isUpstream) this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
@@ -328,6 +340,14 @@ class ResolvedTsProgress extends CheckBase {
       const statement = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, statement));
     }
+  }
+
+  /** How much longer than with the defaults a stall that began at `since` may last, given the store's settings. */
+  private extraUs(store: StoreId, since: SimTime): number {
+    return (
+      Math.max(0, this.intervals.longestSince(since, store) - INTERVAL_US) +
+      Math.max(0, this.shared.resolvedTsTimes.cachedAheadUs - CACHED_AHEAD_US)
+    );
   }
 
   private oldestLockOf(region: RegionId, isUpstream: boolean): PrewriteLock | null {
@@ -349,7 +369,15 @@ class ResolvedTsProgress extends CheckBase {
     const { at } = record;
     const name = `${lock.startTs} ${lock.key}`;
     if (this.reported.has(name)) return;
-    if (!this.isCalm(store, Math.max(since, lock.until), at, this.shared.watchdogUs)) return;
+    if (
+      !this.isCalm(
+        store,
+        Math.max(since, lock.until),
+        at,
+        this.shared.watchdogUs + this.extraUs(store, since),
+      )
+    )
+      return;
     // Only the Region of the lock's primary key can decide the transaction, so that Region must have had a leader for long enough.
     if (at - this.ledSince(lock.primary) <= this.shared.watchdogUs) return;
     this.reported.add(name);

@@ -73,6 +73,8 @@ export class SharedCheckState {
   stalenessUs: number | null = null;
   /** The lock wait with which stores start, and the longest round trip. They decide how long a deadlock may last. */
   lockTimes = { waitUs: TXN_SETTINGS.lockWaitUs.real, roundTripUs: 0 };
+  /** The `cdc.min-ts-interval` with which stores start, and how far ahead they cache timestamps. They decide how long a resolved ts may stall. */
+  resolvedTsTimes = { intervalUs: 0, cachedAheadUs: 0 };
   /**
    * True if the stores take timestamps from a cache or a hybrid logical clock, and fetch batches at least as large as the defaults of the
    * fast (`watchable`) timers.
@@ -110,6 +112,7 @@ export class SharedCheckState {
     this.stalenessUs = from.stalenessUs;
     this.hasUsualCache = from.hasUsualCache;
     this.lockTimes = from.lockTimes;
+    this.resolvedTsTimes = from.resolvedTsTimes;
     this.keys = from.keys;
     this.rows = from.rows.clone();
     this.writes = from.writes.clone(this.rows);
@@ -124,7 +127,7 @@ export class SharedCheckState {
 
   /** Creates the shared state of the checks for a run with these settings. */
   static of(
-    { ticdc, raft, causalTs, txn }: SystemConfig,
+    { cdc, ticdc, raft, causalTs, txn }: SystemConfig,
     hasPoints: boolean,
     changefeeds: readonly PlannedChangefeed[] = [],
     tables?: readonly TableSpec[],
@@ -148,6 +151,7 @@ export class SharedCheckState {
     sharedState.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
     sharedState.stalenessUs = stalenessUs;
     sharedState.lockTimes = { waitUs: txn.lockWaitUs, roundTripUs: longestRoundTripUs };
+    sharedState.resolvedTsTimes = { intervalUs: cdc.minTsIntervalUs, cachedAheadUs: causalTs.allocAheadUs };
     return sharedState;
   }
 

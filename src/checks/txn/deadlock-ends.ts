@@ -1,16 +1,16 @@
-import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
+import { DurationInForce } from '../shared/duration-in-force.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
 
 const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks are resolved',
   words:
-    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice `lockWaitUs`. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires. Nothing is checked while the stores differ in that setting.',
+    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice the longest `lockWaitUs` in force on a store. If a store’s is within two round trips, a wait may end before the detector answers. Then the detector must only find the cycle, within ten attempts at a lock. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',
@@ -19,6 +19,7 @@ const INFO = {
     'txn.waits',
     'txn.blocked',
     'txn.unlocked',
+    'txn.deadlock',
     'txn.committed',
     'txn.aborted',
     'txn.unknown',
@@ -51,6 +52,12 @@ interface Wait {
 const RECOVERY_ELECTIONS = 4;
 
 /**
+ * How many attempts at a lock a deadlock may outlast if a wait times out within two round trips. The detector may then have forgotten one
+ * wait before it hears of the next.
+ */
+const SHORT_WAIT_ATTEMPTS = 10;
+
+/**
  * The most transactions tracked; beyond it the oldest is dropped. A limit is needed because the end of a read-only transaction is not
  * traced.
  */
@@ -64,16 +71,14 @@ class DeadlockEnds extends CheckBase {
   private faults: readonly string[] = [];
   private recoveredAt: SimTime = 0;
   /** The lock wait in force on each upstream store. */
-  private waitUsOf = new Map<ProcessId, number>();
-  /** The longest that a deadlock may last; Infinity if there is no limit. */
-  private boundUs: number;
+  private lockWaits: DurationInForce;
 
   constructor(
     private readonly times: SharedCheckState['lockTimes'],
     private readonly electionUs: number,
   ) {
     super(INFO);
-    this.boundUs = this.boundFor([times.waitUs]);
+    this.lockWaits = new DurationInForce(times.waitUs);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -92,6 +97,10 @@ class DeadlockEnds extends CheckBase {
       }
       case 'txn.unlocked':
         this.onUnlocked(event.key, event.startTs);
+        return;
+      case 'txn.deadlock':
+        if (this.lockWaits.shortest <= 2 * this.times.roundTripUs)
+          for (const startTs of event.cycle) this.waitsOf.delete(startTs);
         return;
       case 'txn.committed':
       case 'txn.aborted':
@@ -116,15 +125,12 @@ class DeadlockEnds extends CheckBase {
         this.onFault(event.process, true, at);
         return;
       case 'store.configured':
-        if (event.name !== 'pessimistic-txn.wait-for-lock-timeout') return;
-        this.setWait(`store-${event.store}`, event.value);
-        // The waits under way keep their old timeout.
-        this.recoveredAt = Math.max(this.recoveredAt, at + event.was);
-        this.waitsOf.clear();
+        if (event.name === 'pessimistic-txn.wait-for-lock-timeout')
+          this.lockWaits = this.lockWaits.withChange(event, at);
         return;
       case 'process.started':
-        if (event.process.startsWith('store-') && !this.waitUsOf.has(event.process))
-          this.setWait(event.process, this.times.waitUs);
+        if (event.process.startsWith('store-'))
+          this.lockWaits = this.lockWaits.withStore(Number(event.process.slice('store-'.length)));
         this.onFault(event.process, false, at);
         return;
       case 'process.resumed':
@@ -137,25 +143,17 @@ class DeadlockEnds extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.optimistic = new Map(this.optimistic);
     copy.waitsOf = new Map(this.waitsOf);
-    copy.waitUsOf = new Map(this.waitUsOf);
-    copy.boundUs = this.boundUs;
+    copy.lockWaits = this.lockWaits;
     copy.faults = this.faults;
     copy.recoveredAt = this.recoveredAt;
     return copy;
   }
 
-  private setWait(store: ProcessId, waitUs: number): void {
-    this.waitUsOf.set(store, waitUs);
-    this.boundUs = this.boundFor([...this.waitUsOf.values()]);
-  }
-
-  /**
-   * There is no limit if a wait may time out within two round trips. Nor is there one if the stores differ: the detector forgets a wait
-   * after a time that follows from its own store's setting.
-   */
-  private boundFor([waitUs = 0, ...others]: readonly number[]): number {
-    const isBounded = 2 * this.times.roundTripUs < waitUs && others.every((each) => each === waitUs);
-    return isBounded ? 2 * waitUs : Infinity;
+  /** The longest that a deadlock which began at `since` may last. */
+  private boundUs(since: SimTime): number {
+    const [waitUs, retryUs] = [this.lockWaits.longestSince(since), 2 * this.times.roundTripUs];
+    const { shortest } = this.lockWaits;
+    return Math.max(2 * waitUs, retryUs < shortest ? 0 : SHORT_WAIT_ATTEMPTS * (shortest + retryUs));
   }
 
   private onFault(id: string, holds: boolean, at: SimTime): void {
@@ -185,13 +183,13 @@ class DeadlockEnds extends CheckBase {
     report: ReportViolation,
   ): void {
     const { at } = record;
-    if (this.faults.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;
+    if (this.faults.length > 0 || at < this.recoveredAt) return;
     const txnWaits = this.waitsOf.get(startTs) ?? [];
     const previousWait = txnWaits.find((each) => each.key === key && each.holderTs === holderTs);
     const wait = { key, holderTs, isPessimistic, since: previousWait?.since ?? at, until: at };
     bounded(this.waitsOf).set(startTs, [...txnWaits.filter((each) => each.key !== key), wait]);
     this.evaluations++;
-    const cycle = this.cycleFrom([wait], startTs);
+    const cycle = this.cycleFrom([wait], startTs, this.boundUs(wait.since));
     if (cycle === null) return;
     for (const each of cycle) this.waitsOf.delete(each.holderTs);
     const statement = [
@@ -209,13 +207,13 @@ class DeadlockEnds extends CheckBase {
    * Extends `path` to a cycle of waits back to the transaction `first`, if all those waits have overlapped for too long. Otherwise returns
    * null.
    */
-  private cycleFrom(path: readonly Wait[], first: Ts): readonly Wait[] | null {
+  private cycleFrom(path: readonly Wait[], first: Ts, boundUs: number): readonly Wait[] | null {
     const last = path.at(-1);
-    if (last === undefined || overlapOf(path) <= this.boundUs) return null;
+    if (last === undefined || overlapOf(path) <= boundUs) return null;
     if (last.holderTs === first) return path;
     for (const next of this.waitsOf.get(last.holderTs) ?? []) {
       if (path.includes(next) || next.isPessimistic !== last.isPessimistic) continue;
-      const cycle = this.cycleFrom([...path, next], first);
+      const cycle = this.cycleFrom([...path, next], first, boundUs);
       if (cycle !== null) return cycle;
     }
     return null;

@@ -103,7 +103,7 @@ describe('deadlock-ends', () => {
     expect(runCheck(deadlockEndsCheck, trace).words).toEqual([]);
   });
 
-  test('judges by the lock wait in force, and only while all stores have the same', () => {
+  test('judges by the longest lock wait in force', () => {
     const changed = (value: number, ...stores: number[]) => {
       const trace = started();
       for (const store of [1, 2])
@@ -112,9 +112,12 @@ describe('deadlock-ends', () => {
       for (const store of stores) trace.add({ kind: 'store.configured', store, name, value, was: 1_000_000 });
       return trace;
     };
-    expect(waiting(5, [20, 10], changed(5_000_000, 1, 2))).toBe(0);
-    expect(waiting(5, [20, 10], changed(900_000, 1))).toBe(0);
-    expect(waiting(5, [20, 10], changed(900_000, 1, 2))).toBe(1);
+    expect(waiting(5, [20, 10], changed(5_000_000, 1))).toBe(0);
+    expect(waiting(11, [20, 10], changed(5_000_000, 1))).toBe(1);
+    expect(waiting(3, [20, 10], changed(900_000, 1))).toBe(1);
+    // The former second still applies to waits that began before the change had taken full effect.
+    expect(waiting(2, [20, 10], changed(100_000, 1, 2))).toBe(0);
+    expect(waiting(2, [20, 10], changed(100_000, 1, 2).wait(1_000))).toBe(1);
   });
 
   test('does not judge while a process is down', () => {

@@ -13,8 +13,9 @@ import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { FIRST_CLIENT_ID, clientActor, clientActors } from '../servers/clients.ts';
 import { isStoreDeclaredFailed, pdOf } from '../servers/pd.ts';
 import { sumOfAppliedIndexes, regionsWithUnequalReplicas } from '../servers/replicas.ts';
-import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
+import { hasDisk, isStore, minTsIntervalInForceUs, storeActor } from '../servers/stores.ts';
 import { answersProbe, type LivenessProbe, regionProbes, readProbesOf, requestOfProbe } from './probes.ts';
+import { rateLimitedWorkUs } from './rate-limits.ts';
 
 /** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
@@ -26,6 +27,8 @@ export interface PendingRecoveryCheck {
   /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
   readonly steps: number;
   readonly steppedAt: SimTime;
+  /** When the run last made progress, or had a snapshot or a scan under way that was not overdue at its speed limit. */
+  readonly workedAt: SimTime;
   /** This long without progress counts as a hang. */
   readonly timeoutUs: number;
 }
@@ -42,7 +45,7 @@ export function beginRecoveryCheck({ scenario, world, commandState, progress }: 
   // Allow for exponential backoffs before declaring a hang. A backoff is at most as long as the failure before it, and hence as the run so
   // far.
   const timeoutUs = Math.max(noProgressTimeoutUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
-  commandState.recoveryCheck = { probes, steps: -1, steppedAt: world.now, timeoutUs };
+  commandState.recoveryCheck = { probes, steps: -1, steppedAt: world.now, workedAt: world.now, timeoutUs };
   send(probes, world);
 }
 
@@ -74,7 +77,10 @@ export function judgeRecoveryCheck(
     steps !== recoveryCheck.steps ||
     schedule.rolling !== null ||
     (reason?.[0] === 'not-drained.request' && isAsleep(run));
-  if (reason === null || (!isProgressing && world.now - recoveryCheck.steppedAt >= recoveryCheck.timeoutUs)) {
+  const steppedAt = isProgressing ? world.now : recoveryCheck.steppedAt;
+  const isWorking = isProgressing || world.now - steppedAt < rateLimitedWorkUs(run);
+  const workedAt = isWorking ? world.now : recoveryCheck.workedAt;
+  if (reason === null || world.now - workedAt >= recoveryCheck.timeoutUs + resolvedTsWaitUs(reason, run)) {
     const region =
       reason?.[0] === 'not-drained.region' || reason?.[0] === 'replicas-differ.region' ? reason[1] : 0;
     world.trace(
@@ -86,7 +92,15 @@ export function judgeRecoveryCheck(
   const client = world.process(FIRST_CLIENT_ID);
   if (client.health === 'up' && clientActor(client).totals().inFlight === 0)
     world.external(() => send(recoveryCheck.probes, world));
-  return isProgressing ? { ...recoveryCheck, steps, steppedAt: world.now } : recoveryCheck;
+  return isWorking ? { ...recoveryCheck, steps, steppedAt, workedAt } : recoveryCheck;
+}
+
+/** How long a checkpoint, and a recovery or a command that needs one, may stand still between rounds of `cdc.min-ts-interval`. */
+function resolvedTsWaitUs([reason]: ViolationStatement, run: Run): number {
+  const needsCheckpoint = ['not-drained.delivery', 'not-drained.recovery', 'not-drained.order'].includes(
+    reason,
+  );
+  return needsCheckpoint ? 2 * minTsIntervalInForceUs(run) : 0;
 }
 
 /** True if a workload has not begun, or is in a long pause. */
