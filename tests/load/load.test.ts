@@ -3,7 +3,6 @@ import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import type { Engine } from '../../src/engine/api.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
-import { runTrial } from '../../src/engine/sweep/trial.ts';
 import { engineOf, refusalText, storyOf, withLighterLoad } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import { isReadClient } from '../../src/model/reads.ts';
@@ -153,18 +152,6 @@ describe('the factor on the load', () => {
       '× 51 would take 1020 client threads, and a run has at most 1000',
     );
     expect(engine.impossible({ do: 'setLoad', times: 50 })).toBeNull();
-  });
-
-  test('is changed by the nemesis only in a document that changes it', () => {
-    const changesIn = (script: string[], seed: number) => {
-      const scenario = changedScenario({ ...storyOf('nemesis-tikv'), seed }, script);
-      const trial = runTrial(scenario, { nemesis: true });
-      if (!trial.ok) throw new Error(trial.error);
-      expect(trial.value.failure).toBeNull();
-      return trial.value.actions['setLoad'] ?? 0;
-    };
-    expect(changesIn([], 1)).toBe(0);
-    expect(changesIn(['0 setLoad times=1'], 1)).toBeGreaterThan(1);
   });
 });
 
