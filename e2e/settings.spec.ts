@@ -23,7 +23,9 @@ test('the palette finds a setting by its real name, and the form shows the value
   await value.fill('200');
   await form(page).getByLabel('Store').selectOption('2');
   await form(page).locator('[type=submit]').click();
-  await expect(form(page).getByRole('alert')).toContainText('expected a value from 1ms to 60m');
+  await expect(form(page).getByRole('alert')).toContainText(
+    'expected a value with its unit, from 1ms to 60m',
+  );
   await value.fill('1s');
   await form(page).locator('[type=submit]').click();
   await expect(form(page)).toBeHidden();

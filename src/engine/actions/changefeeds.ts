@@ -63,7 +63,10 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
-    whyNotAnew: ({ startTs = 'now', targetTs }, { world, commandState }) => {
+    whyNotAnew: ({ changefeed, startTs = 'now', targetTs }, { world, commandState }) => {
+      // TiCDC's rule for names (tiflow: cdc/model/changefeed.go, ValidateChangefeedID).
+      if (!changefeed.split('-').every((part) => /^[a-z\d]+$/i.test(part)))
+        return ['no.changefeed-name', changefeed];
       if (startTs === 'backup') return whyEndsBefore(targetTs, commandState.failover?.backupTs);
       return startTs === 'now' ? whyEndsBefore(targetTs, tsOf(pdTimeUs(world))) : null;
     },

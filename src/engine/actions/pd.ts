@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { whereLeadersAre, zoneWithLeaders } from '../../model/placement/leader-zones.ts';
-import { readPdOption } from '../../model/settings/pd-options.ts';
+import { readPdOption, pdOptionRange } from '../../model/settings/pd-options.ts';
 import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import type { ActionHandlers } from './handler.ts';
@@ -56,7 +56,9 @@ export const PD_HANDLERS = {
     whyNot: ({ name, value }, { world }) =>
       whyPdIsUnavailable(world) ??
       (name === 'max-replicas' && !pdOf(world).state.followsMaxReplicas ? ['no.default-rule'] : null) ??
-      (readPdOption(name, value) === null ? ['no.option-value', name, value] : null),
+      (readPdOption(name, value) === null
+        ? ['no.store-option-value', name, value, ...pdOptionRange(name)]
+        : null),
     // A placement rule needs at least one replica. In a document, 0 stands for the count at the start.
     whyNotAnew: ({ name, value }) =>
       name === 'max-replicas' && Number(value) === 0 ? ['no.option-value', name, value] : null,

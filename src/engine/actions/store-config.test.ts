@@ -123,7 +123,9 @@ test('a bad value, an unknown store and a store that is down are refused', () =>
     const action = parseAction(`storeConfig name=cdc.min-ts-interval ${fields}`);
     return action.ok ? refusalText(engine.impossible(action.value)) : action.error;
   };
-  expect(why('value=200')).toBe('cdc.min-ts-interval cannot be "200": expected a value from 1ms to 60m');
+  expect(why('value=200')).toBe(
+    'cdc.min-ts-interval cannot be "200": expected a value with its unit, from 1ms to 60m',
+  );
   expect(why('value=1s store=9')).toMatch(/no store 9/);
   expect(why('value=1s store=2')).toMatch(/store-2 is down/);
 });

@@ -113,8 +113,8 @@ describe('leaders', () => {
       event.kind === 'pd.resting' ? [formatStatement(event.reason, english)] : [],
     );
     expect(rests).toEqual(['as many operators as leader-schedule-limit allows are under way: 0']);
-    expect(why(engine, { do: 'pdConfig', name: 'max-store-down-time', value: 'soon' })).toBe(
-      'max-store-down-time cannot be "soon"',
+    expect(why(engine, { do: 'pdConfig', name: 'max-store-down-time', value: 'soon' })).toMatch(
+      /^max-store-down-time cannot be "soon": expected a value with its unit, from \d/,
     );
   });
 });

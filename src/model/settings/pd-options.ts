@@ -38,6 +38,16 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 
+/** Writes the least and the greatest value that an operator may give an option. In a document only, `max-replicas` may also be 0. */
+export function pdOptionRange(option: PdOption): readonly [min: string, max: string] {
+  const [setting, unit] = OPTIONS[option];
+  const { kind } = PD_SETTINGS[setting];
+  const { min, max } = 'min' in kind ? kind : { min: 0, max: 0 };
+  if (unit === 'duration') return [exactDurationText(min), exactDurationText(max)];
+  const scale = unit === 'MiB' ? MIB : 1;
+  return [String(option === 'max-replicas' ? 1 : Math.ceil(min / scale)), String(Math.floor(max / scale))];
+}
+
 /** Returns the bounds of a PD option in µs; null if the option is not a duration. */
 export function pdOptionTimeBounds(option: PdOption): { readonly min: number; readonly max: number } | null {
   const { kind } = PD_SETTINGS[OPTIONS[option][0]];

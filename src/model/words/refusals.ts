@@ -137,6 +137,7 @@ export type RefusalSentences = {
   /** The refusal of a sink URI. `problem` is the real product's error message. */
   'no.sink': [problem: string];
   'no.changefeed': [changefeed: ChangefeedId];
+  'no.changefeed-name': [changefeed: ChangefeedId];
   'no.changefeed-twice': [changefeed: ChangefeedId];
   'no.changefeed-running': [changefeed: ChangefeedId];
   'no.changefeed-stopped': [changefeed: ChangefeedId];
@@ -240,7 +241,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.leader': (region) => `PD has not heard from a leader of Region ${region}`,
   'no.leader-running': (region, process, health) => `Region ${region} has no leader: ${process} is ${health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>
-    `key ${JSON.stringify(key)} is not inside Region ${region} (${startKey} … ${endKey})`,
+    `key ${JSON.stringify(key)} cannot split Region ${region}: expected a key after ${startKey} and before ${endKey}`,
   'no.peer': (region, store) => `Region ${region} has no peer on store ${store}`,
   'no.peer-twice': (region, store) => `Region ${region} already has a peer on store ${store}`,
   'no.learner-leads': (region, store) => `the peer of Region ${region} on store ${store} is a learner`,
@@ -329,7 +330,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.rolling-twice': 'a rolling restart is under way',
   'no.option-value': (name, value) => `${name} cannot be ${JSON.stringify(value)}`,
   'no.store-option-value': (name, value, min, max) =>
-    `${name} cannot be ${JSON.stringify(value)}: expected a value from ${min} to ${max}`,
+    `${name} cannot be ${JSON.stringify(value)}: expected ${/\d$/.test(max) ? 'a whole number' : 'a value with its unit,'} from ${min} to ${max}`,
   'no.store-runs': 'no store is running',
   'no.store-leads': (store) =>
     `removing store ${store} would leave no store for leaders: they are being evicted from all the others`,
@@ -362,6 +363,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.sink': (problem) => problem,
   'no.downstream': 'there is no downstream cluster to replicate to',
   'no.changefeed': (changefeed) => `there is no changefeed ${JSON.stringify(changefeed)}`,
+  'no.changefeed-name': (changefeed) =>
+    `TiCDC refuses the name ${JSON.stringify(changefeed)}: expected letters and digits, joined by single hyphens, such as my-feed`,
   'no.changefeed-twice': (changefeed) => `changefeed ${JSON.stringify(changefeed)} already exists`,
   'no.changefeed-running': (changefeed) => `${changefeed} is already stopped`,
   'no.changefeed-stopped': (changefeed) => `${changefeed} is not stopped`,

@@ -48,6 +48,17 @@ export function captionTimeOf({ id, on }: CaptionSpec, marks: readonly TimeAxisM
   return 'at' in on ? on.at : (marks.find(({ beat }) => beat === id)?.at ?? null);
 }
 
+/** Sorts captions by when they come. One that still waits for its event goes after those that were listed before it. */
+export function inOrderOfTime(beats: readonly CaptionSpec[], marks: readonly TimeAxisMark[]): CaptionSpec[] {
+  let latest = 0;
+  const timed = beats.map((beat) => {
+    const at = captionTimeOf(beat, marks) ?? latest;
+    latest = Math.max(latest, at);
+    return { beat, at };
+  });
+  return timed.sort((a, b) => a.at - b.at).map(({ beat }) => beat);
+}
+
 /**
  * Returns the time until which a lesson still waits for an event that triggers a caption, given the captions' times so far. Normally
  * Infinity. A run with `continueRun` lasts an hour, so there the wait ends a while after the last command or caption.

@@ -322,6 +322,7 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
 /** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isPageMode(value)) return { look: value };
+  if (name === 'speed' && Number(value) >= 0.001 && Number(value) <= 100) return { speed: Number(value) };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
   if (
@@ -347,6 +348,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
   return [
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
     ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),
+    ...(viewpoint.speed === undefined ? [] : [`speed=${viewpoint.speed}`]),
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
     ...(viewpoint.comparedUntil === undefined ? [] : [`upto=${formatSeconds(viewpoint.comparedUntil)}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
@@ -435,5 +437,5 @@ function damaged(why: string): string {
 }
 
 function tooLarge(): string {
-  return `this run does not fit into a link (${LIMITS.linkChars} characters); keep it as a file instead`;
+  return `this run does not fit into a link (${LIMITS.linkChars} characters); save its scenario as JSON instead`;
 }

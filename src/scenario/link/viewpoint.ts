@@ -42,6 +42,8 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly at: SimTime | null;
   /** The selected entity; null if nothing is selected. */
   readonly selection: EntityRef | null;
+  /** The speed of playing, as a multiple of real time; absent for the scenario's own. */
+  readonly speed?: number;
   /** The changes of a variant that the run is compared with, such as `--off R-SORT`; absent if nothing is compared. */
   readonly versus?: string;
   /** The time up to which the run and its variant are compared. */

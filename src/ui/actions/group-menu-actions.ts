@@ -43,11 +43,12 @@ export function groupMenuActionsByTarget<Row extends { readonly offer: OfferedMe
 
 function thingOf(offer: OfferedMenuAction, frame: Frame): string | null {
   const action = isOneClickAction(offer) ? offer.action : offer.example;
-  const { region, store, process, changefeed, reader }: Readonly<Record<string, unknown>> =
+  const { region, store, process, changefeed, reader, from }: Readonly<Record<string, unknown>> =
     action.do === 'fault' ? action.with : { ...action };
   if (typeof region === 'number') return say.tide.region(region);
   if (typeof store === 'number') return say.map.storeName(store);
   if (typeof process === 'string') return processDisplayName(frame, process);
+  if (typeof from === 'string' && offer.detail !== undefined) return processDisplayName(frame, from);
   if (typeof changefeed === 'string') return menuStrings().changefeed(changefeed);
   const readerRow = frame.reads?.readers.find(({ id }) => id === reader);
   return readerRow === undefined ? null : processDisplayName(frame, readerRow.process);
@@ -112,6 +113,7 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
       if (action.fault === 'stall-disk') return [lines.disk, names.stall];
       if (action.fault === 'slow-disk')
         return [lines.disk, isOneClickAction(offer) ? labels['slow-disk'] : names.slowBy];
+      if (action.fault === 'cut-link' && offer.detail !== undefined) return [lines.cutLink, detail];
       if (action.fault === 'clock-skew') return [lines.clock, names.skew];
       return action.fault === 'target-error' ? [lines.error, detail] : null;
     default:

@@ -6,8 +6,9 @@ import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
 import { addFieldPathHintToError } from '../../scenario/trade-off/fields.ts';
-import { say, tell, translateRule } from '../strings/index.ts';
+import { say, translateRule } from '../strings/index.ts';
 import { SettingInput } from './setting-input.tsx';
+import { withoutFlags } from '../base/without-flags.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
@@ -40,11 +41,12 @@ export function CompareForm({
     event.preventDefault();
     const field = isModeSetting || kind === 'seed' ? 'set' : kind;
     if (value === '' || changes[field].includes(value)) return;
-    const keptChanges = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
+    // A setting's new value replaces its former one.
+    const keptChanges = changes[field].filter((each) => pathOf(each) !== pathOf(value));
     const next = { ...changes, [field]: [...keptChanges, value] };
     const variantResult = applyVariantChanges(scenario, next);
     setProblem(
-      variantResult.ok ? '' : addFieldPathHintToError(scenario, next.set, tell(variantResult.error)),
+      variantResult.ok ? '' : addFieldPathHintToError(scenario, next.set, withoutFlags(variantResult.error)),
     );
     if (!variantResult.ok) return;
     setText('');
@@ -105,6 +107,9 @@ export function CompareForm({
     </form>
   );
 }
+
+const pathOf = (change: string): string =>
+  (change.split('=')[0] ?? '').trim().replaceAll(/\[(\d+)\]/g, '.$1');
 
 function otherSeed({ seed }: ScenarioDoc): number {
   return (seed % Number.MAX_SAFE_INTEGER) + 1;

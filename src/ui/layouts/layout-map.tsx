@@ -5,10 +5,9 @@ import { roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { deadStoresOf } from '../../scenario/document/imported-state.ts';
 import { initialPlacementRules, withZoneLabel } from '../../scenario/document/placement.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { cityName } from './text.ts';
+import { cityName, layoutZoneName } from './text.ts';
 import { storeIdsOf } from '../../scenario/document/ids.ts';
 
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
@@ -46,7 +45,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                   return (
                     <span
                       key={zone}
-                      title={zoneNameIn(layout.cluster, zone)}
+                      title={layoutZoneName(layout.cluster, zone)}
                       data-lost={lost.includes(zone) || undefined}
                     >
                       {zoneMarks.slice(0, MARKS_MAX).map(({ mark, n }) => (

@@ -8,6 +8,7 @@ import { isImportedLayout } from '../../scenario/layouts/layout.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { say, translateStory } from '../strings/index.ts';
 import type { LayoutColumn } from './columns.ts';
+import { pastedClusterStore } from '../state/pasted-cluster.ts';
 
 export function layoutTitle({ preset, layout }: Pick<LayoutColumn, 'preset' | 'layout'>): string {
   return preset === null ? translateStory(layout.id, layout.title) || layout.id : say.layouts.presets[preset];
@@ -30,7 +31,7 @@ export function formatLatencyMs(ms: number | null): string {
 /** Returns a city's display name. If no zone names this city, `id` is that of its first zone, and the zone's name is used. */
 export function cityName({ cluster }: ScenarioDoc, id: string): string {
   if (cluster.azs.some(({ city }) => city === id)) return id.charAt(0).toUpperCase() + id.slice(1);
-  return zoneNameIn(cluster, id);
+  return layoutZoneName(cluster, id);
 }
 
 /** Formats where a failure happens, such as `A1` or `A – B`; '' for a failure without a place. */
@@ -39,7 +40,9 @@ export function failurePlaceName(layout: ScenarioDoc, { kind, places, zones }: L
   const isOfCities =
     kind === 'city' ||
     (places.length === 2 && !cities.some((city) => zones.flat().every((zone) => city.zones.includes(zone))));
-  return places.map((id) => (isOfCities ? cityName(layout, id) : zoneNameIn(layout.cluster, id))).join(' – ');
+  return places
+    .map((id) => (isOfCities ? cityName(layout, id) : layoutZoneName(layout.cluster, id)))
+    .join(' – ');
 }
 
 export interface FailureCellText {
@@ -133,7 +136,7 @@ export function explainFailureCell(
   { failure, runs, shown, remedy, lostWrites }: LayoutFailureResult,
 ): string {
   const words = say.layouts.reason;
-  const name = (zone: string) => zoneNameIn(layout.cluster, zone);
+  const name = (zone: string) => layoutZoneName(layout.cluster, zone);
   const { leaderZones, pdZone, step, stoppedRealIds = [], commands } = shown;
   const killed = commands
     .findLast((command) => command.includes(' kill process=store-'))
@@ -161,4 +164,14 @@ export function explainFailureCell(
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');
+}
+
+/** Returns a zone's name. A pasted cluster's zones have their real names as long as the page knows these, although its links do not. */
+export function layoutZoneName(cluster: ScenarioDoc['cluster'], zone: string): string {
+  const { zoneOfStore } = pastedClusterStore.getState();
+  const pasted = cluster.stores.flatMap(({ az, realId }) =>
+    az === zone && realId !== undefined ? realId : [],
+  );
+  const [name, ...others] = new Set(pasted.map((id) => zoneOfStore.get(id)));
+  return name && others.length === 0 ? name : zoneNameIn(cluster, zone);
 }

@@ -8,9 +8,9 @@ import {
   DEFAULT_CITY_ROUND_TRIP_US,
   withCityMap,
 } from '../../scenario/layouts/city-map.ts';
-import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
+import { layoutZoneName } from './text.ts';
 
 interface PlacesProps {
   readonly layout: ScenarioDoc;
@@ -40,7 +40,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
       <form className="layouts-places" action={submit}>
         {azs.map((zone) => (
           <label key={zone.id}>
-            <span className="truncate">{zoneName(zone)}</span>
+            <span className="truncate">{layoutZoneName(layout.cluster, zone.id)}</span>
             <select
               className="field"
               value={cityOf.get(zone.id)}

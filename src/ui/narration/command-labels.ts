@@ -4,6 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
 
 type Commands = readonly ScenarioCommand[];
 
@@ -46,7 +47,11 @@ export function hasCustomLabel(command: ScenarioCommand): boolean {
 /** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
 export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime): string {
   const next = commands.find(
-    (command) => command.at > from && command.at <= to && !isContinueRunCommand(command),
+    (command) =>
+      command.at > from &&
+      command.at <= to &&
+      !isContinueRunCommand(command) &&
+      !isTestWrite(command, commands),
   );
   return next === undefined ? say.lesson.go : commandLabel(next, commands);
 }

@@ -96,7 +96,27 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
         detail,
       });
     }
-  return [...offers, ...healOffers(frame)];
+  return [...offers, ...captureLinkCuts(frame), ...healOffers(frame)];
+}
+
+/** Returns the menu actions that cut a capture's link to one of the servers that it talks to. */
+function captureLinkCuts(frame: Frame): readonly OfferedMenuAction[] {
+  const servers = frame.processes.filter(
+    ({ id, kind }) =>
+      ['store', 'pd', 'etcd'].includes(kind) || frame.targets.some(({ process }) => process === id),
+  );
+  return frame.captures.flatMap(({ process: from }) =>
+    servers.map(({ id: to }) => {
+      const detail = processDisplayName(frame, to);
+      const offer = offerOneClickAction(
+        'faults',
+        { do: 'fault', id: `cut-${from}-${to}`, fault: 'cut-link', with: { from, to } },
+        say.offers.cutLink(say.map.link(processDisplayName(frame, from), detail)),
+        [refTo.capture(from), refTo.process(from)],
+      );
+      return { ...offer, detail };
+    }),
+  );
 }
 
 /** Returns a menu action that opens a fault's form. The form gives the fault an unused id. */

@@ -37,6 +37,7 @@ export function CaptureClickTargets({
         />
         {health !== 'up' && (
           <InlineRepairButton
+            target={refTo.process(process)}
             frame={frame}
             words={words[verb]}
             name={say.story.mend(words[verb], say.story.process(process))}

@@ -248,6 +248,10 @@ export function withScenarioTexts(scenario: ScenarioDoc, texts: ScenarioTexts): 
   const tooLongCaption = texts.beats.find(({ caption }) => caption.length > LIMITS.textChars);
   if (tooLongCaption !== undefined)
     return fail(say.author.longCaption(tooLongCaption.caption.length, LIMITS.textChars));
+  if (texts.title.length > LIMITS.nameChars)
+    return fail(say.author.longText(texts.title.length, LIMITS.nameChars));
+  if (texts.shows.length > LIMITS.textChars)
+    return fail(say.author.longText(texts.shows.length, LIMITS.textChars));
   const next = { ...scenario, ...texts };
   const parseResult = parseEditedScenario(omitDefaults(next));
   return parseResult.ok ? ok(next) : fail(parseResult.error);

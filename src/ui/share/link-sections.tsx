@@ -81,9 +81,11 @@ export function SingleFileSection({ link, name }: { link: SharedLink; name: stri
   const [busy, setBusy] = useState(false);
   const save = async () => {
     setBusy(true);
-    const fileResult = await page.oneFile(link.make());
+    const made = link.make();
+    const fileResult = await page.oneFile(made);
     setBusy(false);
-    if (fileResult.ok) saveFile(`raftide-${name}.html`, fileResult.value);
+    if (!(await made).ok) page.controller.toast('problem', say.sharing.oneFileNeedsLink);
+    else if (fileResult.ok) saveFile(`raftide-${name}.html`, fileResult.value);
     else page.controller.toast('problem', say.sharing.failed(fileResult.error));
   };
   return (

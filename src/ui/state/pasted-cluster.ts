@@ -14,6 +14,8 @@ interface Pasted {
   readonly waiting: number;
   readonly zoneLabel: string | null;
   readonly keepNames: boolean;
+  /** The real zone of each store of the cluster that was run last. The page may show these names, but no link or file gets them. */
+  readonly zoneOfStore: ReadonlyMap<number, string>;
   /** The change that is planned, as for `inspect --plan`; '' for none. */
   readonly plan: string;
 }
@@ -24,6 +26,7 @@ export const pastedClusterStore = createStore<Pasted>(() => ({
   waiting: 0,
   zoneLabel: null,
   keepNames: false,
+  zoneOfStore: new Map(),
   plan: '',
 }));
 

@@ -9,6 +9,7 @@ import { say, tell } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
 import type { Page } from './page.ts';
 import type { VariantProgress } from './run-state.ts';
+import { withoutFlags } from '../base/without-flags.ts';
 
 /**
  * Compares the open run with a variant of it, in place of any earlier comparison. The comparison belongs to the run and not to its tool,
@@ -42,7 +43,7 @@ export function startComparison(
 
   const to = parseDuration(until);
   const variant = applyVariantChanges(scenario, changes);
-  if (!variant.ok) return showProgress({ stage: 'failed', error: tell(variant.error) });
+  if (!variant.ok) return showProgress({ stage: 'failed', error: withoutFlags(variant.error) });
   if (to === null || to < 1) return showProgress({ stage: 'failed', error: say.errors.unknownTime(until) });
   const end = interactiveEndTime(scenario);
   if (to > end) return showProgress({ stage: 'failed', error: say.compare.afterEnd(until, seconds(end)) });

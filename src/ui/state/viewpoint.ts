@@ -31,8 +31,11 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
   const isComparing = tool === 'variant' && variantFlags !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
+  const isPlainRun = screen.kind === 'run' && lesson === null;
   return {
-    at: at === 0 ? null : at,
+    // A link without a moment plays at once.
+    at: at === 0 && (state.playing || !isPlainRun) ? null : at,
+    ...(isPlainRun && state.rate !== (state.scenario?.rate ?? state.rate) && { speed: state.rate }),
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crashOf(state) === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isComparing && { versus: variantFlags }),

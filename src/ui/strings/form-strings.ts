@@ -36,6 +36,7 @@ export interface FormStrings {
     key(most: number): string;
     text(most: number): string;
     like(example: string): string;
+    readonly seconds: string;
     readonly choice: string;
   };
 }

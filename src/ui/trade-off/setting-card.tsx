@@ -22,6 +22,7 @@ import { seconds, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
+import { withoutFlags } from '../base/without-flags.ts';
 
 /** The form that chooses the setting to vary, its values, and the metrics to plot. */
 export function SettingCard({
@@ -101,7 +102,7 @@ export function SettingCard({
             </select>
           </label>
         ))}
-        {!plan.ok && <p role="alert">{plan.error}</p>}
+        {!plan.ok && <p role="alert">{withoutFlags(plan.error)}</p>}
         {plan.ok && plan.value.warnings.length > 0 && (
           <p role="alert" data-warning>
             {plan.value.warnings.map(describePointReason).join(' ')}

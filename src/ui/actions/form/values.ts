@@ -16,7 +16,6 @@ const EXAMPLES: Partial<Record<FormField['type'], string>> = {
   filter: 'bank.*,!bank.audit',
   pairs: 'a=1,b=2',
   keys: 'a,b,c',
-  seconds: '10 s',
   moment: '5 s',
   storage: 's3://backup/monday',
 };
@@ -80,6 +79,7 @@ function tidied(text: string): string {
 /** Returns a sentence that says what input the field expects. */
 export function expectedInputText({ type, unit, min, max }: FormField): string {
   const { expected } = formStrings();
+  if (type === 'seconds') return expected.seconds;
   const example = EXAMPLES[type];
   if (example !== undefined) return expected.like(example);
   if (KEY_FIELD_TYPES.has(type))

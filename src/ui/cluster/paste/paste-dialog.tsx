@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../../base/assert.ts';
 import { scenarioOfImportedCluster } from '../../../dump/document/index.ts';
-import { importCluster } from '../../../dump/cluster.ts';
+import { importCluster, zoneOfStore } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { withoutFalse } from '../../../dump/questions/fact.ts';
 import type { Outage } from '../../../dump/questions/fact.ts';
@@ -61,6 +61,9 @@ function Facts({ imported }: { imported: ImportedCluster }) {
     [imported, keepNames, words],
   );
   const openScenario = (scenario: ScenarioDoc) => {
+    pastedClusterStore.setState({
+      zoneOfStore: new Map(imported.stores.keys().map((id) => [id, zoneOfStore(id, imported)])),
+    });
     showTool(page.controller, null);
     void page.openDocument(scenario);
   };

@@ -300,6 +300,7 @@ export const formEn: FormStrings = {
     key: (most) => `Enter a key of 1 to ${most} ASCII characters.`,
     text: (most) => `Enter 1 to ${most} characters.`,
     like: (example) => `Enter a value such as ${example}.`,
+    seconds: 'Enter a whole number of seconds, 1 or more.',
     choice: 'There is nothing to choose at this moment of the run.',
   },
 };

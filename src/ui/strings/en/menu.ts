@@ -18,6 +18,7 @@ export const menu = {
     workers: 'Sink workers',
     disk: 'Disk',
     clock: 'Clock',
+    cutLink: 'Cut link to',
     error: 'Answer with',
   },
   names: {

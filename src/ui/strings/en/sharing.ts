@@ -24,6 +24,8 @@ export const shareDialogStringsEn = {
     length: (count: number) => `${count} characters`,
     oneFile: 'One file',
     oneFileWords: 'This screen with the whole page, as a document that opens without a server or a network.',
+    oneFileNeedsLink:
+      'An HTML file holds its run as a link, and this run is too large for one. “Save as file” keeps all of it.',
     saveOneFile: 'Save as one HTML file',
     making: 'One moment …',
     left: (seconds: number) => (seconds < 60 ? `${seconds} s left` : `${Math.ceil(seconds / 60)} min left`),

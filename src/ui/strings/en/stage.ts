@@ -61,6 +61,7 @@ export const stageStringsEn = {
     restart: 'restart',
     resume: 'resume',
     cutOff: 'cut off',
+    leaderRule: { in: 'leaders kept here', out: 'leaders kept out' },
     toClients: (roundTrip: string) => `↓ ${roundTrip} away`,
     away: (roundTrip: string) => `A round trip from the clients takes ${roundTrip}.`,
     reconnect: 'cut off · reconnect',

@@ -146,6 +146,7 @@ export const storyGalleryStringsEn = {
     },
     addButton: 'Add caption',
     badMoment: (words: string, until: string) => `${words} is not a moment between 0 and ${until}`,
+    longText: (length: number, most: number) => `Shorten this to ${most} characters; it has ${length}.`,
     longCaption: (length: number, most: number) =>
       `A caption has at most ${most} characters, and this one has ${length}.`,
     emptyCaption: 'A caption needs words.',

@@ -271,6 +271,7 @@ export const formZh: FormStrings = {
     key: (most) => `请输入由 1 到 ${most} 个 ASCII 字符组成的 key。`,
     text: (most) => `请输入 1 到 ${most} 个字符。`,
     like: (example) => `请输入形如 ${example} 的值。`,
+    seconds: '请输入整数秒，至少为 1。',
     choice: '运行到此刻还没有可选的对象。',
   },
 };

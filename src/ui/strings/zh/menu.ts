@@ -19,6 +19,7 @@ export const menuZh: MenuStrings = {
     workers: 'Sink worker 数',
     disk: '磁盘',
     clock: '时钟',
+    cutLink: '断开链路',
     error: '返回错误',
   },
   names: {

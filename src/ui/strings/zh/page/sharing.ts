@@ -19,6 +19,7 @@ export const shareDialogStringsZh: TranslationOf<typeof english> = {
     length: (count) => `${count} 个字符`,
     oneFile: '单个文件',
     oneFileWords: '当前界面连同整个页面，保存为一个无需服务器和网络即可打开的文档。',
+    oneFileNeedsLink: 'HTML 文件以链接的形式保存运行，而这次运行太大，放不进链接。请改用“存为文件”。',
     saveOneFile: '保存为一个 HTML 文件',
     making: '请稍候……',
     left: (seconds) => (seconds < 60 ? `还剩 ${seconds} 秒` : `还剩 ${Math.ceil(seconds / 60)} 分钟`),

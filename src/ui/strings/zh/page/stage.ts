@@ -63,6 +63,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     restart: '重启',
     resume: '恢复',
     cutOff: '已隔离',
+    leaderRule: { in: 'leader 固定在此', out: '不放置 leader' },
     toClients: (roundTrip) => `↓ 相距 ${roundTrip}`,
     away: (roundTrip) => `到客户端的往返时延为 ${roundTrip}。`,
     reconnect: '已隔离 · 重新连接',

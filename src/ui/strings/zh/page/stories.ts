@@ -154,6 +154,7 @@ export const storyGalleryStringsZh: TranslationOf<typeof english> = {
     },
     addButton: '添加字幕',
     badMoment: (words, until) => `${words} 不是 0 到 ${until} 之间的时刻`,
+    longText: (length, most) => `请缩短到 ${most} 个字符以内，现在有 ${length} 个。`,
     longCaption: (length, most) => `字幕最多 ${most} 个字符，这条有 ${length} 个。`,
     emptyCaption: '字幕不能为空。',
     emptyTitle: '故事需要标题。',

@@ -39,7 +39,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.leader-running': (region, process, health) =>
     `Region ${region} 没有 leader：${process} ${HEALTH[health] ?? health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>
-    `key ${JSON.stringify(key)} 不在 Region ${region} 的范围（${startKey} … ${endKey}）内`,
+    `key ${JSON.stringify(key)} 不能用来分裂 Region ${region}：应大于 ${startKey} 且小于 ${endKey}`,
   'no.peer': (region, store) => `Region ${region} 在 store ${store} 上没有副本`,
   'no.peer-twice': (region, store) => `Region ${region} 在 store ${store} 上已有副本`,
   'no.learner-leads': (region, store) => `Region ${region} 在 store ${store} 上的副本是 learner`,
@@ -116,7 +116,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.rolling-twice': '滚动重启正在进行',
   'no.option-value': (name, value) => `${name} 不能设为 ${JSON.stringify(value)}`,
   'no.store-option-value': (name, value, min, max) =>
-    `${name} 不能设为 ${JSON.stringify(value)}：应在 ${min} 到 ${max} 之间`,
+    `${name} 不能设为 ${JSON.stringify(value)}：应为 ${min} 到 ${max} 之间${/\d$/.test(max) ? '的整数' : '、带单位的值'}`,
   'no.store-runs': '没有正在运行的 store',
   'no.store-leads': (store) =>
     `其他 store 都在驱逐 leader，下线 store ${store} 后将没有 store 可以放置 leader`,
@@ -147,6 +147,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.sink': (problem) => problem,
   'no.downstream': '没有可作为同步目标的下游集群',
   'no.changefeed': (changefeed) => `changefeed ${JSON.stringify(changefeed)} 不存在`,
+  'no.changefeed-name': (changefeed) =>
+    `TiCDC 不接受名称 ${JSON.stringify(changefeed)}：只能包含字母和数字，可用单个连字符连接，例如 my-feed`,
   'no.changefeed-twice': (changefeed) => `changefeed ${JSON.stringify(changefeed)} 已存在`,
   'no.changefeed-running': (changefeed) => `${changefeed} 已停止`,
   'no.changefeed-stopped': (changefeed) => `${changefeed} 未停止`,
