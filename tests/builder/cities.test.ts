@@ -194,3 +194,18 @@ test('stores that are given up keep their meaning when another is removed', () =
     { ...commands[0], stores: '2' },
   ]);
 });
+
+test('a typed round trip stays when its zone is dragged, whatever it equals, and the others follow', () => {
+  const type = (a: string, ms: number) =>
+    ({ do: 'distance', between: [a, 'az-5'], us: ms * US_PER_MS }) as const;
+  const drag = (ms: number) => ({ do: 'moveZone', zone: 'az-5', us: ms * US_PER_MS }) as const;
+  const five = edited(
+    presetScenario('empty', ''),
+    ...Array.from({ length: 4 }, () => ({ do: 'addZone' }) as const),
+  );
+  const msTo = (scenario: ScenarioDoc) =>
+    [1, 2, 3, 4].map((i) => roundTripUs(scenario, `az-${i}`, 'az-5') / US_PER_MS);
+  expect(msTo(edited(five, type('az-1', 41), type('az-2', 41), drag(60)))).toEqual([60, 41, 60, 60]);
+  expect(msTo(edited(five, drag(30), type('az-2', 41), drag(41), drag(60)))).toEqual([60, 41, 60, 60]);
+  expect(msTo(edited(five, drag(30), type('az-3', 1), drag(1), drag(60)))).toEqual([60, 60, 1, 60]);
+});

@@ -60,6 +60,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.cluster.azs.city': 'is a label of stores, which are drawn',
   '.cluster.pd.priorities': "moves PD's leader, as the nemesis does with resignPd",
   '.waitsUs': 'changes only what is reported',
+  '.cluster.distances.typed': 'changes only what the builder does',
   '.basedOn': 'changes only what the page draws',
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.firstNewIds': 'describes an imported cluster',

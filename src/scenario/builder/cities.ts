@@ -1,16 +1,25 @@
 import type { ZoneId } from '../../model/ids.ts';
-import { type SimTime, US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
 import { citiesOf, type City } from '../document/cities.ts';
 import { sortCommands } from '../document/commands.ts';
-import { CROSS_CITY_MIN_US, serverRoundTripUs, withSiteDistances } from '../document/distances.ts';
+import {
+  CROSS_CITY_MIN_US,
+  serverRoundTripUs,
+  withSiteDistances,
+  isMarkedTyped,
+} from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { failureActionsOf, possibleFailuresOf, losesUpstreamCluster } from '../layouts/failures.ts';
-import { changeDistances, distanceTo, followsClients, moveZones, upstreamZones } from './distances.ts';
+import {
+  changeDistances,
+  distanceTo,
+  isTypedRoundTrip,
+  moveZones,
+  NEW_CITY_US,
+  upstreamZones,
+} from './distances.ts';
 import { type EditResult, withClusterChanges } from './refusal.ts';
-
-/** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
-const NEW_CITY_US = 30 * US_PER_MS;
 
 /** True if any zone names a city. Otherwise the scenario editor shows only zones. */
 export function hasCityNames({ cluster }: ScenarioDoc): boolean {
@@ -61,7 +70,7 @@ export function moveZoneToCity(
   scenario: ScenarioDoc,
   zone: ZoneId,
   city: string | null,
-  isTyped = (other: ZoneId) => isTypedRoundTrip(scenario, zone, other),
+  isTyped = (other: ZoneId) => isTypedRoundTrip(withCityNames(scenario), zone, other),
 ): ScenarioDoc {
   const named = withCityNames(scenario);
   const { clientAz } = named.cluster;
@@ -71,26 +80,26 @@ export function moveZoneToCity(
   const ownUs = distanceTo(named, [zone]);
   const leavesClients = zonesIn(named, cityOfZone(named, zone)).includes(clientAz);
   const aloneUs = leavesClients || ownUs < CROSS_CITY_MIN_US ? NEW_CITY_US : ownUs;
-  return changeDistances(withCity(named, [zone], id), (moved, other) => {
-    if (moved !== zone) return undefined;
-    if (neighbours.includes(other)) {
-      const isKept = isTyped(other) && serverRoundTripUs(named, zone, other) < CROSS_CITY_MIN_US;
-      return isKept ? undefined : 2 * named.config.net.crossAzUs;
-    }
-    if (isTyped(other) && other !== clientAz) return undefined;
-    return first === undefined
-      ? Math.max(aloneUs, distanceTo(named, [other]))
-      : serverRoundTripUs(named, first, other);
-  });
-}
-
-/** True if neither the zones' cities nor their distances from the clients explain the round trip between `zone` and `other`. */
-export function isTypedRoundTrip(scenario: ScenarioDoc, zone: ZoneId, other: ZoneId): boolean {
-  const us = serverRoundTripUs(scenario, zone, other);
-  const ownCity = citiesOf(scenario).find(({ zones }) => zones.includes(zone))?.zones ?? [];
-  if (ownCity.includes(other)) return us !== 2 * scenario.config.net.crossAzUs;
-  if (![zone, other].includes(scenario.cluster.clientAz)) return !followsClients(scenario, zone, other);
-  return us !== NEW_CITY_US;
+  const isCopyOfTyped = (moved: ZoneId, other: ZoneId) =>
+    moved === zone &&
+    first !== undefined &&
+    !neighbours.includes(other) &&
+    isMarkedTyped(named, first, other);
+  return changeDistances(
+    withCity(named, [zone], id),
+    (moved, other) => {
+      if (moved !== zone) return undefined;
+      if (neighbours.includes(other)) {
+        const isKept = isTyped(other) && serverRoundTripUs(named, zone, other) < CROSS_CITY_MIN_US;
+        return isKept ? undefined : 2 * named.config.net.crossAzUs;
+      }
+      if (isTyped(other) && other !== clientAz) return undefined;
+      return first === undefined
+        ? Math.max(aloneUs, distanceTo(named, [other]))
+        : serverRoundTripUs(named, first, other);
+    },
+    isCopyOfTyped,
+  );
 }
 
 /** Sets a city's round trip to the clients to `us`. */

@@ -6,9 +6,14 @@ import {
   serverRoundTripUs,
   withDistances,
   withSiteDistances,
+  isMarkedTyped,
 } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { readWorkloadsOf } from '../workloads/traits.ts';
+import { US_PER_MS } from '../../model/time.ts';
+
+/** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
+export const NEW_CITY_US = 30 * US_PER_MS;
 
 /** The zone in which the built-in scenarios place the downstream cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
@@ -65,9 +70,14 @@ export function hasTargetWithoutSite(scenario: ScenarioDoc): boolean {
 export function changeDistances(
   scenario: ScenarioDoc,
   change: (a: ZoneId, b: ZoneId) => number | undefined,
+  becomesTyped?: (a: ZoneId, b: ZoneId) => boolean,
 ): ScenarioDoc {
   const written = withSiteDistances(scenario);
-  const next = withDistances(written, (a, b) => change(a, b) ?? change(b, a) ?? roundTripUs(written, a, b));
+  const next = withDistances(
+    written,
+    (a, b) => change(a, b) ?? change(b, a) ?? roundTripUs(written, a, b),
+    becomesTyped,
+  );
   const { config, cluster } = next;
   const site = downstreamSiteOf(next);
   const crossClusterUs = Math.min(
@@ -79,8 +89,16 @@ export function changeDistances(
   return { ...next, config: { ...config, net: { ...config.net, crossClusterUs } } };
 }
 
+/** Sets a round trip that was typed. The first one also marks those that the document brought along, so that the marks are complete. */
 export function setDistance(scenario: ScenarioDoc, [one, other]: readonly ZoneId[], us: number): ScenarioDoc {
-  return changeDistances(scenario, (a, b) => (a === one && b === other ? us : undefined));
+  const isPair = (a: ZoneId, b: ZoneId) => a === one && b === other;
+  const isGiven = (a: ZoneId, b: ZoneId) =>
+    ![a, b].includes(scenario.cluster.clientAz) && isTypedRoundTrip(scenario, a, b);
+  return changeDistances(
+    scenario,
+    (a, b) => (isPair(a, b) ? us : undefined),
+    (a, b) => isPair(a, b) || isGiven(a, b),
+  );
 }
 
 /**
@@ -98,7 +116,25 @@ export function moveZones(scenario: ScenarioDoc, zones: readonly ZoneId[], us: n
   });
 }
 
-/** True if the round trip between two zones is the greater of their round trips to the clients. Any other was typed. */
+/** True if the round trip between two zones changes with their distances from the clients. */
 export function followsClients(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
-  return serverRoundTripUs(scenario, a, b) === Math.max(distanceTo(scenario, [a]), distanceTo(scenario, [b]));
+  return !isInOneCity(scenario, a, b) && !isTypedRoundTrip(scenario, a, b);
+}
+
+/**
+ * True if the round trip between two zones was typed. A document from elsewhere has no marks, so there any value counts as typed that the
+ * builder would not have chosen.
+ */
+export function isTypedRoundTrip(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
+  const { distances = [], clientAz } = scenario.cluster;
+  if (distances.some(({ typed }) => typed === true)) return isMarkedTyped(scenario, a, b);
+  const us = serverRoundTripUs(scenario, a, b);
+  if (isInOneCity(scenario, a, b)) return us !== 2 * scenario.config.net.crossAzUs;
+  if ([a, b].includes(clientAz)) return us !== NEW_CITY_US;
+  return us !== Math.max(distanceTo(scenario, [a]), distanceTo(scenario, [b]));
+}
+
+function isInOneCity({ cluster: { azs } }: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
+  const [city, otherCity] = [a, b].map((zone) => azs.find(({ id }) => id === zone)?.city);
+  return city !== undefined && city === otherCity;
 }

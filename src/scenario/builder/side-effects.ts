@@ -6,9 +6,9 @@ import { downstreamSiteOf, serverRoundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { nonReadWorkloadsOf, readWorkloadsOf } from '../workloads/traits.ts';
 import { spanCountOf } from './changefeeds.ts';
-import { citiesOfZones, cityOfZone, isTypedRoundTrip } from './cities.ts';
+import { citiesOfZones, cityOfZone, withCityNames } from './cities.ts';
 import { cityPlacementOf, deputyOf, prioritiesOf } from './city-rules.ts';
-import { distanceTo, followsClients, hasTargetWithoutSite } from './distances.ts';
+import { distanceTo, followsClients, hasTargetWithoutSite, isTypedRoundTrip } from './distances.ts';
 import type { ScenarioEdit } from './edits.ts';
 import { chosenReadPercentOf, readPercentOf } from './load.ts';
 import { pdZones } from './servers.ts';
@@ -140,7 +140,7 @@ function askedPaths(edit: ScenarioEdit, before: ScenarioDoc, after: ScenarioDoc)
       return [
         `cluster.azs.${edit.zone}.city`,
         ...cluster.azs.flatMap(({ id }) =>
-          isTypedRoundTrip(before, edit.zone, id) ? [] : distancePath(edit.zone, id),
+          isTypedRoundTrip(withCityNames(before), edit.zone, id) ? [] : distancePath(edit.zone, id),
         ),
         ...firstRules,
       ];

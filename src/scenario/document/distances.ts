@@ -1,7 +1,7 @@
 import type { ZoneId } from '../../model/ids.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
-import type { ScenarioDoc } from './document.ts';
+import type { ScenarioDoc, ZoneDistance } from './document.ts';
 import { LIMITS } from './limits.ts';
 
 /** The round trip below which two zones count as one city, and the page does not mention their distance. */
@@ -30,16 +30,31 @@ export function serverRoundTripUs(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): 
   return Math.max(leastUs, roundTripUs(scenario, a, b));
 }
 
-/** Sets the round trip of every pair of zones to `distance`, and stores those that differ from the default `config.net.crossAzUs`. */
+export function isMarkedTyped({ cluster: { distances = [] } }: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
+  return (
+    a !== b &&
+    distances.some(({ between, typed }) => typed === true && between.includes(a) && between.includes(b))
+  );
+}
+
+/**
+ * Sets the round trip of every pair of zones to `distance`, and stores those that are typed or differ from the default
+ * `config.net.crossAzUs`. A typed one stays typed until it changes, and `becomesTyped` names further ones.
+ */
 export function withDistances(
   scenario: ScenarioDoc,
   distance: (a: ZoneId, b: ZoneId) => number,
+  becomesTyped: (a: ZoneId, b: ZoneId) => boolean = () => false,
 ): ScenarioDoc {
   const { distances: _, ...cluster } = scenario.cluster;
   const ids = cluster.azs.map(({ id }) => id);
-  const distances = ids
-    .flatMap((a, i) => ids.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: distance(a, b) })))
-    .filter((pair) => pair.roundTripUs !== 2 * scenario.config.net.crossAzUs);
+  const entryOf = (a: ZoneId, b: ZoneId): ZoneDistance[] => {
+    const entry = { between: [a, b], roundTripUs: distance(a, b) };
+    const staysTyped = isMarkedTyped(scenario, a, b) && entry.roundTripUs === roundTripUs(scenario, a, b);
+    if (staysTyped || becomesTyped(a, b) || becomesTyped(b, a)) return [{ ...entry, typed: true }];
+    return entry.roundTripUs === 2 * scenario.config.net.crossAzUs ? [] : [entry];
+  };
+  const distances = ids.flatMap((a, i) => ids.slice(i + 1).flatMap((b) => entryOf(a, b)));
   return { ...scenario, cluster: { ...cluster, ...(distances.length > 0 && { distances }) } };
 }
 

@@ -166,6 +166,8 @@ export interface ZoneDistance {
   readonly between: readonly string[];
   /** The round trip between the two zones, as ping reports it. A message takes half of it. */
   readonly roundTripUs: number;
+  /** Marks a round trip that was typed in the builder, which then keeps it when a zone is moved. It does not affect the run. */
+  readonly typed?: boolean;
 }
 
 /**

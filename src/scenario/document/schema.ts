@@ -138,6 +138,7 @@ const changefeed = strictObjectSchema({
 const distanceSchema = strictObjectSchema({
   between: listSchema(nameSchema, 2, 2),
   roundTripUs: durationSchema(2, LIMITS.roundTripUs),
+  typed: v.exactOptional(booleanSchema),
 });
 
 const zone = strictObjectSchema({

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { fail } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { openBuilder } from '../state/navigate.ts';
@@ -46,4 +46,15 @@ test('such an action does not undo an edit that has not run yet', async () => {
   await acted;
   await session.settled();
   expect(actions()).toEqual(['kill', 'pause']);
+});
+
+test('a chip that is dropped while the run is computed does not wait for it, and the run goes on after the menu', async () => {
+  const { session, controller, actions } = await building();
+  const seek = vi.spyOn(controller, 'seek');
+  await session.visit(9 * US_PER_S);
+  expect(seek.mock.calls).toEqual([[2 * US_PER_S]]);
+  expect(session.store.getState().drawn).toBeNull();
+  session.endVisit(10 * US_PER_S);
+  await session.settled();
+  expect(actions()).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { WriteAndLagWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import type { ReaderReport } from '../../model/reads.ts';
 import type { Report } from '../../model/report.ts';
-import type { SimTime } from '../../model/time.ts';
+import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
 import { applyEdit, type ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { editableCopy } from '../../scenario/builder/presets.ts';
@@ -24,6 +24,9 @@ import { builderMomentOf } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
 import { describeNewlyRefused } from './refused-commands.ts';
+
+/** How long after a command its effects have mostly reached the frame, on fast timers. */
+const AFTERMATH_US = 2 * US_PER_S;
 
 /** A finished run of the edited scenario, with the data that the builder draws. */
 export interface FinishedRun extends ComparedRun {
@@ -142,6 +145,27 @@ export class BuilderSession {
     if (moment > (store.getState().history?.present.document.untilUs ?? 0))
       this.edit({ do: 'length', us: moment });
     openBuilder(store, 'open-run', moment);
+  }
+
+  /**
+   * Brings the run to `at`, where a menu of actions is to open. If the preview is still being computed, that is put off, and the run goes
+   * only a little past the last command before `at`, so that the menu opens at once.
+   */
+  async visit(at: SimTime): Promise<void> {
+    const { controller, store } = this.page;
+    await controller.recorded;
+    const isPutOff = this.store.getState().isRunning;
+    this.running = null;
+    const { commands } = must(store.getState().history, 'an open run').present.document;
+    const lastAt = commands.findLast((command) => command.at <= at)?.at ?? 0;
+    await controller.seek(isPutOff ? Math.min(at, lastAt + AFTERMATH_US) : at);
+  }
+
+  /** Ends a {@link visit}: the run returns to the builder's moment, unless an edit has begun another preview. */
+  endVisit(moment: SimTime): void {
+    if (this.running !== null) return;
+    if (this.store.getState().isRunning) this.run();
+    else void this.page.controller.seek(moment);
   }
 
   /** Resolves when the engine has finished running the document that the builder shows. */

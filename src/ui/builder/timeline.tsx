@@ -63,13 +63,13 @@ export function Timeline() {
 
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
   const offerChoices = async (chip: FaultChipId, at: SimTime) => {
-    await session.settled();
+    await session.visit(at);
     const offers = await choicesAt(page, chip, at);
     setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
   };
   const close = () => {
     setOpen(null);
-    if (!session.store.getState().isRunning) void page.controller.seek(moment);
+    session.endVisit(moment);
   };
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapTime(at) });
   // The time of a fault that is added by clicking its chip instead of dragging it onto the timeline: after the last command, with time left
@@ -140,7 +140,6 @@ export function Timeline() {
 }
 
 async function choicesAt(page: Page, chip: FaultChipId, at: SimTime): Promise<readonly FaultChipMenuItem[]> {
-  await page.controller.seek(at);
   const { frame, history } = page.store.getState();
   return frame === null || history === null
     ? []
