@@ -2,13 +2,19 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { isMeant, rankPaletteRows } from '../../src/ui/actions/palette-rank.ts';
-import { paletteRowForAction } from '../../src/ui/actions/palette-rows.ts';
+import { paletteRowForAction, paletteRowsForActionKinds } from '../../src/ui/actions/palette-rows.ts';
 import type { CommandPaletteRow } from '../../src/ui/actions/palette-rows.ts';
 import { allOfferedActions } from '../../src/ui/offers/offers.ts';
 
-const ROWS = allOfferedActions(engineAt(storyOf('first-light', { commands: [] }), 500_000).frame()).map(
-  (offer) => paletteRowForAction(offer, () => undefined),
-);
+const ROWS = [
+  ...allOfferedActions(engineAt(storyOf('first-light', { commands: [] }), 500_000).frame()).map((offer) =>
+    paletteRowForAction(offer, () => undefined),
+  ),
+  ...paletteRowsForActionKinds(
+    () => undefined,
+    () => undefined,
+  ),
+];
 
 function takenBy(text: string): CommandPaletteRow | undefined {
   const [best] = rankPaletteRows(ROWS, text, []);
@@ -37,6 +43,7 @@ it.each([
   ['remove replica region 3', 'removePeer region=3 store=3'],
   ['merge region 2', 'mergeRegion region=2 target=3'],
   ['merge into region 2', 'mergeRegion region=1 target=2'],
+  ['cut capture b store 3', 'fault id=cut-capture-b-store-3 fault=cut-link from=capture-b to=store-3'],
   ['kill region 3', undefined],
 ])('Enter after “%s” takes %s', (text, action) => {
   expect(takenBy(text)?.hint).toBe(action);

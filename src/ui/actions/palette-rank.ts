@@ -22,22 +22,19 @@ const prepositionOf = (word = '') => ['from', 'to', 'into'].find((each) => each 
 function targetsOfRow(text: string): Target[] {
   const words = wordsOf(text.replaceAll(/[(（][^)）]*[)）]/g, ''));
   return words.flatMap((name, i) =>
-    isTarget(name) && !isArticle(words, i)
-      ? { name, noun: words[i - 1], preposition: prepositionOf(words[i - 2]) }
-      : [],
+    isTarget(name) ? { name, noun: words[i - 1], preposition: prepositionOf(words[i - 2]) } : [],
   );
 }
 
-const isArticle = (words: readonly string[], index: number): boolean =>
-  words[index] === 'a' && /^(add|change|create|make|at|of)$/.test(words[index - 1] ?? '');
+const isNumber = ({ name }: Pick<Target, 'name'>): boolean => /^\d/.test(name);
 
 /** Returns the typed targets. Each belongs to the noun before it, or else to a noun after it that has no target of its own. */
 function typedTargets(words: readonly string[], nouns: readonly string[]): Target[] {
   const asNoun = (word?: string) =>
     word !== undefined && !isTarget(word) && nouns.some((noun) => noun.startsWith(word)) ? word : undefined;
   return words.flatMap((name, i) => {
-    if (!isTarget(name) || isArticle(words, i)) return [];
-    const next = isTarget(words[i + 2] ?? '') ? undefined : asNoun(words[i + 1]);
+    if (!isTarget(name)) return [];
+    const next = isNumber({ name }) && !isTarget(words[i + 2] ?? '') ? asNoun(words[i + 1]) : undefined;
     return { name, noun: asNoun(words[i - 1]) ?? next, preposition: prepositionOf(words[i - 2]) };
   });
 }
@@ -58,16 +55,18 @@ function targetScore(ofRow: readonly Target[], typed: readonly Target[]): number
     if (found !== candidates[0]) score = 0.5;
     left.delete(found);
   }
-  const remaining = [...left];
-  return typed.filter(({ noun }) => noun === undefined).every(({ name }, i) => remaining[i]?.name === name)
-    ? score
-    : 0;
+  for (const target of typed.filter(({ noun }) => noun === undefined)) {
+    const next = left.values().find((each) => isNumber(each) === isNumber(target));
+    if (next?.name !== target.name) return 0;
+    left.delete(next);
+  }
+  return score;
 }
 
-/** Returns the words that stand before a target in some row, such as "store" and "zone". */
+/** Returns the words that stand before a number in some row, such as "store" and "zone", and "capture", which takes a letter. */
 function nounsOf(values: readonly string[]): string[] {
-  const targets = values.flatMap((value) => value.toLowerCase().split('	', 2).flatMap(targetsOfRow));
-  return [...new Set(targets.flatMap(({ noun }) => noun ?? []))];
+  const targets = values.flatMap((value) => value.toLowerCase().split('\t', 2).flatMap(targetsOfRow));
+  return [...new Set(['capture', ...targets.filter(isNumber).flatMap(({ noun }) => noun ?? [])])];
 }
 
 /**
@@ -77,8 +76,10 @@ function nounsOf(values: readonly string[]): string[] {
 export function paletteMatchScore(value: string, sought: string, nouns = nounsOf([value])): number {
   const text = value.toLowerCase();
   const query = sought.trim().toLowerCase();
-  const [label = '', hint = ''] = text.split('	');
+  const [label = '', hint = ''] = text.split('\t');
   if (query === '' || label === query) return 1;
+  const ofWords = wordScore(label, text, query);
+  if (ofWords === 0) return 0;
   const queryWords = wordsOf(query);
   // A single letter at the end may also be the start of the label's next word, which is still being typed.
   const endsMidWord = /[a-z]$/.test(query) && ` ${label}`.includes(` ${query}`);
@@ -87,7 +88,7 @@ export function paletteMatchScore(value: string, sought: string, nouns = nounsOf
     nouns,
   );
   const ofTargets = Math.max(...[label, hint].map((each) => targetScore(targetsOfRow(each), targets)));
-  return ofTargets * wordScore(label, text, query);
+  return ofTargets * ofWords;
 }
 
 function wordScore(label: string, text: string, query: string): number {
@@ -115,7 +116,10 @@ export function rankPaletteRows(
   ];
   if (sought.trim() === '')
     return [...commands.filter(({ isRedundant }) => isRedundant !== true), ...library];
-  const nouns = nounsOf(commands.map(searchTextOfPaletteRow));
+  // Rows of one kind differ only in their numbers, so a large cluster has few distinct texts.
+  const nouns = nounsOf([
+    ...new Set(commands.map((row) => searchTextOfPaletteRow(row).replaceAll(/\d+/g, '1'))),
+  ]);
   const rankedRows = commands
     .map((row) => ({ row, score: paletteMatchScore(searchTextOfPaletteRow(row), sought, nouns) }))
     .filter(({ score }) => score > 0)

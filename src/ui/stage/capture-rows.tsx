@@ -130,7 +130,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       {spans.length === 0 && <IdleNote {...props} lane={lane} capture={capture} />}
       {canMend && lane.h >= 16 && (
         <InlineRepairButton
-          target={refTo.capture(capture.process)}
+          target={ref}
           frame={frame}
           words={words[repairAction]}
           name={say.story.mend(words[repairAction], say.story.process(process))}
