@@ -77,6 +77,9 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   await expect(page.getByRole('button', { name: 'Try every failure' })).toBeVisible();
   await expectOnlyRealIds('the builder');
   await press('Try every failure');
+  const cities = page.getByRole('dialog', { name: 'Where are its zones?' });
+  await expect(cities).toContainText('north');
+  await cities.getByRole('button', { name: 'Try every failure' }).click();
   await page
     .locator('[data-column="0"] [data-failure^="store:"]:not([data-waiting])')
     .first()

@@ -3,7 +3,7 @@ import { IdArray, IdMap } from './id-map.ts';
 import { Rng } from './rng.ts';
 
 /** Ids at the boundaries of the map's pages, and ids that are far apart. */
-const IDS = [0, 1, 999, 1_000, 1_001, 3_000, 100_001, 100_002];
+const IDS = [0, 1, 999, 1_000, 1_001, 1_100, 1_200, 3_000, 100_001, 100_002, 5_000_000_000];
 
 describe('values by id', () => {
   it('answer like a map, in the same order', () => {

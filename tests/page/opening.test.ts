@@ -160,3 +160,11 @@ test('a link that is followed again while it opens adds one entry to the history
   await expect.poll(() => tab.address.href, SOON).toContain('tool=log');
   expect(tab.browser.earlier).toHaveLength(1);
 });
+
+test('a link that is copied while paused at 0 s opens paused, at the same speed', async () => {
+  const sender = await openTab('#/one-write?t=0');
+  sender.controller.setRate(2);
+  await sender.settled();
+  const reader = await openTab(await sender.link());
+  expect(reader.store.getState()).toMatchObject({ playing: false, cursor: 0, rate: 2 });
+});

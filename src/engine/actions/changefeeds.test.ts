@@ -74,3 +74,13 @@ test('whole tables are not divided', () => {
   engine.advance(2 * S);
   expect(refusalText(engine.impossible(typed('splitSpans changefeed=cf-1')))).toContain('needs whole tables');
 });
+
+test('a new changefeed needs a name that TiCDC accepts, and a saved one keeps its own', () => {
+  const saved = { at: S, ...typed('createChangefeed changefeed=old_feed') };
+  const engine = engineOf(storyOf('first-light', { commands: [saved] }), false);
+  engine.advance(S + 1);
+  const isRefused = (name: string) =>
+    engine.impossible(typed(`createChangefeed changefeed=${name}`)) !== null;
+  expect(['my-feed-2', 'my_feed', 'my--feed', 'feed-'].map(isRefused)).toEqual([false, true, true, true]);
+  expect(engine.refusals).toEqual([]);
+});

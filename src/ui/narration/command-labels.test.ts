@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { commandLabel, describeCommand } from './command-labels.ts';
+import { commandLabel, describeCommand, playButtonLabel } from './command-labels.ts';
 
 const heal: ScenarioCommand = { at: 3, do: 'heal', id: 'f' };
 
@@ -21,4 +21,12 @@ test('a heal is named by the latest earlier fault with its id', () => {
 
 test('a heal without a fault keeps its own words', () => {
   expect(commandLabel(heal, [heal])).toBe(describeCommand(heal));
+});
+
+test('a lesson’s button does not name the write that tests a split', () => {
+  const commands: ScenarioCommand[] = [
+    { at: 0, do: 'splitRegion', region: 4 },
+    { at: 2_000, do: 'put', key: 'm-test999', value: 'test-of-region-4' },
+  ];
+  expect(playButtonLabel(commands, 0, 5_000)).toBe(playButtonLabel([], 0, 5_000));
 });
