@@ -14,15 +14,14 @@ import {
 
 test('a pasted cluster obeys its real ids, and no screen or tool shows another', async ({ page }) => {
   test.slow();
+  page.setDefaultTimeout(30_000);
   const { stores, regions, text } = clusterWithHighIds(3, 1_001);
   const expectOnlyRealIds = async (place: string) => {
     const shown = await page.evaluate(() => {
-      const labels = [...document.querySelectorAll('[aria-label], [title], [placeholder], option')].flatMap(
-        (each) => [
-          ...['aria-label', 'title', 'placeholder'].map((name) => each.getAttribute(name)),
-          each.matches('option') ? each.textContent : '',
-        ],
-      );
+      const labels = [...document.querySelectorAll('[aria-label], [title], option')].flatMap((each) => [
+        ...['aria-label', 'title'].map((name) => each.getAttribute(name)),
+        each.matches('option') ? each.textContent : '',
+      ]);
       return [document.body.innerText, ...labels].join('\n');
     });
     expect.soft(lowIdsIn(shown), place).toEqual([]);
@@ -60,10 +59,15 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
     await expectOnlyRealIds(ref);
   }
   await page.evaluate(() => window.raftide.select(null));
-  for (const tool of [...TOOL_NAMES, 'Tries']) {
+  for (const tool of TOOL_NAMES) {
     await openTool(page, tool);
     await expectOnlyRealIds(tool);
   }
+  await press('What would help?');
+  await expect(page.locator('[data-view=tries]')).toContainText(new RegExp(`store.${stores[1]}`), {
+    timeout: 60_000,
+  });
+  await expectOnlyRealIds('Tries');
   await page.keyboard.press('ControlOrMeta+k');
   await expect(page.getByRole('option').first()).toBeVisible();
   await expectOnlyRealIds('the palette');

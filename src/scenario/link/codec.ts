@@ -319,10 +319,12 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
   return ok({ seed, viewpoint: { at, selection, ...otherFields }, fp: fingerprint, ignored: ignoredParams });
 }
 
+const readSpeed = (speed: number) => (speed >= 0.001 && speed <= 100 ? { speed } : null);
+
 /** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isPageMode(value)) return { look: value };
-  if (name === 'speed' && Number(value) >= 0.001 && Number(value) <= 100) return { speed: Number(value) };
+  if (name === 'speed') return readSpeed(Number(value));
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
   if (

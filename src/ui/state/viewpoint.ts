@@ -31,11 +31,9 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
   const isComparing = tool === 'variant' && variantFlags !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
-  const isPlainRun = screen.kind === 'run' && lesson === null;
   return {
-    // A link without a moment plays at once.
-    at: at === 0 && (state.playing || !isPlainRun) ? null : at,
-    ...(isPlainRun && state.rate !== (state.scenario?.rate ?? state.rate) && { speed: state.rate }),
+    at: at === 0 ? null : at,
+    ...(screen.kind === 'run' && lesson === null && playbackOf(state)),
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crashOf(state) === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isComparing && { versus: variantFlags }),
@@ -50,6 +48,15 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
       usualView,
     ),
     ...(brokenRule !== null && { brokenRule }),
+  };
+}
+
+/** Returns the speed if the user has changed it, and the moment of a paused run even at 0 s, since a link without a moment plays. */
+function playbackOf(state: UiState): Partial<Viewpoint> {
+  const { playing, rate, scenario } = state;
+  return {
+    ...(!playing && { at: momentOf(state) }),
+    ...(scenario !== null && rate !== scenario.rate && { speed: rate }),
   };
 }
 

@@ -83,7 +83,7 @@ export const panelStringsEn = {
       raw: 'Write a key, then read it from the leader and a follower',
       bank: 'Transfer money in a transaction',
     },
-    hint: (ops: string) => `${ops} · store=2 asks that store whoever leads · ↑ earlier lines`,
+    hint: (ops: string) => `${ops} · store=ID asks that store whoever leads · ↑ earlier lines`,
     tools:
       'Also txnBegin, disaster, switchover, cdc redo apply, cdc cli undo (proposed), FLASHBACK CLUSTER, tikv-br',
     notTyped: (word: string, ops: string) => `${word} is not an operation on keys; there are ${ops}`,

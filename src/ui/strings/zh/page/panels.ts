@@ -79,7 +79,7 @@ export const panelStringsZh: TranslationOf<typeof english> = {
     send: '发送',
     nothing: '输入一个操作，或运行一个示例：',
     examples: { raw: '写入一个 key，再分别从 leader 和 follower 读取', bank: '在事务中转账' },
-    hint: (ops) => `${ops} · store=2 直接请求该 store，不论谁是 leader · ↑ 之前的输入`,
+    hint: (ops) => `${ops} · store=ID 直接请求该 store，不论谁是 leader · ↑ 之前的输入`,
     tools:
       '还有 txnBegin、disaster、switchover、cdc redo apply、cdc cli undo（仅为提案）、FLASHBACK CLUSTER、tikv-br',
     notTyped: (word, ops) => `${word} 不是 KV 操作；可用的有 ${ops}`,
