@@ -79,8 +79,11 @@ export interface LoadedScenario {
   readonly droppedSecrets?: readonly string[] | undefined;
   /** The step of the built-in course that the link points to, if the scenario was loaded from such a link. */
   readonly step?: PageAddress;
-  /** True if the scenario has the random faults that `--nemesis` adds for its seed. */
-  readonly isTrial?: boolean;
+  /**
+   * True if an impossible command is no error. The faults of `--nemesis` are drawn at random, and in the link of a try, the try may have made
+   * a later command needless.
+   */
+  readonly allowsRefusals?: boolean;
   readonly isFile?: boolean;
 }
 
@@ -137,6 +140,7 @@ export async function loadScenario(
     scenario: scenario.value,
     viewpoint: { ...viewpoint, ...authorshipAgainst(original, scenario.value.commands) },
     origin,
+    allowsRefusals: viewpoint.tries !== undefined && !args.has('--do'),
   });
 }
 
@@ -204,7 +208,7 @@ export async function loadScenarioWithNemesis(
   const trialScenario = must(trial.value.scenario, 'the document of a trial');
   const scenario = { ...trialScenario, stopOnViolation: true };
   const viewpoint = { ...source.value.viewpoint, at: failure?.at ?? source.value.viewpoint.at, ...NO_CLICKS };
-  return ok({ ...source.value, scenario, viewpoint, origin: UNKNOWN_LINK_ORIGIN, isTrial: true });
+  return ok({ ...source.value, scenario, viewpoint, origin: UNKNOWN_LINK_ORIGIN, allowsRefusals: true });
 }
 
 function linked({ address, origin, droppedSecrets }: Link): Result<LoadedScenario> {

@@ -10,7 +10,7 @@ import { benchSeek } from './bench/seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
 import { inFreshThread, runTasks, serveTasksIfWorker, startHuntThread } from './jobs.ts';
-import { tuneGarbageCollector } from './memory.ts';
+import { RUN_HEAP_SHARE, tuneGarbageCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { CliDependencies } from './dependencies.ts';
 
@@ -20,9 +20,8 @@ const YOUNG_BYTES = 48 * 1_048_576;
 /** The composition root of the command line: the real engine, checks and threads. */
 const DEPENDENCIES: CliDependencies = {
   effectsBetween: differencesBetweenRuns,
-  // The memory budget of a run follows the heap limit: whoever gives Node more memory wants a larger run.
   createEngine: (scenario, options) =>
-    createEngine(scenario, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
+    createEngine(scenario, { ...options, memoryBytes: RUN_HEAP_SHARE * getHeapStatistics().heap_size_limit }),
   checks: CHECKS,
   runScriptText: (name, text) => {
     const report = runScriptText(name, text);

@@ -2,6 +2,9 @@ import process from 'node:process';
 import v8 from 'node:v8';
 import vm from 'node:vm';
 
+/** The share of the heap that is a run's memory budget: whoever gives Node more memory wants a larger run. */
+export const RUN_HEAP_SHARE = 0.75;
+
 /**
  * Returns the bytes of heap that the result of `build` keeps alive, with a full garbage collection before and after. Null if the JavaScript
  * engine does not expose its collector.

@@ -7,7 +7,7 @@ import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { flagsToArgv } from './args.ts';
 import type { Io } from './io.ts';
-import { quoteForShell } from './shell.ts';
+import { quoteForShell } from '../base/shell.ts';
 import { SCENARIO_FLAGS } from './load-scenario.ts';
 
 import { shortHashOf } from './version.ts';

@@ -23,11 +23,8 @@ export interface RunScenarioOptions {
   readonly checks?: readonly string[] | undefined;
   /** The origin of the link that the run came from. A note is printed if the link's sender saw a different run. */
   readonly origin?: LinkOrigin;
-  /**
-   * True for a run with random faults from `--nemesis`. As in a sweep, the engine may then refuse any of the run's commands without that
-   * being an error.
-   */
-  readonly isTrial?: boolean | undefined;
+  /** True if the engine may refuse any of the run's commands without that being an error. */
+  readonly allowsRefusals?: boolean | undefined;
   /** Called with the engine before the run starts. */
   readonly atStart?: (engine: HeadlessEngine) => void;
   /** Called with each trace record. */
@@ -55,7 +52,7 @@ export async function runScenario(
   const engine = engineResult.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
   options.atStart?.(engine);
-  const userCommands = options.isTrial === true ? new Set<string>() : userCommandTexts(scenario);
+  const userCommands = options.allowsRefusals === true ? new Set<string>() : userCommandTexts(scenario);
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refusedCount = 0;

@@ -74,7 +74,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   const runOptions = {
     progress: args.has('--progress'),
     checks: checks.value,
-    isTrial: source.value.isTrial,
+    allowsRefusals: source.value.allowsRefusals,
   };
   if (format === 'jepsen') return clientHistory(source.value.scenario, runOptions, io, deps);
   let pendingLines: string[] = [];

@@ -1,5 +1,6 @@
 import type { Action } from './command.ts';
-import type { ProcessId, StoreId } from './ids.ts';
+import type { ProcessId, StoreId, ZoneId } from './ids.ts';
+import type { Effect } from './outcome.ts';
 import type { SimTime } from './time.ts';
 import type { WaitStatement } from './words/causes.ts';
 import type { CancelStatement } from './words/operators.ts';
@@ -12,6 +13,17 @@ type TimedActions = readonly (Action & { readonly at: SimTime })[];
 /** The most tries beside doing nothing. More curves cannot be told apart. */
 export const TRIES_MAX = 12;
 
+/** Stands for the cluster's writes and reads, where changefeeds and views are named by their ids. No id is empty. */
+export const WHOLE_CLUSTER = '';
+
+/** The figures in which a run can stay worse than its reference although nothing is held up. */
+export const REMAINING_FIGURES = ['latency', 'readLatency', 'crossZoneBytes', 'readBytes'] as const;
+/** A difference from the reference: `a` is the reference's figure, and `b` the try's. */
+export type RemainingEffect = Effect & { readonly figure: (typeof REMAINING_FIGURES)[number] };
+
+/** What a real cluster pays for a higher limit, and the model does not: the load of scans or of snapshots, or memory. */
+export type UnmodelledCost = 'scans' | 'snapshots' | 'memory';
+
 /** What a try costs beyond its figures, compared with doing nothing. */
 export type Price =
   | { readonly is: 'violated'; readonly checks: readonly string[] }
@@ -21,7 +33,20 @@ export type Price =
   /** The changefeed is paused, has failed or is gone at the end. */
   | { readonly is: 'stopped'; readonly changefeed: string }
   | { readonly is: 'deleted'; readonly store: StoreId }
-  | { readonly is: 'less-load'; readonly times: number };
+  /** An unsafe recovery has removed the store. */
+  | { readonly is: 'given-up'; readonly store: StoreId }
+  | { readonly is: 'less-load'; readonly times: number }
+  | { readonly is: 'evicted'; readonly store: StoreId }
+  | { readonly is: 'drained'; readonly process: ProcessId }
+  | { readonly is: 'leader-rule'; readonly zone: ZoneId; readonly where: 'in' | 'out' }
+  /** The store or capture is a further machine. */
+  | { readonly is: 'added'; readonly process: ProcessId }
+  | {
+      readonly is: 'setting';
+      readonly name: string;
+      readonly value: string;
+      readonly unmodelled: UnmodelledCost | null;
+    };
 
 /** How one try went, from the fork on. */
 export interface TryResult {
@@ -35,34 +60,44 @@ export interface TryResult {
   readonly worstLagMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;
+  /** How it stays worse than the reference after its recovery. */
+  readonly remaining: readonly RemainingEffect[];
+  /** The checks that its run violates, from time 0 on. */
+  readonly violated: readonly string[];
+  /** When the memory budget stopped its run; null if it did not. Its figures end there. */
+  readonly stoppedAtMs: number | null;
   /** True if the try gains nothing over doing nothing, and does worse in some figure. */
   readonly isWorse: boolean;
   readonly prices: readonly Price[];
+  /** True if one of its commands was refused. Such a try has no command for a real cluster. */
+  readonly isRefused: boolean;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: RefusalStatement | CancelStatement | null;
   /** The fingerprint of its run at the end. */
   readonly fingerprint: string;
-  /** The lag, or the slowest write, at each of the report's `timesMs`; null where there is none. */
-  readonly curveMs: readonly (number | null)[];
+  /** What the report plots, in ms or in Regions, at each of its `timesMs`; null where there is none. */
+  readonly curve: readonly (number | null)[];
 }
 
 export interface TriesReport {
   readonly atMs: number;
   readonly untilMs: number;
-  /** What the curves show: whichever suffers. */
-  readonly plotted: 'lag' | 'latency';
+  /** What the curves show, and what ranks the tries. It is the `repair` of lost replicas if no try ends the other trouble sooner than waiting. */
+  readonly plotted: 'lag' | 'latency' | 'repair';
   readonly timesMs: readonly number[];
   /** The tries that have finished, best first. */
   readonly tries: readonly TryResult[];
   /** How many of the first tries share the first place; 0 if none recovers. */
   readonly best: number;
-  /** The index of the best try that gains nothing over waiting but an earlier repair; null if there is none, or waiting is not enough. */
-  readonly repairsSooner: number | null;
+  /** The changefeeds and views, or `WHOLE_CLUSTER`, that are in trouble in the reference too. What is usual for them is not known. */
+  readonly illWithoutIncident: readonly string[];
+  /** Those of them that are not judged. The others count as usual once nothing holds them up. */
+  readonly leftOut: readonly string[];
   /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
   readonly helpsInPart: boolean;
   /** What an operator could do about the waits at the fork, whether or not it was tried. */
   readonly remedies: readonly TimedActions[];
-  /** What still waits for somebody at the end: after the try that helps in part, or else after any without a price. */
+  /** What is still stuck at the end: after the try that helps in part, or else after any that stops nothing. */
   readonly lasting: readonly WaitStatement[];
 }
 
@@ -73,18 +108,25 @@ export interface TriesProgress {
 }
 
 /** What `raftide tries --json` prints. */
-export interface TriesComparison extends Pick<TriesReport, 'atMs' | 'untilMs' | 'best'> {
+export interface TriesComparison extends Pick<
+  TriesReport,
+  'atMs' | 'untilMs' | 'best' | 'illWithoutIncident'
+> {
+  /** False if a check is violated in any try, also in doing nothing, or if the memory budget has stopped one. */
+  readonly ok: boolean;
+  /** What the reference leaves out. */
+  readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
   /** Which try is best and what it costs. */
   readonly verdict: string;
   /** Best first. Doing nothing is always among them. */
   readonly tries: readonly ComparedTry[];
 }
 
-export interface ComparedTry extends Omit<TryResult, 'index' | 'curveMs' | 'notCarriedOut'> {
+export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefused' | 'notCarriedOut'> {
   readonly name: string;
   /** The commands that the try adds; none for doing nothing. */
   readonly commands: TimedActions;
-  /** What an operator would type on a real cluster; null if that is not known. */
+  /** What an operator would type on a real cluster; null if that is not known, or a command was refused. */
   readonly realCommand: string | null;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: string | null;

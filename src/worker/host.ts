@@ -251,8 +251,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>> {
     const { Fork } = await import('../engine/tries/fork.ts');
-    const { scenario, at, ...continuations } = request;
-    const fork = this.work.triesForks.get(null, [scenario, at], () => Fork.of(scenario, at));
+    const { scenario, at, toggled, ...continuations } = request;
+    const fork = this.work.triesForks.get(null, [scenario, at, toggled], () => Fork.of(request));
     if (!fork.ok) return fork;
     const work = this.work.tries.get(fork, continuations, () => fork.value.compare(continuations));
     const deadlineMs = performance.now() + budgetMs;

@@ -5,8 +5,11 @@ import type { Action } from '../../src/model/command.ts';
 import { TRIES_MAX } from '../../src/model/tries.ts';
 import { openTriesOf } from '../../src/scenario/document/kept-tries.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
+import { commandRolesOf, setCommandRole, type CommandRole } from '../../src/ui/state/incident.ts';
 import { openTry, removeTry, renameTry, setTries, trySomethingElse } from '../../src/ui/state/tries.ts';
-import { askWhatWouldHelp } from '../../src/ui/tries/help.ts';
+import { askWhatWouldHelp, openTriesOn, playTheRest } from '../../src/ui/tries/help.ts';
+import { shownTriesOf } from '../../src/ui/tries/rows.ts';
+import { TriesRunner } from '../../src/ui/tries/runner.ts';
 import { openTab, valueOf, type TestTab } from './tab.ts';
 
 const CUT = {
@@ -91,6 +94,92 @@ test('an earlier remedy moves the fork, and one at the incident’s own moment l
   await click(tab, { do: 'kill', process: 'capture-b' }, CUT_AT);
   await trySomethingElse(tab.controller);
   expect(triesIn(tab)).toEqual({ ...TWO, at: CUT_AT, all: [...TWO.all, 'kill'] });
+});
+
+test('removing a kept try leaves the one on the stage', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.1s');
+  await click(tab, DRAIN, AT);
+  await trySomethingElse(tab.controller);
+  await click(tab, EVICT);
+  await removeTry(tab.controller, { name: '', commands: [{ at: AT, ...DRAIN }] });
+  expect(triesIn(tab)).toMatchObject({ all: ['evictLeader'], open: 0 });
+});
+
+const KILL = { do: 'kill', process: 'capture-b' } as const;
+const RESTART = { do: 'restart', process: 'capture-b' } as const;
+const openOf = (tab: TestTab) => must(openTriesOn(tab), 'tries');
+const rolesIn = (tab: TestTab) =>
+  commandRolesOf(openOf(tab)).map(({ command, role }) => `${command.do} ${role}`);
+
+async function giveRole(tab: TestTab, kind: Action['do'], role: CommandRole) {
+  const listed = commandRolesOf(openOf(tab)).find(({ command }) => command.do === kind);
+  valueOf(await setCommandRole(tab.controller, must(listed, kind), role));
+}
+
+test('a kill and a restart are one remedy, unless the kill is all that went wrong', async () => {
+  const afterKill = async (...incident: Action[]) => {
+    const tab = await openTab('#/a-store-dies?t=0.1s');
+    for (const action of incident) await click(tab, action, CUT_AT);
+    await click(tab, KILL, AT);
+    await click(tab, RESTART, AT + 50_000);
+    await trySomethingElse(tab.controller);
+    return triesIn(tab);
+  };
+  expect(await afterKill(CUT)).toMatchObject({ at: AT, all: ['kill,restart'] });
+  expect(await afterKill()).toMatchObject({ at: AT + 50_000, all: ['restart'] });
+});
+
+test('the visitor moves a command between the incident, the routine and the remedies, and a link keeps that', async () => {
+  const tab = await withTwoTries();
+  await giveRole(tab, 'fault', 'routine');
+  expect(rolesIn(await openTab(await tab.link()))).toEqual(['fault routine']);
+  await giveRole(tab, 'fault', 'incident');
+  expect(tab.state.history?.tries).not.toHaveProperty('toggled');
+  await giveRole(tab, 'fault', 'remedy');
+  const moved = {
+    at: CUT_AT,
+    incident: 'continueRun',
+    all: ['fault,drainCapture', 'fault,evictLeader'],
+    open: -1,
+  };
+  expect([triesIn(tab), rolesIn(tab)]).toEqual([moved, ['fault remedy']]);
+  await giveRole(tab, 'fault', 'incident');
+  expect(triesIn(tab)).toEqual(TWO);
+  await tab.undo();
+  expect(triesIn(tab)).toEqual(moved);
+});
+
+test('each try has a name and a look of its own, and keeps its look when another is removed', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.1s');
+  const kept = Array.from({ length: 8 }, (_, i) => ({
+    name: '',
+    commands: [{ at: AT + 1_000 * i, ...EVICT }],
+  }));
+  valueOf(await setTries(tab.controller, { at: AT, kept }));
+  const runner = TriesRunner.of({ ...tab, link: tab.linkOrError });
+  const rowsNow = () =>
+    shownTriesOf(openOf(tab), runner.store.getState(), runner.looksOf(openOf(tab).request.tries)).rows;
+  const looksNow = () => rowsNow().map(({ colour, dashes }) => `${colour} ${dashes.join()}`);
+  const before = looksNow();
+  expect([new Set(before).size, new Set(rowsNow().map(({ name }) => name)).size]).toEqual([9, 9]);
+  await removeTry(tab.controller, must(kept[0], 'a try'));
+  expect(looksNow()).toEqual(before.toSpliced(1, 1));
+});
+
+test('Play the rest goes on with a search for remedies that was cancelled', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.1s');
+  const page = { ...tab, link: tab.linkOrError };
+  await click(tab, { do: 'kill', process: 'store-1' }, CUT_AT / 2);
+  valueOf(await setTries(tab.controller, { at: 2 * AT, until: 3 * AT, kept: [] }));
+  const asked = askWhatWouldHelp(page);
+  const stop = TriesRunner.of(page).store.subscribe(() => {
+    stop();
+    TriesRunner.of(page).cancel();
+  });
+  await asked;
+  expect(triesIn(tab).all).toEqual([]);
+  await playTheRest(page, openOf(tab));
+  expect(triesIn(tab).all).toEqual(['restart']);
 });
 
 test('a try beyond the limit is refused in one line, and stays on the stage', async () => {

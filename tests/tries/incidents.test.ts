@@ -41,7 +41,8 @@ test('a slow disk is not usual, although the lag looks so', async () => {
 
 test('a dead store has not recovered before its lag has had time to grow, and a restart beats waiting only in its replicas', async () => {
   const { tries, verdict } = await ranked('dead store', 'restart process=store-2', 'deleteStore store=2');
-  expect(tries[0]).toMatchObject({
+  expect(tries[0]?.name).toBe('restart process=store-2');
+  expect(tries[1]).toMatchObject({
     name: 'Do nothing',
     wholeAfterMs: null,
     recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,
@@ -78,5 +79,7 @@ test('an earlier repair wins when nothing else differs', async () => {
   expect(report.tries.map(({ wholeAfterMs }) => Math.floor((wholeAfterMs ?? Infinity) / 750))).toEqual([
     0, 2,
   ]);
-  expect(report.verdict).toMatch(/^With “pdConfig.*”, all Regions are whole after .* little data/);
+  expect(report.verdict).toMatch(
+    /With “pdConfig.*”, all Regions are whole after .* max-store-down-time stays at 1s/,
+  );
 });

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { timeThresholdsOf } from '../../src/engine/outcome/thresholds.ts';
-import { troubleStartOf } from '../../src/engine/outcome/usual.ts';
 import { compareTries } from '../../src/engine/tries/fork.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { referenceOf } from '../../src/scenario/document/incident.ts';
 import { scenarioOfTry } from '../../src/scenario/document/tries.ts';
 import { about, LAG_SLACK_US, recorded } from '../figures/ranges.ts';
 import { countWrites, recountWorstLagUs, recountWorstViewAgeUs, writesOf } from '../figures/recount.ts';
@@ -32,19 +32,10 @@ function drawnActions({ cluster }: ScenarioDoc, rng: Rng): Action[] {
   ];
 }
 
-/** Returns the lag above which the first changefeed is not usual; null if it had not settled before the trouble. */
-function lagLimitUs(
-  scenario: ScenarioDoc,
-  records: readonly TraceRecord[],
-  troubleAt: number,
-): number | null {
-  const { electionUs } = timeThresholdsOf(scenario);
-  const id = scenario.cluster.changefeeds[0]?.id;
-  if (id === undefined || troubleAt < 3 * electionUs) return null;
-  const lags = Array.from({ length: electionUs / SAMPLE_US }, (_, i) => troubleAt - i * SAMPLE_US).map((at) =>
-    recountWorstLagUs(records, id, at, at),
-  );
-  return 1.5 * must(lags.toSorted((a, b) => a - b)[lags.length >> 1], 'a lag') + 0.3 * electionUs;
+function playedReference(scenario: ScenarioDoc, until: number): readonly TraceRecord[] {
+  const { engine, records } = recorded({ ...referenceOf(scenario), untilUs: until });
+  engine.advance(until);
+  return records;
 }
 
 const CASES = partOf(RUN_KINDS).flatMap((kind) =>
@@ -67,6 +58,7 @@ test.each(CASES)(
     const request = { scenario, at, until, tries: [[drawn(0)], [drawn(0), drawn(rng.below(electionUs))]] };
     const report = orThrow(compareTries(request));
     expect(report.tries.map(({ index }) => index).toSorted((a, b) => a - b)).toEqual([0, 1, 2]);
+    let reference: readonly TraceRecord[] | undefined;
     for (const result of report.tries) {
       const commands = request.tries[result.index - 1] ?? [];
       const where = JSON.stringify({ at, commands });
@@ -97,10 +89,14 @@ test.each(CASES)(
       );
       if (!name.includes('deadlock') && !name.includes('statement'))
         expect(slowest, where).toBeLessThan(electionUs);
-      const limitUs = lagLimitUs(scenario, records, troubleStartOf(scenario, at));
-      const id = scenario.cluster.changefeeds[0]?.id ?? '';
-      if (limitUs !== null && end < disasterAt)
-        expect(recountWorstLagUs(records, id, from, end), where).toBeLessThan(1.1 * limitUs + SAMPLE_US);
+      const id = scenario.cluster.changefeeds[0]?.id;
+      if (id === undefined || end >= disasterAt) continue;
+      // Compare would find no difference in the worst lag. Samples can miss the very peak of either run.
+      reference ??= playedReference(scenario, until);
+      const usualUs = recountWorstLagUs(reference, id, Math.max(0, from - 3 * electionUs), end);
+      expect(recountWorstLagUs(records, id, from, end), where).toBeLessThan(
+        usualUs + 500 * MS + 2 * SAMPLE_US,
+      );
     }
   },
   300_000,

@@ -17,7 +17,7 @@ const MS = 1_000;
 const WINNERS: Record<IncidentName, RegExp> = {
   'cut link': /^(drainCapture process=capture-b|evictLeader store=3)$/,
   'slow disk': /^evictLeader store=2$/,
-  'dead store': /^Do nothing$/,
+  'dead store': /^restart process=store-2$/,
   'starved scan': /^(pauseChangefeed changefeed=cf-new|storeConfig name=cdc.incremental-scan-)/,
   'slow sink': /^splitSpans changefeed=cf-1$/,
 };

@@ -7,7 +7,7 @@ import { storyOf } from '../../engine/testing.ts';
 import { RELEASE_NAME, VERSION } from '../../model/release.ts';
 import type { Report } from '../../model/report.ts';
 import { applyVariantChanges } from '../../scenario/document/variant.ts';
-import { quoteForShell } from '../shell.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { cli } from '../testing.ts';
 

@@ -15,7 +15,7 @@ import type { Io } from '../io.ts';
 import { readChecksFlag } from '../checks-flag.ts';
 import type { CliDependencies } from '../dependencies.ts';
 import { readJobsFlag, readSeeds, readShard } from '../seeds.ts';
-import { quoteForShell } from '../shell.ts';
+import { quoteForShell } from '../../base/shell.ts';
 import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../load-scenario.ts';
 import { mergeShardReports } from './merge.ts';
 

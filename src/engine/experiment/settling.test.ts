@@ -24,11 +24,12 @@ function figures(lags: Record<string, number>, gaps: Record<string, number> = {}
 
 describe('the run with the commands', () => {
   const WITHOUT = figures({ cf: 1_000, view: 2_000 });
-  const isLevel = (own: typeof WITHOUT) => new CatchUpTracker().compare(own, WITHOUT, ['cf', 'new'], 0);
+  const isLevel = (own: typeof WITHOUT) =>
+    new CatchUpTracker(1_000 * MS).compare(own, WITHOUT, ['cf', 'new'], 0);
 
-  test('is level while no changefeed is 250 ms further behind, no view 500 ms, and no reader waits', () => {
-    expect(isLevel(figures({ cf: 1_250, view: 2_500 }, { a: 0 }))).toBe(true);
-    expect(isLevel(figures({ cf: 1_251, view: 2_000 }))).toBe(false);
+  test('is level while no changefeed or view is over 500 ms further behind, and no reader waits', () => {
+    expect(isLevel(figures({ cf: 1_500, view: 2_500 }, { a: 0 }))).toBe(true);
+    expect(isLevel(figures({ cf: 1_501, view: 2_000 }))).toBe(false);
     expect(isLevel(figures({ cf: 1_000, view: 2_501 }))).toBe(false);
     expect(isLevel(figures({}, { a: 0, b: 1 }))).toBe(false);
   });
@@ -38,7 +39,7 @@ describe('the run with the commands', () => {
   });
 
   test('has caught up when its lag comes down, and is level once that has stayed down for 300 ms', () => {
-    const catchUp = new CatchUpTracker();
+    const catchUp = new CatchUpTracker(1_000 * MS);
     const sample = (atMs: number, cf: number) => [
       catchUp.compare(figures({ cf }), WITHOUT, ['cf'], atMs * MS),
       catchUp.at,

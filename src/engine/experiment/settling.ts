@@ -11,12 +11,11 @@ import { blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
+import { UsualLags } from '../outcome/usual.ts';
 import type { Run } from '../run/run.ts';
 
 /** The conditions under which the comparison of a run with and without some commands may end. */
 
-/** Lags that differ by no more than this count as equal: two healthy lags differ by up to one step of the checkpoint. */
-const SAME_LAG_US = 250_000;
 /** A lag that has come down must stay down for this long to count as caught up. */
 const CONFIRMATION_US = 300_000;
 
@@ -27,22 +26,27 @@ export class CatchUpTracker {
   /** When the changefeeds caught up after one had been behind; null while one is behind, or if none ever was. */
   at: SimTime | null = null;
   private wasBehind = false;
+  private readonly usual: UsualLags;
+
+  constructor(electionUs: number) {
+    this.usual = new UsualLags(electionUs);
+  }
 
   /**
    * Takes one sample of the runs with and without the commands. Returns false while a changefeed, view or read client is behind with the
    * commands, or the changefeeds have only just caught up.
    */
   compare(own: Compared, without: Compared, changefeeds: readonly ChangefeedId[], now: SimTime): boolean {
-    const excessLags = own.lags.map(({ id, us }) => ({
-      id,
-      us: us - (without.lags.find((other) => other.id === id)?.us ?? Infinity),
-    }));
-    const isBehind = excessLags.some(({ id, us }) => changefeeds.includes(id) && us > SAME_LAG_US);
+    const limitsUs = this.usual.limitsAt(
+      now,
+      without.lags.map(({ id, us }) => [id, us]),
+    );
+    const late = own.lags.filter(({ id, us }) => us > (limitsUs.get(id) ?? Infinity));
+    const isBehind = late.some(({ id }) => changefeeds.includes(id));
     if (isBehind || this.wasBehind) this.at = isBehind ? null : now;
     this.wasBehind = isBehind;
-    const hasExcessLag = excessLags.some(({ us }) => us > LAG_DIFFERENCE_MIN_US);
     const hasGap = own.readers?.some(({ gapUs }) => gapUs > 0) === true;
-    return !(isBehind || hasExcessLag || hasGap) && now - (this.at ?? -Infinity) >= CONFIRMATION_US;
+    return late.length === 0 && !hasGap && now - (this.at ?? -Infinity) >= CONFIRMATION_US;
   }
 }
 

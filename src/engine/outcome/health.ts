@@ -1,11 +1,16 @@
+import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
+import { isDeliveryStuck, isLockWaitGap, type Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
+import { WHOLE_CLUSTER } from '../../model/tries.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { readsOutcome } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
-import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { changefeedLags, viewLags } from './delivery.ts';
 import type { WriteEvent } from './service.ts';
+
+/** A `lasting` wait needs somebody to act, or has gone on for longer than a failover takes. */
+type WaitKind = 'passing' | 'lasting';
 
 /** How a run is doing at one of its samples. Counts are totals since time 0. */
 export interface HealthSample {
@@ -15,17 +20,22 @@ export interface HealthSample {
   readonly answered: number;
   /** The writes and reads that have failed. */
   readonly failed: number;
-  readonly withoutServiceUs: number;
   /** The latency of the slowest write that has ended since the last sample, or still waits; null if there is none. */
   readonly slowestUs: number | null;
-  readonly hasReadGap: boolean;
-  /** The threads that have work left, weighted by the factor of the load. */
-  readonly load: number;
+  /** True if some keys or a reader have no service. A wait for a row lock does not count. */
+  readonly hasOutage: boolean;
+  readonly shortRegions: number;
+  /** What the run's outcome calls late, by the id of the changefeed or view. `WHOLE_CLUSTER` stands for writes and reads. */
+  readonly waits: ReadonlyMap<string, WaitKind>;
 }
+
+/** The search for causes is costly, so while nothing waits it is made only this often in an election timeout. */
+const SEARCHES_PER_ELECTION = 2;
 
 /** Records a run's health. Call `noteWrite` with each of its write events, and `sample` at each of its samples. */
 export class HealthLog {
   private slowestUs: number | null = null;
+  private searchedAt: SimTime = 0;
 
   constructor(readonly samples: HealthSample[] = []) {}
 
@@ -33,31 +43,52 @@ export class HealthLog {
     if (event.is === 'ended') this.slowestUs = Math.max(this.slowestUs ?? 0, event.tookUs);
   }
 
-  sample(run: Run): void {
-    const { world, watch, schedule } = run;
+  /** Without `outcomeNow`, the sample lists no waits. */
+  sample(run: Run, outcomeNow?: () => Outcome): void {
+    const { world, watch } = run;
     const service = watch.service.report(world);
     const reads = hasReadWorkloads(run.scenario) ? readsOutcome(run, new CauseSearchContext(run)) : null;
     const lags = [...changefeedLags(run), ...viewLags(run)];
-    const busyClients = clientProcesses(world)
-      .filter((process) => watch.service.counts(process))
-      .map(clientActor)
-      .filter(({ hasWorkLeft }) => hasWorkLeft);
     const waitingUs = watch.service.oldestWaitingUs(world.now);
+    const isSearchDue =
+      (this.samples.at(-1)?.waits.size ?? 0) > 0 ||
+      world.now - this.searchedAt >= watch.thresholds.electionUs / SEARCHES_PER_ELECTION;
+    const outcome = isSearchDue ? outcomeNow?.() : undefined;
+    if (outcome !== undefined) this.searchedAt = world.now;
     this.samples.push({
       at: world.now,
       lagsUs: new Map(lags.map(([id, { ageUs }]) => [id, ageUs])),
       answered: service.writes.answered,
       failed: service.failed + service.failedReads + (reads?.failed ?? 0),
-      withoutServiceUs: watch.service.withoutServiceUs(world.now),
       slowestUs: waitingUs === null ? this.slowestUs : Math.max(waitingUs, this.slowestUs ?? 0),
-      hasReadGap: (reads?.openGaps.length ?? 0) > 0,
-      load:
-        busyClients.reduce((sum, { threads }) => sum + threads, 0) * Math.min(1, schedule.load?.times ?? 1),
+      hasOutage:
+        (reads?.openGaps.length ?? 0) > 0 ||
+        service.gaps.some((gap) => gap.untilMs === null && !isLockWaitGap(gap)),
+      shortRegions: watch.shortages.at(-1)?.regions ?? 0,
+      waits: outcome === undefined ? NO_WAITS : waitsOf(outcome),
     });
     this.slowestUs = null;
   }
 
   clone(): HealthLog {
-    return Object.assign(new HealthLog([...this.samples]), { slowestUs: this.slowestUs });
+    const { slowestUs, searchedAt } = this;
+    return Object.assign(new HealthLog([...this.samples]), { slowestUs, searchedAt });
   }
+}
+
+const NO_WAITS: HealthSample['waits'] = new Map();
+
+function waitsOf(outcome: Outcome): HealthSample['waits'] {
+  const waits = new Map<string, WaitKind>();
+  for (const delivery of outcome.delivery) {
+    const { id, cause } = delivery;
+    if (isDeliveryStuck(delivery) || (cause !== null && waitNeedsUserAction(cause))) waits.set(id, 'lasting');
+    else if (cause !== null) waits.set(id, 'passing');
+  }
+  const { service, reads } = outcome;
+  const needsAction = currentWaitsOf({ ...outcome, delivery: [], notCarriedOut: [] }).some(({ cause }) =>
+    waitNeedsUserAction(cause),
+  );
+  if (needsAction || service.stalled || (reads?.stuck ?? 0) > 0) waits.set(WHOLE_CLUSTER, 'lasting');
+  return waits;
 }

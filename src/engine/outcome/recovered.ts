@@ -1,27 +1,42 @@
-import { US_PER_S, type SimTime } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { WHOLE_CLUSTER } from '../../model/tries.ts';
 import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { LAG_DIFFERENCE_MIN_US } from './effects.ts';
 import type { HealthSample } from './health.ts';
-import type { Usual } from './usual.ts';
+import type { TimeThresholds } from './thresholds.ts';
+import { UsualLags } from './usual.ts';
 
 /**
- * When a run is usual again. No single sign will do: the lag looks usual before it has had time to grow, or while a slow disk halves the
- * writes, and a changefeed still follows while its backlog grows. So all signs must hold, from some moment to the end.
+ * When a run is usual again: as healthy as its reference is at the same moments. No single sign will do. The lag looks usual before it has
+ * had time to grow, or while a slow disk halves the writes, and a changefeed still follows while its backlog grows. So all signs must hold,
+ * from some moment to the end.
  */
 
-/** A lag is usual up to this factor, plus this share of an election timeout. */
-const LAG = { factor: 1.5, slack: 0.3 };
-/** The share of the usual writes that must be answered. */
+/** Latency has a long tail, so a write is slow only if it takes this many times as long as the reference's slowest. */
+const TAIL_FACTOR = 4;
+/** The share of the reference's writes that must be answered. */
 const RATE_SHARE = 0.6;
-/** A light load's count of writes scatters. A shortfall counts only beyond this many standard deviations. */
-const RATE_DEVIATIONS = 3;
+/** The two runs' counts of writes both scatter. A shortfall counts only beyond this many standard deviations. */
+const RATE_DEVIATIONS = 4;
+
+/** What the reference allows at one of its samples. */
+export interface Usual {
+  readonly sample: HealthSample;
+  readonly lagLimitsUs: ReadonlyMap<string, number>;
+  readonly slowUs: number;
+  readonly hasFailures: boolean;
+}
 
 export interface RecoveryCriteria {
-  readonly usual: Usual;
+  readonly usual: readonly Usual[];
   readonly electionUs: number;
-  /** The highest usual lag of each changefeed and view that is judged. */
-  readonly lagLimitsUs: ReadonlyMap<string, number>;
-  /** The samples of the run in which nothing is done. They say what its script has ended or lowered by itself. */
+  /** The samples of the run in which nothing is done. They say which changefeeds its script or its disaster has ended. */
   readonly untouched: readonly HealthSample[];
+  /** The changefeeds, views or `WHOLE_CLUSTER` that are not judged. */
+  readonly leftOut: readonly string[];
+  /** Those that are in trouble in the reference too. They count as usual only while nothing at all holds them up. */
+  readonly judgedByWaits: readonly string[];
 }
 
 /** The time of the last sample after the fork at which the lags, and the writes and reads, were not usual; null if there is none. */
@@ -30,8 +45,31 @@ export interface LastTrouble {
   readonly serviceAt: SimTime | null;
 }
 
-export function usualLagLimitUs(usualUs: number, electionUs: number): number {
-  return LAG.factor * usualUs + LAG.slack * electionUs;
+/**
+ * Returns what is usual at each sample of a reference. With `hasLocks`, its writes can wait for each other. That happens rarely and at
+ * random moments, so its slowest write and its failures count for the whole run.
+ */
+export function usualOf(
+  samples: readonly HealthSample[],
+  { electionUs, waitsUs }: Pick<TimeThresholds, 'electionUs' | 'waitsUs'>,
+  hasLocks: boolean,
+): Usual[] {
+  const lags = new UsualLags(electionUs);
+  const hold = holdSamplesOf(electionUs);
+  // The first writes wait for routes and timestamps, so they are left out.
+  const settled = samples.findIndex(({ answered }) => answered > 0) + 1;
+  const serviceBetween = (from: number, to: number) => {
+    const near = samples.slice(Math.max(settled, from), to + 1);
+    const slowestUs = near.reduce((most, sample) => Math.max(most, sample.slowestUs ?? 0), 0);
+    const hasFailures = (near.at(-1)?.failed ?? 0) > (samples[from - 1]?.failed ?? 0);
+    return { slowUs: Math.max(waitsUs, TAIL_FACTOR * slowestUs), hasFailures };
+  };
+  const always = hasLocks ? serviceBetween(0, samples.length) : null;
+  return samples.map((sample, i) => {
+    const { slowUs, hasFailures } = always ?? serviceBetween(i - hold, i + hold);
+    const lagLimitsUs = lags.limitsAt(sample.at, sample.lagsUs);
+    return { sample, lagLimitsUs, hasFailures, slowUs: Math.max(slowUs, sample.slowestUs ?? 0) };
+  });
 }
 
 /** `samples` are a whole run's, from time 0. */
@@ -66,66 +104,71 @@ export function recoveredAt(
   return at !== null && end - at >= HOLD_ELECTIONS * criteria.electionUs ? at : null;
 }
 
-function isLagUnusual(
-  samples: readonly HealthSample[],
-  i: number,
-  { lagLimitsUs, untouched }: RecoveryCriteria,
-): boolean {
-  return [...lagLimitsUs].some(([id, limitUs]) => {
-    const lagUs = samples[i]?.lagsUs.get(id);
+function holdSamplesOf(electionUs: number): number {
+  return Math.round((HOLD_ELECTIONS * electionUs) / SAMPLE_INTERVAL_US);
+}
+
+/** Returns the item at an index, or the last one if the run that it belongs to ended earlier. */
+function atOrLast<T>(items: readonly T[], i: number): T | undefined {
+  return items[i] ?? items.at(-1);
+}
+
+function isHeldUp({ waits }: HealthSample, subject: string, { leftOut, judgedByWaits }: RecoveryCriteria) {
+  if (leftOut.includes(subject)) return false;
+  return judgedByWaits.includes(subject) ? waits.has(subject) : waits.get(subject) === 'lasting';
+}
+
+function isLagUnusual(samples: readonly HealthSample[], i: number, criteria: RecoveryCriteria): boolean {
+  const sample = samples[i];
+  if (sample === undefined) return false;
+  const limitsUs = atOrLast(criteria.usual, i)?.lagLimitsUs;
+  return (atOrLast(criteria.untouched, i) ?? sample).lagsUs.keys().some((id) => {
+    if (criteria.leftOut.includes(id)) return false;
+    const lagUs = sample.lagsUs.get(id);
     // A changefeed that a try has removed has no lag, but has not recovered.
-    return lagUs === undefined
-      ? (untouched[i] ?? untouched.at(-1))?.lagsUs.has(id) === true
-      : lagUs > limitUs;
+    return lagUs === undefined || lagUs > (limitsUs?.get(id) ?? Infinity) || isHeldUp(sample, id, criteria);
   });
 }
 
-/** True if a lag is still under its limit at the end, but on its way there. A lag is a sawtooth, so its troughs are compared. */
+/** True if a lag is still under its limit at the end, but on its way there: even its troughs are above the reference's peaks, and rise. */
 function isLagRising(samples: readonly HealthSample[], from: SimTime, criteria: RecoveryCriteria): boolean {
-  const { usual, electionUs, lagLimitsUs } = criteria;
-  const [end, holdUs] = [samples.at(-1)?.at ?? 0, HOLD_ELECTIONS * electionUs];
-  if (end - from < 2 * holdUs) return false;
-  return [...lagLimitsUs.keys()].some((id) => {
-    const troughBy = (to: SimTime) =>
-      Math.min(
-        ...samples.flatMap(({ at, lagsUs }) => (at > to - holdUs && at <= to ? (lagsUs.get(id) ?? []) : [])),
-      );
-    const trough = troughBy(end);
-    return (
-      trough < Infinity &&
-      trough > (usual.lagsUs.get(id) ?? 0) &&
-      trough > troughBy(end - holdUs) + (LAG.slack * electionUs) / 2
-    );
+  const { usual, electionUs, leftOut } = criteria;
+  const hold = holdSamplesOf(electionUs);
+  if ((samples.at(-1)?.at ?? 0) - from < 2 * HOLD_ELECTIONS * electionUs) return false;
+  return [...(atOrLast(usual, samples.length - 1)?.lagLimitsUs ?? [])].some(([id, limitUs]) => {
+    const troughOf = (some: readonly HealthSample[]) =>
+      Math.min(...some.flatMap(({ lagsUs }) => lagsUs.get(id) ?? []));
+    const [before, last] = [troughOf(samples.slice(-2 * hold, -hold)), troughOf(samples.slice(-hold))];
+    const isAbovePeaks = last < Infinity && last > limitUs - LAG_DIFFERENCE_MIN_US;
+    return !leftOut.includes(id) && isAbovePeaks && last > before + SAMPLE_INTERVAL_US;
   });
 }
 
-function isServiceUnusual(samples: readonly HealthSample[], i: number, { usual }: RecoveryCriteria): boolean {
-  const [before, sample] = [samples[i - 1], samples[i]];
-  if (before === undefined || sample === undefined) return false;
+function isServiceUnusual(samples: readonly HealthSample[], i: number, criteria: RecoveryCriteria): boolean {
+  const [sample, usual] = [samples[i], atOrLast(criteria.usual, i)];
+  if (sample === undefined || usual === undefined) return false;
   return (
     (sample.slowestUs ?? 0) > usual.slowUs ||
-    sample.hasReadGap ||
-    (!usual.hasFailures && sample.failed > before.failed) ||
-    (!usual.hasGaps && sample.withoutServiceUs > before.withoutServiceUs)
+    (sample.hasOutage && !usual.sample.hasOutage) ||
+    (sample.failed > (samples[i - 1]?.failed ?? 0) && !usual.hasFailures) ||
+    isHeldUp(sample, WHOLE_CLUSTER, criteria)
   );
 }
 
-/** True if too few writes are answered in the election timeouts that follow a sample. The load is that of the run in which nothing is done. */
-function isRateLow(
-  samples: readonly HealthSample[],
-  i: number,
-  { usual, untouched, electionUs }: RecoveryCriteria,
-): boolean {
-  const [first, next] = [samples[i], samples[i + 1]];
-  if (first === undefined || next === undefined) return false;
-  const end = i + Math.round((HOLD_ELECTIONS * electionUs) / (next.at - first.at));
-  const last = samples[end];
-  if (last === undefined) return false;
-  const load = Math.min(usual.load, ...[i, end].map((each) => untouched[each]?.load ?? 0));
-  const expected = (usual.ratePerLoad * load * (last.at - first.at)) / US_PER_S;
-  const answered = last.answered - first.answered;
+/** True if too few writes are answered in the election timeouts that follow a sample. */
+function isRateLow(samples: readonly HealthSample[], i: number, { usual, electionUs }: RecoveryCriteria) {
+  const end = i + holdSamplesOf(electionUs);
+  const [first, last, usualFirst, usualLast] = [
+    samples[i],
+    samples[end],
+    usual[i]?.sample,
+    usual[end]?.sample,
+  ];
+  if (!first || !last || !usualFirst || !usualLast) return false;
+  const [answered, expected] = [last.answered - first.answered, usualLast.answered - usualFirst.answered];
   const shortfall = expected - answered;
   return (
-    answered < RATE_SHARE * expected && shortfall * shortfall > RATE_DEVIATIONS * RATE_DEVIATIONS * expected
+    answered < RATE_SHARE * expected &&
+    shortfall * shortfall > RATE_DEVIATIONS * RATE_DEVIATIONS * (expected + answered)
   );
 }

@@ -1,4 +1,4 @@
-import { US_PER_MS, type SimTime } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
@@ -15,17 +15,14 @@ export function curveTimes(from: SimTime, to: SimTime): SimTime[] {
   );
 }
 
-/** Returns for each of `times` the highest value, in ms, of the samples since the time before. */
+/** Returns for each of `times` the highest value of the samples since the time before. */
 export function curveOf(
   samples: readonly HealthSample[],
   times: readonly SimTime[],
-  valueUsOf: (sample: HealthSample) => number | null,
+  valueOf: (sample: HealthSample) => number | null,
 ): (number | null)[] {
   return times.map((to, i) => {
     const from = times[i - 1] ?? to - SAMPLE_INTERVAL_US;
-    const valueUs = maxIgnoringNulls(
-      samples.slice(from / SAMPLE_INTERVAL_US, to / SAMPLE_INTERVAL_US).map(valueUsOf),
-    );
-    return valueUs === null ? null : valueUs / US_PER_MS;
+    return maxIgnoringNulls(samples.slice(from / SAMPLE_INTERVAL_US, to / SAMPLE_INTERVAL_US).map(valueOf));
   });
 }

@@ -5,6 +5,7 @@ const ELECTION_MS = 1_000;
 const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Contender => ({
   ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], stopsProcess: false },
   wholeAfterMs: 0,
+  remaining: [],
   ...more,
 });
 
@@ -34,9 +35,35 @@ test.each<[string, Contender[], number[], number]>([
     1,
   ],
   [
-    'waiting wins if it ends the trouble as fast, whatever the repair',
-    [tried(0, 1_500, { wholeAfterMs: null }), tried(1, 1_500, { wholeAfterMs: 300 })],
+    'if waiting ends the trouble as fast, the repair decides',
+    [
+      tried(0, 1_500, { wholeAfterMs: 5_000 }),
+      tried(1, 1_500, { wholeAfterMs: null }),
+      tried(2, 1_500, { wholeAfterMs: 300 }),
+    ],
+    [2, 0, 1],
+    1,
+  ],
+  [
+    'a try that is worse than doing nothing does not tie with it',
+    [tried(0, 1_500), tried(1, 1_400, { withoutServiceMs: 300 })],
     [0, 1],
+    1,
+  ],
+  [
+    'the smaller slowdown breaks a tie',
+    [tried(0, 0, { remaining: [{ figure: 'latency', subject: null, a: 3, b: 28 }] }), tried(1, 300)],
+    [1, 0],
+    1,
+  ],
+  [
+    'an unsafe recovery comes after a cure that is as fast',
+    [
+      tried(0, null),
+      tried(1, 300, { prices: [{ is: 'given-up', store: 2 }] }),
+      tried(2, 600, { stopsProcess: true }),
+    ],
+    [2, 1, 0],
     2,
   ],
   [

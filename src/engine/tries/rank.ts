@@ -1,4 +1,4 @@
-import type { TryResult } from '../../model/tries.ts';
+import type { Price, TryResult } from '../../model/tries.ts';
 
 /** The order of tries. All limits are in election timeouts. */
 
@@ -10,10 +10,27 @@ const OUTAGE = 0.5;
 const SAME_OUTAGE = 0.2;
 /** An election takes one to two timeouts, and twice that after a split vote. So a lead this small may be luck. */
 const LUCK = 2;
+/** Slowdowns that differ by no more than this are the same. It is a ratio, and no time. */
+const SAME_SLOWDOWN = 0.1;
+
+/** How much a try asks of the cluster, the least first. */
+const HARSHNESS = { nothing: 0, move: 1, pause: 2, restart: 3, stop: 4, loss: 5 };
+const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
+  ...{ evicted: HARSHNESS.move, drained: HARSHNESS.move, 'leader-rule': HARSHNESS.move },
+  ...{ setting: HARSHNESS.move, added: HARSHNESS.move },
+  ...{ stopped: HARSHNESS.pause, 'less-load': HARSHNESS.pause },
+  ...{ down: HARSHNESS.stop, deleted: HARSHNESS.stop },
+  ...{ 'given-up': HARSHNESS.loss, lost: HARSHNESS.loss, violated: HARSHNESS.loss },
+};
+
+/** True if a price stops nothing and loses nothing. */
+export function isMild({ is }: Price): boolean {
+  return HARSHNESS_OF_PRICE[is] <= HARSHNESS.move;
+}
 
 export interface Contender extends Pick<
   TryResult,
-  'index' | 'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices'
+  'index' | 'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining'
 > {
   /** True if the try kills or freezes a process, even if that comes back. */
   readonly stopsProcess: boolean;
@@ -27,7 +44,12 @@ export function rankTries<T extends Contender>(
 ): { order: T[]; best: number } {
   const order: T[] = [];
   let best = 0;
-  for (let rest = tries; rest.length > 0; rest = rest.filter((each) => !order.includes(each))) {
+  const nothing = tries.find(({ index }) => index === 0);
+  while (order.length < tries.length) {
+    // A try that is worse than doing nothing gets no place before doing nothing has one.
+    const mustWait = (each: T) =>
+      nothing !== undefined && !order.includes(nothing) && losesTo(each, nothing, electionMs);
+    const rest = tries.filter((each) => !order.includes(each) && !mustWait(each));
     const leaders = leadersOf(rest, electionMs);
     const isFirstPlace = order.length === 0 && leaders[0]?.recoveredAfterMs !== null;
     const keepsUp = (each: T) =>
@@ -50,7 +72,7 @@ export function rankTries<T extends Contender>(
   return { order, best };
 }
 
-/** Returns the tries that come next: those that recover first at the least outage, or else those that do the least harm and lag least. The repair of lost replicas breaks a tie. */
+/** Returns the tries that come next: those that recover first at the least outage, or else those that do the least harm and lag least. The repair of lost replicas breaks a tie, and then the slowdown that remains. */
 function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number): readonly T[] {
   const near = (some: readonly T[], valueOf: (each: T) => number, margin: number) => {
     const least = Math.min(...some.map(valueOf));
@@ -61,36 +83,44 @@ function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number)
   const harmless =
     recovering[0]?.recoveredAfterMs !== null
       ? recovering
-      : near(recovering, ({ prices }) => prices.filter(({ is }) => is !== 'down').length, 0);
+      : near(
+          recovering,
+          ({ prices }) => prices.filter((price) => !isMild(price) && price.is !== 'down').length,
+          0,
+        );
   const served = near(harmless, ({ withoutServiceMs }) => withoutServiceMs, OUTAGE * electionMs);
   const soonest = near(served, timeOf, TIE * electionMs);
-  // A cluster that gets over its trouble as fast by itself needs no remedy for that.
-  if (
-    soonest.some(({ index, recoveredAfterMs }) => index === 0 && (recoveredAfterMs ?? 0) > TIE * electionMs)
-  )
-    return soonest;
-  return near(soonest, ({ wholeAfterMs }) => wholeAfterMs ?? Infinity, TIE * electionMs);
+  const repaired = near(soonest, ({ wholeAfterMs }) => wholeAfterMs ?? Infinity, TIE * electionMs);
+  return near(repaired, slowdownOf, SAME_SLOWDOWN);
+}
+
+/** Returns by what factor writes or reads stay slower than without the incident. */
+function slowdownOf({ remaining, recoveredAfterMs }: Contender): number {
+  const latencies = remaining.filter(({ figure }) => figure === 'latency' || figure === 'readLatency');
+  return recoveredAfterMs === null ? 1 : Math.max(1, ...latencies.map(({ a, b }) => b / a));
 }
 
 function timeOf({ recoveredAfterMs, worstLagMs }: Contender): number {
   return recoveredAfterMs ?? worstLagMs ?? 0;
 }
 
-/** Orders tries by how much they ask of the cluster: nothing, a move, a pause, a restart, a stop. */
 function harshnessOf({ index, prices, stopsProcess }: Contender): number {
-  if (index === 0) return 0;
-  if (prices.some(({ is }) => is === 'down' || is === 'deleted')) return 4;
-  if (stopsProcess) return 3;
-  return prices.length > 0 ? 2 : 1;
+  if (index === 0) return HARSHNESS.nothing;
+  const ofPrices = prices.map(({ is }) => HARSHNESS_OF_PRICE[is]);
+  return Math.max(stopsProcess ? HARSHNESS.restart : HARSHNESS.move, ...ofPrices);
 }
 
-/** True if a try does worse than another in its time, its repair, its service or its lag, and better in none. A mixed result is no loss. */
+/** True if a try does worse than another in its time, its repair, its service, its lag, its speed or its safety, and better in none. A mixed result is no loss. */
 export function losesTo(each: Contender, other: Contender, electionMs: number): boolean {
   const beats = (a: Contender, b: Contender) =>
     isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs) ||
     isAhead(a.wholeAfterMs, b.wholeAfterMs, electionMs) ||
     a.withoutServiceMs + SAME_OUTAGE * electionMs < b.withoutServiceMs ||
-    (a.worstLagMs ?? 0) + TIE * electionMs < (b.worstLagMs ?? 0);
+    (a.worstLagMs ?? 0) + TIE * electionMs < (b.worstLagMs ?? 0) ||
+    (b.recoveredAfterMs !== null &&
+      a.recoveredAfterMs !== null &&
+      slowdownOf(a) + SAME_SLOWDOWN < slowdownOf(b)) ||
+    (harshnessOf(a) < HARSHNESS.loss && harshnessOf(b) === HARSHNESS.loss);
   return beats(other, each) && !beats(each, other);
 }
 

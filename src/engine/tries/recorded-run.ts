@@ -1,11 +1,13 @@
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
 import { RunMeter } from '../figures/meter.ts';
 import { HealthLog } from '../outcome/health.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
+import { ReadsMeter } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 
 /** A run with its checks, its meter and its health, which can be forked as a whole. */
@@ -15,6 +17,8 @@ export class RecordedRun {
   readonly health: HealthLog;
   /** True if an election timeout, which is random, has expired since the run started or was forked. */
   hasTimedOut = false;
+  /** Measures the readers from the moment of `watchClosely` on; null before that, and without readers. */
+  reads: ReadsMeter | null = null;
 
   constructor(
     readonly run: Run,
@@ -46,6 +50,13 @@ export class RecordedRun {
   /** Returns a copy that goes on with another document. Its meter counts writes from here on. */
   fork(scenario: ScenarioDoc): RecordedRun {
     return new RecordedRun(Object.assign(this.run.clone(), { scenario }), this);
+  }
+
+  /** From now on, also measures the readers, and notes in each sample what waits. Only the time after the fork needs that. */
+  watchClosely(): void {
+    const { run } = this;
+    if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);
+    run.onSampled = () => this.health.sample(run, () => this.outcome());
   }
 
   outcome(): Outcome {

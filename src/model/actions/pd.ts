@@ -1,6 +1,8 @@
+import { quoteForShell } from '../../base/shell.ts';
+import type { PdConfig } from '../config.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import type { TranslationsFor } from '../words/statement.ts';
-import { PD_OPTIONS } from '../settings/pd-options.ts';
+import { PD_OPTIONS, pdOptionText, readPdOption } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
 import { declareAction, choiceParam, param } from './declaration.ts';
 
@@ -56,8 +58,12 @@ export const PD_ACTIONS = {
       value: param('text', 'a number, MiB for a size, or a time such as 10s'),
     },
     says: ({ name, value }) => ['do.set-pd-option', name, value],
-    realCommand: ({ name, value }) =>
-      name === 'store-limit' ? `pd-ctl store limit all ${value}` : `pd-ctl config set ${name} ${value}`,
+    realCommand: ({ name, value }) => {
+      const checked = readPdOption(name, value);
+      if (checked === null) return '';
+      const setting = name === 'store-limit' ? ['store', 'limit', 'all'] : ['config', 'set', name];
+      return quoteForShell(['pd-ctl', ...setting, pdOptionText(name, checked as PdConfig)]);
+    },
     example: 'pdConfig name=max-store-down-time value=10m',
     source: REFERENCE_SOURCE,
   }),

@@ -1,6 +1,12 @@
 import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
-import { STORE_OPTIONS, storeOptionText, type StoreOption } from '../settings/store-options.ts';
+import {
+  readStoreOption,
+  STORE_OPTIONS,
+  storeOptionSpec,
+  storeOptionText,
+  type StoreOption,
+} from '../settings/store-options.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 import type { Trouble } from './remedy.ts';
@@ -85,13 +91,23 @@ export const STORE_ACTIONS = {
     },
     says: ({ name, value, store = null }) => ['do.set-store-option', name, value, store, []],
     remedies: ({ cause, suspect }) =>
-      (LIMITS_BEHIND[cause] ?? []).flatMap(([name, times]) =>
-        suspect?.store
-          ? [[`storeConfig name=${name} value=${storeOptionText(name, times * suspect.settingOf(name))}`]]
-          : [],
-      ),
-    realCommand: ({ name, value, store }) =>
-      `SET CONFIG ${store === undefined ? 'tikv' : `"<status address of store ${store}>"`} \`${name}\` = ${/^\d+$/.test(value) ? value : `'${value}'`}`,
+      (LIMITS_BEHIND[cause] ?? []).flatMap(([name, times]) => {
+        if (!suspect?.store) return [];
+        const raised = times * suspect.settingOf(name);
+        // A limit that was set far too low needs more than one step, so TiKV's default is tried too.
+        const { real } = storeOptionSpec(name);
+        return (real > raised ? [raised, real] : [raised]).map((value) => [
+          `storeConfig name=${name} value=${storeOptionText(name, value)}`,
+        ]);
+      }),
+    realCommand: ({ name, value, store }) => {
+      const checked = readStoreOption(name, value);
+      if (checked === null) return '';
+      // The model reads a speed limit of 0 as its highest speed, but TiKV has no highest one.
+      const text = value === '0' ? value : storeOptionText(name, checked);
+      const target = store === undefined ? 'tikv' : `"<status address of store ${store}>"`;
+      return `SET CONFIG ${target} \`${name}\` = ${/^\d+$/.test(text) ? text : `'${text}'`}`;
+    },
     example: 'storeConfig name=cdc.incremental-scan-speed-limit value=256MiB',
     source: 'tikv: src/config/mod.rs',
   }),

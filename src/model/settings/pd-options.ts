@@ -59,6 +59,10 @@ export function pdOptionPath(option: PdOption): string {
   return `config.pd.${OPTIONS[option][0]}`;
 }
 
+export function pdOptionIn(config: PdConfig, option: PdOption): number {
+  return config[OPTIONS[option][0]];
+}
+
 /** Writes an option's value in `config` as `pdConfig` takes it. A size is rounded up to whole MiB. */
 export function pdOptionText(option: PdOption, config: PdConfig): string {
   const [setting, unit] = OPTIONS[option];

@@ -1,5 +1,11 @@
-import type { Price, TriesReport, TryResult } from '../tries.ts';
-import { countWithNoun, formatRoundedMs } from './amounts.ts';
+import {
+  WHOLE_CLUSTER,
+  type Price,
+  type RemainingEffect,
+  type TriesReport,
+  type TryResult,
+} from '../tries.ts';
+import { countWithNoun, formatRoundedMs, kilobytes } from './amounts.ts';
 import type { WaitStatement } from './causes.ts';
 
 const listed = (parts: readonly string[]) =>
@@ -7,11 +13,29 @@ const listed = (parts: readonly string[]) =>
 const usualAfter = (ms: number) =>
   ms === 0 ? 'all is usual at once' : `all is usual again after ${formatRoundedMs(ms)}`;
 
+const beFor = (subjects: readonly string[]) => (subjects.length === 1 ? 'is' : 'are');
+const LISTED_MAX = 3;
+
 /** The English of the verdict on some tries, for the page and the command line. */
 export const triesWordsEn = {
   nothing: 'Do nothing',
   quote: (name: string) => `“${name}”`,
   sentences: (parts: readonly string[]) => parts.join(' '),
+  shortList: (parts: readonly string[]) =>
+    parts.slice(0, LISTED_MAX).join('; ') +
+    (parts.length > LISTED_MAX ? `; and ${parts.length - LISTED_MAX} more` : ''),
+  cluster: 'the cluster',
+  violatedAnyway: (checks: readonly string[]) =>
+    `If nothing is done, ${listed(checks)} ${beFor(checks)} violated.`,
+  violatedBy: (names: readonly string[]) =>
+    `${listed(names)} ${names.length === 1 ? 'breaks' : 'break'} a guarantee.`,
+  stoppedBeforeFork: (ms: number) =>
+    `The memory budget stopped the run at ${formatRoundedMs(ms)}, before the tries begin.`,
+  stoppedByMemory: (names: readonly string[]) => `The memory budget stopped ${listed(names)} before the end.`,
+  cannotTell: (subjects: readonly string[]) =>
+    `Raftide cannot tell what is usual: even without an incident, ${listed(subjects)} ${beFor(subjects)} in trouble. So usual here only means that nothing is held up.`,
+  leftOut: (subjects: readonly string[]) =>
+    `Raftide cannot tell what is usual for ${listed(subjects)}, which ${beFor(subjects)} in trouble even without the incident, and judges only the rest.`,
   stays: 'Nothing is amiss: all stays usual if nothing is done.',
   heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
   lasts: (ms: number) => `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
@@ -22,15 +46,17 @@ export const triesWordsEn = {
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
   tie: (names: readonly string[], ms: number) => `${listed(names)} tie. With the first, ${usualAfter(ms)}.`,
   waitingKeepsUp: (ms: number) => `For writes and lag, no try beats waiting: ${usualAfter(ms)} by itself.`,
-  staysUsual: 'Writes and lag stay usual.',
+  noWait: 'No write or changefeed is held up.',
+  remains: (parts: readonly string[]) => `But ${listed(parts)}.`,
+  speedsUp: (name: string) => `${name} is best, since it leaves less of that.`,
   wholeWith: (name: string, ms: number) =>
     `With ${name}, all Regions are whole after ${formatRoundedMs(ms)}.`,
   wholeAlone: (ms: number) => `If nothing is done, all Regions are whole after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
     `If nothing is done, Regions are still short of a replica after ${formatRoundedMs(ms)}.`,
-  littleData: 'With so little data, a repair is mostly PD’s timers and limits.',
-  isFree: 'That costs nothing else.',
-  costs: (parts: readonly string[]) => `The price: ${listed(parts)}.`,
+  isFree: 'The model shows no price.',
+  modelLeavesOut: (costs: readonly string[]) => `The model leaves out ${listed(costs)}.`,
+  costs: (parts: readonly string[]) => `The price: ${parts.join('; ')}.`,
   withoutService: (ms: number) => `${formatRoundedMs(ms)} more without service`,
   failedWrites: (count: number) => `${countWithNoun(count, 'more failed write')}`,
   violated: (checks: readonly string[]) => `${listed(checks)} violated`,
@@ -39,6 +65,30 @@ export const triesWordsEn = {
   stopped: (changefeed: string) => `${changefeed} stays stopped`,
   deleted: (store: number) => `store ${store} is gone for good`,
   lessLoad: (times: number) => `the load stays at × ${times}`,
+  givenUp: (store: number) => `store ${store} is gone for good, with any writes that only it had`,
+  evicted: (store: number) => `store ${store} leads nothing until the eviction is lifted`,
+  drained: (process: string) => `${process} takes no work until it is restarted`,
+  leaderRule: (zone: string, where: 'in' | 'out') =>
+    `leaders stay ${where === 'in' ? 'in' : 'out of'} ${zone}`,
+  added: (process: string) => `${process} is one more machine`,
+  setting: (name: string, value: string) => `${name} stays at ${value}`,
+  unmodelled: {
+    scans: 'the load that faster scans put on the stores',
+    snapshots: 'the load that more snapshots put on the stores’ disks',
+    memory: 'the memory that this takes on the stores',
+  },
+  notModelled: (cost: string) => `not modelled: ${cost}`,
+  remaining: {
+    latency: ({ a, b }: RemainingEffect) =>
+      `writes take ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`,
+    readLatency: ({ subject, a, b }: RemainingEffect) =>
+      `reads of “${subject}” take ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`,
+    crossZoneBytes: ({ a, b }: RemainingEffect) =>
+      `a write sends ${kilobytes(b)} between zones instead of ${kilobytes(a)}`,
+    readBytes: ({ subject, a, b }: RemainingEffect) =>
+      `a read of “${subject}” sends ${kilobytes(b)} between zones instead of ${kilobytes(a)}`,
+  },
+  stoppedAt: (ms: number) => `stopped by the memory budget at ${formatRoundedMs(ms)}`,
   notCarriedOut: (why: string) => `not carried out: ${why}`,
   worse: 'worse than doing nothing',
   never: 'not yet',
@@ -68,81 +118,138 @@ export function describePrice(price: Price, words: TriesWords): string {
       return words.stopped(price.changefeed);
     case 'deleted':
       return words.deleted(price.store);
+    case 'given-up':
+      return words.givenUp(price.store);
     case 'less-load':
       return words.lessLoad(price.times);
+    case 'evicted':
+      return words.evicted(price.store);
+    case 'drained':
+      return words.drained(price.process);
+    case 'leader-rule':
+      return words.leaderRule(price.zone, price.where);
+    case 'added':
+      return words.added(price.process);
+    case 'setting':
+      return words.setting(price.name, price.value);
   }
 }
 
-/** Says which try is best and what it costs, or that several tie, and how long a repair takes. `nameOf` names a try other than doing nothing. */
+function remainingOf({ remaining }: TryResult, words: TriesWords): string[] {
+  return remaining.map((effect) => words.remaining[effect.figure](effect));
+}
+
+function unmodelledOf({ prices }: TryResult, words: TriesWords): string[] {
+  const costs = prices.flatMap((price) => (price.is === 'setting' ? (price.unmodelled ?? []) : []));
+  return [...new Set(costs)].map((cost) => words.unmodelled[cost]);
+}
+
+/** What a verdict is written from. `nameOf` gives the quoted name of a try. */
+interface Verdict {
+  readonly report: TriesReport;
+  readonly untouched: TryResult;
+  readonly winner: TryResult;
+  readonly words: TriesWords;
+  readonly nameOf: (result: TryResult) => string;
+}
+
+/** Says what is broken or unknown, then which try is best and what it costs. `nameOfTry` names a try other than doing nothing. */
 export function describeTries(
   report: TriesReport,
-  nameOf: (index: number) => string,
+  nameOfTry: (index: number) => string,
   words: TriesWords,
   tell: (wait: WaitStatement) => string,
 ): string {
-  const { tries, atMs, untilMs } = report;
-  const untouched = tries.find(({ index }) => index === 0);
-  const winner = tries.find(({ index }) => index === report.repairsSooner) ?? tries[0];
-  const recovery = describeRecovery(report, nameOf, words, tell);
-  if (untouched === undefined || winner === undefined || untouched.wholeAfterMs === 0) return recovery;
-  const alone =
-    untouched.wholeAfterMs === null
-      ? words.staysShort(untilMs - atMs)
-      : words.wholeAlone(untouched.wholeAfterMs);
-  const { recoveredAfterMs: waitMs } = untouched;
-  const remark = (winner.wholeAfterMs ?? untouched.wholeAfterMs) === null ? [] : [words.littleData];
-  if (waitMs === null || winner.wholeAfterMs === null || report.repairsSooner === null)
-    return waitMs === 0 ? words.sentences([words.staysUsual, alone, ...remark]) : recovery;
-  const costs = costsOf(winner, untouched, words);
-  return words.sentences([
-    ...(waitMs === 0 ? [] : [words.waitingKeepsUp(waitMs)]),
-    words.wholeWith(words.quote(nameOf(winner.index)), winner.wholeAfterMs),
-    ...(costs.length === 0 ? [] : [words.costs(costs)]),
-    alone,
-    ...remark,
-  ]);
-}
-
-function describeRecovery(
-  report: TriesReport,
-  nameOf: (index: number) => string,
-  words: TriesWords,
-  tell: (wait: WaitStatement) => string,
-): string {
-  const { lasting, tries, best, atMs, untilMs } = report;
-  const untouched = tries.find(({ index }) => index === 0);
-  const [winner] = tries;
+  const [winner] = report.tries;
+  const untouched = report.tries.find(({ index }) => index === 0);
   if (untouched === undefined || winner === undefined) return '';
-  const waitMs = untouched.recoveredAfterMs;
-  const waiting = waitMs === null ? words.lasts(untilMs - atMs) : words.heals(waitMs);
-  if (waitMs === 0) return words.stays;
-  const needed = waitMs === null ? lasting.map((wait) => tell(wait)) : [];
-  if (tries.length === 1) return words.sentences([waiting, ...needed]);
-  if (winner.recoveredAfterMs === null)
-    return words.sentences([
-      words.noneHelps(untilMs - atMs),
-      ...(report.helpsInPart ? [words.inPart(words.quote(nameOf(winner.index)))] : []),
-      ...needed,
-    ]);
-  const leaders = tries.slice(0, best);
-  if (waitMs !== null && leaders.includes(untouched))
-    return best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs);
-  const names = leaders.map(({ index }) => words.quote(nameOf(index)));
-  const verdict =
-    best === 1
-      ? words.best(names.join(''), winner.recoveredAfterMs)
-      : words.tie(names, winner.recoveredAfterMs);
-  const costs = costsOf(winner, untouched, words);
-  return words.sentences([verdict, costs.length === 0 ? words.isFree : words.costs(costs), waiting]);
+  const { stoppedAtMs } = untouched;
+  if (stoppedAtMs !== null && stoppedAtMs <= report.atMs) return words.stoppedBeforeFork(stoppedAtMs);
+  const nameOf = ({ index }: TryResult) => words.quote(index === 0 ? words.nothing : nameOfTry(index));
+  const verdict = { report, untouched, winner, words, nameOf };
+  const caveats = caveatsOf(verdict);
+  const needed =
+    untouched.recoveredAfterMs === null && report.best === 0 ? report.lasting.map((wait) => tell(wait)) : [];
+  const ranking = report.plotted === 'repair' ? repairOf(verdict) : recoveryOf(verdict, caveats.length > 0);
+  return words.sentences([...caveats, ...ranking, ...needed]);
 }
 
-function costsOf(result: TryResult, untouched: TryResult, words: TriesWords): string[] {
-  const outageMs = result.withoutServiceMs - untouched.withoutServiceMs;
-  const failures = result.failedWrites - untouched.failedWrites;
+/** Returns the sentences on violations, on runs that were cut short, and on a reference that is ill too. */
+function caveatsOf({ report, untouched, words, nameOf }: Verdict): string[] {
+  const { tries, illWithoutIncident, leftOut } = report;
+  const harmful = tries.filter(({ prices }) => prices.some(({ is }) => is === 'violated'));
+  const stopped = tries.filter(({ stoppedAtMs }) => stoppedAtMs !== null);
+  const namesOf = (subjects: readonly string[]) =>
+    subjects.map((id) => (id === WHOLE_CLUSTER ? words.cluster : id));
+  const judged = illWithoutIncident.filter((subject) => !leftOut.includes(subject));
   return [
+    ...(untouched.violated.length > 0 ? [words.violatedAnyway(untouched.violated)] : []),
+    ...(harmful.length > 0 ? [words.violatedBy(harmful.map(nameOf))] : []),
+    ...(stopped.length > 0 ? [words.stoppedByMemory(stopped.map(nameOf))] : []),
+    ...(judged.length > 0 ? [words.cannotTell(namesOf(judged))] : []),
+    ...(leftOut.length > 0 ? [words.leftOut(namesOf(leftOut))] : []),
+  ];
+}
+
+function repairOf(verdict: Verdict): string[] {
+  const { report, untouched, winner, words, nameOf } = verdict;
+  const waitMs = untouched.recoveredAfterMs ?? 0;
+  const isAhead = winner.wholeAfterMs !== null && !report.tries.slice(0, report.best).includes(untouched);
+  return [
+    waitMs === 0 ? words.noWait : words.waitingKeepsUp(waitMs),
+    ...(isAhead ? [words.wholeWith(nameOf(winner), winner.wholeAfterMs), ...costsOf(verdict)] : []),
+    untouched.wholeAfterMs === null
+      ? words.staysShort(report.untilMs - report.atMs)
+      : words.wholeAlone(untouched.wholeAfterMs),
+  ];
+}
+
+function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
+  const { report, untouched, winner, words, nameOf } = verdict;
+  const { tries, best, atMs, untilMs } = report;
+  const waitMs = untouched.recoveredAfterMs;
+  const leaders = tries.slice(0, best);
+  const remaining = remainingOf(untouched, words);
+  const remains = remaining.length > 0 ? [words.remains(remaining)] : [];
+  if (waitMs === 0) {
+    if (!hasCaveats && remains.length === 0) return [words.stays];
+    const cure = leaders.includes(untouched) ? [] : [words.speedsUp(nameOf(winner)), ...costsOf(verdict)];
+    return [words.noWait, ...remains, ...cure];
+  }
+  // A run that was cut short says nothing about the rest of the time.
+  const isWhole = ({ stoppedAtMs }: TryResult) => stoppedAtMs === null;
+  const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs)] : [];
+  const waiting = waitMs === null ? lasts : [words.heals(waitMs), ...remains];
+  if (tries.length === 1) return waiting;
+  if (winner.recoveredAfterMs === null)
+    return [
+      ...(tries.every(isWhole) ? [words.noneHelps(untilMs - atMs)] : []),
+      ...(report.helpsInPart ? [words.inPart(nameOf(winner))] : []),
+    ];
+  if (waitMs !== null && leaders.includes(untouched))
+    return [best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs), ...remains];
+  const names = leaders.map(nameOf);
+  const first =
+    best === 1
+      ? words.best(nameOf(winner), winner.recoveredAfterMs)
+      : words.tie(names, winner.recoveredAfterMs);
+  return [first, ...costsOf(verdict), ...waiting];
+}
+
+/** Returns the sentences on what the winner costs, in the model and outside it. */
+function costsOf({ winner, untouched, words }: Verdict): string[] {
+  const outageMs = winner.withoutServiceMs - untouched.withoutServiceMs;
+  const failures = winner.failedWrites - untouched.failedWrites;
+  const costs = [
     ...(outageMs >= 1 ? [words.withoutService(outageMs)] : []),
     ...(failures > 0 ? [words.failedWrites(failures)] : []),
-    ...result.prices.map((price) => describePrice(price, words)),
+    ...winner.prices.map((price) => describePrice(price, words)),
+    ...remainingOf(winner, words),
+  ];
+  const unmodelled = unmodelledOf(winner, words);
+  return [
+    costs.length === 0 ? words.isFree : words.costs(costs),
+    ...(unmodelled.length > 0 ? [words.modelLeavesOut(unmodelled)] : []),
   ];
 }
 
@@ -164,13 +271,19 @@ export function cellsOfTry(
 ): string[] {
   const { recoveredAfterMs, worstLagMs, withoutServiceMs, failedWrites, prices, notCarriedOut, isWorse } =
     result;
+  const { violated, stoppedAtMs } = result;
   const remarks = [
     ...(notCarriedOut === null ? [] : [words.notCarriedOut(tell(notCarriedOut))]),
     ...(isWorse ? [words.worse] : []),
-    ...prices.map((price) => describePrice(price, words)),
+    ...(stoppedAtMs === null ? [] : [words.stoppedAt(stoppedAtMs)]),
+    ...(violated.length > 0 ? [words.violated(violated)] : []),
+    ...prices.flatMap((price) => (price.is === 'violated' ? [] : describePrice(price, words))),
+    ...remainingOf(result, words),
+    ...unmodelledOf(result, words).map(words.notModelled),
   ];
+  const unknown = stoppedAtMs === null ? words.never : '—';
   return [
-    recoveredAfterMs === null ? words.never : formatRoundedMs(recoveredAfterMs),
+    recoveredAfterMs === null ? unknown : formatRoundedMs(recoveredAfterMs),
     worstLagMs === null ? '—' : formatRoundedMs(worstLagMs),
     formatRoundedMs(withoutServiceMs),
     String(failedWrites),

@@ -12,6 +12,12 @@ export function inverseAction(action: Action): Action | null {
   return null;
 }
 
+/** True if `stop` ends a process, and `start` starts it again. */
+export function isRestartOf(stop: Action, start: Action): boolean {
+  const inverse = inverseAction(stop);
+  return inverse?.do === 'restart' && start.do === 'restart' && inverse.process === start.process;
+}
+
 export const REPAIR_ACTIONS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
 const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rollingRestart'];
 

@@ -27,6 +27,13 @@ test.each([
     PASTED,
     'pd-ctl store delete <id>; kill -9 <pid of store-<id>>',
   ],
+  [
+    'pdConfig name=max-store-down-time value="90 s"',
+    aStoreDiesStory,
+    'pd-ctl config set max-store-down-time 90s',
+  ],
+  ['pdConfig name=max-store-down-time value="1s; touch x"', aStoreDiesStory, null],
+  [`storeConfig name=cdc.min-ts-interval value="1s'; DROP"`, aStoreDiesStory, null],
   ['resignPd; loseDisk store=1', aStoreDiesStory, null],
 ])('%s', (text, scenario, expected) => {
   expect(realCommandOf(orThrow(parseTry(text, 0)).commands, scenario)).toBe(expected);

@@ -16,13 +16,12 @@ export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTr
   if (timers === tries.timers) return tries;
   const former = withTimers(document, tries.timers);
   const scale = (at: SimTime) => scaleTimeToTimers(former, timers, at);
+  const scaled = (commands: Commands) => withTimers({ ...former, commands }, timers).commands;
   return {
     ...{ at: scale(tries.at), after: tries.after, timers },
+    ...(tries.toggled && { toggled: scaled(tries.toggled) }),
     ...(tries.until !== undefined && { until: scale(tries.until) }),
-    kept: tries.kept.map((each) => ({
-      ...each,
-      commands: withTimers({ ...former, commands: each.commands }, timers).commands,
-    })),
+    kept: tries.kept.map((each) => ({ ...each, commands: scaled(each.commands) })),
   };
 }
 
@@ -70,6 +69,6 @@ export function openTriesOf(authored: AuthoredDocument, stored: KeptTries): Open
   return {
     ...{ tries, all, open: all.findIndex((each) => haveSameCommands(each, own)) },
     incident: { document: scenario, ...authorshipAfter(authored, scenario.commands, 'click') },
-    request: { scenario, at, until, tries: lists },
+    request: { scenario, at, until, tries: lists, toggled: tries.toggled },
   };
 }

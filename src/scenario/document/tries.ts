@@ -14,17 +14,19 @@ export interface Try {
   readonly commands: Commands;
 }
 
-/** The tries that a visitor has kept. Their run's other commands are the incident, so an edit of those applies to all of them. */
+/** The tries that a visitor has kept. Their run's other commands happen in every try, so an edit of those applies to all of them. */
 export interface KeptTries {
   /** The fork: the visitor's commands from here on are a try. */
   readonly at: SimTime;
-  /** How many of the visitor's commands at that very moment still belong to the incident. */
+  /** How many of the visitor's commands at that very moment still come before the fork. */
   readonly after: number;
   /** How far the tries are played; by default until a recovery has had time to last. */
   readonly until?: SimTime;
   /** The timers on which all these times were taken. */
   readonly timers: TimerPreset;
   readonly kept: readonly Try[];
+  /** The commands that the visitor has moved into the incident, or out of it. */
+  readonly toggled?: Commands;
 }
 
 export interface TriesRequest {
@@ -34,6 +36,8 @@ export interface TriesRequest {
   readonly until: SimTime;
   /** The commands of each try, none before `at`. Doing nothing is not among them. */
   readonly tries: readonly Commands[];
+  /** The commands that belong to the incident although their kind is routine, or the other way round. */
+  readonly toggled?: Commands | undefined;
 }
 
 /** A recovery counts only if it lasts for this many election timeouts. */
@@ -52,12 +56,17 @@ export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: reado
   return Math.min(LIMITS.untilUs, at + delayUs + recoveryHorizonUs(scenario, commands) + holdUs);
 }
 
-/** Returns the document of one try's run. At the same moment, its commands follow the scenario's. */
+/** Returns the document of one try's run. At the same moment, its commands follow the scenario's. A violation does not end it. */
 export function scenarioOfTry(
-  { scenario, until }: Omit<TriesRequest, 'tries'>,
+  { scenario, until }: Pick<TriesRequest, 'scenario' | 'until'>,
   commands: Commands,
 ): ScenarioDoc {
-  return { ...scenario, untilUs: until, commands: sortCommands([...scenario.commands, ...commands]) };
+  return {
+    ...scenario,
+    untilUs: until,
+    stopOnViolation: false,
+    commands: sortCommands([...scenario.commands, ...commands]),
+  };
 }
 
 /** Returns which limit a program's request exceeds; null if none. */

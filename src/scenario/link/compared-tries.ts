@@ -8,6 +8,7 @@ import { realCommandOf } from '../actions/real-command.ts';
 import { authorshipAfter, type AuthoredDocument } from '../document/authorship.ts';
 import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
 import type { ScenarioCommand } from '../document/document.ts';
+import { incidentCommandsOf } from '../document/incident.ts';
 import { scenarioOfTry, type KeptTries } from '../document/tries.ts';
 import { runAddress, writeAddress } from './address.ts';
 
@@ -26,11 +27,11 @@ export async function comparisonOfTries(
   tries: KeptTries,
   baseUrl: string,
 ): Promise<TriesComparison> {
-  const { atMs, untilMs, best } = report;
+  const { atMs, untilMs, best, illWithoutIncident } = report;
   const nameOf = (index: number) => typedNameOfTry(tries, index);
-  const request = { scenario: incident.document, at: tries.at, until: Math.round(untilMs * US_PER_MS) };
+  const request = { scenario: incident.document, until: Math.round(untilMs * US_PER_MS) };
   const compared = report.tries.map(
-    async ({ index, curveMs: _curveMs, notCarriedOut, ...figures }): Promise<ComparedTry> => {
+    async ({ index, curve: _curve, isRefused, notCarriedOut, ...figures }): Promise<ComparedTry> => {
       const commands = tries.kept[index - 1]?.commands ?? [];
       const run = scenarioOfTry(request, commands);
       const authorship = authorshipAfter(incident, run.commands, 'click');
@@ -39,16 +40,24 @@ export async function comparisonOfTries(
         runAddress(run, { at, selection: null, tool: 'tries', ...authorship, tries }),
       );
       return {
-        ...{ name: nameOf(index), commands, realCommand: realCommandOf(commands, run), ...figures },
+        ...{
+          name: nameOf(index),
+          commands,
+          realCommand: isRefused ? null : realCommandOf(commands, run),
+          ...figures,
+        },
         notCarriedOut: notCarriedOut && formatStatement(notCarriedOut, english),
         link: link.ok ? baseUrl + link.value : null,
       };
     },
   );
   return {
-    atMs,
-    untilMs,
-    best,
+    ok: report.tries.every(({ violated, stoppedAtMs }) => violated.length === 0 && stoppedAtMs === null),
+    ...{ atMs, untilMs, best, illWithoutIncident },
+    incident: {
+      commands: incidentCommandsOf(incident.document, tries.toggled).filter(({ at }) => at <= request.until),
+      rulesOff: incident.document.rules.off,
+    },
     verdict: describeTries(report, nameOf, triesWordsEn, (wait) => formatStatement(wait, english)),
     tries: await Promise.all(compared),
   };

@@ -1,11 +1,18 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { TRIES_MAX } from '../../model/tries.ts';
-import { authorshipAfter, authorsOf } from '../../scenario/document/authorship.ts';
+import { isRestartOf } from '../../scenario/actions/inverse.ts';
+import { authorshipAfter, authorsOf, type AuthoredDocument } from '../../scenario/document/authorship.ts';
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { sameCommand, sortCommands } from '../../scenario/document/commands.ts';
 import { interactiveEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { haveSameCommands, openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { incidentCommandsOf } from '../../scenario/document/incident.ts';
+import {
+  haveSameCommands,
+  openTriesOf,
+  triesOnTimersOf,
+  type OpenTries,
+} from '../../scenario/document/kept-tries.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
@@ -49,7 +56,7 @@ export async function renameTry(controller: Controller, renamed: Try): Done {
 /** Removes a try. If it is on the stage, its commands go too. The last one ends the comparison. */
 export function removeTry(controller: Controller, removed: Try): Done {
   return editTries(controller, ({ tries, all, open, incident }, present) => {
-    const kept = tries.kept.filter((each) => !haveSameCommands(each, removed));
+    const kept = all.filter((each) => !haveSameCommands(each, removed));
     const { document, ...authorship } =
       all.findIndex((each) => haveSameCommands(each, removed)) === open ? incident : present;
     return ok({
@@ -80,8 +87,9 @@ export function setTries(
 ): Done {
   controller.pause();
   showTool(controller, 'tries');
-  return controller.edit((present) => {
+  return controller.edit((present, { history }) => {
     const { document } = present;
+    const toggled = history?.tries && triesOnTimersOf(document, history.tries).toggled;
     const { at } = wanted;
     const authors = authorsOf(present);
     const commands = endsScript
@@ -91,7 +99,12 @@ export function setTries(
     const authored = { document: { ...document, commands }, ...authorshipAfter(present, commands, 'click') };
     const edit = switchingTo(
       [],
-      openTriesOf(authored, { ...wanted, after, timers: timersInUseOf(document).timers }),
+      openTriesOf(authored, {
+        ...wanted,
+        after,
+        timers: timersInUseOf(document).timers,
+        ...(toggled && { toggled }),
+      }),
     );
     return edit.ok ? ok({ ...edit.value, dropsTries: true }) : edit;
   });
@@ -109,14 +122,18 @@ export function addTries(controller: Controller, added: readonly Commands[]): Do
   });
 }
 
-function ownCommandsOf(version: Version): Commands {
+/** Returns the visitor's commands. `continueRun` is not among them, since it is for all tries. */
+export function ownCommandsOf(version: AuthoredDocument): Commands {
   const authors = authorsOf(version);
   return version.document.commands.filter(
     (command, i) => authors[i] !== 'script' && !isContinueRunCommand(command),
   );
 }
 
-function editTries(controller: Controller, plan: (open: OpenTries, present: Version) => Result<Edit>): Done {
+export function editTries(
+  controller: Controller,
+  plan: (open: OpenTries, present: Version) => Result<Edit>,
+): Done {
   return controller.edit((present, { history }) =>
     history?.tries === undefined
       ? fail(say.timeline.noCommand)
@@ -125,7 +142,7 @@ function editTries(controller: Controller, plan: (open: OpenTries, present: Vers
 }
 
 /** Returns the edit that keeps the open try, and puts `commands` in its place. The run lasts at least as long as the tries. */
-function switchingTo(commands: Commands, { tries, all, incident, request }: OpenTries): Result<Edit> {
+export function switchingTo(commands: Commands, { tries, all, incident, request }: OpenTries): Result<Edit> {
   const next = sortCommands([...incident.document.commands, ...commands]);
   const untilUs =
     interactiveEndTime(incident.document) < request.until ? request.until : incident.document.untilUs;
@@ -150,6 +167,20 @@ function told(controller: Controller, result: Awaited<Done>): Awaited<Done> {
 }
 
 /**
+ * Returns the visitor's kill that a restart follows, if the two are one remedy. They are not if nothing else has gone wrong before, for then
+ * the kill is the incident.
+ */
+function stopBeforeRestart(
+  restart: ScenarioCommand,
+  own: Commands,
+  scenario: ScenarioDoc,
+): ScenarioCommand | null {
+  const stop = own[own.indexOf(restart) - 1];
+  if (stop === undefined || !isRestartOf(stop, restart)) return null;
+  return scenario.rules.off.length > 0 || incidentCommandsOf(scenario).indexOf(stop) > 0 ? stop : null;
+}
+
+/**
  * Returns the tries that the visitor's action belongs to. The first time, their fork is the last click up to the playhead. It moves only if a
  * click has just been made before it.
  */
@@ -160,15 +191,16 @@ function triesAfterAction({ past, present, future, tries }: History, now: number
     own.filter((command) => !isTestWrite(command, commands)),
     (command) => command,
   );
-  const [first] =
+  const [last] =
     clicks.findLast(([command]) => command !== undefined && command.at <= now) ?? clicks[0] ?? [];
-  if (first === undefined) return tries ?? null;
+  if (last === undefined) return tries ?? null;
+  const first = stopBeforeRestart(last, own, present.document) ?? last;
   const after = own.filter(({ at }) => at === first.at).indexOf(first);
   const fork = { at: first.at, after, timers: timersInUseOf(present.document).timers };
   if (tries === undefined) return { ...fork, kept: [] };
   const { tries: current } = openTriesOf(present, tries);
   const previous = past.at(-1);
-  const isSame = (command: ScenarioCommand) => sameCommand(command, first);
+  const isSame = (command: ScenarioCommand) => sameCommand(command, last);
   const isNew =
     future.length === 0 && previous?.leftAt !== undefined && !previous.document.commands.some(isSame);
   return isNew && first.at < current.at ? { ...current, ...fork } : current;

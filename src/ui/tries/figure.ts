@@ -19,11 +19,13 @@ const GRID = {
   tickPx: 30,
   label: (ms: number) => (ms === 0 || ms >= 1_000 ? `${ms / 1_000} s` : `${ms} ms`),
 };
+const REGIONS_GRID = { ...GRID, label: (count: number) => (Number.isInteger(count) ? String(count) : '') };
 
 interface Curve {
   readonly name: string;
   readonly colour: string;
   readonly width: number;
+  readonly dashes: readonly number[];
   readonly samples: readonly Sample[];
 }
 
@@ -35,9 +37,11 @@ export function triesFigure(
   colours: Palette,
 ): Shape[] {
   const times = report.timesMs.map((ms) => ms * US_PER_MS);
-  const curves = rows.flatMap(({ name, colour, result, isBest }): Curve[] => {
-    const samples = times.map((at, i) => ({ at, value: result?.curveMs[i] ?? Number.NaN }));
-    return result === null ? [] : [{ name, samples, colour: colours[colour], width: isBest ? 2.4 : 1.5 }];
+  const curves = rows.flatMap(({ name, colour, dashes, result, isBest }): Curve[] => {
+    const samples = times.map((at, i) => ({ at, value: result?.curve[i] ?? Number.NaN }));
+    return result === null
+      ? []
+      : [{ name, samples, dashes, colour: colours[colour], width: isBest ? 2.4 : 1.5 }];
   });
   const values = curves.flatMap(({ samples }) => samples.map(({ value }) => value));
   const box = rect(
@@ -53,7 +57,9 @@ export function triesFigure(
   const top = roundUpToNiceNumber(1.1 * Math.max(1, max(values) ?? 1), [1, 1.5, 2, 3, 4, 6, 8]);
   const bottom = 10 ** Math.floor(Math.log10(clamp(min(values) ?? 1, 0.1, top / 20)));
   const plot: Plot = {
-    ...{ box, grid: GRID, scale: report.plotted === 'lag' ? linearScale(top) : logScale(bottom, top) },
+    box,
+    grid: report.plotted === 'repair' ? REGIONS_GRID : GRID,
+    scale: report.plotted === 'latency' ? logScale(bottom, top) : linearScale(top),
     layers: [
       { is: 'mark', at: report.atMs * US_PER_MS, colour: colours.line, width: 1.5 },
       ...curves.toReversed().map((curve): PlotLayer => ({ is: 'curve', ...curve })),
@@ -71,7 +77,7 @@ export function triesFigure(
   ];
 }
 
-/** Names each curve near its peak, where the name covers no other name and few points. A thin line leads from a distant name to the peak. */
+/** Names each curve near the end of its peak, where the name covers no other name and few points. A dotted grey line, unlike any curve, leads from a distant name to the peak. */
 function labelsOf(
   curves: readonly Curve[],
   plot: Plot,
@@ -90,7 +96,9 @@ function labelsOf(
   return curves.flatMap((curve): Shape[] => {
     const { name, colour } = curve;
     const peak = least(
-      pointsOf(curve).filter(({ x }) => x >= xOfTime(axis, forkAt)),
+      pointsOf(curve)
+        .filter(({ x }) => x >= xOfTime(axis, forkAt))
+        .toReversed(),
       ({ y }) => y,
     );
     if (peak === undefined) return [];
@@ -116,9 +124,9 @@ function labelsOf(
     const leader: Shape = {
       is: 'polyline',
       points: [peak, nearest(place)],
-      colour,
-      width: 0.7,
-      opacity: 0.7,
+      colour: colours.ink3,
+      width: 1,
+      dashes: [1, 2],
     };
     const style = { colour, size: LABEL.px, weight: LABEL.weight, halo: colours.paper };
     return [...(distanceOf(place) > 10 ? [leader] : []), text(words, place.x, place.y + h / 2, style)];

@@ -32,11 +32,20 @@ export async function askWhatWouldHelp(page: Page): Promise<void> {
   if ((await addRemedies(page)) === 0) controller.toast('info', triesStrings().noRemedy);
 }
 
+/** Goes on after Cancel, with the search for remedies if that was cancelled too. */
+export async function playTheRest(page: Page, { request }: OpenTries): Promise<void> {
+  const runner = TriesRunner.of(page);
+  await (runner.wantsRemedies ? addRemedies(page) : runner.play(request));
+}
+
 /** Adds the remedies for the tries' fork, and returns how many there are; null if the tries were cancelled or changed meanwhile. */
 export async function addRemedies(page: Page): Promise<number | null> {
   const open = openTriesOn(page);
-  const report = open && (await TriesRunner.of(page).play(open.request));
+  const runner = TriesRunner.of(page);
+  runner.wantsRemedies = true;
+  const report = open && (await runner.play(open.request));
   if (report === null) return null;
+  runner.wantsRemedies = false;
   await addTries(page.controller, report.remedies);
   return report.remedies.length;
 }

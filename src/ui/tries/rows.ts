@@ -1,12 +1,15 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { withDisplayNames } from '../../model/log.ts';
+import { formatTimeToMs } from '../../model/time.ts';
 import type { TriesReport, TryResult } from '../../model/tries.ts';
 import { cellsOfTry, describeTries } from '../../model/words/tries.ts';
+import { isRestartOf } from '../../scenario/actions/inverse.ts';
 import { realCommandOf } from '../../scenario/actions/real-command.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { incidentCommandsOf } from '../../scenario/document/incident.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
-import type { Try } from '../../scenario/document/tries.ts';
+import type { TriesRequest, Try } from '../../scenario/document/tries.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { triesEn } from '../strings/en/tries.ts';
@@ -18,15 +21,18 @@ import type { PlayedTries } from './runner.ts';
 export const triesStrings = () => lazyStrings('tries', triesEn);
 
 const COLOURS = ['s1', 's2', 's3', 's4', 's5', 's6'] as const;
+/** Once the colours are used up, they come again with dashes. */
+const DASHES = [5, 3];
 
 /** One try as the table and the chart show it. */
 export interface TryRow {
   /** Null for doing nothing. */
   readonly kept: Try | null;
   readonly name: string;
-  /** What an operator would type on a real cluster; null if that is not known. */
+  /** What an operator would type on a real cluster; null if that is not known, or until the run has accepted its commands. */
   readonly realCommand: string | null;
   readonly colour: keyof Palette;
+  readonly dashes: readonly number[];
   readonly isOpen: boolean;
   readonly isBest: boolean;
   /** Null until it has been played. */
@@ -43,23 +49,30 @@ export interface ShownTries {
   readonly verdict: string | null;
 }
 
-/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. */
-export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTries): ShownTries {
+/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. `looks` numbers each try's colour and dashes. */
+export function shownTriesOf(
+  { all, open, request }: OpenTries,
+  played: PlayedTries,
+  looks: readonly number[],
+): ShownTries {
   const words = triesStrings();
   const { scenario } = request;
   const report = isDeepEqual({ ...played.request, tries: request.tries }, request) ? played.report : null;
   const isComplete = played.done === 1 && isDeepEqual(played.request, request);
   const results = report?.tries ?? [];
+  const names = namesOf(all, request);
   const rows = [null, ...all].map((kept, index) => {
     const place = results.findIndex((each) =>
       haveSameCommands({ commands: played.request?.tries[each.index - 1] ?? [] }, kept ?? { commands: [] }),
     );
     const result = results[place] ?? null;
+    const look = looks[index - 1] ?? 0;
     return {
       ...{ kept, result, place: place < 0 ? results.length : place, isOpen: index - 1 === open },
-      name: kept === null ? words.nothing : kept.name || nameOf(kept, scenario),
-      realCommand: realCommandOf(kept?.commands ?? [], scenario),
-      colour: kept === null ? 'ink3' : (COLOURS[(index - 1) % COLOURS.length] ?? 's1'),
+      name: names[index - 1] ?? words.nothing,
+      realCommand: result?.isRefused === false ? realCommandOf(kept?.commands ?? [], scenario) : null,
+      colour: kept === null ? 'ink3' : (COLOURS[look % COLOURS.length] ?? 's1'),
+      dashes: look < COLOURS.length ? [] : DASHES,
       isBest: isComplete && all.length > 0 && place < (report?.best ?? 0),
       cells:
         result === null || report === null
@@ -67,7 +80,8 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
           : cellsOfTry(result, report, words, tell).map((cell) => asOnStage(cell, scenario)),
     } as const;
   });
-  const down = (process: string) => asOnStage(words.down(process), scenario);
+  // The names of the tries are the visitor's own text, so only the sentence on prices gets the stage's names.
+  const costs = (parts: readonly string[]) => asOnStage(words.costs(parts), scenario);
   return {
     ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
     verdict:
@@ -75,11 +89,36 @@ export function shownTriesOf({ all, open, request }: OpenTries, played: PlayedTr
         ? describeTries(
             report,
             (index) => rows[index]?.name ?? '',
-            { ...words, down },
+            { ...words, costs },
             (wait) => sentenceCase(asOnStage(tell(wait), scenario)),
           )
         : null,
   };
+}
+
+/** Names each try. Where two would have the same name, each of their commands is named, with its time. */
+function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
+  const names = all.map((each) => each.name || nameOf(each, scenario));
+  return all.map(({ name, commands }, i) => {
+    const brief = names[i] ?? '';
+    if (names.indexOf(brief) === names.lastIndexOf(brief)) return brief;
+    const words = triesStrings();
+    const steps = commands
+      .filter((command) => !isTestWrite(command, commands))
+      .map((each) =>
+        words.at(labelOf(each, [...scenario.commands, ...commands], scenario), formatTimeToMs(each.at)),
+      );
+    return name === '' ? sentenceCase(words.then(steps)) : `${name} (${i + 1})`;
+  });
+}
+
+/** Names what an incident consists of: its switched-off rules, and its commands up to the end of the tries. */
+export function incidentPartsOf({ request: { scenario, toggled, until } }: OpenTries): string[] {
+  const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= until);
+  return [
+    ...scenario.rules.off.map(triesStrings().incident.ruleOff),
+    ...commands.map((command) => labelOf(command, scenario.commands, scenario)),
+  ];
 }
 
 function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
@@ -91,7 +130,13 @@ function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
         (each) => each.do === kind && 'changefeed' in each && each.changefeed === command.changefeed,
       ),
     );
-  const actions = commands.filter((command) => !isTestWrite(command, commands) && !isImplied(command));
+  // To restart a running process, one kills it first.
+  const isPartOfRestart = (command: ScenarioCommand, next?: ScenarioCommand) =>
+    command.do === 'kill' && next !== undefined && isRestartOf(command, next);
+  const actions = commands.filter(
+    (command, i) =>
+      !isTestWrite(command, commands) && !isImplied(command) && !isPartOfRestart(command, commands[i + 1]),
+  );
   const all = [...scenario.commands, ...commands];
   return sentenceCase(triesStrings().then(actions.map((command) => labelOf(command, all, scenario))));
 }

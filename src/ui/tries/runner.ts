@@ -2,6 +2,7 @@ import { createStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail } from '../../base/result.ts';
 import type { TriesProgress, TriesReport } from '../../model/tries.ts';
+import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { Page } from '../state/page.ts';
@@ -26,6 +27,9 @@ const runners = new WeakMap<Page, TriesRunner>();
 export class TriesRunner {
   readonly store = createStore(() => NOTHING_PLAYED);
   private lent: { readonly engine: SpareEngine; readonly owner: AbortController } | null = null;
+  /** True from a request for remedies until they have been added, so that the request outlasts Cancel. */
+  wantsRemedies = false;
+  private readonly looks = new Map<string, number>();
   private current: { readonly request: TriesRequest; ended?: Promise<void> } | null = null;
 
   static of(page: Page): TriesRunner {
@@ -37,6 +41,7 @@ export class TriesRunner {
   private constructor(private readonly page: Page) {
     page.store.subscribe(({ history }) => {
       if (history?.tries !== undefined || this.lent === null) return;
+      this.wantsRemedies = false;
       this.giveBack();
       this.store.setState(NOTHING_PLAYED);
     });
@@ -51,6 +56,20 @@ export class TriesRunner {
     const job = this.current;
     await job?.ended;
     return job === this.current ? this.store.getState().report : null;
+  }
+
+  /** Returns a number for the look of each try: the one that it has had, or else the lowest that is free. */
+  looksOf(tries: TriesRequest['tries']): number[] {
+    const keys = tries.map((commands) =>
+      commands.map((action) => formatTimedCommand({ at: action.at, action })).join(),
+    );
+    for (const key of this.looks.keys()) if (!keys.includes(key)) this.looks.delete(key);
+    return keys.map((key) => {
+      const taken = new Set(this.looks.values());
+      const look = this.looks.get(key) ?? keys.findIndex((_, i) => !taken.has(i));
+      this.looks.set(key, look);
+      return look;
+    });
   }
 
   cancel(): void {

@@ -12,7 +12,7 @@ import { readPalette, type Palette } from '../theme/palette.ts';
 import { timersLabelText } from '../widgets/timers-switch.tsx';
 import { triesFigure } from './figure.ts';
 import { columnsOfTries } from '../../model/words/tries.ts';
-import { labelOf, triesStrings, type ShownTries } from './rows.ts';
+import { incidentPartsOf, labelOf, triesStrings, type ShownTries } from './rows.ts';
 
 const FIGURE_SIZE = { w: 760, h: 280 };
 /** All styles are inline, since an editor that the page is pasted into drops style sheets. */
@@ -21,7 +21,8 @@ const BODY = {
   maxWidth: 800,
   margin: '32px auto',
   padding: '0 16px',
-};
+  overflowWrap: 'break-word',
+} as const;
 const CODE = { display: 'block', color: '#444', fontSize: 12, fontWeight: 400 };
 const CELL = { padding: '4px 10px', borderBottom: '1px solid #ccc', textAlign: 'left' } as const;
 
@@ -44,8 +45,10 @@ export async function saveTriesPage(page: Page, open: OpenTries, shown: ShownTri
   root.unmount();
 }
 
-function titleOf({ request: { scenario } }: OpenTries): string {
-  return translateStory(scenario.id, scenario.title) || scenario.id;
+/** A story's title need not fit what the visitor has done to it, so it is used only without an incident. */
+function titleOf(open: OpenTries): string {
+  const { id, title } = open.request.scenario;
+  return sentenceCase(triesStrings().shortList(incidentPartsOf(open))) || translateStory(id, title) || id;
 }
 
 /** A postmortem is on white, whatever the page's theme. */
@@ -97,30 +100,32 @@ function SavedPage({
       <div style={{ fontSize: 12, overflowX: 'auto' }}>
         {report && <ShapesSvg size={FIGURE_SIZE} shapes={triesFigure(report, rows, FIGURE_SIZE, colours)} />}
       </div>
-      <table style={{ borderCollapse: 'collapse', fontSize: 14 }}>
-        <tbody>
-          <tr>
-            {columnsOfTries(report, words).map((title) => (
-              <th key={title} style={CELL}>
-                {title}
-              </th>
-            ))}
-          </tr>
-          {rows.map(({ name, realCommand, colour, cells }, i) => (
-            <tr key={i}>
-              <th style={{ ...CELL, color: colours[colour] }}>
-                {name}
-                {realCommand !== null && <code style={CODE}>{realCommand}</code>}
-              </th>
-              {cells.map((cell, column) => (
-                <td key={column} style={CELL}>
-                  {cell}
-                </td>
+      <div style={{ overflowX: 'auto' }}>
+        <table style={{ borderCollapse: 'collapse', fontSize: 14 }}>
+          <tbody>
+            <tr>
+              {columnsOfTries(report, words).map((title) => (
+                <th key={title} style={CELL}>
+                  {title}
+                </th>
               ))}
             </tr>
-          ))}
-        </tbody>
-      </table>
+            {rows.map(({ name, realCommand, colour, cells }, i) => (
+              <tr key={i}>
+                <th style={{ ...CELL, color: colours[colour] }}>
+                  {name}
+                  {realCommand !== null && <code style={CODE}>{realCommand}</code>}
+                </th>
+                {cells.map((cell, column) => (
+                  <td key={column} style={CELL}>
+                    {cell}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
       <h2>{words.page.limits}</h2>
       <ul>
         {words.page.limitTexts.map((limit) => (

@@ -32,7 +32,7 @@ export function TriesTable({ rows, report }: ShownTries) {
 }
 
 function Row({
-  row: { kept, name, realCommand, colour, isOpen, isBest, cells },
+  row: { kept, name, realCommand, colour, dashes, isOpen, isBest, cells },
   columns,
 }: {
   row: TryRow;
@@ -53,7 +53,7 @@ function Row({
             title={words.open(name)}
             onClick={() => void openTry(controller, kept?.commands ?? [])}
           >
-            <LegendLine stroke={{ colour: colours[colour], width: 3 }} length={14} />
+            <LegendLine stroke={{ colour: colours[colour], width: 3, dashes }} length={14} />
             <span>{name}</span>
           </button>
         )}

@@ -10,7 +10,8 @@ import { lengthenTries } from '../state/tries.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { triesFigure } from './figure.ts';
-import { addRemedies } from './help.ts';
+import { addRemedies, playTheRest } from './help.ts';
+import { IncidentList } from './incident-list.tsx';
 import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
 import { TriesRunner } from './runner.ts';
 import { saveTriesPage } from './saved-page.tsx';
@@ -37,7 +38,7 @@ function Comparison({ open }: { open: OpenTries }) {
   const { request } = open;
   useEffect(() => void runner.play(request), [runner, request]);
   const words = triesStrings();
-  const shown = shownTriesOf(open, played);
+  const shown = shownTriesOf(open, played, runner.looksOf(request.tries));
   const { verdict } = shown;
   const isUntried = (commands: Try['commands']) =>
     !open.all.some((each) => haveSameCommands(each, { commands }));
@@ -53,6 +54,7 @@ function Comparison({ open }: { open: OpenTries }) {
       <div>
         <Figure shown={shown} />
         <section>
+          <IncidentList open={open} />
           <output className="chart-voice">
             {verdict ?? problem ?? words.working(Math.floor((100 * played.done) % 100))}
           </output>
@@ -66,7 +68,7 @@ function Comparison({ open }: { open: OpenTries }) {
               ])}
             </span>
             {verdict === null && problem === null && button(words.cancel, () => runner.cancel())}
-            {verdict === null && problem !== null && button(words.resume, () => runner.play(request))}
+            {verdict === null && problem !== null && button(words.resume, () => playTheRest(page, open))}
             {hasMoreRemedies && button(say.timeline.help, () => addRemedies(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
             {verdict !== null && button(words.save, () => saveTriesPage(page, open, shown))}

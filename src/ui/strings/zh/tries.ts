@@ -1,4 +1,4 @@
-import { formatRoundedMs } from '../../../model/words/amounts.ts';
+import { formatRoundedMs, kilobytes } from '../../../model/words/amounts.ts';
 import type { TriesStrings } from '../en/tries.ts';
 
 const usualAfter = (ms: number) => (ms === 0 ? '一切立即恢复正常' : `${formatRoundedMs(ms)} 后一切恢复正常`);
@@ -7,6 +7,17 @@ export const triesZh: TriesStrings = {
   nothing: '什么也不做',
   quote: (name) => `“${name}”`,
   sentences: (parts) => parts.join(''),
+  shortList: (parts) =>
+    parts.slice(0, 3).join('；') + (parts.length > 3 ? `；另有 ${parts.length - 3} 项` : ''),
+  cluster: '集群',
+  violatedAnyway: (checks) => `若什么也不做，会违反 ${checks.join('、')}。`,
+  violatedBy: (names) => `${names.join('、')}会破坏一项保证。`,
+  stoppedBeforeFork: (ms) => `内存预算在 ${formatRoundedMs(ms)} 终止了运行，此时尝试还没有开始。`,
+  stoppedByMemory: (names) => `内存预算提前终止了${names.join('、')}。`,
+  cannotTell: (subjects) =>
+    `Raftide 无法判断什么才算正常：即使没有事故，${subjects.join('、')} 也有问题。因此这里的“正常”只表示没有任何阻塞。`,
+  leftOut: (subjects) =>
+    `即使没有这起事故，${subjects.join('、')} 也有问题。Raftide 无法判断它怎样才算正常，只评判其余部分。`,
   stays: '没有异常：什么也不做，一切照常。',
   heals: (ms) => `若什么也不做，${usualAfter(ms)}。`,
   lasts: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后问题仍在。`,
@@ -17,13 +28,15 @@ export const triesZh: TriesStrings = {
   best: (name, ms) => `${name}最好：${usualAfter(ms)}。`,
   tie: (names, ms) => `${names.join('、')}不相上下。采用第一个，${usualAfter(ms)}。`,
   waitingKeepsUp: (ms) => `就写入和同步延迟而言，没有哪次尝试胜过等待：无需干预，${usualAfter(ms)}。`,
-  staysUsual: '写入和同步延迟照常。',
+  noWait: '写入和 changefeed 都没有受阻。',
+  remains: (parts) => `但${parts.join('，')}。`,
+  speedsUp: (name) => `${name}最好，因为它留下的影响更小。`,
   wholeWith: (name, ms) => `采用${name}，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
   wholeAlone: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
   staysShort: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后仍有 Region 缺副本。`,
-  littleData: '这里数据量很小，补副本的耗时主要取决于 PD 的计时器和限速。',
-  isFree: '没有其他代价。',
-  costs: (parts) => `代价：${parts.join('，')}。`,
+  isFree: '模型中看不出代价。',
+  modelLeavesOut: (costs) => `模型没有考虑${costs.join('、')}。`,
+  costs: (parts) => `代价：${parts.join('；')}。`,
   withoutService: (ms) => `服务中断多 ${formatRoundedMs(ms)}`,
   failedWrites: (count) => `失败的写入多 ${count} 次`,
   violated: (checks) => `违反 ${checks.join('、')}`,
@@ -32,6 +45,27 @@ export const triesZh: TriesStrings = {
   stopped: (changefeed) => `${changefeed} 仍处于停止状态`,
   deleted: (store) => `store ${store} 永久下线`,
   lessLoad: (times) => `负载保持在 × ${times}`,
+  givenUp: (store) => `store ${store} 永久下线，只存在于它上面的写入随之丢失`,
+  evicted: (store) => `解除驱逐之前，store ${store} 不担任 leader`,
+  drained: (process) => `重启之前，${process} 不接收任务`,
+  leaderRule: (zone, where) => `leader ${where === 'in' ? '留在' : '不进入'} ${zone}`,
+  added: (process) => `${process} 要多占一台机器`,
+  setting: (name, value) => `${name} 保持为 ${value}`,
+  unmodelled: {
+    scans: '更快的扫描给 store 带来的负载',
+    snapshots: '更多快照给 store 磁盘带来的负载',
+    memory: '这在 store 上占用的内存',
+  },
+  notModelled: (cost) => `未建模：${cost}`,
+  remaining: {
+    latency: ({ a, b }) => `写入耗时 ${formatRoundedMs(b)}，而不是 ${formatRoundedMs(a)}`,
+    readLatency: ({ subject, a, b }) =>
+      `“${subject}”的读取耗时 ${formatRoundedMs(b)}，而不是 ${formatRoundedMs(a)}`,
+    crossZoneBytes: ({ a, b }) => `每次写入跨可用区发送 ${kilobytes(b)}，而不是 ${kilobytes(a)}`,
+    readBytes: ({ subject, a, b }) =>
+      `“${subject}”每次读取跨可用区发送 ${kilobytes(b)}，而不是 ${kilobytes(a)}`,
+  },
+  stoppedAt: (ms) => `内存预算在 ${formatRoundedMs(ms)} 终止了运行`,
   notCarriedOut: (why) => `未执行：${why}`,
   worse: '比什么也不做更差',
   never: '尚未恢复',
@@ -50,7 +84,15 @@ export const triesZh: TriesStrings = {
   empty: '先操作集群，再按“换个办法”。各次尝试会在这里比较。',
   next: (at) => `在 ${at} 再次操作，即可增加一次尝试。`,
   then: (names) => names.join('，然后'),
-  plotted: { lag: '同步延迟', latency: '最慢的写入' },
+  plotted: { lag: '同步延迟', latency: '最慢的写入', repair: '缺副本的 Region' },
+  at: (action, time) => `在 ${time} ${action}`,
+  incident: {
+    is: (parts) => `事故：${parts}`,
+    none: '没有事故',
+    explained: '“正常”指同一次运行在没有事故时的表现。常规命令在那里同样执行。',
+    ruleOff: (rule) => `关闭 ${rule}`,
+    roles: { incident: '事故', routine: '常规', remedy: '办法' },
+  },
   figure: (plotted) => `${plotted}随时间的变化，每次尝试一条曲线`,
   working: (percent) => `正在运行各次尝试：${percent} %`,
   cancelled: '还有尝试没有运行。',
@@ -74,7 +116,7 @@ export const triesZh: TriesStrings = {
       '这些数字来自 Raftide，一个类 TiKV 系统的模拟器，并非在真实集群上测得。',
       '模拟的集群数据量很小，因此时间主要反映定时器和限额。真实的扫描或快照耗时更长。',
       '每次尝试是一个种子下的一次运行。可能源于随机选举超时的领先，只有再次出现才算数。',
-      '同步延迟、写入延迟和写入速率都接近事故之前，并保持三个选举超时，才算一切恢复正常。',
+      '同步延迟、写入延迟和写入速率都接近没有事故时的同一次运行，并保持三个选举超时，才算一切恢复正常。',
     ],
     link: '在 Raftide 中打开这些尝试',
   },

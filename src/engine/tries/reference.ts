@@ -1,0 +1,95 @@
+import type { ExperimentFigures } from '../../model/experiment.ts';
+import { isReadClientEffect, type Effect } from '../../model/outcome.ts';
+import type { SimTime } from '../../model/time.ts';
+import { REMAINING_FIGURES, WHOLE_CLUSTER, type RemainingEffect } from '../../model/tries.ts';
+import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
+import { firstBankWorkload } from '../../scenario/workloads/traits.ts';
+import { metricDifferencesOf, reproducedDifferences } from '../outcome/effects.ts';
+import type { HealthSample } from '../outcome/health.ts';
+import { lastTroubleOf, usualOf, type RecoveryCriteria, type Usual } from '../outcome/recovered.ts';
+import type { RecordedRun } from './recorded-run.ts';
+
+/** A difference remains only if it shows in most of this many parts of the time. That guards against chance, as Compare's repeated pairs do. */
+const PARTS = 3;
+/** A part with fewer writes can neither confirm a difference nor refute it. */
+const PART_WRITES_MIN = 10;
+
+/** The run without the incident, played as far as the tries. It says what is usual after the fork. */
+export class Reference {
+  private readonly usual: readonly Usual[];
+  /** The changefeeds and views, or `WHOLE_CLUSTER`, that are in trouble here too. */
+  readonly ill: readonly string[];
+
+  constructor(
+    private readonly recorded: RecordedRun,
+    private readonly at: SimTime,
+  ) {
+    const { run, health } = recorded;
+    this.usual = usualOf(health.samples, run.watch.thresholds, firstBankWorkload(run.scenario) !== undefined);
+    const waiting = health.samples
+      .filter((sample) => sample.at > at)
+      .flatMap(({ waits }) => [...waits].flatMap(([subject, kind]) => (kind === 'lasting' ? subject : [])));
+    const provesNothing = run.state === 'full' || recorded.outcome().safety.violated.length > 0;
+    this.ill = [...new Set([...(provesNothing ? [WHOLE_CLUSTER] : []), ...waiting])];
+  }
+
+  /**
+   * Returns what counts as usual, given the run in which nothing is done. What is ill here too is left out if anything else suffers, and so
+   * is a changefeed that began after another ill one: pausing a new changefeed is a fair remedy for an older one, but not for itself.
+   */
+  criteriaFor(untouched: readonly HealthSample[]): RecoveryCriteria {
+    const { ill } = this;
+    const withoutIll = this.criteriaWithoutIll(untouched);
+    const { lagAt, serviceAt } = lastTroubleOf(untouched, this.at, withoutIll);
+    if ((lagAt ?? serviceAt) !== null) return withoutIll;
+    const beganAt = (subject: string) => this.recorded.run.schedule.askedAt.get(subject) ?? 0;
+    const oldest = ill.filter((subject) => beganAt(subject) === Math.min(...ill.map(beganAt)));
+    return { ...withoutIll, judgedByWaits: oldest, leftOut: ill.filter((each) => !oldest.includes(each)) };
+  }
+
+  /**
+   * Returns how a run stays worse than this one after its last trouble, by Compare's own rules. Such a difference holds nothing up, as when
+   * leaders have moved further from the clients. A reference that is ill itself is no measure of that.
+   */
+  remainingIn(other: RecordedRun): RemainingEffect[] {
+    const { recorded, at } = this;
+    if (this.ill.length > 0) return [];
+    const { samples } = other.health;
+    const { lagAt, serviceAt } = lastTroubleOf(samples, at, this.criteriaWithoutIll(samples));
+    const from = Math.max(at, lagAt ?? 0, serviceAt ?? 0);
+    const to = Math.min(other.run.world.now, recorded.run.world.now);
+    const { electionUs, waitsUs } = recorded.run.watch.thresholds;
+    if (to - from < (from > at ? HOLD_ELECTIONS * electionUs : PARTS)) return [];
+    const figuresOf = (start: SimTime, end: SimTime) =>
+      [recorded, other].map(({ run, meter }) => meter.figures(run, start, end)) as [
+        ExperimentFigures,
+        ExperimentFigures,
+      ];
+    const [usual, own] = figuresOf(from, to);
+    // The readers are measured only from the fork on, so an outage after it would distort their means.
+    const [a, b] = from > at ? [usual, own] : [withReaders(usual, recorded), withReaders(own, other)];
+    const edgeOf = (part: number) => from + Math.floor(((to - from) * part) / PARTS);
+    const ofParts = Array.from({ length: PARTS }, (_, part) => figuresOf(edgeOf(part), edgeOf(part + 1)))
+      .filter((pair) => pair.every(({ writes }) => writes >= PART_WRITES_MIN))
+      .map((pair) => metricDifferencesOf(...pair, waitsUs));
+    const isLasting = (effect: Effect) =>
+      isReadClientEffect(effect) ||
+      2 * ofParts.filter((others) => reproducedDifferences([effect], others).length > 0).length >=
+        ofParts.length;
+    return metricDifferencesOf(a, b, waitsUs).filter(
+      (effect): effect is RemainingEffect =>
+        effect.b > effect.a &&
+        REMAINING_FIGURES.some((figure) => figure === effect.figure) &&
+        isLasting(effect),
+    );
+  }
+
+  private criteriaWithoutIll(untouched: readonly HealthSample[]): RecoveryCriteria {
+    const { electionUs } = this.recorded.run.watch.thresholds;
+    return { usual: this.usual, electionUs, untouched, leftOut: this.ill, judgedByWaits: [] };
+  }
+}
+
+function withReaders(figures: ExperimentFigures, { reads }: RecordedRun): ExperimentFigures {
+  return reads === null ? figures : { ...figures, readers: reads.sample() };
+}

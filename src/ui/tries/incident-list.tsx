@@ -1,0 +1,43 @@
+import { useMemo, useState } from 'react';
+import { formatTimeToMs } from '../../model/time.ts';
+import type { OpenTries } from '../../scenario/document/kept-tries.ts';
+import { usePage } from '../state/context.ts';
+import { commandRolesOf, setCommandRole, type CommandRole } from '../state/incident.ts';
+import { sentenceCase } from '../strings/format.ts';
+import { incidentPartsOf, labelOf, triesStrings } from './rows.ts';
+
+/** Names the incident in one line. Opened, it lets the visitor say what each command is. */
+export function IncidentList({ open }: { open: OpenTries }) {
+  const { controller } = usePage();
+  const [isOpen, setOpen] = useState(false);
+  const roles = useMemo(() => (isOpen ? commandRolesOf(open) : []), [isOpen, open]);
+  const { shortList, incident: words } = triesStrings();
+  const { scenario } = open.request;
+  const parts = incidentPartsOf(open);
+  return (
+    <details className="tries-incident" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{parts.length === 0 ? words.none : words.is(shortList(parts))}</summary>
+      <p>{words.explained}</p>
+      <ul>
+        {roles.map((each, i) => (
+          <li key={i}>
+            <label>
+              <select
+                className="field"
+                value={each.role}
+                onChange={({ target }) => void setCommandRole(controller, each, target.value as CommandRole)}
+              >
+                {each.choices.map((role) => (
+                  <option key={role} value={role}>
+                    {words.roles[role]}
+                  </option>
+                ))}
+              </select>
+              {`${formatTimeToMs(each.command.at)}: ${sentenceCase(labelOf(each.command, scenario.commands, scenario))}`}
+            </label>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
