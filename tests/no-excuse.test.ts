@@ -7,7 +7,8 @@ import { storyOf } from '../src/engine/testing.ts';
 import type { Report } from '../src/model/report.ts';
 import { PD_OPTIONS, pdOptionTimeBounds } from '../src/model/settings/pd-options.ts';
 import { STORE_OPTIONS, storeOptionSpec, storeOptionText } from '../src/model/settings/store-options.ts';
-import { drawsOf } from './matrix.ts';
+import type { TriesComparison } from '../src/model/tries.ts';
+import { drawsOf, TEST_ALL } from './matrix.ts';
 
 const RAW_SINKS = ['tikv://', 'kafka://kafka-1:9092/t?protocol=open-protocol', 'blackhole://'];
 const VIEW_SINKS = ['index-value', 'table'].map(
@@ -117,6 +118,25 @@ function argumentsOf(
   ];
 }
 
+/** Plays the `--do` commands of a run as one try from its start, and expects the violations of that run. */
+async function expectSameFailureAsTry([, ...argv]: readonly string[], violated: readonly string[]) {
+  const isCommand = (i: number) => argv[i] === '--do' || argv[i - 1] === '--do';
+  const commands = argv.filter((word, i) => isCommand(i) && word !== '--do');
+  const args = [
+    'tries',
+    ...argv.filter((_, i) => !isCommand(i)),
+    '--at',
+    '50ms',
+    '--try',
+    commands.join('; '),
+  ];
+  const { code, out, err } = await cli(args, { real: true });
+  expect(code, err).toBe(1);
+  const { ok, tries } = JSON.parse(out) as TriesComparison;
+  const own = tries.find((each) => each.commands.length > 0);
+  expect.soft({ ok, violated: own?.violated }, args.join(' ')).toEqual({ ok: false, violated });
+}
+
 afterEach(() => vi.restoreAllMocks());
 
 test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120_000 }, async (run) => {
@@ -137,6 +157,9 @@ test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120
     if (!isFound) continue;
     foundCount++;
     expect.soft({ code, ok }, argv.join(' ')).toEqual({ code: 1, ok: false });
+    // Tries take three runs, so only some failures go through them.
+    if (TEST_ALL || foundCount % 6 === 1)
+      await expectSameFailureAsTry([...argv, '--off', run.rule], outcome.safety.violated);
   }
   // A command may change the run so that the bug does not strike, so only some runs count.
   expect(foundCount).toBeGreaterThanOrEqual((seeds.length * kinds.length) / 4);
