@@ -82,6 +82,6 @@ test('a layout keeps the leaders off a store from which they are evicted', () =>
   const layout = layoutOf(clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch), evicted));
   const played = simulateLayoutJob({ layout, load: 'raw', seed: 1, run: 'slow:az-1/az-2' });
   const zones = played.ok && played.value.run.is === 'failure' ? played.value.run.leaderZones : ['az-1'];
-  expect(layout.cluster.regions?.some(({ leader }) => leader <= 3)).toBe(true);
+  expect(layout.cluster.regions?.some(({ leader }) => [11, 12, 13].includes(leader))).toBe(true);
   expect(zones).not.toContain('az-1');
 });
