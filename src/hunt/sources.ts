@@ -13,6 +13,7 @@ import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
 import { type RandomScenarioOutline, RANDOM_SCENARIO_OUTLINES, outlinesForTopics } from './draw/outlines.ts';
+import { EXCLUDED_SETTING_VALUES } from './draw/settings.ts';
 import { commandKindOf } from './job.ts';
 import { canRulesApplyToScenario } from './features.ts';
 
@@ -83,6 +84,7 @@ export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSourc
   const ruleScenarios = scenariosOf(rules.map(({ story }) => story));
   const isAllowed = (scenario: ScenarioDoc) =>
     canRulesApplyToScenario(rules, scenario) &&
+    !hasUnsafeSetting(scenario, rules) &&
     !ruleScenarios.some((story) => story === scenario || copies(scenario, story));
   const topics = rules.flatMap(topicsOf);
 
@@ -112,6 +114,17 @@ export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSourc
       : [{ use: 'incidents', scenarios, share: SOURCE_SHARES_PERCENT.incidents } as const]),
     ...withLeads({ use: 'drawn', plots: outlinesForTopics(topics), share: SOURCE_SHARES_PERCENT.drawn }),
   ];
+}
+
+/** True if a story has a setting that gives up a guarantee, and that `rules` do not need. Its trials would fail with the rules on too. */
+function hasUnsafeSetting({ config }: ScenarioDoc, rules: readonly RuleSpec[]): boolean {
+  const neededSettings = rules.flatMap(({ given = [] }) => given);
+  return Object.entries(config).some(([group, settings]: [string, object]) =>
+    Object.entries(settings).some(([name, value]) => {
+      const setting = `${group}.${name}=${String(value)}`;
+      return setting in EXCLUDED_SETTING_VALUES && !neededSettings.includes(`config.${setting}`);
+    }),
+  );
 }
 
 function withLeads(base: TrialSource & { readonly use: 'drawn' | 'races' }): readonly TrialSource[] {

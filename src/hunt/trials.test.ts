@@ -7,6 +7,7 @@ import { libraryDoc } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { canRulesApplyToScenario } from './features.ts';
 import { commandKindOf } from './job.ts';
+import { trialSourcesFor } from './sources.ts';
 import type { HuntPlan } from './state.ts';
 import { TrialPlanner } from './trials.ts';
 import { varyScenarioRandomly, withOneIncident } from './vary.ts';
@@ -80,4 +81,12 @@ test('a hunt without a rule plans valid races beside its drawn scenarios, and on
   expect(all.filter((scenario) => !isRace(scenario)).length).toBeGreaterThan(50);
   expect(all.filter(isRace).flatMap((scenario) => validate(scenario) ?? [])).toEqual([]);
   expect(planned(['R-FLUSH-MERGE']).filter(isRace)).toEqual([]);
+});
+
+test('a hunt starts from no story that fails by its settings alone', () => {
+  const stories = RULES.flatMap((rule) => trialSourcesFor([rule])).flatMap((source) =>
+    source.use === 'script' ? source.scenario : [],
+  );
+  expect(stories.map(({ id }) => id)).toContain('first-light');
+  expect(stories.filter(({ config: { raft } }) => !raft.checkQuorum || !raft.preVote)).toEqual([]);
 });

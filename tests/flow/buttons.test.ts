@@ -19,6 +19,8 @@ type Expected = readonly [forUs: number, needs: readonly string[] | null];
 const SPLIT: Expected = [200 * MS, ['append: split', 'MsgRequestVote', 'TsoResponse']];
 const MOVE: Expected = [200 * MS, ['MsgTimeoutNow', 'it leads', 'TsoRequest', 'TsoResponse']];
 const TAKE_OVER = ['is gone', 'subscribe', 'scanned', 'run again'];
+/** A change of route is shown by the workload's next entry. */
+const NEW_ROUTE = ['store_1->>store_5: append', 'store_5->>store_1: ack'];
 const NONE: Expected = [200 * MS, null];
 
 /** A story of each design, a moment in it, and its buttons in order. */
@@ -65,8 +67,8 @@ const DESIGNS: readonly (readonly [story: string, at: number, Readonly<Record<st
     {
       // Stores 4 to 6 have the learners.
       move: [200 * MS, ['MsgTimeoutNow', 'append: new term', 'store_[13]->>store_2: ack']],
-      'kill-agent': NONE,
-      'cut-agent': NONE,
+      'kill-agent': [400 * MS, NEW_ROUTE],
+      'cut-agent': [400 * MS, NEW_ROUTE],
       split: [
         100 * MS,
         [
@@ -120,7 +122,8 @@ describe.each(partOf(DESIGNS, 2))('in %s', (id, at, buttons) => {
       if (found === null) return;
       const text = flowToMermaid(found.diagram);
       expect(text).toMatch(new RegExp((needs ?? []).join('[^]*')));
-      expect(text).not.toMatch(/client|append: (write|transaction)|store_\d->>capture_.: row/);
+      if (needs !== NEW_ROUTE)
+        expect(text).not.toMatch(/client|append: (write|transaction)|store_\d->>capture_.: row/);
       expect(lanesEndingOnErrors(found.flow)).toEqual([]);
       expect(unaskedIn(found.flow)).toEqual([]);
     },

@@ -12,6 +12,7 @@ import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
 import { readClientsAt, staleReadsLeftUs } from '../../src/ui/reads/readers.ts';
 import { targetBarWords } from '../../src/ui/stage/target-bar-words.ts';
 import { tell } from '../../src/ui/strings/index.ts';
@@ -184,4 +185,35 @@ test('Move leader acts on the Region of its label, right after Split and Merge',
   await runActionButtonVerb(tab.controller, 'move');
   const moved = tab.state.commands.find((each) => each.do === 'transferLeader');
   expect(label).toMatchObject({ action: { do: 'transferLeader', region: must(moved, 'a transfer').region } });
+});
+
+describe('after two of three stores have died', () => {
+  const kills = [
+    [1, 'kill process=store-1'],
+    [1, 'kill process=store-2'],
+  ] as const;
+
+  test('no row of the table makes a restart look like harm', () => {
+    const engine = clicked('a-store-dies', ...kills, [3, 'restart process=store-1']);
+    engine.advance(7 * US_PER_S);
+    const { experiment } = narrateRun(engine, storyOf('a-store-dies'), 400_000, 10 * US_PER_S);
+    const rows = withAndWithoutActionRows(must(experiment, 'a comparison'), 'cf-1');
+    expect(rows.map(({ name }) => name)).toContain('Without service');
+    for (const { name, cells } of rows)
+      expect(Number.parseFloat(cells[0]), name).toBeLessThan(Number.parseFloat(cells[1]));
+  });
+
+  test('the sentence tells of writes that have failed', () => {
+    const engine = clicked('a-store-dies', ...kills);
+    engine.advance(65 * US_PER_S);
+    expect(narrateRun(engine, storyOf('a-store-dies')).plain).toMatch(/are down\..* \d+ writes have failed/);
+  });
+});
+
+test('the sentence about a lost disk says that Regions are short of a replica', () => {
+  const engine = clicked('a-store-dies', [0.5, 'evictLeader store=3'], [2, 'loseDisk store=3']);
+  engine.advance(2.5 * US_PER_S);
+  expect(narrateRun(engine, storyOf('a-store-dies')).plain).toContain(
+    '6 Regions are still short of a replica',
+  );
 });

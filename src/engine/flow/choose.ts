@@ -1,7 +1,7 @@
 import type { MessageFlowSpec } from '../../model/flow.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TraceRecord } from '../../model/trace.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { messageSummarizer } from './content.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
@@ -52,6 +52,22 @@ export function chooseMessagesOfProcesses(
   const choice = new Choice(items, subject, from);
   choice.addMatching((part) => part.at <= to && [part.from, part.to].some((id) => processes.includes(id)));
   return choice.parts.filter(({ kind }) => !/^pd\.(tso|scan-regions)/.test(kind));
+}
+
+/**
+ * Chooses the first log entry that a leader sends after it has changed a store's agent, with its copies and acks. Routes change between
+ * entries, so no message leads to the change, and the workload's next entry is what shows it.
+ */
+export function chooseMessagesOfNewRoute(
+  items: readonly RecordedQueueItem[],
+  subject: MessageFlowScope,
+  { region, to }: EventOf<'raft.agent-changed'>,
+  changedAt: SimTime,
+): MessagePart[] {
+  const choice = new Choice(items, subject, changedAt);
+  choice.addFirstAppend(region, `store-${to}`, changedAt);
+  choice.addCopies(subject.learners ?? []);
+  return choice.parts;
 }
 
 /**
@@ -226,6 +242,19 @@ class Choice {
       const reply = this.replyTo(request);
       if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosenParts.add(reply);
     }
+  }
+
+  /** Adds to the diagram how `process` gets the first entry of a Region that nobody was sent before `since`, and its ack. */
+  addFirstAppend(region: RegionId, process: ProcessId, since: SimTime): void {
+    const parts = this.all.filter((part) => part.raft?.group === region);
+    const earlierEntries = new Set(parts.filter((part) => isAppend(part) && part.at < since).map(entryOf));
+    const append = parts.find(
+      (part) =>
+        isAppend(part) && part.to === process && part.at > since && !earlierEntries.has(entryOf(part)),
+    );
+    const ack =
+      append && parts.find((part) => isAck(part) && part.from === process && part.at >= append.dueAt);
+    for (const part of [append, ack]) if (part !== undefined) this.chosenParts.add(part);
   }
 
   addMatching(isWanted: (part: MessagePart) => boolean): void {

@@ -4,7 +4,12 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { chooseMessagesOfProcesses, chooseMessagesOfTxn, chooseMessagesToDraw } from './choose.ts';
+import {
+  chooseMessagesOfNewRoute,
+  chooseMessagesOfProcesses,
+  chooseMessagesOfTxn,
+  chooseMessagesToDraw,
+} from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
@@ -65,6 +70,12 @@ function flowAlong(
   const tools = processes.filter(({ kind }) => kind === 'recovery-tool').map(({ id }) => id);
   const chooseParts = () => {
     if (action.do === 'recover') return chooseMessagesOfProcesses(items, subject, tools, from, to);
+    const change = recording.records.find(
+      ({ at, event }) => at === to && event.kind === 'raft.agent-changed',
+    );
+    // A change of agents is drawn only if nothing else happened, such as an election.
+    if (change?.event.kind === 'raft.agent-changed' && steps.every(({ at }) => at === from || at === to))
+      return chooseMessagesOfNewRoute(items, subject, change.event, change.at);
     if (!('txn' in action)) return chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
     const startTs = startTsOf(action.txn, recording);
     const ofTxn = startTs === undefined ? [] : chooseMessagesOfTxn(items, subject, anchors, startTs, from);

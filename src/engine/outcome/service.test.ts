@@ -213,3 +213,18 @@ test('the time without service is the length of the union of the gaps', async ()
     }),
   );
 });
+
+test('a bank that queues for locks between distant zones is slow, but has service', () => {
+  const far =
+    'cluster.distances=[{"between":["az-1","az-2"],"roundTripUs":"80ms"},{"between":["az-1","az-3"],"roundTripUs":"80ms"}]';
+  const bank = 'workload=[{"kind":"bank","id":"bank","threads":8,"accounts":10}]';
+  const { service } = outcomeOf(storyWithoutCommands('txn-deadlock', 8), [], [far, bank]);
+  expect(service.latency?.maxMs).toBeGreaterThan(1_500);
+  expect([service.blockedThreads, service.failed, service.withoutServiceMs]).toEqual([0, 0, 0]);
+});
+
+test('a sink that is so slow that its checkpoint hardly moves waits for more capacity', () => {
+  const slow = ['config.database.cores=1', 'config.database.rowUs=50ms'];
+  const { delivery } = outcomeOf(storyWithoutCommands('sql-sink', 5), [], slow);
+  expect(delivery[0]?.cause?.end).toBe('capacity');
+});

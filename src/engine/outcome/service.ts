@@ -9,7 +9,9 @@ import { isAnswer } from '../../model/request.ts';
 import type { RequestEvent, WriteResultKind, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { TraceEvent } from '../../model/trace.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
@@ -47,13 +49,18 @@ interface OpenWrite {
   readonly awaited: (UnservedKeyRange & { readonly zone: ZoneId }) | null;
   /** When another write to the keys that this write waits for was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
-  /** The write's age when it last made progress; 0 except for the statements of named transactions. */
+  /** The write's age when it last made progress; a named transaction's statement ended, or it met another lock. */
   readonly servedUs: number;
   /** Up to this age, a pending write counts only as slow. Beyond it, the write's whole wait counts as time without service. */
   readonly graceUs: number;
   readonly isRetried: boolean;
-  /** The row whose lock the write ran into last, and when it first and last did so. */
-  readonly lock: { readonly key: string; readonly from: SimTime; readonly to: SimTime } | null;
+  /** The row whose lock the write ran into last, that lock's holder, and when it first and last ran into a lock. */
+  readonly lock: {
+    readonly key: string;
+    readonly holderTs: Ts;
+    readonly from: SimTime;
+    readonly to: SimTime;
+  } | null;
 }
 
 /**
@@ -69,6 +76,8 @@ const WATCHED_MAX = 16;
  */
 const SLOW_THRESHOLD_US = US_PER_S;
 const LOCK_WAIT_LIMIT_US = 3 * US_PER_S;
+/** A lock's holder may itself wait for others. Between distant zones, a wait for it may take the round trips of this many transactions more. */
+const QUEUED_TXNS = 3;
 const LOCK_SEEN_US = US_PER_S;
 
 /** Counts every attempt to write, and the periods in which they had no service. */
@@ -150,9 +159,10 @@ export class WriteAvailabilityMeter {
         if (event.error[0] === 'failure.no-timestamps') this.onRefused(event, world);
         return;
       case 'txn.blocked':
+        this.onLocked(event.request, event.key, event.lockTs, world.now);
+        return;
       case 'txn.waits':
-        this.setGrace(event.request, LOCK_WAIT_LIMIT_US, world.now);
-        this.onLocked(event.request, event.key, world.now);
+        this.onLocked(event.request, event.key, event.holderTs, world.now);
         return;
       case 'process.crashed':
       case 'process.paused':
@@ -322,7 +332,9 @@ export class WriteAvailabilityMeter {
   }
 
   private graceOf(us: number): number {
-    return Math.max(this.thresholds.waitsUs, Math.min(us, this.thresholds.electionUs));
+    const { waitsUs, electionUs } = this.thresholds;
+    const queueUs = us === LOCK_WAIT_LIMIT_US ? QUEUED_TXNS * Math.max(0, waitsUs - WAIT_THRESHOLD_US) : 0;
+    return Math.max(waitsUs, Math.min(us, electionUs)) + queueUs;
   }
 
   /** Changes how long a write may wait before it counts as time without service. A write that already counts as such is left alone. */
@@ -341,13 +353,17 @@ export class WriteAvailabilityMeter {
     return !isReadClient(id) && (this.upstream !== 'left' || cluster !== 'upstream');
   }
 
+  /** How long a read may take before its thread counts as blocked. It may wait for locks, as a write does. */
+  private get blockedAfterUs(): number {
+    return Math.max(this.thresholds.electionUs, this.graceOf(LOCK_WAIT_LIMIT_US));
+  }
+
   private blockedIn(process: Process, now: SimTime): number {
     if (process.health === 'down') return 0;
     return clientActor(process)
       .busyThreads()
       .filter(
-        ({ thread }) =>
-          !this.open.has(thread.request) && now - thread.invokedAtUs > this.thresholds.electionUs,
+        ({ thread }) => !this.open.has(thread.request) && now - thread.invokedAtUs > this.blockedAfterUs,
       ).length;
   }
 
@@ -415,10 +431,14 @@ export class WriteAvailabilityMeter {
     tell({ is: 'retried', n: this.events++, at, request });
   }
 
-  private onLocked(request: number, key: string, now: SimTime): void {
-    const write = this.open.get(request);
-    if (write !== undefined)
-      this.open.set(request, { ...write, lock: { key, from: write.lock?.from ?? now, to: now } });
+  /** A write that meets another lock than before is in a queue that moves. It is slow then, but the cluster serves. */
+  private onLocked(request: number, key: string, holderTs: Ts, now: SimTime): void {
+    const before = this.open.get(request);
+    if (before === undefined) return;
+    const { at, lock } = before;
+    const hasMovedOn = lock !== null && lock.holderTs !== holderTs;
+    this.open.set(request, { ...before, lock: { key, holderTs, from: lock?.from ?? now, to: now } });
+    this.setGrace(request, LOCK_WAIT_LIMIT_US, now, hasMovedOn ? now - at : 0);
   }
 
   private onRefused({ client, key }: { client: ProcessId; key: string }, world: World): void {

@@ -1,5 +1,5 @@
 import { actionStatement } from '../../model/actions/index.ts';
-import { describeWait, currentWaitsOf } from '../../model/cause.ts';
+import { blocksUntilUserActs, describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { describeCommandProblems, describeOutcome } from '../../model/describe-outcome.ts';
@@ -85,6 +85,10 @@ function statusOf(
     ]),
     ...describeCommandProblems({ ...outcome, discouraged: [] }),
   ];
+  // A wait that lasts until somebody acts is why such a run never comes to rest, and says more than that it did not.
+  const blockedWait = currentWaitsOf(outcome).find(({ cause }) => blocksUntilUserActs(cause));
+  if (blockedWait !== undefined && notJudgedReasons[0]?.says[0] === 'unjudged.rest' && unjudged !== undefined)
+    return ['unjudged', [describeWait(blockedWait), unjudged]];
   if (unjudged !== undefined) return ['unjudged', [unjudged]];
 
   // Give a run that recovered from a disaster the status `ok`, since the loss and downtime are what such a run is meant to measure.

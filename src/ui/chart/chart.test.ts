@@ -11,6 +11,7 @@ import { lagSamplesUntil } from './lag.ts';
 import { latencyScale } from './latency-scale.ts';
 import { latencyLayers } from './latency.ts';
 import { layOutChart } from './layout.ts';
+import { plotShapes } from './plot.ts';
 import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
 import { downwardLagScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
@@ -71,7 +72,7 @@ describe('scales', () => {
   });
 
   test('that are logarithmic give each decade the same height', () => {
-    expect([0, 10, 1e6].map(logScale(1, 100).heightOf)).toEqual([0, 0.5, 1]);
+    expect([0, 10, 1e4].map(logScale(1, 100).heightOf)).toEqual([0, 0.5, 2]);
   });
 
   test('of lag run downwards, with the goal’s ticks as far as they are in sight', () => {
@@ -241,4 +242,20 @@ describe('the layers of latency', () => {
   test('can single out a write that failed', () => {
     expect(dotsOf(true)).toContainEqual(['accent', 14_000, 4_000]);
   });
+});
+
+test('a curve that leaves its plot keeps its slope up to the edge', () => {
+  const samples = [0, 4 * S].map((at) => ({ at, value: at }));
+  const layers: PlotLayer[] = [{ is: 'curve', samples, colour: 'ink' }];
+  const [curve] = plotShapes(
+    { box: rect(100, 0, 400, 100), scale: downwardLagScale(S, S), layers },
+    AXIS,
+    COLOURS,
+  );
+  const points = curve?.is === 'polyline' ? curve.points : [];
+  expect(points.map(({ x, y }) => [Math.round(x), Math.round(y)])).toEqual([
+    [100, 0],
+    [202, 102],
+    [500, 102],
+  ]);
 });

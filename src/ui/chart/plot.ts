@@ -1,4 +1,4 @@
-import type { Point } from '../base/geometry.ts';
+import { clamp, type Point } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from './chart.ts';
 import { lineSegmentsOf } from './samples.ts';
@@ -8,8 +8,35 @@ import { xOfTime } from './time-scale.ts';
 
 const NO_PADDING = { top: 0, bottom: 0 };
 
-export function yOfValue({ box, scale, padding = NO_PADDING }: ValueAxis, value: number): number {
-  return box.y + padding.top + (1 - scale.heightOf(value)) * (box.h - padding.top - padding.bottom);
+/** The relative heights within which shapes stay: just outside the plot, whose panel clips them. */
+const [HEIGHT_MIN, HEIGHT_MAX] = [-0.02, 1.05];
+const RISING_EDGES = [HEIGHT_MIN, HEIGHT_MAX];
+const FALLING_EDGES = [HEIGHT_MAX, HEIGHT_MIN];
+
+export function yOfValue(values: ValueAxis, value: number): number {
+  return yOfHeight(values, values.scale.heightOf(value));
+}
+
+function yOfHeight({ box, padding = NO_PADDING }: ValueAxis, height: number): number {
+  return (
+    box.y + padding.top + (1 - clamp(height, HEIGHT_MIN, HEIGHT_MAX)) * (box.h - padding.top - padding.bottom)
+  );
+}
+
+/** Returns the points of a line through samples. A segment that leaves the plot gets a point where it does, and so keeps its slope. */
+function pathOf(samples: readonly Sample[], plot: Plot, axis: TimeAxis): Point[] {
+  const points: Point[] = [];
+  let [lastX, lastHeight] = [0, Number.NaN];
+  for (const { at, value } of samples) {
+    const [x, height] = [xOfTime(axis, at), plot.scale.heightOf(value)];
+    for (const edge of height > lastHeight ? RISING_EDGES : FALLING_EDGES) {
+      const share = (edge - lastHeight) / (height - lastHeight);
+      if (share > 0 && share < 1) points.push({ x: lastX + share * (x - lastX), y: yOfHeight(plot, edge) });
+    }
+    points.push({ x, y: yOfHeight(plot, height) });
+    [lastX, lastHeight] = [x, height];
+  }
+  return points;
 }
 
 export function plotShapes(plot: Plot, axis: TimeAxis, colours: Palette): Shape[] {
@@ -49,10 +76,10 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
         layer.is === 'line'
           ? lineSegmentsOf(layer.samples, layer.bucketUs)
           : lineSegmentsOf(layer.samples, Infinity);
-      return sampleRuns.map((run) => ({ ...layer, is: 'polyline', points: run.map(pointOf) }));
+      return sampleRuns.map((run) => ({ ...layer, is: 'polyline', points: pathOf(run, plot, axis) }));
     }
     case 'area':
-      return { ...layer, is: 'polygon', points: outlineOf(layer.samples, layer.base).map(pointOf) };
+      return { ...layer, is: 'polygon', points: pathOf(outlineOf(layer.samples, layer.base), plot, axis) };
     case 'band': {
       const [from, to] = [Math.max(layer.from, axis.window.from), Math.min(layer.to, axis.window.to)];
       if (to <= from) return [];

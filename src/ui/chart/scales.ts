@@ -1,9 +1,8 @@
-import { clamp } from '../base/geometry.ts';
 import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber } from './ticks.ts';
 
 /** Maps values to heights in a plot. */
 export interface Scale {
-  /** Returns a value's relative height: 0 at the bottom, 1 at the top. */
+  /** Returns a value's relative height: 0 at the bottom, 1 at the top, and beyond those for a value that does not fit. */
   readonly heightOf: (value: number) => number;
   /** Round values that cut the scale into about `count` steps. */
   readonly ticks: (count: number) => readonly number[];
@@ -13,10 +12,10 @@ export function linearScale(top: number): Scale {
   return { heightOf: (value) => value / top, ticks: (count) => linearTicks(top, count) };
 }
 
-/** Returns a logarithmic scale. Values outside `low` to `high` are clamped. */
+/** Returns a logarithmic scale. Values below `low`, such as 0, lie at its bottom. */
 export function logScale(low: number, high: number): Scale {
   return {
-    heightOf: (value) => Math.log(clamp(value, low, high) / low) / Math.log(high / low),
+    heightOf: (value) => Math.log(Math.max(value, low) / low) / Math.log(high / low),
     ticks: (count) => decadeTicks(low, high, count),
   };
 }
@@ -32,7 +31,7 @@ export function lagAxisMaxFor(worstUs: number): number {
  */
 export function downwardLagScale(depthUs: number, goalUs: number): Scale {
   return {
-    heightOf: (us) => 1 - Math.min(1.02, us / depthUs),
+    heightOf: (us) => 1 - us / depthUs,
     ticks: (count) => innerTicks(goalUs, count).filter((us) => us < depthUs),
   };
 }

@@ -72,7 +72,7 @@ describe('the scale of latency', () => {
           ),
       );
     expect([topOf(0), topOf(6), topOf(6, true), topOf(15)]).toEqual([6, 8, 10, 20]);
-    expect(latencyScale(3 * ONE_MS_IN_US, 0, NO_EASING).heightOf(ONE_SECOND_IN_US)).toBe(1.05);
+    expect(latencyScale(3 * ONE_MS_IN_US, 0, NO_EASING).heightOf(ONE_SECOND_IN_US)).toBeCloseTo(1_000 / 6);
   });
 
   test('is then logarithmic, from the decade below the median to a round value above twice the slowest write', () => {

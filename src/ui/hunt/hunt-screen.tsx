@@ -63,7 +63,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
     const breaking = plan.off.length === 1 ? (rule?.id ?? null) : EXPLAIN_ANY_VIOLATION;
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };
-  const failing: FailingRun | null = state.shrunk ?? state.unrelated[0] ?? null;
+  const failing: FailingRun | null = state.shrunk;
   const known = knownFailureOf(shown);
   const sentence =
     known === null ? sentenceOf(shown) : say.hunt.sentence.both(sentenceOf(shown), say.hunt.known);

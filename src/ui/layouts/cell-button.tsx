@@ -68,7 +68,7 @@ function Sparkline({ run }: { run: FailureRunResult }) {
     if (!isServed(second)) lineSegments.push([]);
     // Skip the first second, in which the bank workload creates its accounts.
     else if (ms !== null && second > 0)
-      lineSegments.at(-1)?.push({ x: second + 0.5, y: 1 - SCALE.heightOf(ms) });
+      lineSegments.at(-1)?.push({ x: second + 0.5, y: 1 - Math.min(1, SCALE.heightOf(ms)) });
   }
   return (
     <span className="layouts-spark" aria-hidden="true">

@@ -197,9 +197,14 @@ function withTrouble(
     tells === WAIT_PROBLEM_TOPICS || problem?.topic === 'promise'
       ? null
       : describeCurrentWait(frame, command);
-  if (waitText !== null && !isElection) return joined(lead, waitText);
+  // A write that gives up no longer waits, so a sentence about the waits would leave it out.
+  const { failed, stalled } = outcome.service;
+  const failedText =
+    stalled && failed > 0 && frame.recovery === null ? say.outcome.troubles.failed(failed) : '';
+  if (waitText !== null && !isElection) return joined(joined(lead, waitText), failedText);
   const isReported = problem === null || problem.topic === 'reads' || tells.includes(problem.topic);
-  return appendReadProblems(isReported ? words : joined(lead, problem.words), outcome);
+  const ownWords = tells === WAIT_PROBLEM_TOPICS ? joined(words, failedText) : words;
+  return appendReadProblems(isReported ? ownWords : joined(lead, problem.words), outcome);
 }
 
 function joined(first: string, second: string): string {

@@ -203,11 +203,20 @@ function noteOnPoints(plan: VaryPlan, all: readonly TradeOffPointWithResult[]): 
   const until = Math.min(LIMITS.untilUs, 2 * longestRunUs(plan));
   const offer = all.some(needsTime) ? { label: words.longer, change: { until } } : undefined;
   for (const status of ['broken', 'unjudged', 'unfinished', 'degraded'] as const) {
-    const values = all.flatMap(({ point, result }) =>
-      result?.status === status ? formatSettingValue(plan, point.value) : [],
-    );
-    if (values.length > 0)
-      return { words: words.badAt([...new Set(values)], words.endings[status]), warns: status, offer };
+    const badPoints = all.filter(({ result }) => result?.status === status);
+    const [first] = badPoints;
+    if (first === undefined) continue;
+    const values = [...new Set(badPoints.map(({ point }) => formatSettingValue(plan, point.value)))];
+    // A note that names only values would seem to reject the good points that another line has there.
+    const line = all.every(({ point, result }) => point.line === first.point.line || result?.status === 'ok')
+      ? plotLineName(plan, first.point)
+      : '';
+    const [why] = first.result?.why ?? [];
+    const noteText =
+      line === '' || why === undefined
+        ? words.badAt(values, words.endings[status])
+        : words.badOnLine(values, line, words.endings[status], describePointReason(why));
+    return { words: noteText, warns: status, offer };
   }
   const [reason] = all.flatMap(({ result }) => result?.why ?? []);
   return reason === undefined ? null : { words: describePointReason(reason) };

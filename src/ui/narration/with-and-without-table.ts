@@ -46,6 +46,8 @@ function writeRows(experiment: ExperimentState): WithAndWithoutActionRow[] {
     service === undefined ? Number(stallsAlone(a, b)) - Number(stallsAlone(b, a)) : service.b - service.a;
   const slowest = row(words.slowest, 'slowestWriteMs', hasWaits ? direction : 0);
   if (hasFailures) return [slowest, row(words.failed, 'failedWrites', direction)];
+  // A stuck client sends nothing more, so a run that stays down can have fewer writes that waited than one that is repaired.
+  if (b.waitingWrites > 0) return [slowest, row(words.withoutService, 'withoutServiceMs', direction)];
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOnMetric(experiment, 'latency');
   const retriedRow = row(words.retried, 'retriedWrites', 1);

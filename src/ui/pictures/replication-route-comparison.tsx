@@ -10,6 +10,7 @@ import { DragHandle } from './drag-handle.tsx';
 import { layoutReplicationRoutes, ReplicationRouteDiagram } from './replication-route-diagram.tsx';
 import { SizedContainer } from './story-diagram.tsx';
 import type { Frame } from '../../model/frame.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { PaneOptions } from '../../scenario/library/staging.ts';
 import { ReplicationRouteDetails } from './replication-route-details.tsx';
 import type { DesignComparison } from '../subjects/design-comparison.ts';
@@ -42,7 +43,8 @@ export function ReplicationRouteComparison({
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
   const stores = picture.zones.flatMap((zone) => zone.stores);
   const leader = stores.find(({ role }) => role === 'leader');
-  const otherUsdPerMonth = other?.usdPerMonth ?? null;
+  const hasBill = [compared?.own, compared?.baseline].every((run) => !run || isBillCurrent(run.frame));
+  const otherUsdPerMonth = hasBill ? (other?.usdPerMonth ?? null) : null;
   const ownPane = (
     <SizedContainer key="own">
       {(area) => {
@@ -58,7 +60,7 @@ export function ReplicationRouteComparison({
         return (
           <>
             <ReplicationRouteDiagram
-              {...{ picture, area, against: otherUsdPerMonth }}
+              {...{ picture, area, hasBill, against: otherUsdPerMonth }}
               title={
                 isPhone && otherUsdPerMonth !== null ? words.against(title, usd(otherUsdPerMonth)) : title
               }
@@ -79,6 +81,7 @@ export function ReplicationRouteComparison({
             picture={other}
             area={area}
             title={otherTitle}
+            hasBill={hasBill}
             against={picture.usdPerMonth}
           />
         )
@@ -86,6 +89,11 @@ export function ReplicationRouteComparison({
     </SizedContainer>
   );
   return <div className="subject-pair">{isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}</div>;
+}
+
+/** A bill is measured over the last second in which writes were answered. Just after a gap in service, it is that of the former routes. */
+function isBillCurrent({ at, outcome }: Frame): boolean {
+  return outcome.service.gaps.every(({ untilMs }) => untilMs !== null && untilMs * US_PER_MS < at - US_PER_S);
 }
 
 /** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */

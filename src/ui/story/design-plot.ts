@@ -106,6 +106,7 @@ export function designMetricPlot(
     layers: [
       ...eventMarkLayers(context, axis),
       ...curveLayers(curves),
+      ...(chart === 'cross-zone-traffic' ? leaderMoveLabels(context, axis) : []),
       ...(baseline === undefined ? withoutClick(context, chart) : []),
     ],
     notes: [
@@ -114,6 +115,21 @@ export function designMetricPlot(
       ...endLabels,
     ],
   };
+}
+
+/** Names the leader transfers that the sentence no longer tells. Traffic follows the leader, so they explain the steps of its curve. */
+function leaderMoveLabels(
+  { state: { commands, episode, marks }, colours, now }: PaintContext,
+  axis: TimeAxis,
+): PlotLayer[] {
+  const textStyle = { colour: colours.ink2, size: 12, halo: colours.panel };
+  return marks.toReversed().flatMap(({ at, kind, command: index }): PlotLayer | [] => {
+    const command = commands[index ?? -1];
+    const isEarlier = at >= axis.window.from && at <= now && at < (episode?.from ?? 0);
+    if (command?.do !== 'transferLeader' || kind === 'refused' || !isEarlier) return [];
+    const words = say.designs.leaderMoved(command.store);
+    return { is: 'label', sample: { at, value: 0 }, offset: { x: 4, y: -10 }, words, ...textStyle };
+  });
 }
 
 /** Registers the box of the value at the end of the baseline's curve, so that a lesson can point at it. */

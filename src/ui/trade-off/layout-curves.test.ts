@@ -124,3 +124,17 @@ test('an outage that nearly doubles is given as a range', () => {
     /from 1.1.s to 2.1.s, but one seed cannot tell/,
   );
 });
+
+test('a note names the line whose runs have no result, if the other line is fine', () => {
+  const fine = curvesOf('fr-vs-leader', 'own:1');
+  const baselineRuns = fine.plan.points.flatMap(({ line, run }) =>
+    line === 'baseline' ? fine.plan.runs.indexOf(run) : [],
+  );
+  const failure = { status: 'unjudged', why: [['outcome.not-judged', ['unjudged.rest']]] } as const;
+  const answers = fine.answers.map((results, i) =>
+    baselineRuns.includes(i) ? (results?.map((each) => ({ ...each, ...failure })) ?? null) : results,
+  );
+  expect(noteOnTradeOff({ ...fine, answers }).words).toMatch(
+    /only the run “by leader” could not be judged\. .*come to rest/,
+  );
+});

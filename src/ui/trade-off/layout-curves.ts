@@ -161,7 +161,8 @@ function labelsOf(
   const labels = marks.flatMap(({ point, result, x, y }) => {
     if (point.value !== chosen.value || result === null) return [];
     const figure = result.figures[id] === null ? '' : formatPointMetric(id, result);
-    const name = say.tradeOff.statuses[result.status] || (figure && plotLineName(plan, point));
+    const [status, line] = [say.tradeOff.statuses[result.status], plotLineName(plan, point)];
+    const name = status === '' ? figure && line : say.tradeOff.onLine(status, line);
     const size = area.h > 190 && point.line !== 'hlc' ? 19 : 14;
     const figureW = textWidth(figure, { px: size, weight: 700 }) + 5;
     const colour = result.status === 'ok' ? colourOfLine(point.line, colours) : colours.warn;

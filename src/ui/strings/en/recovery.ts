@@ -38,7 +38,7 @@ export const recoveryStringsEn = {
     lost: 'lost',
     torn: 'torn',
     atOnce:
-      'Lost and torn count transactions. Each recovery begins at once; the downtime (RTO) adds the time to notice and decide.',
+      'Lost and torn count transactions. Each recovery begins at once; the downtime (RTO) adds the time to notice and decide. Undo waits for the next resolved ts, so its time varies with its start by up to one min-ts-interval.',
     neverEnds: 'does not end within two minutes',
     play: 'Play this',
     equal: (moment: string) => `Checked key by key: equal to upstream as of ${moment}.`,

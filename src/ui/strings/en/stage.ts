@@ -148,6 +148,7 @@ export const stageStringsEn = {
     mean: 'Mean write',
     slowest: 'Slowest write',
     waited: 'Writes that waited',
+    withoutService: 'Without service',
     retried: 'Writes retried',
     failed: 'Writes that failed',
     worstLag: 'Worst lag',

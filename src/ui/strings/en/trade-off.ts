@@ -55,6 +55,8 @@ export const tradeOffStringsEn = {
     bound: (name: string, amount: string): string => `${name}: ${amount}.`,
     badAt: (values: readonly string[], ending: string) =>
       `At ${values.join(', ')}, a run ${ending}. Click its mark to see why.`,
+    badOnLine: (values: readonly string[], line: string, ending: string, why: string) =>
+      `At ${values.join(', ')}, only the run “${line}” ${ending}. ${why}`,
     says: (opening: string, figures: readonly MetricComparison[]) =>
       `${opening}, ${figures.map(clause).join('; ') || 'neither figure was measured'}.`,
     endings: {

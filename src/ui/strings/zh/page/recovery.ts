@@ -33,7 +33,8 @@ export const recoveryStringsZh: TranslationOf<typeof english> = {
     rto: '恢复用时',
     lost: '丢失',
     torn: '残缺',
-    atOnce: '丢失与残缺均按事务计数。各方式都假定立即开始恢复，停机时间（RTO）还要加上发现故障和决策的时间。',
+    atOnce:
+      '丢失与残缺均按事务计数。各方式都假定立即开始恢复，停机时间（RTO）还要加上发现故障和决策的时间。Undo 要等待下一个 resolved ts，因此耗时随开始时刻而变，最多相差一个 min-ts-interval。',
     neverEnds: '两分钟内未能完成',
     play: '播放',
     equal: (moment) => `已逐个 key 核对：与上游在 ${moment} 的状态一致。`,

@@ -143,6 +143,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     mean: '平均写入延迟',
     slowest: '最慢的写入',
     waited: '被阻塞的写入',
+    withoutService: '不可用时长',
     retried: '重试的写入',
     failed: '失败的写入',
     worstLag: '最大同步延迟',

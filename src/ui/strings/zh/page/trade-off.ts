@@ -45,6 +45,8 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
     bad: (opening, ending, why) => `${opening}，运行${ending}。${why}`,
     bound: (name, amount) => `${name}：${amount}。`,
     badAt: (values, ending) => `取值为 ${values.join('、')} 时，有运行${ending}。点击标记查看原因。`,
+    badOnLine: (values, line, ending, why) =>
+      `取值为 ${values.join('、')} 时，只有“${line}”的运行${ending}。${why}`,
     says: (opening, figures) => `${opening}，${figures.map(clause).join('；') || '两项指标都没有数据'}。`,
     endings: {
       broken: '未通过检查',
