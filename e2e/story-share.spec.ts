@@ -150,7 +150,7 @@ test('each picture of a film tells its own moment, also when the engine answers 
   await open(page, '#/a-store-dies?t=1s&look=story');
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('5');
   const sentences: string[][] = [];
-  for (const at of ['3.5s', '4.1s', '4.7s', '5.3s', '5.9s', '6.5s']) {
+  for (const at of ['3.5s', '4s', '4.5s', '5s', '5.5s', '6s', '6.5s']) {
     await seek(page, at);
     await page.evaluate(() => new Promise(requestAnimationFrame));
     sentences.push(await page.locator(SENTENCE).allTextContents());

@@ -1,11 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import { parseDuration } from '../../model/time.ts';
+import { formatSeconds } from '../../scenario/actions/index.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
+import { momentOf } from '../state/viewpoint.ts';
 import { say } from '../strings/index.ts';
-import { VIDEO_FRAMES_MAX, renderVideo, videoFrameCount } from './video.ts';
+import { VIDEO_FRAMES_MAX, laterFrameTimes, renderVideo } from './video.ts';
 import { ShareSection } from './share-section.tsx';
 import { paneElement } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
@@ -20,9 +22,10 @@ export function canRecordVideo({ screen, lesson, tradeOff }: UiState): boolean {
 
 export function VideoSection() {
   const { store, controller } = usePage();
-  const state = useUi((all) => ({ at: all.shownAt, rate: all.rate, untilUs: all.untilUs }));
-  const [from, setFrom] = useState(() => `${(Math.max(0, state.at - 2_000_000) / 1e6).toFixed(1)}s`);
-  const [to, setTo] = useState(() => `${(Math.max(2_000_000, state.at) / 1e6).toFixed(1)}s`);
+  const state = useUi((all) => ({ rate: all.rate, untilUs: all.untilUs }));
+  const [shownAt] = useState(() => momentOf(store.getState()));
+  const [from, setFrom] = useState(() => `${(Math.max(0, shownAt - 2_000_000) / 1e6).toFixed(1)}s`);
+  const [to, setTo] = useState(() => formatSeconds(Math.min(state.untilUs, Math.max(2_000_000, shownAt))));
   const [share, setShare] = useState<number | null>(null);
   const [left, setLeft] = useState<number | null>(null);
   const abortRef = useRef<AbortController | null>(null);
@@ -33,7 +36,7 @@ export function VideoSection() {
     fromUs === null || toUs === null || toUs <= fromUs || toUs > state.untilUs
       ? null
       : { from: fromUs, to: toUs, rate: state.rate };
-  const frames = plan === null ? 0 : videoFrameCount(plan);
+  const frames = plan === null ? 0 : 1 + laterFrameTimes(plan, []).length;
   const tooLong = frames > VIDEO_FRAMES_MAX ? say.sharing.filmLong(VIDEO_FRAMES_MAX) : '';
   const problem = plan === null ? say.sharing.filmRange : tooLong;
   const record = async () => {
@@ -56,7 +59,7 @@ export function VideoSection() {
           await controller.seek(at);
           await controller.idle();
           await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
-          return imageAttributionFor(store.getState(), pane);
+          return { line: imageAttributionFor(store.getState(), pane), pace: store.getState().pace };
         },
         (done, leftS) => {
           setShare(done);

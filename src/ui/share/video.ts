@@ -1,4 +1,5 @@
-import type { SimTime } from '../../model/time.ts';
+import { US_PER_S, type SimTime } from '../../model/time.ts';
+import { advancePlayhead, type SpeedRange } from '../narration/pace.ts';
 import { drawSvg, embeddedFonts } from '../image/export-image.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
 import { paneToSvg } from '../image/svg.ts';
@@ -23,18 +24,29 @@ const LIMITED_RANGE = {
   fullRange: false,
 } as const;
 
-export function videoFrameCount({ from, to, rate }: VideoPlan): number {
-  return Math.max(1, Math.round(((to - from) / 1e6 / rate) * FRAMES_PER_S));
+/**
+ * Returns the times of the frames after the one at `from`, the last of which is `to`. They follow the slow motion in `pace`, the page's
+ * speed ranges, but neither its waits nor its fast-forwards. Counting stops once there are too many for a video.
+ */
+export function laterFrameTimes({ from, to, rate }: VideoPlan, pace: readonly SpeedRange[]): SimTime[] {
+  const slowRanges = pace.filter((range) => range.rate > 0 && range.rate <= rate);
+  const times: SimTime[] = [];
+  for (let at = from; at < to && times.length < VIDEO_FRAMES_MAX; times.push(at))
+    at = Math.min(
+      to,
+      Math.max(at + 1, Math.round(advancePlayhead(slowRanges, at, US_PER_S / FRAMES_PER_S, rate))),
+    );
+  return times;
 }
 
 /**
  * Renders a pane as a WebM video, or returns null if cancelled. The run seeks to each frame's exact time, so a slow machine gives the same
- * video. `show` seeks, and resolves with the frame's source line once it is drawn. `progress` gets the fraction done and the seconds left.
+ * video. `show` seeks, and resolves once the frame is drawn, with its source line and the page's speed ranges there. `progress` gets the fraction done and the seconds left.
  */
 export async function renderVideo(
   pane: HTMLElement,
   plan: VideoPlan,
-  show: (at: SimTime) => Promise<Attribution>,
+  show: (at: SimTime) => Promise<{ line: Attribution; pace: readonly SpeedRange[] }>,
   progress: (share: number, leftS: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
@@ -49,14 +61,14 @@ export async function renderVideo(
   const source = new media.VideoSampleSource({ codec: 'vp8', bitrate: media.QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
   await output.start();
-  const frames = videoFrameCount(plan);
   const startedAtMs = performance.now();
-  for (let i = 0; i < frames; i++) {
+  let at: SimTime | undefined = plan.from;
+  for (let i = 0; at !== undefined; i++) {
     if (signal.aborted) {
       await output.cancel();
       return null;
     }
-    const line = await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
+    const { line, pace } = await show(at);
     await drawSvg(ctx, paneToSvg(pane, height, fonts, line));
     const { data } = ctx.getImageData(0, 0, canvas.width, canvas.height);
     const sample = new media.VideoSample(limitedRangeI420(data, canvas.width, canvas.height), {
@@ -66,7 +78,13 @@ export async function renderVideo(
     await source.add(sample);
     sample.close();
     const msPerFrame = (performance.now() - startedAtMs) / (i + 1);
-    progress((i + 1) / frames, Math.ceil((msPerFrame * (frames - i - 1)) / 1_000));
+    // The page knows a slow motion only once it gets there. One for which the video has no room is left out.
+    const rest: VideoPlan = { ...plan, from: at };
+    const pacedTimes = laterFrameTimes(rest, pace);
+    const times: SimTime[] =
+      i + pacedTimes.length < VIDEO_FRAMES_MAX ? pacedTimes : laterFrameTimes(rest, []);
+    progress((i + 1) / (i + 1 + times.length), Math.ceil((msPerFrame * times.length) / 1_000));
+    [at] = times;
   }
   await output.finalize();
   const { buffer } = target;
