@@ -247,7 +247,13 @@ async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
   }
   const scenario = parseScenarioText(word, file.text);
   return scenario.ok
-    ? ok({ ...NO_LINK, scenario: scenario.value, droppedSecrets: scenario.droppedSecrets, isFile: true })
+    ? ok({
+        ...NO_LINK,
+        viewpoint: { ...NO_VIEWPOINT, ...scenario.authorship },
+        scenario: scenario.value,
+        droppedSecrets: scenario.droppedSecrets,
+        isFile: true,
+      })
     : scenario;
 }
 

@@ -179,8 +179,8 @@ export interface Engine {
    */
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement>;
   /**
-   * Carries `action` out at the current time, or says why that is impossible. After a seek back, this discards everything later than the
-   * current time.
+   * Carries `action` out at the current time, or says why that is impossible. The run's later commands stay, also after a seek
+   * back.
    */
   act(action: Action): Result<null, RefusalStatement>;
   /**

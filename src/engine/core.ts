@@ -302,7 +302,7 @@ export class EngineCore implements Omit<
     const reason = this.impossible(action);
     if (reason !== null) return fail(reason);
     if (this.document.commands.length >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
-    this.dropFuture();
+    if (this.run.world.handled < this.newestHandled || this.at < this.newestAt) this.cut();
     const { run } = this;
     const { executed } = run.schedule;
     const { commands } = this.document;
@@ -661,17 +661,8 @@ export class EngineCore implements Omit<
     this.analysisHistory.maybeKeep();
   }
 
-  /** After a seek back, discards everything computed beyond the current time, including the later commands. */
-  private dropFuture(): void {
-    const { history, run } = this;
-    const isReplaying = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
-    if (!isReplaying || history === null) return;
-    this.setCommands(this.document.commands.slice(0, run.schedule.executed));
-    this.cut();
-  }
-
   /** Discards everything computed beyond the current time, which becomes the latest time computed. */
-  cut(): void {
+  private cut(): void {
     const { history, run } = this;
     this.prints.truncate(run.sampledAt);
     this.newestAt = run.world.now;

@@ -22,7 +22,7 @@ function keptAfterSwitch(bytesMax?: number): PreviousRunCache {
 
 test('switching back finds the run, and an action there keeps the later commands', () => {
   const engine = keptAfterSwitch().take(withTimers(withTimers(STORY, 'real'), 'watchable'), 2 * US_PER_S);
-  expect([engine?.at, engine?.newest]).toEqual([2 * US_PER_S, 2 * US_PER_S]);
+  expect(engine?.at).toBe(2 * US_PER_S);
   engine?.act({ do: 'splitRegion', region: 4 });
   expect(engine?.doc.commands.slice(1)).toEqual(STORY.commands);
 });

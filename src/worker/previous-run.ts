@@ -19,7 +19,7 @@ export class PreviousRunCache {
   constructor(private readonly bytesMax = BYTES_MAX) {}
 
   /**
-   * Returns the cached previous run, positioned as if it had just been computed up to `at` (or as far as it had got). Null if it is not a
+   * Returns the cached previous run, at the time `at` or as far as it had got. Null if it is not a
    * run of `scenario`, or if `at` is 0.
    */
   take(scenario: ScenarioDoc, at: SimTime): EngineCore | null {
@@ -27,9 +27,6 @@ export class PreviousRunCache {
     if (kept === null || at === 0 || !isDeepEqual(kept.savedDoc, scenario)) return null;
     this.kept = null;
     kept.seek(Math.min(at, kept.newest));
-    // Discard what was computed beyond the current time. Otherwise the user's next action would count as changing the past, and drop the
-    // later commands.
-    kept.cut();
     return kept;
   }
 

@@ -88,6 +88,7 @@ test('the past shows no later cause, and another future forgets the former one',
     played('a-store-dies', 3, KILL_THEN_SPLIT).journal(0, 3 * S).costs,
   );
   core.seek(2 * S);
+  core.rewrite([]);
   core.act({ do: 'pause', process: 'capture-b' });
   core.advance(8 * S);
   expect(describe(core)).toEqual(['changefeed: cause.paused capture-b']);

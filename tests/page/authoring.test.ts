@@ -112,7 +112,7 @@ test('an edit late in the script keeps the captions before it, also those that h
   expect(captionsIn(tab)).toEqual(written);
   await addCaption(tab, 'Mine too.');
   expect(captionsIn(tab)).toEqual([...written.slice(0, -1), 'Mine too.']);
-  expect(tab.state.toasts).toEqual([]);
+  expect(tab.state.toasts.at(-1)?.text).toBe('That also removed a caption.');
 });
 
 test('a caption whose event never comes is named', async () => {

@@ -58,7 +58,8 @@ test('a title and a reworded caption leave the clicks the visitor’s, and narra
   );
   for (const each of [tab, await openTab(await tab.link())]) {
     expect(each.state.episode).toMatchObject({ isMine: true, commands: [KILL] });
-    expect([await stepsOf(each), toastsIn(each).join()]).toEqual([['kill'], '']);
+    const notice = each === tab ? 'That also removed 12 captions.' : '';
+    expect([await stepsOf(each), toastsIn(each).join()]).toEqual([['kill'], notice]);
   }
 });
 

@@ -220,8 +220,8 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
     },
     /** Returns the document that Share saves; null if it offers none. */
     savedFile: async () => {
-      const document = shownOf(store.getState())?.run?.document;
-      return document === undefined ? null : (JSON.parse(scenarioFileOf(document)[1]) as unknown);
+      const run = shownOf(store.getState())?.run;
+      return run ? (JSON.parse(scenarioFileOf(run)[1]) as object) : null;
     },
     /** Presses the browser's Back (−1) or Forward (1). */
     go: (by: -1 | 1) => {

@@ -141,6 +141,17 @@ const ON_RUN: Readonly<Record<string, Act>> = {
     await controller.seek(Math.floor(state.cursor / 2));
     await applyClickedAction(controller, { do: 'put', key: 'y', value: '1' });
   }),
+  /** Looks ahead, comes back, and acts as a script does. However far the run was computed, the story's own commands stay. */
+  'look ahead and act': outside(
+    editing(async ({ controller, state: { cursor, history } }, rng) => {
+      const scriptOf = (present = history?.present) =>
+        present?.document.commands.filter((_, index) => !present.clicks.includes(index));
+      await controller.seek(cursor + pick([1, 300_000], rng));
+      await controller.seek(cursor);
+      await controller.act({ do: 'put', key: 'x', value: `${rng.below(1_000)}` });
+      expect(scriptOf(controller.store.getState().history?.present)).toEqual(scriptOf());
+    }),
+  ),
   'remove command': outside(onCommand(({ controller }, index) => removeCommand(controller, index))),
   'move command': outside(
     onCommand(({ controller }, index, rng) => moveCommand(controller, index, rng.below(2_000_000))),

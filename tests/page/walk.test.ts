@@ -15,11 +15,12 @@ import {
   isUserActingInLesson,
   lessonStopForText,
 } from '../../src/ui/state/lesson.ts';
+import { shownOf } from '../../src/ui/state/shown.ts';
 import { crashOf } from '../../src/ui/state/store.ts';
 import { WORKER_ENDED_ERROR } from '../../src/worker/client.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { playDemo } from './demo-player.ts';
-import { openTab, type TestTab } from './tab.ts';
+import { openTab, valueOf, type TestTab } from './tab.ts';
 import { actsOnScreenOf, largeDocument, type Intent } from './visitor.ts';
 
 /**
@@ -92,7 +93,7 @@ function ownCommandsIn({ state }: TestTab): ScenarioCommand[] {
 
 async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
   const [seen, address] = [await seenIn(tab), await tab.addressAtRest()];
-  expect(await tab.savedFile(), why).toEqual('document' in seen ? seen.document : null);
+  expect((await tab.savedFile()) !== null, why).toBe('document' in seen);
   const linkResult = await tab.linkOrError();
   expect(address.includes(UNLINKED), `${why}: ${address.slice(0, 80)}`).toBe(!linkResult.ok);
   if (!linkResult.ok) return;
@@ -101,6 +102,22 @@ async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
   // A story that only plays keeps its short address.
   if (!address.endsWith(link) && (address.includes('r=') || !tab.state.playing))
     expect(await seenIn(await openTab(address)), `${why}: ${address}`).toEqual(seen);
+}
+
+/** Checks that the saved file opens with the same document, clicks and shown captions, and gives the same Playwright script. */
+async function expectFileIsSameTalk(tab: TestTab, file: string, script: string, why: string): Promise<void> {
+  const reader = await openTab('#/one-write?t=0');
+  valueOf(await reader.openFile(new File([file], 'talk.json')));
+  reader.controller.pause();
+  await reader.controller.seek(must(shownOf(tab.state)?.run, 'a run').at);
+  await reader.settled();
+  const talkOf = async (each: TestTab) => ({
+    document: omitDefaults(await each.engine.document()),
+    clicks: ownCommandsIn(each),
+    narratedFrom: each.state.tracedFrom,
+  });
+  expect(await talkOf(reader), why).toEqual(await talkOf(tab));
+  expect(await reader.demoScript(), why).toBe(script);
 }
 
 /** Checks that Share's script gives the run that is shown, with each caption that has a time. */
@@ -136,6 +153,7 @@ class Walk {
 
   private readonly mishaps = [...MISHAPS];
   private playedScript = '';
+  private openedFile = '';
 
   constructor(
     public tab: TestTab,
@@ -169,12 +187,16 @@ class Walk {
     );
   }
 
-  async expectScriptPlays(): Promise<void> {
+  async expectScriptAndFileWork(): Promise<void> {
     const script = (await this.tab.demoScript()) ?? '';
     // Only a browser has a design's own buttons.
     if (script !== this.playedScript && script !== '' && !script.includes('demo.verb('))
       await expectScriptPlays(this.tab, script, this.why);
     this.playedScript = script;
+    const file = JSON.stringify(await this.tab.savedFile());
+    if (file !== this.openedFile && script !== '')
+      await expectFileIsSameTalk(this.tab, file, script, this.why);
+    this.openedFile = file;
   }
 
   private async suffer(mishap: (typeof MISHAPS)[number]): Promise<void> {
@@ -274,7 +296,7 @@ test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const))
     while (walk.steps.length < STEPS_PER_WALK) {
       await walk.step();
       await expectExportsShow(walk.tab, walk.why);
-      await walk.expectScriptPlays();
+      await walk.expectScriptAndFileWork();
     }
   },
 );

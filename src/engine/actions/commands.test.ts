@@ -41,7 +41,7 @@ test('a document that carries the clicks of a live run replays it exactly', () =
   ).toContain('g');
 });
 
-test('what is done in the past begins a new future and drops the commands of the old one', () => {
+test('what is done in the past begins a new future, and keeps the later commands', () => {
   const engine = engineAt(SHORT_STORY, 3 * S);
   const before = engine.fingerprint;
   engine.seek(2 * S);
@@ -50,6 +50,7 @@ test('what is done in the past begins a new future and drops the commands of the
   expect(engine.doc.commands).toEqual([
     SHORT_STORY.commands[0],
     { at: 2 * S, do: 'kill', process: 'store-3' },
+    SHORT_STORY.commands[1],
   ]);
   engine.advance(3 * S);
   expect(engine.fingerprint).not.toBe(before);

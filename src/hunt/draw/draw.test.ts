@@ -50,6 +50,8 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.timers': 'is written out as settings when it is read',
   '.v=1': 'is upgraded when it is read',
   '.beats': 'captions',
+  '.clicks': 'do not affect the run',
+  '.captioned': 'do not affect the run',
   '.rules': 'the plan of the hunt switches rules',
   '.commands': 'the nemesis draws them',
   '.cluster.changefeeds.filter': 'the nemesis draws it',

@@ -4,6 +4,7 @@ import { fail, ok } from '../../base/result.ts';
 import { formatArgument } from '../../model/arguments.ts';
 import { SECRET_IN_URI_ERROR } from '../../model/secrets.ts';
 import { parseJson } from './json.ts';
+import type { Authorship } from './authorship.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { withDependentDefaults } from './dependent-defaults.ts';
@@ -17,8 +18,13 @@ import { filledIn, upgrade } from './upgrades.ts';
 import { validate } from './validate.ts';
 import { RealIdUpgrade } from './real-ids.ts';
 
-/** The result of parsing a document. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
-export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: readonly string[] };
+/** The result of parsing a document. */
+export type ParsedScenario = Result<ScenarioDoc> & {
+  /** The fields from which a password, key or token was removed, if any. */
+  readonly droppedSecrets?: readonly string[];
+  /** Whose the commands are, if the document says so. */
+  readonly authorship?: Authorship;
+};
 
 /**
  * Parses a sparse document of any version: upgrades it, fills in the defaults, and validates its shape and then its consistency. An error
@@ -51,7 +57,7 @@ function readFields(json: unknown): ParsedScenario {
     const [issue] = parsed.issues;
     return fail(formatIssue(issue, 'scenario', fieldNamesAt(issue.path ?? [])));
   }
-  const { $schema: _, timers: _timers, ...fields } = parsed.output;
+  const { $schema: _, timers: _timers, clicks, captioned = [], ...fields } = parsed.output;
   const cluster = placeDefaultsInZones(parsed.output.cluster, written['cluster']);
   const config = withDependentDefaults(parsed.output.config, written['config']);
   const scenario: ScenarioDoc = {
@@ -60,7 +66,21 @@ function readFields(json: unknown): ParsedScenario {
     config,
     commands: sortCommands(parsed.output.commands),
   };
-  return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };
+  // The indexes count the commands as written, which may be out of order.
+  const sorted = (indexes: readonly number[]) => {
+    const commands = new Set(indexes.map((index) => parsed.output.commands[index]));
+    return scenario.commands.flatMap((command, index) => (commands.has(command) ? index : []));
+  };
+  return {
+    ...ok(scenario),
+    ...(dropped.length > 0 && { droppedSecrets: dropped }),
+    ...(clicks && {
+      authorship: {
+        clicks: sorted(clicks),
+        captioned: sorted(captioned.filter((index) => clicks.includes(index))),
+      },
+    }),
+  };
 }
 
 /** Writes out the settings that `"timers": "fast"` stands for. A parsed scenario has only the settings, so no edit can contradict the field. */

@@ -17,7 +17,7 @@ export function unwrap(shape: Shape | undefined): Shape | undefined {
 
 /** True for the fields that a written document may have, and a parsed one never has. */
 export function isDroppedByParsing(name: string): boolean {
-  return name === '$schema' || name === 'timers';
+  return ['$schema', 'timers', 'clicks', 'captioned'].includes(name);
 }
 
 /** Returns the fields that the schema allows in the object `value`, whether it has them or not. */

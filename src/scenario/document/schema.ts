@@ -257,6 +257,8 @@ const limitsSchema = strictObjectSchema(
   ),
 );
 
+const commandIndexes = listSchema(integerSchema(0, LIMITS.commands - 1), LIMITS.commands);
+
 export const SCENARIO_SCHEMA = strictObjectSchema({
   /** The URL of the JSON Schema, for editors. It is not part of the run, so parsing drops it. */
   $schema: v.exactOptional(textSchema()),
@@ -288,6 +290,13 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
   limits: v.exactOptional(limitsSchema),
   workload: v.optional(listSchema(workloadSchema, LIMITS.workloads), () => []),
   commands: v.optional(listSchema(command, LIMITS.commands), () => []),
+  /**
+   * The indexes of the commands that a visitor of the page added, counted from 0. The page saves them, so that the file opens as its link
+   * does. They do not affect the run.
+   */
+  clicks: v.exactOptional(commandIndexes),
+  /** Those of `clicks` that the captions were written for. From any other click on, the page narrates the run instead. */
+  captioned: v.exactOptional(commandIndexes),
   churn: v.optional(listSchema(churnSchema, LIMITS.churn), () => []),
   beats: v.optional(listSchema(captionSchema, LIMITS.beats), () => []),
   rehearsal: v.exactOptional(

@@ -4,6 +4,8 @@ import { serverRoundTripUs } from '../../scenario/document/distances.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
+import { NO_CLICKS } from '../../scenario/document/authorship.ts';
+import { useUi } from '../state/context.ts';
 import { scenarioFileOf } from '../base/scenario-file.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
@@ -59,7 +61,8 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
 }
 
 export function ScenarioJsonDialog({ onClose }: { onClose: () => void }) {
-  const [file, json] = scenarioFileOf(useBuilder().scenario);
+  const { clicks, captioned } = useUi(({ history }) => history?.present ?? NO_CLICKS);
+  const [file, json] = scenarioFileOf({ document: useBuilder().scenario, clicks, captioned });
   return (
     <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
       <textarea

@@ -13,15 +13,18 @@ const NAMED_MAX = 2;
 
 type Before = Pick<AuthoredDocument, 'document' | 'clicks'>;
 
-/** Says in one sentence what an edit has changed without being asked to. */
-export function describeSideEffects(differences: readonly DocumentDifference[], before: Before): string {
+/** Says in one sentence what an edit has changed without being asked to, and how many captions it has hidden. */
+export function describeSideEffects(
+  differences: readonly DocumentDifference[],
+  before: Before,
+  hiddenCaptions = 0,
+): string {
   const words = say.sideEffects;
-  return words.sentence(
-    (['removed', 'changed', 'added'] as const).flatMap((how) => {
-      const paths = differences.filter((each) => verbOf(each) === how).map(({ path }) => path.split('.'));
-      return paths.length === 0 ? [] : words[how](partsAt(paths, before));
-    }),
-  );
+  const clauses = (['removed', 'changed', 'added'] as const).flatMap((how) => {
+    const paths = differences.filter((each) => verbOf(each) === how).map(({ path }) => path.split('.'));
+    return paths.length === 0 ? [] : words[how](partsAt(paths, before));
+  });
+  return words.sentence(hiddenCaptions === 0 ? clauses : [...clauses, words.hid(hiddenCaptions)]);
 }
 
 /** A part is removed or added only as a whole. If a field of it comes or goes, it is changed. */

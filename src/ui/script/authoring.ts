@@ -21,6 +21,8 @@ import { parseEditedScenario } from '../../scenario/document/parse.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { originalScenarioOf } from '../../scenario/library/original.ts';
+import { narrationOptionsOf } from '../../scenario/library/staging.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { SELECTION_PATTERN } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { hasWaterfallChart, messageOfRef, processOfRef, regionOfRef } from '../base/refs.ts';
@@ -218,6 +220,24 @@ export function editableCaptionsOf({
     history.present,
     (beat, _, previous) => captionTimeOf(beat, marks) ?? Math.max(previous, newest),
   );
+}
+
+/** Returns the captions that the page does not show, because the run has changed before them. */
+export function hiddenCaptionsOf({
+  history,
+  marks,
+  newest,
+}: Pick<UiState, 'history' | 'marks' | 'newest'>): readonly CaptionSpec[] {
+  if (history === null) return [];
+  const { document } = history.present;
+  // These runs are narrated from their start, so no change hides a caption.
+  if (narrationOptionsOf(document).isNarratedFromTrace === true || isImportedScenario(document)) return [];
+  const until = captionsEndOf(history.present);
+  let previous = 0;
+  return document.beats.filter((beat) => {
+    previous = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
+    return previous >= until && (previous > 0 || until < 0);
+  });
 }
 
 /** Returns the times of the clicks that came after the captions were written. A caption at such a time shows the state before the click. */

@@ -10,7 +10,6 @@ import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from './authoring.ts';
 import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isRunUnchanged, unreachedLessonStops } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
@@ -22,12 +21,14 @@ interface Props {
   /** The following caption, to which this caption's button leads; undefined for the last caption. */
   readonly next: CaptionSpec | undefined;
   readonly number: number;
+  /** True if the caption's event does not happen in this run. */
+  readonly isMissed: boolean;
   readonly bindings: CaptionTriggerOptions;
   readonly remove: () => void;
 }
 
 /** The form row that edits one caption: its moment, its text, what it points at, and its button's label. */
-export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
+export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: Props) {
   const page = usePage();
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
@@ -40,12 +41,6 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   };
   const commands = useUi((state) => state.commands);
   const captionAt = captionTimeOf(beat, marks);
-  const isMissed = useUi(
-    (state) =>
-      state.lesson !== null &&
-      isRunUnchanged(state.lesson.run, state) &&
-      unreachedLessonStops(state.lesson).some((stop) => stop.id === id),
-  );
   const unreachedLabel = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =

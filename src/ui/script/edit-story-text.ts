@@ -1,12 +1,13 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { captionTimeOf } from '../../scenario/document/captions.ts';
+import { captionTimeOf, isAddedCaption, newCaptionId } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
 import type { Page } from '../state/page.ts';
 import { tell } from '../strings/index.ts';
 import {
   moveCaptionsBeforeUserActions,
   editableCaptionsOf,
+  hiddenCaptionsOf,
   withScenarioTexts,
   type ScenarioTexts,
 } from './authoring.ts';
@@ -33,11 +34,29 @@ export async function editStoryText(
     if (!next.ok) return next;
     const lastAt = Math.max(...beats.map((beat) => captionTimeOf(beat, state.marks) ?? Infinity));
     const captioned = clicks.filter((index) => (document.commands[index]?.at ?? 0) <= lastAt);
-    // A story's captions that no longer fit the run are not listed, so they go without a notice.
-    const names = ['title', 'shows', 'beats'];
+    // A story's hidden captions are not listed, so the edit does not name them, and the page says that they go.
+    const unlisted = hiddenCaptionsOf(state).filter((beat) => !listedCaptions.includes(beat));
+    const named = [...document.beats, ...beats].filter((beat) => !unlisted.includes(beat));
+    const names = ['title', 'shows', ...named.map(({ id }) => `beats.${id}`)];
     return ok({ document: next.value, authorship: keepsCaptions ? present : { clicks, captioned }, names });
   });
   return editResult.ok ? editResult : fail(tell(editResult.error));
+}
+
+/** Makes the hidden captions the author's own, as if they had been written for the run as it is now. */
+export function showHiddenCaptions({ controller }: Author): Promise<unknown> {
+  return controller.edit(({ document, clicks }, state) => {
+    const hiddenIds = new Set(hiddenCaptionsOf(state).map(({ id }) => id));
+    const beats = [...document.beats];
+    for (const [index, beat] of document.beats.entries())
+      if (hiddenIds.has(beat.id) && !isAddedCaption(beat))
+        beats[index] = { ...beat, id: newCaptionId(beats) };
+    return ok({
+      document: { ...document, beats },
+      authorship: { clicks, captioned: clicks },
+      names: ['beats'],
+    });
+  });
 }
 
 export function removeCaptions(

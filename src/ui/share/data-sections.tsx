@@ -1,5 +1,4 @@
 import { useRef, useState } from 'react';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
 import { scenarioFileOf } from '../base/scenario-file.ts';
@@ -46,15 +45,15 @@ export function TraceExportSection({ run }: { run: ShownRun }) {
 }
 
 /** Saves the document of the run on the screen, if there is one, and opens another. */
-export function DocumentSection({ scenario }: { scenario: ScenarioDoc | undefined }) {
+export function DocumentSection({ run }: { run: ShownRun | null }) {
   const page = usePage();
   const { controller } = page;
   const input = useRef<HTMLInputElement>(null);
   return (
     <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>
       <div className="flex flex-wrap gap-2">
-        {scenario !== undefined && (
-          <button type="button" className="btn" onClick={() => saveFile(...scenarioFileOf(scenario))}>
+        {run !== null && (
+          <button type="button" className="btn" onClick={() => saveFile(...scenarioFileOf(run))}>
             {say.sharing.saveDocument}
           </button>
         )}

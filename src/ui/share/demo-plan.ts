@@ -11,7 +11,7 @@ import { expectedRecoveryTime } from '../narration/episode.ts';
 import { uncaptionedClickTimes } from '../script/authoring.ts';
 import type { ShownRun } from '../state/shown.ts';
 import type { Theme } from '../theme/theme.ts';
-import { captionTimesOf, CHUNK_MS, loadOrThrow } from './caption-times.ts';
+import { captionTimesOf, CHUNK_MS, loadOrThrow } from '../script/caption-times.ts';
 import { splitScriptAndDemoActions, type RehearsedClick } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
 import { designClickFor } from './design-clicks.ts';

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { VERSION } from '../../model/release.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
+import { useUnreachedCaptions } from '../script/use-unreached-captions.ts';
 import { usePage } from '../state/context.ts';
 import type { ShownRun } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
@@ -31,6 +32,7 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
     if (store.getState().dialog === 'demo')
       buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [store]);
+  const unreached = useUnreachedCaptions(run.document);
   const words = say.sharing;
   const copy = async () => {
     if (await copyText(script)) controller.toast('info', words.scriptCopied(SCRIPT_FILE));
@@ -47,6 +49,11 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
         aria-label={words.demo}
         className={SOURCE_BOX_CLASS}
       />
+      {unreached.map(({ id, caption }) => (
+        <p key={id} className="mt-1 text-2xs text-warn">
+          {words.unreachedCaption(caption)}
+        </p>
+      ))}
       <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
         <button type="button" className="btn" disabled={script === ''} onClick={() => void copy()}>
           {words.copyScript}

@@ -6,6 +6,7 @@ import { absentCommandPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { cloneAsJson, omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
+import { parseScenario } from '../../scenario/document/parse.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -67,7 +68,7 @@ export function writeDemoScript(plan: DemoPlan): string {
     call,
   ]);
   // The user has not chosen the video's name, so it must not be that of another run's video.
-  const video = `demo-${checksum(JSON.stringify([scenario, calls, options]))}.mp4`;
+  const video = `demo-${checksum(JSON.stringify([openingCode, calls, options]))}.mp4`;
   return [
     ...openingCode.imports,
     "import { runDemo } from 'raftide/playwright';",
@@ -113,7 +114,10 @@ function scriptStop(
 }
 
 /** Returns the source code that specifies the demo's run: a story's id, a story with the fields that differ, or a whole document. */
-function opening(scenario: ScenarioDoc, story: Story | null) {
+function opening(given: ScenarioDoc, story: Story | null) {
+  // Parsing puts the fields in one order, so a run gives the same script whether it was edited here or opened from a file.
+  const parsed = parseScenario(omitDefaults(given));
+  const scenario = parsed.ok ? parsed.value : given;
   const runDeclaration = (source: string) => ({ declaration: [`const run = ${source};`, ''], run: 'run' });
   if (story === null) return { imports: [], ...runDeclaration(jsLiteral(written(scenario))) };
   const changes = jsFields(changedFields(story.doc, scenario));

@@ -6,7 +6,7 @@ import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { captionsEndOf, fittingCaptionsOf, moveCaptionsBeforeUserActions } from '../script/authoring.ts';
 import type { Page } from '../state/page.ts';
 import { displayChoicesForLink } from '../state/viewpoint.ts';
-import { captionTimesOf, loadOrThrow } from './caption-times.ts';
+import { captionTimesOf, loadOrThrow } from '../script/caption-times.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
 export async function addressAsLesson(

@@ -40,7 +40,7 @@ export function ShareDialog() {
         <LinkSection link={link} />
         <SingleFileSection link={link} name={run?.document.id ?? shown?.address.kind ?? 'run'} />
         {run !== null && <EmbedSection link={link} title={run.document.title} />}
-        <DocumentSection scenario={run?.document} />
+        <DocumentSection run={run} />
         {run !== null && <TraceExportSection run={run} />}
         {run !== null && <DemoScriptSection run={run} />}
         {hasPicture && <ImageSection />}

@@ -2,13 +2,14 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
 import { authorshipAfter, authorsOf } from '../../scenario/document/authorship.ts';
-import { sortCommands, sameCommand } from '../../scenario/document/commands.ts';
+import { firstDifferingTime, sortCommands, sameCommand } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
+import { captionCountBetween } from './hidden-captions.ts';
 import type { Commands } from './history.ts';
 
 /** Replaces all of the run's commands. */
@@ -58,7 +59,7 @@ async function replaceCommand(
   const shownCommands = controller.store.getState().commands;
   const command = shownCommands[index];
   if (command === undefined) return fail(say.timeline.noCommand);
-  return controller.edit(async (present, { untilUs }) => {
+  return controller.edit(async (present, state) => {
     const { hasOwnCaptions } = await import('../../scenario/library/original.ts');
     const { document } = present;
     const { commands } = document;
@@ -73,7 +74,7 @@ async function replaceCommand(
     // A test write moves with its command, and is removed if the command is gone or names another Region.
     const movedTestWrites = replacements
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
-      .filter((each) => each.at <= untilUs && isTestWrite(each, replacements));
+      .filter((each) => each.at <= state.untilUs && isTestWrite(each, replacements));
     const sortedCommands = sortCommands([...editedCommands, ...movedTestWrites]);
     const author = authorsOf(present)[commandIndex];
     const next = author === 'script' ? sortedCommands : continuedBy(replacements[0], sortedCommands);
@@ -83,6 +84,15 @@ async function replaceCommand(
       document: { ...document, commands: next },
       authorship: authorshipAfter(present, next, added),
       names: [`commands.${commandIndex}`],
+      ...(author === 'script' &&
+        added === 'click' && {
+          hiddenCaptions: captionCountBetween(
+            document.beats,
+            firstDifferingTime(commands, next),
+            state.tracedFrom ?? -1,
+            state,
+          ),
+        }),
     });
   });
 }

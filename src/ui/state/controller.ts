@@ -34,6 +34,7 @@ import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
 import { isComputingTradeOff } from './trade-off.ts';
 import { RequestQueue } from './request-queue.ts';
 import type { QueuedRequest } from './request-queue.ts';
+import { newlyHiddenCaptionCount } from './hidden-captions.ts';
 import { historyOf, redone, sharesTimeline, undone, withEdit } from './history.ts';
 import type { Edit, History, Version } from './history.ts';
 import type { Toast } from './run-state.ts';
@@ -47,7 +48,7 @@ const TOAST_MS = { info: 6_000, 'side-effect': 10_000, problem: 15_000 };
 const TOASTS_MAX = 4;
 
 /** What an edit, an undo or a redo does to the user's work. */
-interface Change extends Pick<Edit, 'names' | 'moment'> {
+interface Change extends Pick<Edit, 'names' | 'moment' | 'hiddenCaptions'> {
   readonly history: History;
 }
 
@@ -324,22 +325,22 @@ export class Controller {
 
   /**
    * Carries out an action at the playhead. Only the engine knows which commands result, so here it goes first and the document follows. A
-   * refused action shows a toast and changes nothing. `click` is given for an action of the user's.
+   * refused action shows a toast and changes nothing. Without `click`, as for a script's action, the run is not continued.
    */
   async act(
     action: Action,
-    click?: UserActionOptions,
+    click: UserActionOptions = { keeps: 'script', continues: 'never' },
     gesture?: object,
   ): Promise<Result<true, RefusalReason>> {
     const actionPromise = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
       const { history, lesson } = this.store.getState();
       if (history === null) return fail(say.errors.notReady);
-      const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : undefined;
-      const actionResult = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
+      const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : click.keeps;
+      const actionResult = await this.engine.act(action, { ...click, keeps, clicks: history.present.clicks });
       if (this.store.getState().history !== history) return fail(say.errors.notReady);
       if (!actionResult.ok) return this.refuse(actionResult.error);
-      // A script's action and a lesson's switch are meant to replace the later commands.
-      const isRewriteIntended = click === undefined || (gesture !== undefined && gesture === lesson?.press);
+      // A lesson's switch is meant to replace the later commands.
+      const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
       const document = { ...history.present.document, commands: actionResult.value.commands };
       const edit = { document, names: isRewriteIntended ? ['commands'] : [], gesture };
       this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
@@ -413,13 +414,17 @@ export class Controller {
   }
 
   /** Stores a change, and tells the user what it changed without naming it. */
-  private record(before: History, { history, names }: Change): void {
+  private record(before: History, { history, names, hiddenCaptions }: Change): void {
     if (history === before) return;
     // Dismiss the toasts that the change may have made false: an earlier refusal, and the offer to undo the change before.
     const toasts = this.store.getState().toasts.filter(({ tone }) => tone === 'info');
     this.store.setState({ history, toasts });
     const sideEffects = documentDifferences(before.present.document, history.present.document, names);
-    if (sideEffects.length > 0) this.toast('side-effect', describeSideEffects(sideEffects, before.present));
+    const hidden = names.includes(WHOLE_DOCUMENT)
+      ? 0
+      : (hiddenCaptions ?? newlyHiddenCaptionCount(before.present, history.present, this.store.getState()));
+    if (sideEffects.length + hidden > 0)
+      this.toast('side-effect', describeSideEffects(sideEffects, before.present, hidden));
   }
 
   /** Brings the engine to a version at the time `at`. Other commands or captions keep what was computed before them; anything else needs a new run. */

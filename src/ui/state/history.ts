@@ -48,6 +48,8 @@ export interface Edit {
   readonly names: readonly string[];
   /** Whose the document's commands are. By default each keeps its author, and new ones are the user's. */
   readonly authorship?: Authorship;
+  /** How many of a story's captions the edit hides, which the page reports too. */
+  readonly hiddenCaptions?: number;
   /** Successive edits with the same token are one step of undo, as are the commands of one click. */
   readonly gesture?: object | undefined;
   /** The tries after the edit; null for none. By default they stay. */
@@ -95,8 +97,10 @@ export function withEdit(former: History, edit: Edit, now: SimTime): History {
   const history = edit.tries === undefined ? former : { ...former, tries: edit.tries ?? undefined };
   const { past, present } = history;
   const triesOnReturn = edit.dropsTries === true ? former.tries : undefined;
-  if (triesOnReturn === undefined && isDeepEqual(edit.document, present.document)) return history;
   const { gesture, authorship } = edit;
+  const keepsCaptioned = isDeepEqual((authorship ?? present).captioned, present.captioned);
+  if (triesOnReturn === undefined && keepsCaptioned && isDeepEqual(edit.document, present.document))
+    return history;
   const { clicks, captioned } = authorship ?? authorshipAfter(present, edit.document.commands, 'click');
   const document = sharingCommands(edit.document, present.document.commands);
   const isSameStep = gesture !== undefined && gesture === present.gesture && triesOnReturn === undefined;

@@ -7,6 +7,8 @@ export const sideEffectStringsEn = {
     removed: (parts: readonly string[]) => `removed ${list(parts)}`,
     changed: (parts: readonly string[]) => `changed ${list(parts)}`,
     added: (parts: readonly string[]) => `added ${list(parts)}`,
+    hid: (count: number) =>
+      `hid ${count === 1 ? 'a later caption' : `${count} later captions`}, which Script can show again`,
     command: (label: string, time: string) => `“${label}” at ${time}`,
     ownCommands: (count: number) => `${count} of your commands`,
     scriptedCommands: (count: number) => `${count} commands of the script`,

@@ -118,6 +118,9 @@ export const storyGalleryStringsEn = {
     election: 'election',
     notYet: 'not reached yet',
     never: 'does not happen in this run',
+    hidden: (count: number) =>
+      `${count === 1 ? 'One caption is hidden, since it was' : `${count} captions are hidden, since they were`} written for the run before it was changed.`,
+    showHidden: 'Show anyway',
     rebind: 'Rebind',
     rebindCaption: (number: number) => `Rebind caption ${number}`,
     remove: (number: number) => `Remove caption ${number}`,

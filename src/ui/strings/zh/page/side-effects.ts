@@ -7,6 +7,7 @@ export const sideEffectStringsZh: TranslationOf<typeof sideEffectStringsEn> = {
     removed: (parts) => `移除了：${parts.join('、')}`,
     changed: (parts) => `更改了：${parts.join('、')}`,
     added: (parts) => `添加了：${parts.join('、')}`,
+    hid: (count) => `隐藏了之后的 ${count} 条字幕，可在“脚本”中恢复显示`,
     command: (label, time) => `${time} 的“${label}”`,
     ownCommands: (count) => `你的 ${count} 条命令`,
     scriptedCommands: (count) => `脚本中的 ${count} 条命令`,

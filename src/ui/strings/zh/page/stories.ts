@@ -126,6 +126,8 @@ export const storyGalleryStringsZh: TranslationOf<typeof english> = {
     },
     election: '选举',
     notYet: '尚未到达',
+    hidden: (count) => `有 ${count} 条字幕是为改动之前的运行写的，现已隐藏。`,
+    showHidden: '仍然显示',
     never: '本次运行中不会发生',
     rebind: '重新绑定',
     rebindCaption: (number) => `重新绑定字幕 ${number}`,
