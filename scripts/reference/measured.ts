@@ -3,7 +3,7 @@ import { roundToTenth } from '../../src/scenario/published/simulated.ts';
 import { valuesText, type Value } from '../../tests/real-cluster/agreement.ts';
 import { countsOf } from '../../tests/real-cluster/counts.ts';
 import { DIFFERENCES } from '../../tests/real-cluster/differences.ts';
-import { RECORDED_FIGURES, SERIES } from '../../tests/real-cluster/recorded.ts';
+import { PREDICTED_FIGURES, PREDICTED_SERIES, RECORDED_FIGURES } from '../../tests/real-cluster/recorded.ts';
 import { table } from './markdown.ts';
 
 function textOf(values: readonly Value[], unit: string): string {
@@ -28,10 +28,10 @@ function predictionsSection(): string {
     const { predicted, judged } = countsOf(figures);
     return `${predicted} of ${judged}`;
   };
-  const rows = SERIES.map(({ title, release, figures }) => [title, release, cellOf(figures)]);
+  const rows = PREDICTED_SERIES.map(({ title, release, figures }) => [title, release, cellOf(figures)]);
   return table(
     ['experiments', 'predicted by', 'agreed'],
-    [...rows, ['All', '', `**${cellOf(RECORDED_FIGURES)}**`]],
+    [...rows, ['All', '', `**${cellOf(PREDICTED_FIGURES)}**`]],
   );
 }
 
@@ -39,7 +39,7 @@ function predictionsSection(): string {
 export function measuredSections(): Record<string, string> {
   const { today, judged } = countsOf(RECORDED_FIGURES);
   return {
-    today: `**Today, ${today} of ${judged} figures agree** with a real cluster of TiKV, PD and TiKV-CDC.`,
+    today: `**Today, ${today} of ${judged} figures agree** with real clusters of TiKV, PD, TiDB, TiCDC and TiKV-CDC.`,
     differences: differencesSection(),
     predictions: predictionsSection(),
   };

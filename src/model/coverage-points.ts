@@ -136,6 +136,7 @@ const COVERAGE_POINT_NAMES = [
   'ticdc.new-owner-finds-span-in-transit',
   'ticdc.order-of-former-owner',
   'ticdc.owner-lost-lease',
+  'ticdc.owner-write-timed-out',
   'ticdc.range-of-stale-region',
   'ticdc.range-still-locked',
   'ticdc.span-abandoned-with-writes',

@@ -130,6 +130,8 @@ export interface ProcessRow {
   readonly health: ProcessHealth;
   /** True if the process is down and the engine would refuse to restart it. */
   readonly isGone?: true;
+  /** True if the process is shutting down, and no restart is queued. */
+  readonly isStopping?: true;
   /** Wall clock minus true time, µs. */
   readonly clockOffsetUs: number;
 }

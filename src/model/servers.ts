@@ -57,6 +57,11 @@ export const SERVER_TRAITS = {
 
 export type ProcessKind = keyof typeof SERVER_TRAITS;
 
+/** True for the servers whose graceful shutdown is modelled, and which therefore take SIGTERM. */
+export function stopsGracefully(kind: ProcessKind): boolean {
+  return kind === 'store' || kind === 'pd' || kind === 'capture';
+}
+
 export function serverTraitsOf(kind: ProcessKind): ServerKind {
   return SERVER_TRAITS[kind];
 }

@@ -40,7 +40,7 @@ const READ: Readonly<Record<SinkKind, string>> = {
   s3: 'protocol enable-tidb-extension flush-interval file-size',
   mysql:
     'transaction-atomicity worker-count max-txn-row max-multi-update-row max-multi-update-row-size ' +
-    'safe-mode batch-dml-enable write-timeout',
+    'safe-mode batch-dml-enable write-timeout read-timeout timeout',
 };
 
 const CONCURRENCY_HINT = 'the concurrency of a tikv sink is set by config.ticdc.sinkWorkers';

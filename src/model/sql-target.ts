@@ -26,10 +26,15 @@ export interface SqlTarget {
   readonly batch: boolean;
   /** The sink's transaction atomicity. With `none`, a large transaction may arrive in pieces. */
   readonly atomicity: 'none' | 'table';
+  /** How long statements may run, before an allowance for the network is added. */
   readonly writeTimeoutUs: number;
+  /** How long the driver waits for any answer. 0 means no limit. */
+  readonly readTimeoutUs: number;
+  /** How long the driver waits for a new connection. 0 means no limit. */
+  readonly dialTimeoutUs: number;
 }
 
-/** The longest write timeout of an SQL sink: longer than any run, and small enough to be added to a simulated time. */
+/** The longest timeout of an SQL sink: longer than any run, and small enough to be added to a simulated time. */
 const TIMEOUT_MAX_US = 1_000_000_000_000;
 
 /** Builds an SQL sink from its URI's parts. `taken` matches the names of Raftide's own servers, which the host must not use. */
@@ -70,6 +75,10 @@ export function parseSqlTarget(
   if (!batch.ok) return batch;
   const writeTimeoutUs = durationOf(given, 'write-timeout', '2m');
   if (!writeTimeoutUs.ok) return writeTimeoutUs;
+  const readTimeoutUs = durationOf(given, 'read-timeout', '2m');
+  if (!readTimeoutUs.ok) return readTimeoutUs;
+  const dialTimeoutUs = durationOf(given, 'timeout', '2m');
+  if (!dialTimeoutUs.ok) return dialTimeoutUs;
   return ok({
     kind: 'mysql',
     server: /^[a-z]/i.test(hostName) ? hostName : `${scheme}-${hostName}`,
@@ -82,6 +91,8 @@ export function parseSqlTarget(
     batch: batch.value,
     atomicity,
     writeTimeoutUs: writeTimeoutUs.value,
+    readTimeoutUs: readTimeoutUs.value,
+    dialTimeoutUs: dialTimeoutUs.value,
   });
 }
 

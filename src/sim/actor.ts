@@ -51,9 +51,12 @@ export interface Actor {
   worked(lane: string, work: QueuedWork, ctx: ActorContext): void;
   /**
    * Called when the connection to `peer` broke or did not open: the peer crashed, refused or was silent too long, or a packet was lost for
-   * good. All messages that wait or are in flight on the connection are lost. The next send opens a new one.
+   * good. All messages that wait or are in flight on the connection are lost. The next send opens a new one. `isSilent` is true
+   * if no reset came, so that a client with a longer timeout than the network's would still be waiting.
    */
-  disconnected(peer: ProcessId, ctx: ActorContext): void;
+  disconnected(peer: ProcessId, ctx: ActorContext, isSilent?: boolean): void;
+  /** Called on SIGTERM. The process goes on until it calls `ctx.exit`. Absent if the server has no graceful shutdown. */
+  terminate?(ctx: ActorContext): void;
   /** Returns a cheap copy of the actor for a keyframe. Mutating one must not affect the other. */
   clone(): Actor;
   /** Returns the actor that a restart begins with, which has only what was on disk. */
@@ -92,6 +95,8 @@ export interface ActorContext {
    * returns the time that it needs from now on. A delay that a fault has added stays.
    */
   retime(lane: string, costOf: NewCost): void;
+  /** Ends the process after the current event. What it has sent still arrives. */
+  exit(): void;
   /** How the active faults make this process refuse writes, the oldest fault first. */
   refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;

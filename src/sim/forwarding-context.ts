@@ -51,6 +51,10 @@ export class ForwardingContext implements ActorContext {
     this.ctx.retime(lane, costOf);
   }
 
+  exit(): void {
+    this.ctx.exit();
+  }
+
   trace(event: TraceEvent): void {
     this.ctx.trace(event);
   }

@@ -36,10 +36,13 @@ export interface Delivery {
 export interface LocalEventQueueItem {
   readonly type:
     | 'start'
+    | 'exit'
     | 'timer'
     | 'disk'
     | 'lane'
     | 'disconnected'
+    /** Like `disconnected`, but no reset came. */
+    | 'timed-out'
     | 'closed-in-pause'
     | 'break'
     | 'ping-timeout'

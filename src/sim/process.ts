@@ -150,6 +150,8 @@ export class Process {
   stoppedAt: SimTime = 0;
   /** True if the process's machine is down too, so that nothing resets its connections. */
   isPoweredOff = false;
+  /** What follows the graceful shutdown that is under way, or null if none is. */
+  shutdown: 'stays-down' | 'restarts' | null = null;
   /** Incremented at every restart, so that timers and other local items of an earlier incarnation are ignored. */
   incarnation = 1;
   /** The process that took over this one's address after it was removed. */
@@ -192,6 +194,7 @@ export class Process {
     copy.health = this.health;
     copy.stoppedAt = this.stoppedAt;
     copy.isPoweredOff = this.isPoweredOff;
+    copy.shutdown = this.shutdown;
     copy.incarnation = this.incarnation;
     copy.successor = this.successor;
     copy.disk = this.disk.clone();

@@ -68,6 +68,10 @@ export class WorldContext implements ActorContext {
     this.world.retime(this.mine, lane, costOf);
   }
 
+  exit(): void {
+    this.world.pushLocal('exit', this.mine, this.world.now, '', null);
+  }
+
   trace(event: TraceEvent): void {
     this.world.trace(this.mine.id, event);
   }

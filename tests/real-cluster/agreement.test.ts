@@ -5,7 +5,7 @@ import { EXPERIMENT_IDS, surpriseOf } from './compare.ts';
 import { countsOf } from './counts.ts';
 import { DIFFERENCES } from './differences.ts';
 import { unique } from './figure.ts';
-import { experimentOf, RECORDED_FIGURES, SERIES } from './recorded.ts';
+import { experimentOf, PREDICTED_FIGURES, PREDICTED_SERIES, RECORDED_FIGURES } from './recorded.ts';
 
 test.each<[FigureType, Value[], Value[], boolean]>([
   ['wait', [0, 4, 99], [2, 3], true],
@@ -55,12 +55,13 @@ test('every recorded figure has an experiment, and every known difference is one
 });
 
 test('the predictions keep the scores that they had on the day of the real runs', () => {
-  expect(SERIES.map(({ figures }) => countsOf(figures).predicted)).toEqual([214, 114, 98, 13]);
+  expect(PREDICTED_SERIES.map(({ figures }) => countsOf(figures).predicted)).toEqual([214, 114, 98, 13, 300]);
 });
 
 test('the README has today’s count and the predicted one', () => {
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-  const { judged, today, predicted } = countsOf(RECORDED_FIGURES);
+  const { judged, today } = countsOf(RECORDED_FIGURES);
+  const foretold = countsOf(PREDICTED_FIGURES);
   const stated = [...readme.matchAll(/\[(\d+ of \d+)[^\]]*\]\(docs\/validation/g)].map(([, count]) => count);
-  expect(stated).toEqual([`${today} of ${judged}`, `${predicted} of ${judged}`]);
+  expect(stated).toEqual([`${today} of ${judged}`, `${foretold.predicted} of ${foretold.judged}`]);
 });

@@ -5,6 +5,9 @@ import { valueOf, type Figures } from './figure.ts';
 import { RAW_EXPERIMENTS } from './raw/experiments.ts';
 import { playRaw } from './raw/play.ts';
 import { experimentOf, RECORDED_FIGURES, type RecordedFigure } from './recorded.ts';
+import { TICDC_EXPERIMENTS } from './ticdc/experiments.ts';
+import { TICDC_FIGURES } from './ticdc/figures.ts';
+import { playTicdc } from './ticdc/play.ts';
 import { TXN_EXPERIMENTS } from './txn/experiments.ts';
 import { playTxn } from './txn/play.ts';
 
@@ -34,12 +37,16 @@ function compareRuns<Run>(
   });
 }
 
-export const EXPERIMENT_IDS = [...RAW_EXPERIMENTS, ...TXN_EXPERIMENTS].map(({ id }) => id);
+export const EXPERIMENT_IDS = [...RAW_EXPERIMENTS, ...TXN_EXPERIMENTS, ...TICDC_EXPERIMENTS].map(
+  ({ id }) => id,
+);
 
 /** Plays an experiment on every seed, and returns each of its recorded figures with today's values. */
 export function compare(id: string): ComparedFigure[] {
   const raw = RAW_EXPERIMENTS.find((each) => each.id === id);
   if (raw) return compareRuns(id, raw.figures, (seed) => playRaw(raw, seed));
+  const ticdc = TICDC_EXPERIMENTS.find((each) => each.id === id);
+  if (ticdc) return compareRuns(id, TICDC_FIGURES, (seed) => playTicdc(ticdc, seed));
   const txn = must(
     TXN_EXPERIMENTS.find((each) => each.id === id),
     `experiment ${id}`,

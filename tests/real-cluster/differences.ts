@@ -13,6 +13,37 @@ export interface Difference {
 /** Every figure that disagrees with the real cluster. Correct the model from the real source code, or add the reason here. Tune no constant. */
 export const DIFFERENCES: readonly Difference[] = [
   {
+    figures: ['ticdc-zone-cut.peakLag', 'ticdc-zone-cut.usualAfter'],
+    shown: { what: 'A zone is cut off from TiCDC: peak lag', today: [28], unit: 's' },
+    reason:
+      'Both owners hang for 20 s on a silent member of PD, and resign. The real capture then took a second to close. The rest is not known, but may be the stall of another store’s resolved ts, below.',
+  },
+  {
+    figures: ['ticdc-pd-kill.peakLag', 'ticdc-pd-kill.usualAfter'],
+    shown: { what: 'PD’s leader is killed under TiCDC: peak lag', today: [13, 17], unit: 's' },
+    reason:
+      'The real stores turned to the new leader only after 19 to 23 s. They probably look for it only when a request fails, and the cluster was quiet.',
+  },
+  {
+    figures: ['ticdc-read-only+drain.tables'],
+    shown: {
+      what: 'A drain while the sink backs off: tables 44 s later',
+      today: ['owner 6', 'owner 6, worker 2'],
+      unit: '',
+    },
+    reason:
+      'In both, a table stays until its batches end. Here the 20 rows of a table conflict, so few connections back off, and some tables leave sooner. With 1,000 rows the figure agrees.',
+  },
+  {
+    figures: [
+      'ticdc-zone-cut.tables',
+      'ticdc-owner-from-worker+resign.tables',
+      'ticdc-owner-from-worker+drain.tables',
+    ],
+    reason:
+      'The real counts vary from pass to pass, or list tables that the owner only prepares to move or has not taken stock of. No table is written elsewhere.',
+  },
+  {
     figures: [
       'zone-30s.worstLag',
       'zone-30s.caughtUpAfter',
@@ -26,9 +57,9 @@ export const DIFFERENCES: readonly Difference[] = [
       'leader-zone.capturesLost',
       'leader-zone.worstLag',
     ],
-    shown: { what: 'A zone is cut off for 30 s: peak lag', today: [21, 27], unit: 's' },
+    shown: { what: 'A zone is cut off for 30 s: peak lag', today: [21, 30], unit: 's' },
     reason:
-      'A silent member of PD, even a follower, stalls TiKV-CDC: a transaction of etcd hangs for up to 30 s, and the capture exits. Raftide’s captures turn to another member.',
+      'A silent member of PD stalls a capture for 20 s in TiCDC, and here. TiKV-CDC waits up to 30 s, and its capture then often exits.',
   },
   {
     figures: [
@@ -45,18 +76,13 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     figures: ['all-pd-down.caughtUpAfter'],
-    shown: { what: 'All of PD restarts: time to catch up', today: [16, 17], unit: 's' },
+    shown: { what: 'All of PD restarts: time to catch up', today: [5, 7], unit: 's' },
     reason:
       'After 28 s, PD knew the leaders of at most 2 of 10 Regions, so the changefeed could not subscribe. Why is not known.',
   },
   {
-    figures: [
-      'downstream-cut.caughtUpAfter',
-      'downstream-cut.worstLag',
-      'downstream-cut.leavesNormalAfter',
-      'downstream-cut.normalAgainAfter',
-    ],
-    shown: { what: 'The downstream cluster is cut off for 50 s: time to catch up', today: [5, 6], unit: 's' },
+    figures: ['downstream-cut.caughtUpAfter', 'downstream-cut.worstLag', 'downstream-cut.leavesNormalAfter'],
+    shown: { what: 'The downstream cluster is cut off for 50 s: time to catch up', today: [1, 2], unit: 's' },
     reason:
       'The real changefeed stays `normal`, where Raftide’s turns `pending`. Its tries probably wait for a connection, which client-go does not count towards its 40 s.',
   },
@@ -69,11 +95,9 @@ export const DIFFERENCES: readonly Difference[] = [
       'owner-term.spanRestartedAfter',
       'worker-term.checkpointStall',
       'worker-term.worstLag',
-      'worker-term.keyGoneAfter',
     ],
-    shown: { what: 'The owner gets SIGTERM: stall of the checkpoint', today: [1], unit: 's' },
-    reason:
-      'TiKV-CDC hands nothing over. Raftide has no SIGTERM, so the experiment resigns, drains and then kills.',
+    shown: { what: 'The owner gets SIGTERM: stall of the checkpoint', today: [1, 2], unit: 's' },
+    reason: 'TiKV-CDC’s owner keeps its key until its lease ends. Raftide’s resigns, as TiCDC’s does.',
   },
   {
     figures: ['capture-from-pd.checkpointStall', 'capture-from-pd.worstLag'],
@@ -96,7 +120,7 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'TiKV-CDC makes one span of a changefeed, as `spans: 1` does here.',
   },
   {
-    figures: ['idle.checkpointLag', 'pause-resume.caughtUpAfter', 'store-term.worstLag', 'pd-term.worstLag'],
+    figures: ['idle.checkpointLag', 'pause-resume.caughtUpAfter', 'store-term.worstLag'],
     shown: { what: 'No writes: median lag', today: [6.8], unit: 's' },
     reason:
       'Raftide’s stores run their resolved-ts rounds in step, which explains 0.3 s. The rest is not known.',
@@ -161,7 +185,7 @@ export const DIFFERENCES: readonly Difference[] = [
   {
     figures: ['store-term.electedAfter'],
     reason:
-      'After SIGTERM, a real store’s leaders moved within 0.6 to 3.9 s. Raftide has no SIGTERM, and `evictLeader` moves them at once.',
+      'After SIGTERM, a real store’s leaders moved within 0.6 to 3.9 s. Raftide’s PD begins at its next patrol, within a second; a real scheduler that has been idle probably looks less often.',
   },
   {
     figures: [

@@ -10,6 +10,7 @@ const PART = [
   ...['commits', 'sizes', 'conflict', 'lock-wait', 'deadlock', 'lock-timeout', 'replica-reads', 'dead-async'],
   ...['dead-holder', 'stream', 'locks-move', 'leader-killed', 'merge-short', 'queue-fair'],
   'warm-no-majority',
+  'ticdc-worker-term',
 ];
 
 test.each(TEST_ALL ? EXPERIMENT_IDS : PART)(

@@ -1,6 +1,8 @@
 import type { FigureType, Value } from './agreement.ts';
 import CUTS from './recorded/cuts.json' with { type: 'json' };
 import PROCESSES from './recorded/processes.json' with { type: 'json' };
+import TICDC from './recorded/ticdc.json' with { type: 'json' };
+import TICDC_STOPS from './recorded/ticdc-stops.json' with { type: 'json' };
 import TRANSACTIONS from './recorded/transactions.json' with { type: 'json' };
 import VARIATIONS from './recorded/variations.json' with { type: 'json' };
 
@@ -10,7 +12,7 @@ export interface RecordedFigure {
   readonly type: FigureType;
   /** One value for each pass on the real cluster. */
   readonly real: readonly Value[];
-  /** One value for each seed of the release that made the prediction. */
+  /** One value for each seed of the release that made the prediction; empty if there was none. */
   readonly predicted: readonly Value[];
 }
 
@@ -19,7 +21,7 @@ type RecordedFile = Record<string, Omit<RecordedFigure, 'id' | 'type'> & { reado
 const figuresIn = (file: RecordedFile): RecordedFigure[] =>
   Object.entries(file).map(([id, figure]) => ({ ...figure, id, type: figure.type as FigureType }));
 
-/** The series of real runs, each with the release that predicted it. */
+/** The series of real runs, each with the release that predicted it, or null if none could play it. */
 export const SERIES = [
   {
     title: 'Raw keys: splits, merges and failing processes',
@@ -29,7 +31,19 @@ export const SERIES = [
   { title: 'Raw keys: network cuts and PD’s schedulers', release: '0.6.0', figures: figuresIn(CUTS) },
   { title: 'Transactions', release: '0.8.0', figures: figuresIn(TRANSACTIONS) },
   { title: 'Transactions: later variations', release: '0.8.0', figures: figuresIn(VARIATIONS) },
+  { title: 'TiDB and TiCDC', release: '0.10.0', figures: figuresIn(TICDC) },
+  {
+    title: 'TiDB and TiCDC: SIGTERM, and two remedies in a row',
+    release: null,
+    figures: figuresIn(TICDC_STOPS),
+  },
 ];
+
+export const PREDICTED_SERIES = SERIES.flatMap(({ release, ...rest }) =>
+  release === null ? [] : { release, ...rest },
+);
+
+export const PREDICTED_FIGURES = PREDICTED_SERIES.flatMap(({ figures }) => figures);
 
 export const RECORDED_FIGURES = SERIES.flatMap(({ figures }) => figures);
 

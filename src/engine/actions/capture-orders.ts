@@ -172,14 +172,28 @@ function drain(process: ProcessId, isOwner: boolean): AdminOrderPlan {
     send({ world }) {
       if (isOwner || cdcOwner(world) !== process) tellOwner(message, world);
     },
-    look({ world }) {
+    look({ world, commandState }) {
       const target = world.process(process);
       if (captureActor(target).isDrained) return 'done';
       if (target.health === 'down') return { fails: ['no.process-health', process, 'down'] };
       if (cdcOwner(world) === process) return { fails: ['no.drain-owner', process] };
-      return { waits: whyNoCdcOwner(world) ?? whyProcessIsNotUp(process, world) ?? NOT_YET };
+      return {
+        waits:
+          whyNoCdcOwner(world) ??
+          whyProcessIsNotUp(process, world) ??
+          whyNotNormal(commandState.changefeeds, world) ??
+          NOT_YET,
+      };
     },
   };
+}
+
+function whyNotNormal(changefeeds: Iterable<ChangefeedId>, world: World): RefusalStatement | null {
+  for (const changefeed of changefeeds) {
+    const state = stateOfChangefeed(changefeed, world);
+    if (state === 'warning' || state === 'pending') return ['no.drain-state', changefeed, state];
+  }
+  return null;
 }
 
 /**

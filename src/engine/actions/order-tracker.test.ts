@@ -114,6 +114,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   removeFailedStores: null,
   loseDisk: toProcess('loseDisk store=3', 'process.crashed'),
   kill: toProcess('kill process=store-3', 'process.crashed'),
+  terminate: toProcess('terminate process=store-3', 'process.crashed'),
   restart: toProcess('restart process=store-3', 'process.started', 'kill process=store-3'),
   pause: toProcess('pause process=store-3', 'process.paused'),
   resume: toProcess('resume process=store-3', 'process.resumed', 'pause process=store-3'),

@@ -1,4 +1,5 @@
 import type { ZoneId, ProcessId } from '../../model/ids.ts';
+import { stopsGracefully } from '../../model/servers.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { isStoreDeclaredFailed } from '../servers/pd.ts';
@@ -8,7 +9,7 @@ import { whyToolCannotRestart } from '../recovery/index.ts';
 import type { ActionHandlers, ActionPreconditionState } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
-/** Handlers that kill, restart, pause and resume a process, or cut and restore the power of a zone. */
+/** Handlers that kill, stop, restart, pause and resume a process, or cut and restore the power of a zone. */
 export const PROCESS_HANDLERS = {
   kill: {
     whyNot: ({ process }, { world }) =>
@@ -16,10 +17,21 @@ export const PROCESS_HANDLERS = {
       (healthOf(process, world) === 'down' ? ['no.process-already', process, 'down'] : null),
     perform: ({ process }, { world }) => world.kill(process),
   },
+  terminate: {
+    whyNot: ({ process }, { world }) => {
+      const refusal = whyNoProcess(process, world);
+      if (refusal !== null) return refusal;
+      const target = world.process(process);
+      if (!stopsGracefully(target.kind)) return ['no.graceful-shutdown', process];
+      if (target.health !== 'up') return ['no.process-health', process, target.health];
+      return target.shutdown === null ? null : ['no.process-stopping', process];
+    },
+    perform: ({ process }, { world }) => world.terminate(process),
+  },
   restart: {
     whyNot: ({ process }, { scenario, world, commandState }) =>
       whyNoProcess(process, world) ??
-      (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
+      (needsRestart(world.process(process)) ? null : ['no.process-runs', process]) ??
       (commandState.lost && isLostInDisaster(world.process(process), scenario)
         ? ['no.upstream', process]
         : null) ??
@@ -71,6 +83,10 @@ function comingBack(
   return commandState.lost
     ? downProcesses.filter((process) => !isLostInDisaster(process, scenario))
     : downProcesses;
+}
+
+function needsRestart({ health, shutdown }: Process): boolean {
+  return health === 'down' || shutdown === 'stays-down';
 }
 
 function healthOf(process: ProcessId, world: World): string {

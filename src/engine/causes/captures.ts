@@ -63,12 +63,16 @@ export function captureEtcdObstacle(
   changefeed: ChangefeedId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const { etcd } = whatCaptureWaitsFor(process, changefeed, ctx);
+  const { etcd, statusWrite } = whatCaptureWaitsFor(process, changefeed, ctx);
   const isUpstream = ctx.world.process(process).cluster === 'upstream';
-  return prependCauseLink(
-    ['via.etcd'],
-    isUpstream ? etcdWriteObstacle(process, etcd, ctx) : serverObstacle(process, etcd, ctx),
-  );
+  const ofMember = (member: ProcessId) =>
+    isUpstream ? etcdWriteObstacle(process, member, ctx) : serverObstacle(process, member, ctx);
+  const ofAnyUse = prependCauseLink(['via.etcd'], worstObstacle(...etcd.map(ofMember)));
+  if (statusWrite === null) return ofAnyUse;
+  const ofWrite = ofMember(statusWrite.member);
+  if (ofWrite?.end !== 'timeout') return ofAnyUse;
+  const hangingWrite = { ...ofWrite, endsAt: statusWrite.failsAtUs };
+  return worstObstacle(prependCauseLink(['via.owner-write', statusWrite.member], hangingWrite), ofAnyUse);
 }
 
 /**

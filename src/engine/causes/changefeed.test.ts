@@ -176,7 +176,7 @@ describe('its owner', () => {
     const STARTING = 'owner-starting capture-a (step)';
     expect([idle, withOwner(() => ({ unreported: ['capture-b#1'] })), unassigned].map(causeIn)).toEqual([
       STARTING,
-      STARTING,
+      `first-answer capture-b > ${STARTING}`,
       `span s  > ${STARTING}`,
     ]);
   });

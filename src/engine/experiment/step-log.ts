@@ -32,6 +32,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'pd.operator-cancelled',
   'pd.operator-created',
   'pd.operator-finished',
+  'process.crashed',
   'raft.agent-changed',
   'raft.role-changed',
   'raft.snapshot-sent',

@@ -396,6 +396,7 @@ function processRows({ world, scenario, schedule }: Run): ProcessRow[] {
       health,
       clockOffsetUs: world.wallOffsetUs(process),
       ...(isGone && { isGone }),
+      ...(process.shutdown === 'stays-down' && { isStopping: true }),
     });
   }
   return rows;

@@ -1,5 +1,6 @@
 import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
 import type { TextOrStatement } from '../../model/words/index.ts';
+import { stopsGracefully } from '../../model/servers.ts';
 import { formatDuration, formatTimeToUs } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
@@ -82,6 +83,9 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   const name = store === null ? id : `store ${store}`;
   const actions = [
     buildOfferedAction(`kill ${name}`, { do: 'kill', process: id }, run),
+    ...(stopsGracefully(kind)
+      ? [buildOfferedAction(`stop ${name} gracefully`, { do: 'terminate', process: id }, run)]
+      : []),
     buildOfferedAction(`restart ${name}`, { do: 'restart', process: id }, run),
     buildOfferedAction(`pause ${name}`, { do: 'pause', process: id }, run),
     buildOfferedAction(`resume ${name}`, { do: 'resume', process: id }, run),

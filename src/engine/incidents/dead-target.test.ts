@@ -40,7 +40,7 @@ test.each([
 });
 
 /** A sink for which each write attempt times out after five seconds. */
-const DATABASE = 'mysql://mysql-1/?write-timeout=1ms';
+const DATABASE = 'mysql://mysql-1/?read-timeout=5s';
 const tries = (count: number) => [`limits.sink.sql-tries=${count}`];
 
 test('a database that was down is reported only while it still is (tiflow#7706)', () => {

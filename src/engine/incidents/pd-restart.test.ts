@@ -76,10 +76,11 @@ describe('a rolling restart', () => {
       .slice(0, members)
       .map((n) => `6s fault id=f${n} fault=cut-link from=store-1 to=pd-${n}`);
     const { first } = afterRestart([...cuts, '15s rollingRestart'], {
-      seconds: 28,
+      seconds: 46,
       cluster: { ...CLUSTER, ...pd },
       set: ['pd.operatorTimeoutUs=1s'],
     });
-    expect(first('process.crashed', 15)).toMatchObject({ process: 'store-1', s: 25 });
+    // The store gets SIGTERM at 25 s, and then itself waits for its leaders to leave, for 20 s.
+    expect(first('process.crashed', 15)).toMatchObject({ process: 'store-1', s: 45.2 });
   });
 });

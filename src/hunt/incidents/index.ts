@@ -81,7 +81,7 @@ export function drawReplacementCommands(
 
 /** Returns the processes that a command kills, pauses or injects a fault into. */
 function processesOf(command: ScenarioCommand): readonly string[] {
-  if (command.do === 'kill' || command.do === 'pause') return [command.process];
+  if (command.do === 'kill' || command.do === 'terminate' || command.do === 'pause') return [command.process];
   if (command.do !== 'fault') return [];
   return ['process', 'from', 'to'].flatMap((name) => command.with[name]?.toString() ?? []);
 }

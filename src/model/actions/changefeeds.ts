@@ -173,8 +173,7 @@ export const CHANGEFEED_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   drainCapture: declareAction({
-    words:
-      'Move every span away from a capture, as before an upgrade of TiCDC. TiKV-CDC does not do this on SIGTERM.',
+    words: 'Move every span away from a capture, as TiUP does before it stops one. SIGTERM alone moves none.',
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
     remedies: ({ suspect }) =>

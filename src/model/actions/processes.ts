@@ -24,8 +24,22 @@ export const PROCESS_ACTIONS = {
     example: 'kill process=capture-a',
     source: REFERENCE_SOURCE,
   }),
+  terminate: declareAction({
+    words:
+      'Stop a capture, a store or a member of PD gracefully (SIGTERM): it signs off first, so nobody waits for its lease or for an election timeout.',
+    params: { process: PROCESS },
+    says: ({ process }) => ['do.terminate', process],
+    remedies: ({ suspect }) => {
+      if (suspect === null || suspect.kind === 'other' || suspect.health !== 'up') return [];
+      return [[`terminate process=${suspect.process}`]];
+    },
+    realCommand: ({ process }) => `kill -TERM <pid of ${process}>`,
+    example: 'terminate process=capture-a',
+    source: 'tiflow: cdc/capture/capture.go',
+  }),
   restart: declareAction({
-    words: 'Start a crashed process again from its disk.',
+    words:
+      'Start a process that is down again from its disk. One that is shutting down starts once it has exited.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
     remedies: ({ down }) => (down.length === 0 ? [] : [down.map((process) => `restart process=${process}`)]),
@@ -66,6 +80,7 @@ export const PROCESS_ACTIONS = {
 
 export type ProcessActionSentences = {
   'do.kill': [process: ProcessId];
+  'do.terminate': [process: ProcessId];
   'do.restart': [process: ProcessId];
   'do.pause': [process: ProcessId];
   'do.resume': [process: ProcessId];
@@ -75,6 +90,7 @@ export type ProcessActionSentences = {
 
 export const processActionWords: TranslationsFor<ProcessActionSentences> = {
   'do.kill': (process) => `kill ${process}`,
+  'do.terminate': (process) => `stop ${process} gracefully`,
   'do.restart': (process) => `restart ${process}`,
   'do.pause': (process) => `pause ${process}`,
   'do.resume': (process) => `resume ${process}`,

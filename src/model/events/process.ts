@@ -9,8 +9,11 @@ import type { MessageLossReason } from '../words/servers.ts';
 /** Trace events of processes, network links, faults and commands. */
 export type ProcessEvent =
   | { kind: 'process.started'; process: ProcessId; incarnation: number }
-  /** A process crashed. `panic` is its own message about what was wrong with its state; absent if it was killed. */
-  | { kind: 'process.crashed'; process: ProcessId; panic?: string }
+  /**
+   * A process ended. `panic` is its own message about what was wrong with its state, and `isGraceful` is true if it exited after SIGTERM.
+   * With neither, it was killed.
+   */
+  | { kind: 'process.crashed'; process: ProcessId; panic?: string; isGraceful?: true }
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
   /** A running store took a new value, in µs, in bytes or as a count, for one of its settings. */

@@ -13,9 +13,9 @@ import {
 /** The captures of TiCDC and TiKV-CDC: their sessions, their owner, and the path of a change to its sink. */
 export const TICDC_SETTINGS = {
   /**
-   * How long a changefeed waits after an error before it starts over. The wait doubles, up to sixty times as long. The sink of
-   * a queue or a bucket is rebuilt after half to three times this time. TiCDC: the backoff in
-   * tiflow: cdc/owner/feed_state_manager.go.
+   * The base of the waits between a changefeed's restarts after errors. The first restart comes at once, the next after twice this
+   * time, and the wait doubles up to sixty times. The sink of a queue or a bucket is rebuilt after half to three times this time.
+   * TiCDC: the backoff in tiflow: cdc/owner/feed_state_manager.go.
    */
   changefeedBackoffUs: intervalSetting(10 * US_PER_S, 1 * US_PER_S),
   /** A changefeed fails when it has had errors and no progress for this long. TiCDC: `changefeed-error-stuck-duration`. */

@@ -19,6 +19,8 @@ export type RefusalSentences = {
   'no.zone': [az: ZoneId, all: string];
   'no.process-health': [process: ProcessId, health: string];
   'no.process-already': [process: ProcessId, health: string];
+  'no.process-stopping': [process: ProcessId];
+  'no.graceful-shutdown': [process: ProcessId];
   'no.process-runs': [process: ProcessId];
   'no.process-not-paused': [process: ProcessId];
   'no.zone-all-down': [az: ZoneId];
@@ -118,6 +120,7 @@ export type RefusalSentences = {
   'no.capture': [process: ProcessId, all: string];
   'no.other-capture': [];
   'no.owner': [];
+  'no.drain-state': [changefeed: string, state: string];
   'no.drain-owner': [process: ProcessId];
   'no.capture-drained': [process: ProcessId];
   'no.spans-in-state': [changefeed: ChangefeedId, state: string];
@@ -227,6 +230,9 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.zone': (zone, all) => `there is no zone ${JSON.stringify(zone)}; there are ${all}`,
   'no.process-health': (process, health) => `${process} is ${health}`,
   'no.process-already': (process, health) => `${process} is already ${health}`,
+  'no.process-stopping': (process) => `${process} is already shutting down`,
+  'no.graceful-shutdown': (process) =>
+    `only a capture, a store or a member of PD shuts down gracefully here: kill ${process} instead`,
   'no.process-runs': (process) => `${process} is running`,
   'no.process-not-paused': (process) => `${process} is not paused`,
   'no.zone-all-down': (zone) => `no process is running in zone ${zone}`,
@@ -347,6 +353,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.capture': (process, all) => `there is no capture ${JSON.stringify(process)}; there are ${all}`,
   'no.other-capture': 'there is no other capture',
   'no.owner': 'the captures have no owner',
+  'no.drain-state': (id, state) => `TiCDC drains only normal changefeeds, and ${id} is in the state ${state}`,
   'no.drain-owner': (process) => `TiCDC cannot drain the owner: let ${process} resign first`,
   'no.capture-drained': (process) => `${process} is drained, and accepts no spans until it restarts`,
   'no.spans-in-state': (changefeed, state) => `${changefeed} has no spans while it is ${state}`,

@@ -31,6 +31,7 @@ export type PeerGoneSentences = {
 /** Messages for why PD's leader stepped down. */
 export type StepDownSentences = {
   'pd.resigned': [];
+  'pd.shuts-down': [];
   'pd.lease-expired': [];
   'pd.lease-gone': [];
   'pd.leader-key-gone': [];
@@ -109,6 +110,7 @@ export const serverWords: TranslationsFor<ServerSentences> = {
   'gone.range-taken': 'its range belongs to a newer Region',
 
   'pd.resigned': 'it resigned',
+  'pd.shuts-down': 'it shuts down',
   'pd.lease-expired': 'its lease expired',
   'pd.lease-gone': 'etcd no longer has its lease',
   'pd.leader-key-gone': 'etcd no longer has its leader key',

@@ -1,9 +1,9 @@
 import type { Action } from '../../model/command.ts';
 
-/** Returns the action that ends a fault, kill, pause or leader eviction, such as `restart` for `kill`; null for any other action. */
+/** Returns the action that ends a fault, stop, pause or leader eviction, such as `restart` for `kill`; null for any other action. */
 export function inverseAction(action: Action): Action | null {
   if (action.do === 'fault') return { do: 'heal', id: action.id };
-  if (action.do === 'kill') return { do: 'restart', process: action.process };
+  if (action.do === 'kill' || action.do === 'terminate') return { do: 'restart', process: action.process };
   if (action.do === 'pause') return { do: 'resume', process: action.process };
   if (action.do === 'killAz') return { do: 'restartAz', az: action.az };
   if (action.do === 'evictLeader' && action.state !== 'off')

@@ -226,7 +226,9 @@ export function suggestFieldToVary(
   fields: readonly VariableField[],
 ): VariableField {
   const failure = commands.findLast(
-    (each) => (each.do === 'kill' || each.do === 'pause') && !isImportedState(cluster, each),
+    (each) =>
+      (each.do === 'kill' || each.do === 'terminate' || each.do === 'pause') &&
+      !isImportedState(cluster, each),
   );
   const timeout = failure && (isCaptureFaultOrRepair(failure) ? '.sessionTtlUs' : '.electionTicks');
   const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.roundTripUs', '.crossAzUs']

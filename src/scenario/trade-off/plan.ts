@@ -330,7 +330,9 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
  */
 export function defaultPlottedMetrics(scenario: ScenarioDoc): PlottedFigurePair {
   const design = publishedDesignOf(scenario);
-  const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
+  const failure = scenario.commands.findLast((each) =>
+    ['kill', 'terminate', 'pause', 'fault'].includes(each.do),
+  );
   const secondFigureId = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
   if (design === 'ticdc' || (failure !== undefined && isCaptureFaultOrRepair(failure)))
     return ['worstLagMs', 'writeP50Ms'];

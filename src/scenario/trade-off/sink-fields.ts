@@ -24,7 +24,9 @@ export function variableSinkUriParams(uri: string): SinkField[] {
         ],
         ['safe-mode', sink.safeMode, 'Whether the sink writes only with REPLACE and DELETE.'],
         ['batch-dml-enable', sink.batch, 'Whether several rows of a transaction become one statement.'],
-        ['write-timeout', sink.writeTimeoutUs, 'How long a worker waits for the SQL database to answer.'],
+        ['write-timeout', sink.writeTimeoutUs, 'How long the statements of a transaction may run.'],
+        ['read-timeout', sink.readTimeoutUs, 'How long a worker waits for any answer of the SQL database.'],
+        ['timeout', sink.dialTimeoutUs, 'How long a worker waits for a new connection to the SQL database.'],
       ];
     case 'kafka':
       return [

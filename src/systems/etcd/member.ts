@@ -116,6 +116,8 @@ export class EtcdMember {
   private ticks = 0;
   private leaderlessSince = 0;
   private startCount = 0;
+  /** During a shutdown, the tick at which the process exits even if no other member leads yet. Otherwise null. */
+  private exitAtTick: number | null = null;
   /** The number of the last request. It survives a crash, so that a response to an earlier request cannot be mistaken for a new one's. */
   private lastRequestId = 0;
   private pending = new Map<number, PendingRequest>();
@@ -195,7 +197,7 @@ export class EtcdMember {
         this.state.cancelWatch(from, typedMessage.watch);
         return;
       default: {
-        const untilTick = this.ticks + REQUEST_TICKS + 2 * this.electionTicks;
+        const untilTick = this.ticks + this.requestTicks;
         this.pending.set(++this.lastRequestId, { from, request: typedMessage, untilTick });
         this.submit(this.lastRequestId, ctx);
       }
@@ -206,6 +208,8 @@ export class EtcdMember {
   timer(ctx: ActorContext): void {
     ctx.setTimer(this.options.tickUs, TICK);
     this.ticks++;
+    const isSucceeded = !this.leads && this.node.lead !== NONE;
+    if (this.exitAtTick !== null && (isSucceeded || this.ticks >= this.exitAtTick)) return ctx.exit();
     this.node.tick();
     this.expireLeases(ctx);
     this.retryReads(ctx);
@@ -238,6 +242,22 @@ export class EtcdMember {
     this.handleReadies(ctx);
   }
 
+  /**
+   * Begins a graceful shutdown. A leader first hands over to a member that it still hears from, and looks at each tick whether that has
+   * happened (etcd: server/etcdserver/server.go, Stop).
+   */
+  stop(ctx: ActorContext): void {
+    let successor = { id: NONE, match: -1 };
+    if (this.leads)
+      this.node.forEachProgress((id, { match, state }) => {
+        if (id !== this.id && state === 'replicate' && match > successor.match) successor = { id, match };
+      });
+    if (successor.id === NONE) return ctx.exit();
+    this.exitAtTick = this.ticks + this.requestTicks;
+    this.node.transferLeader(successor.id);
+    this.handleReadies(ctx);
+  }
+
   /** Asks the leader to hand leadership to this member (etcd: server/etcdserver/server.go, MoveLeader). */
   askToLead(ctx: ActorContext): void {
     this.node.transferLeader(this.options.members.indexOf(this.options.process) + 1);
@@ -259,6 +279,7 @@ export class EtcdMember {
     copy.writing = this.writing;
     copy.ticks = this.ticks;
     copy.leaderlessSince = this.leaderlessSince;
+    copy.exitAtTick = this.exitAtTick;
     copy.startCount = this.startCount;
     copy.lastRequestId = this.lastRequestId;
     copy.pending = new Map(this.pending);
@@ -483,6 +504,10 @@ export class EtcdMember {
 
   private get electionTicks(): number {
     return Math.max(TICKS_PER_ELECTION_MIN, Math.floor(this.options.electionUs / this.options.tickUs));
+  }
+
+  private get requestTicks(): number {
+    return REQUEST_TICKS + 2 * this.electionTicks;
   }
 
   private processOf(member: PeerId): ProcessId {

@@ -115,6 +115,12 @@ export class PdServer implements Actor {
     });
   }
 
+  terminate(ctx: ActorContext): void {
+    // PD's lease is revoked first, so that etcd's next leader has the revocation in its log.
+    this.dispatch(ctx, (pd) => this.pd.close(pd));
+    this.dispatch(ctx, (_, etcd) => this.etcd.stop(etcd));
+  }
+
   streams(): Iterable<Rng> {
     return this.etcd.streams();
   }

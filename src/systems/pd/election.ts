@@ -46,6 +46,8 @@ const LEADER_KEY = '/pd/leader';
 const DATA_PREFIX = '/pd/data/';
 /** The delay before a broken connection to etcd, or a failed campaign, is retried. */
 const ETCD_RETRY_US = 200_000;
+/** A member that finds no leader key, but does not lead etcd, looks again after this long (pd: server/server.go, leaderLoop). */
+const ETCD_LEADER_WAIT_US = 200_000;
 const WATCH_ID = 1;
 
 /**
@@ -162,6 +164,16 @@ export class Election {
   resign(ctx: ActorContext): void {
     this.noCampaignUntilUs = ctx.monotonicUs() + this.options.leaseUs;
     this.revoke(ctx);
+  }
+
+  /** Leaves the election for good, because the process shuts down. Revoking the lease lets a successor begin at once. */
+  leave(ctx: ActorContext): void {
+    this.noCampaignUntilUs = Infinity;
+    // With an embedded etcd, a leader revokes its lease when it steps down.
+    if (this.lease !== 0 && !(this.isInside && this.leading)) this.revoke(ctx);
+    if (this.leading) return;
+    this.phase = 'watching';
+    this.lease = 0;
   }
 
   /** Ends this member's leadership. Saves in flight may still be reported as completed. */
@@ -308,8 +320,12 @@ export class Election {
   }
 
   private campaign(ctx: ActorContext): void {
-    if (this.phase !== 'watching' || !this.mayLeadNow) return;
+    if (this.phase !== 'watching' || this.noCampaignUntilUs === Infinity) return;
     const nowUs = ctx.monotonicUs();
+    if (!this.mayLeadNow) {
+      this.noCampaignUntilUs = Math.max(this.noCampaignUntilUs, nowUs + ETCD_LEADER_WAIT_US);
+      return;
+    }
     if (nowUs < this.noCampaignUntilUs) {
       this.arm('pd.campaign', this.noCampaignUntilUs - nowUs, ctx);
       return;

@@ -66,6 +66,15 @@ export function slowStoreAfter(
   return { store: only.store, recoveredSinceUs: null };
 }
 
+/**
+ * Returns the store whose leaders are to be evicted because it shuts down, or null. PD takes one store at a time, and none while several
+ * wait (pd: pkg/schedule/schedulers/evict_stopping_store.go).
+ */
+export function stoppingStoreAfter(before: StoreId | null, stopping: readonly StoreId[]): StoreId | null {
+  if (before !== null && stopping.includes(before)) return before;
+  return stopping.length === 1 ? (stopping[0] ?? null) : null;
+}
+
 export function whyNoSlowStore(info: ClusterInfo): PdIdleReason {
   const slow = info.stores.filter(({ leaving, slowScore }) => !leaving && slowScore >= SLOW_SCORE);
   return slow.length > 1 ? ['rest.several-slow-stores'] : ['rest.no-slow-store'];

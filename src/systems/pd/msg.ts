@@ -60,6 +60,8 @@ export interface StoreHeartbeat extends Message {
   readonly leaderCount: number;
   /** The slowness of the store's disk, from 1 to 100. Absent means 1. */
   readonly slowScore?: number;
+  /** True while the store shuts down gracefully. */
+  readonly isStopping?: true;
 }
 
 /** Registers a store with PD, which learns the store's process from this. */

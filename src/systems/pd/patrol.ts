@@ -95,7 +95,10 @@ export class Patrol {
     this.idleReasons.clear();
     const { schedulers, evicted } = this.picture.schedule;
     const isPatrolNeeded =
-      leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
+      leaving ||
+      evicted.length > 0 ||
+      this.picture.stopping !== null ||
+      schedulers.some((name) => name !== 'joint-state-checker');
     if (isPatrolNeeded && !this.running) {
       this.round++;
       this.isTurnArmed = false;
@@ -185,7 +188,7 @@ export class Patrol {
     if (picture.isOn('evict-slow-store') && picture.slow === null)
       this.traceIdle('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
-      const name = picture.schedule.evicted.includes(store) ? 'evict-leader' : 'evict-slow-store';
+      const name = picture.evictorOf(store);
       // Evict as many leaders at once as the schedule limit allows.
       while (this.actOn(name, evictLeader(store, info(), pickIndex), around, ctx));
     }

@@ -15,7 +15,7 @@ import type { ExecuteTxnResponse } from '../sql-server/msg.ts';
 import { requestNumber } from '../ticdc/capture-context.ts';
 import type { CaptureContext } from '../ticdc/capture-context.ts';
 import { SqlDdl } from '../ticdc/ddl/sql-ddl.ts';
-import { databaseRequest } from '../ticdc/sinks/sql/index.ts';
+import { databaseRequest } from '../ticdc/sinks/sql/connection.ts';
 import { rollBack, transactionSteps } from '../ticdc/sinks/sql/transaction.ts';
 import { RedoApply } from './redo-apply.ts';
 import type { RedoApplyOptions } from './redo-apply.ts';

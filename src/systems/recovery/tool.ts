@@ -268,7 +268,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     const [first = ''] = pd;
     const env = {
       ...{ process, config, rules, incarnation: this.startCount, capture: `${process}#${this.startCount}` },
-      ...{ etcd: '', upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first, safeIntervalFor },
+      ...{ upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first, safeIntervalFor },
     };
     return { ctx, env, ids: this.ids, router: this.router };
   }

@@ -131,6 +131,8 @@ export class SqlServerActor implements Actor {
         if (error !== null) return answer(from, request, { error }, ctx);
         return this.queue({ from, request, leftUs: null }, ctx);
       }
+      case 'sql.connect':
+        return answer(from, request, {}, ctx);
       case 'sql.show-ddl-jobs':
         return answer(
           from,

@@ -45,6 +45,11 @@ export interface ShowDdlJobs extends Request {
   readonly tables: readonly string[];
 }
 
+/** The handshake with which a new sink checks that it can reach the database. */
+export interface Connect extends Request {
+  readonly kind: 'sql.connect';
+}
+
 /** The errors of MySQL and TiDB, named by their error codes. Only the duplicate-entry error has TiCDC's name instead of a code. */
 export type SqlError =
   | TargetError<'sql-server'>
@@ -90,4 +95,4 @@ export interface ExecuteTxnResponse extends Message {
 
 export type TxnRequest = TxnControl | ExecuteTxn;
 
-export type SqlRequest = TxnRequest | ExecuteDdl | ShowDdlJobs;
+export type SqlRequest = TxnRequest | ExecuteDdl | ShowDdlJobs | Connect;

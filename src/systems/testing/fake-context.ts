@@ -26,6 +26,7 @@ export class FakeContext implements ActorContext {
   }[] = [];
   readonly traced: TraceEvent[] = [];
   readonly reported: RequestEvent[] = [];
+  hasExited = false;
   private readonly root: Rng;
   private readonly streams = new Map<string, Rng>();
 
@@ -49,6 +50,10 @@ export class FakeContext implements ActorContext {
       this.streams.set(stream, streamRng);
     }
     return streamRng;
+  }
+
+  exit(): void {
+    this.hasExited = true;
   }
 
   send(to: ProcessId, message: Message): void {

@@ -7,6 +7,7 @@ import { Agent } from './agent.ts';
 import { Coordinator } from './coordinator.ts';
 import { IdSource, type Env, type CaptureContext } from './capture-context.ts';
 import type { AgentToOwner, DispatchTable, Heartbeat, HeartbeatResponse, TableStatus } from './msg.ts';
+import { EMPTY_ROSTER } from './roster.ts';
 import { makeSpan } from './span.ts';
 
 const SPAN = makeSpan('', '');
@@ -17,7 +18,6 @@ function makeKit(process = 'capture-a', off: readonly string[] = []): CaptureCon
     process,
     capture: `${process}#1`,
     incarnation: 1,
-    etcd: 'etcd-1',
     upstreamPd: 'pd-1',
     upstreamPdMembers: ['pd-1'],
     recoveryPd: 'r-pd-1',
@@ -149,7 +149,7 @@ const START = { epoch: 1, checkpoint: 5 as Ts, resolved: 5 as Ts };
 
 class CoordinatorBench {
   readonly context: CaptureContext & { ctx: FakeContext };
-  readonly coordinator = new Coordinator(SPEC, START, 7, 0, 60_000_000);
+  readonly coordinator = new Coordinator(SPEC, START, 7);
   alive = ['capture-a', 'capture-b'];
 
   constructor(off: readonly string[] = []) {
@@ -159,7 +159,9 @@ class CoordinatorBench {
   tick(): (Heartbeat | DispatchTable)[] {
     this.context.ctx.nowUs += 200_000;
     const alive = this.alive.map((process) => ({ process, capture: `${process}#1` }));
-    return this.coordinator.tick(alive, 1, this.context).map(({ message }) => message);
+    return this.coordinator
+      .tick({ ...EMPTY_ROSTER, captures: alive }, 1, this.context)
+      .map(({ message }) => message);
   }
 
   report(process: string, tables: Partial<TableStatus>[], over: Partial<HeartbeatResponse> = {}): void {
@@ -250,8 +252,8 @@ describe('the coordinator', () => {
   test('R-CKPT-MIN off: the checkpoint leaves behind a span that nobody replicates', () => {
     const run = (off: readonly string[]): Ts => {
       const bench = new CoordinatorBench(off);
-      const two = new Coordinator({ ...SPEC, spans: 2 }, START, 7, 0, 60_000_000);
-      const captures = [{ process: 'capture-a', capture: 'capture-a#1' }];
+      const two = new Coordinator({ ...SPEC, spans: 2 }, START, 7);
+      const captures = { ...EMPTY_ROSTER, captures: [{ process: 'capture-a', capture: 'capture-a#1' }] };
       const tables = [
         {
           span: '[n, +∞)',

@@ -1,6 +1,8 @@
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
+import { parseSinkUri } from '../../model/sink-uri.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
+import type { SinkError } from '../../model/words/servers.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { JobPuller } from './ddl/job-puller.ts';
 import type {
@@ -14,6 +16,8 @@ import type {
   TableStatus,
 } from './msg.ts';
 import { RedoWriter } from './redo/writer.ts';
+import type { ServerRequest } from './sinks/request.ts';
+import { connect } from './sinks/sql/connection.ts';
 import { Table } from './table.ts';
 import type { PipelineSpec } from './table.ts';
 
@@ -52,6 +56,9 @@ export class Agent {
   private ddl: DdlBarriers = { global: TS_ZERO, tables: [] };
   /** The size in bytes of the largest transaction that was passed to any of this agent's sinks so far. */
   private largest = 0;
+  /** The first connection to the changefeed's database, or null if its target is no database. */
+  connection: ServerRequest | null = null;
+  private connectionError: SinkError | null = null;
 
   constructor(
     readonly changefeed: ChangefeedId,
@@ -62,8 +69,11 @@ export class Agent {
     this.processorEpoch = context === null ? 0 : context.ids.next();
     this.durable = spec.redo === undefined ? TS_MAX : TS_ZERO;
     this.log = spec.redo === undefined ? null : new RedoWriter(changefeed, spec.redo);
-    const initialTables = context?.env.tables;
-    if (context === null || initialTables === undefined) return;
+    if (context === null) return;
+    const target = parseSinkUri(spec.sink);
+    if (target.ok && target.value.kind === 'mysql') this.connection = connect(target.value, context);
+    const initialTables = context.env.tables;
+    if (initialTables === undefined) return;
     this.puller = new JobPuller(`${changefeed}/ddl#${context.ids.next()}`, changefeed, {
       initial: initialTables,
       jobs: [],
@@ -109,6 +119,7 @@ export class Agent {
     if (heartbeat?.durable !== undefined) this.durable = maxTs(this.durable, heartbeat.durable);
     this.ddl = heartbeat?.ddl ?? this.ddl;
     this.log?.tick(context);
+    if (this.connection?.tick(context) === false) this.connectionError = this.connection.failure;
     for (const table of this.tablesBySpan.values()) {
       table.maybeStopped(context);
       this.allow(table, context);
@@ -183,6 +194,8 @@ export class Agent {
     copy.processorEpoch = this.processorEpoch;
     copy.barrier = this.barrier;
     copy.largest = this.largest;
+    copy.connection = this.connection?.clone() ?? null;
+    copy.connectionError = this.connectionError;
     copy.durable = this.durable;
     copy.log = this.log?.clone() ?? null;
     copy.puller = this.puller?.clone() ?? null;
@@ -303,7 +316,15 @@ export class Agent {
     const tables = [...spans].map((span) => this.statusOf(span, context));
     const bytes = HEADER_BYTES + tables.length * STATUS_BYTES;
     const drainedField = context.drained === true ? { drained: true as const } : {};
-    return { kind: 'ticdc.heartbeat-response', bytes, ...this.header(context), tables, ...drainedField };
+    const errorField = this.connectionError === null ? {} : { error: this.connectionError };
+    return {
+      kind: 'ticdc.heartbeat-response',
+      bytes,
+      ...this.header(context),
+      tables,
+      ...drainedField,
+      ...errorField,
+    };
   }
 
   private dispatchResponse(table: TableStatus, context: CaptureContext): AgentToOwner {

@@ -10,7 +10,6 @@ export interface Env {
   readonly capture: CaptureId;
   /** The number of the capture's current identity. Timers of an earlier incarnation are ignored. */
   readonly incarnation: number;
-  readonly etcd: ProcessId;
   readonly upstreamPd: ProcessId;
   /** All members of the upstream PD. */
   readonly upstreamPdMembers: readonly ProcessId[];
@@ -34,6 +33,8 @@ export interface CaptureContext {
   /** True if the lease may have expired: a full TTL has passed since the last confirmed keep-alive was sent. */
   readonly leaseDoubtful?: boolean;
   readonly drained?: boolean;
+  /** True while a broken connection is being handled whose peer went silent, and sent no reset. */
+  readonly isPeerSilent?: boolean;
 }
 
 /**
@@ -80,7 +81,10 @@ export function requestNumber(context: CaptureContext): number {
 export interface CaptureTimer {
   readonly kind:
     | 'ticdc.reset'
-    | 'ticdc.etcd-retry'
+    | 'ticdc.etcd-due'
+    | 'ticdc.etcd-health'
+    | 'ticdc.etcd-health-timeout'
+    | 'ticdc.etcd-leave-timeout'
     | 'ticdc.keep-alive'
     | 'ticdc.campaign'
     | 'ticdc.owner-tick'

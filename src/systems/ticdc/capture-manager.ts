@@ -1,10 +1,7 @@
-import { extraRuleOn } from '../../model/config.ts';
 import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
-import { R_FENCE } from './sinks/tikv/sink-host.ts';
-import type { CaptureRecord } from './keys.ts';
-import type { CaptureContext } from './capture-context.ts';
 import type { HeartbeatResponse, TableStatus } from './msg.ts';
+import { EMPTY_ROSTER, type Roster } from './roster.ts';
 
 /** A capture is reported as silent after this long without a response, which is several heartbeats. */
 const SILENCE_THRESHOLD_US = 1_000_000;
@@ -25,8 +22,7 @@ export interface Member {
 export class CaptureManager {
   private knownMembers = new Map<CaptureId, Member>();
   private drained = new Set<CaptureId>();
-  /** The captures whose lease has ended but whose writes may still be in flight, with the time at which the owner noticed. */
-  private lostCaptures = new Map<CaptureId, number>();
+  departed: Roster['departed'] = EMPTY_ROSTER.departed;
 
   get members(): ReadonlyMap<CaptureId, Member> {
     return this.knownMembers;
@@ -41,8 +37,9 @@ export class CaptureManager {
     return this.knownMembers.size > 0 && [...this.knownMembers.values()].every(({ epoch }) => epoch !== 0);
   }
 
-  /** Updates the members from the captures that etcd lists, and returns the new ones. */
-  follow(alive: readonly CaptureRecord[], nowUs: number, context: CaptureContext): readonly CaptureId[] {
+  /** Updates the members from the owner's roster, and returns the new ones. */
+  follow({ captures: alive, departed }: Roster, nowUs: number): readonly CaptureId[] {
+    this.departed = departed;
     const newcomers: CaptureId[] = [];
     for (const { capture, process } of alive) {
       if (this.knownMembers.has(capture)) continue;
@@ -51,9 +48,7 @@ export class CaptureManager {
     }
     for (const capture of [...this.knownMembers.keys()]) {
       if (alive.some((record) => record.capture === capture)) continue;
-      if (this.isInGracePeriod(capture, nowUs, context)) continue;
       this.knownMembers.delete(capture);
-      this.lostCaptures.delete(capture);
       this.drained.delete(capture);
     }
     return newcomers;
@@ -69,7 +64,7 @@ export class CaptureManager {
   /** Returns the captures that may be assigned spans. */
   ready(): readonly CaptureId[] {
     const usableCaptures = [...this.knownMembers]
-      .filter(([capture, member]) => member.epoch !== 0 && !this.lostCaptures.has(capture))
+      .filter(([capture, member]) => member.epoch !== 0 && !this.departed.has(capture))
       .map(([capture]) => capture);
     const undrainedCaptures = usableCaptures.filter((capture) => !this.drained.has(capture));
     // If a scenario drains every capture, the drained ones keep taking spans, because the spans must run somewhere.
@@ -85,7 +80,7 @@ export class CaptureManager {
 
   /** Returns why a capture's state is unknown (it is gone or silent), or null while it responds. */
   whyUnresponsive(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
-    if (this.lostCaptures.has(capture)) return ['held.capture-gone', capture];
+    if (this.departed.has(capture)) return ['held.capture-gone', capture];
     const silentUs = nowUs - (this.knownMembers.get(capture)?.lastResponseAtUs ?? nowUs);
     return silentUs > SILENCE_THRESHOLD_US ? ['held.capture-silent', capture, silentUs] : null;
   }
@@ -94,20 +89,7 @@ export class CaptureManager {
     const copy = new CaptureManager();
     copy.knownMembers = new Map(this.knownMembers);
     copy.drained = new Set(this.drained);
-    copy.lostCaptures = new Map(this.lostCaptures);
+    copy.departed = this.departed;
     return copy;
-  }
-
-  /**
-   * True while a capture whose lease has ended must keep its spans. The first call starts this period, which lasts `captureRemoveTtlUs`.
-   * With the rule R-FENCE in `leaseWait` mode it lasts at least one lease TTL. The capture stops writing by its own clock, so by then all
-   * its writes are answered or lost.
-   */
-  private isInGracePeriod(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
-    const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;
-    const waitsForLease = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
-    const lostSinceUs = this.lostCaptures.get(capture) ?? nowUs;
-    this.lostCaptures.set(capture, lostSinceUs);
-    return nowUs - lostSinceUs < Math.max(captureRemoveTtlUs, waitsForLease ? sessionTtlUs : 0);
   }
 }

@@ -3,7 +3,6 @@ import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
-import { EtcdMembers } from '../etcd/msg.ts';
 import type { EtcdResponse, EtcdWatchEvents } from '../etcd/msg.ts';
 import { PdMembers } from '../pd/msg.ts';
 import type { PdMessage } from '../pd/msg.ts';
@@ -11,8 +10,8 @@ import type { CdcEventBatch, CdcResolved, TikvMessage } from '../tikv/msg.ts';
 import { Backpressure } from './backpressure.ts';
 import type { OwnerMessage } from './coordinator.ts';
 import { Creation } from './creation.ts';
-import { campaign, CAMPAIGN_EVERY_US, ownedRevision, resign } from './election.ts';
-import { EtcdClient } from './etcd-client.ts';
+import { campaign, CAMPAIGN_EVERY_US, leave, ownedRevision, resign } from './election.ts';
+import { EtcdClient, etcdTimeoutUs } from './etcd-client.ts';
 import { infoKey, ownerKey, type ChangefeedStatus } from './keys.ts';
 import { StreamFlowControl } from './flow-control.ts';
 import { IdSource, setTimer, type CaptureTimer, type Env, type CaptureContext } from './capture-context.ts';
@@ -28,8 +27,6 @@ import type { Table } from './table.ts';
 
 export const R_SUICIDE = 'R-SUICIDE';
 
-/** The delay before a failed request to etcd is retried (migration: cdc/pkg/etcd/client.go). */
-const ETCD_RETRY_US = 500_000;
 /** The delay before a broken connection between captures is opened again (TiCDC: one try per second). */
 const PEER_RETRY_US = 1_000_000;
 
@@ -47,17 +44,16 @@ export class CaptureActor implements Actor {
   private env: Env;
   /** Tracks the member of the upstream PD that this capture uses. */
   private pd: PdMembers;
-  /** Tracks the etcd member that this capture uses for its session. */
-  private etcdMembers: EtcdMembers;
   private session: Session;
-  private etcd = new EtcdClient();
-  private etcdRetrySet = false;
+  private etcd: EtcdClient;
   private mirror = new Mirror();
   private owner: Owner | null = null;
-  /** True if this capture has resigned as owner, and has not yet seen its owner key deleted. */
-  private resigned = false;
+  /** The owner revision from which this capture last resigned, or 0. Its copy of etcd may still show that owner key. */
+  private resignedRevision = 0;
   /** True if this capture takes no spans and does not campaign until its process restarts (tiflow: LivenessCaptureStopping). */
   private drained = false;
+  /** True after SIGTERM, while the capture waits for etcd to delete its keys. */
+  private isClosing = false;
   private processor = new Processor();
   private creation = new Creation([]);
   private intake = new StreamFlowControl();
@@ -68,13 +64,14 @@ export class CaptureActor implements Actor {
   constructor(readonly options: CaptureOptions) {
     this.session = new Session(options.config.ticdc.sessionResetUs);
     this.pd = new PdMembers(options.upstreamPdMembers ?? [options.upstreamPd]);
-    this.etcdMembers = new EtcdMembers(options.etcdMembers ?? [options.etcd]);
+    this.etcd = new EtcdClient(options.etcdMembers ?? [options.etcd]);
     this.env = this.envOf(0);
   }
 
   start(ctx: ActorContext): void {
     if (this.incarnation === 0) this.creation = Creation.fromConfigured(this.options.changefeeds);
     this.startIncarnation(ctx);
+    this.etcd.start(this.context(ctx));
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
@@ -125,21 +122,31 @@ export class CaptureActor implements Actor {
         if (!typedMessage.kind.startsWith('etcd.')) {
           if (this.owner?.answer(from, typedMessage, context) !== true)
             this.processor.receive(from, typedMessage, context);
-        } else if (from === this.env.etcd) this.onEtcd(typedMessage as EtcdResponse, context);
+        } else this.onEtcd(from, typedMessage as EtcdResponse, context);
     }
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
     const { kind, incarnation, table, id, due } = timer as CaptureTimer;
-    if (incarnation !== this.incarnation) return;
+    // The etcd client outlives a session, and so do its timers.
+    if ((incarnation !== this.incarnation || this.isClosing) && !kind.startsWith('ticdc.etcd-')) return;
     const context = this.context(ctx);
     const { ticdc } = this.env.config;
     switch (kind) {
       case 'ticdc.reset':
         this.session.begin(this.etcd, context);
         return;
-      case 'ticdc.etcd-retry':
-        this.onEtcdRetry(context);
+      case 'ticdc.etcd-due':
+        if (this.etcd.onDue(context)) this.onOwnerWriteFailed(context);
+        return;
+      case 'ticdc.etcd-health':
+        this.etcd.onHealthTimer(context);
+        return;
+      case 'ticdc.etcd-health-timeout':
+        this.etcd.onHealthTimeout();
+        return;
+      case 'ticdc.etcd-leave-timeout':
+        ctx.exit();
         return;
       case 'ticdc.keep-alive':
         this.session.onKeepAliveTimer(this.etcd, context);
@@ -180,9 +187,9 @@ export class CaptureActor implements Actor {
 
   worked(_lane: string, _work: QueuedWork, _ctx: ActorContext): void {}
 
-  disconnected(peer: ProcessId, ctx: ActorContext): void {
-    const context = this.context(ctx);
-    if (peer === this.env.etcd) this.onEtcdLost(context);
+  disconnected(peer: ProcessId, ctx: ActorContext, isPeerSilent = false): void {
+    const context = { ...this.context(ctx), isPeerSilent };
+    this.etcd.onDisconnected(peer, context);
     this.intake.reset(peer);
     this.backpressure.reset(peer);
     this.peerRetryAtUs.set(peer, ctx.monotonicUs() + PEER_RETRY_US);
@@ -191,14 +198,19 @@ export class CaptureActor implements Actor {
     this.processor.onDisconnected(peer, context);
   }
 
-  /** Drops all pending etcd requests, and schedules a retry with the next member. */
-  private onEtcdLost(context: CaptureContext): void {
-    this.etcd.forgetAll();
-    this.owner?.onEtcdDisconnected();
-    this.etcdMembers.tryNext();
-    this.env = { ...this.env, etcd: this.etcdMembers.current };
-    if (!this.etcdRetrySet) setTimer(context, ETCD_RETRY_US, 'ticdc.etcd-retry');
-    this.etcdRetrySet = true;
+  /**
+   * Shuts down as TiCDC does: it hands over no span and waits for no write, but deletes its keys, so that nobody waits for its lease
+   * (tiflow: cdc/capture/capture.go, Drain and run).
+   */
+  terminate(ctx: ActorContext): void {
+    const context = this.context(ctx);
+    const { lease } = this.session;
+    this.stopWork(context);
+    this.session.close();
+    this.isClosing = true;
+    if (lease === 0) return ctx.exit();
+    leave(lease, this.etcd, context);
+    setTimer(context, etcdTimeoutUs('leave', context), 'ticdc.etcd-leave-timeout');
   }
 
   /** Switches away from the current PD member: to `leader` if it is known, or else to the next member. */
@@ -215,16 +227,15 @@ export class CaptureActor implements Actor {
   clone(): CaptureActor {
     const copy = new CaptureActor(this.options);
     copy.pd = this.pd.clone();
-    copy.etcdMembers = this.etcdMembers.clone();
     copy.incarnation = this.incarnation;
     copy.ids = this.ids.clone();
     copy.env = this.env;
     copy.session = this.session.clone();
     copy.etcd = this.etcd.clone();
-    copy.etcdRetrySet = this.etcdRetrySet;
     copy.mirror = this.mirror.clone();
     copy.owner = this.owner === null ? null : this.owner.clone();
-    copy.resigned = this.resigned;
+    copy.resignedRevision = this.resignedRevision;
+    copy.isClosing = this.isClosing;
     copy.drained = this.drained;
     copy.processor = this.processor.clone();
     copy.creation = this.creation.clone();
@@ -312,12 +323,14 @@ export class CaptureActor implements Actor {
   }
 
   waits(changefeed: ChangefeedId): CaptureWaits {
-    const { capture, etcd, upstreamPd: pd } = this.env;
+    const { capture, upstreamPd: pd } = this.env;
     return {
       capture: this.session.registered ? capture : null,
-      etcd,
+      etcd: this.etcd.membersInUse,
+      statusWrite: this.etcd.statusWrite({ env: this.env }),
       pd,
       ...this.processor.waits(changefeed),
+      restartAtUs: this.owner?.restartAtUs(changefeed) ?? null,
       owner: this.owner?.waits(changefeed) ?? null,
     };
   }
@@ -332,14 +345,17 @@ export class CaptureActor implements Actor {
     this.incarnation++;
     this.ids = IdSource.forIncarnation(this.incarnation, this.options.process);
     this.env = this.envOf(this.incarnation);
-    this.etcd = new EtcdClient();
-    this.etcdRetrySet = false;
     this.mirror = new Mirror();
-    this.owner = null;
-    this.resigned = false;
-    this.processor = new Processor();
+    this.resignedRevision = 0;
     ctx.sometimes('ticdc.capture-starts-anew', this.incarnation > 1);
     this.session.begin(this.etcd, this.context(ctx));
+  }
+
+  private stopWork(context: CaptureContext): void {
+    this.processor.abandon(context);
+    this.etcd.endSession(context);
+    this.owner = null;
+    this.processor = new Processor();
   }
 
   /** Checks whether the session is lost. If so, the capture ends all its work and restarts with a new id. */
@@ -354,15 +370,17 @@ export class CaptureActor implements Actor {
       this.session.ignoreLoss();
       return;
     }
+    this.startAnew(context);
+  }
+
+  private startAnew(context: CaptureContext): void {
     const { process, capture } = this.env;
     context.ctx.trace({ kind: 'capture.session-lost', process, capture });
     context.ctx.sometimes('ticdc.capture-lost-lease');
     context.ctx.sometimes('ticdc.owner-lost-lease', this.owner !== null);
-    this.processor.abandon(context);
-    if (this.etcd.watch !== 0) this.etcd.cancelWatch(context);
+    this.stopWork(context);
     // The lease may still exist if only the responses were lost. Revoking it deletes its keys now, instead of after another TTL.
     if (this.session.lease !== 0) this.etcd.revoke(this.session.lease, context);
-    this.etcdMembers.tryNext();
     this.startIncarnation(context.ctx);
   }
 
@@ -376,16 +394,16 @@ export class CaptureActor implements Actor {
 
   /* ---- etcd -------------------------------------------------------------------------------------------- */
 
-  private onEtcd(message: EtcdResponse, context: CaptureContext): void {
+  private onEtcd(from: ProcessId, message: EtcdResponse, context: CaptureContext): void {
     if (message.kind === 'etcd.watch-events') {
-      this.onWatchEvents(message, context);
+      this.onWatchEvents(from, message, context);
       return;
     }
     if (message.kind === 'etcd.failed') {
-      this.onEtcdLost(context);
+      this.etcd.onFailed(from, context);
       return;
     }
-    const purpose = this.etcd.take(message.id);
+    const purpose = this.etcd.take(from, message.id);
     if (purpose === null) return;
     switch (message.kind) {
       case 'etcd.grant-response':
@@ -402,11 +420,15 @@ export class CaptureActor implements Actor {
         this.onMirrorChanged(context);
         return;
       case 'etcd.txn-response':
-        if (purpose.for === 'status') this.owner?.onSaved(purpose, message, context);
-        else if (purpose.for === 'register') {
+        if (purpose.for === 'status') {
+          this.owner?.onSaved(purpose, message, context);
+          this.maybeResign(context);
+        } else if (purpose.for === 'register') {
           if (message.error === '') this.session.onRegistered(this.etcd, context);
           else this.becomeLost(context);
         } else if (purpose.for === 'resign') setTimer(context, CAMPAIGN_EVERY_US, 'ticdc.campaign');
+        else if (purpose.for === 'give-up') this.startAnew(context);
+        else if (purpose.for === 'leave') context.ctx.exit();
         return;
       case 'etcd.revoke-response':
         return;
@@ -415,13 +437,14 @@ export class CaptureActor implements Actor {
     }
   }
 
-  private onWatchEvents(message: EtcdWatchEvents, context: CaptureContext): void {
+  private onWatchEvents(from: ProcessId, message: EtcdWatchEvents, context: CaptureContext): void {
     if (message.watch !== this.etcd.watch) return;
     if (message.compactedRevision !== 0) {
       this.etcd.load(context);
       return;
     }
     this.mirror.apply(message.events, message.revision);
+    this.etcd.onWatched(from, message.revision);
     this.onMirrorChanged(context);
   }
 
@@ -430,42 +453,40 @@ export class CaptureActor implements Actor {
     this.maybeLost(context);
     if (this.incarnation !== previousIncarnation || !this.session.live) return;
     const revision = ownedRevision(this.session.lease, this.mirror);
-    if (this.resigned && this.mirror.has(ownerKey(this.session.lease))) return;
-    this.resigned = false;
     if (this.owner !== null && this.owner.revision !== revision) this.owner = null;
     this.owner?.onMirrorChanged(this.mirror, context);
-    if (this.owner !== null || revision === 0) return;
+    if (this.owner !== null || revision === 0 || revision === this.resignedRevision) return;
     // This capture won the owner election with a campaign from before it was drained, so it resigns at once.
     if (this.drained) {
-      this.resign(context);
+      this.resign('resign', revision, context);
       return;
     }
     const { process, capture } = this.env;
     this.owner = new Owner(revision, ownerKey(this.session.lease));
+    this.owner.followCaptures(this.mirror, context);
     context.ctx.trace({ kind: 'owner.elected', process, capture, revision });
     setTimer(context, this.env.config.ticdc.ownerTickUs, 'ticdc.owner-tick', '', revision);
   }
 
-  private onEtcdRetry(context: CaptureContext): void {
-    this.etcdRetrySet = false;
-    if (!this.session.live) {
-      this.session.sendPhaseRequest(this.etcd, context);
-      return;
-    }
-    this.session.onReconnect(this.etcd, context);
-    this.etcd.watchFrom(this.mirror.revision + 1, context);
-    if (this.resigned) resign(this.session.lease, this.etcd, context);
-    else if (!this.mirror.has(ownerKey(this.session.lease))) this.campaign(context);
+  /** An error of etcd that is not retried ends the owner. It resigns, and then its capture starts anew (tiflow: cdc/capture/capture.go). */
+  private onOwnerWriteFailed(context: CaptureContext): void {
+    if (this.owner === null) return;
+    context.ctx.sometimes('ticdc.owner-write-timed-out');
+    this.resign('give-up', this.owner.revision, context);
   }
 
   private campaign(context: CaptureContext): void {
     if (!this.drained) campaign(this.session.lease, this.etcd, context);
   }
 
-  private resign(context: CaptureContext): void {
+  private maybeResign(context: CaptureContext): void {
+    if (this.owner?.resigns === true) this.resign('resign', this.owner.revision, context);
+  }
+
+  private resign(purpose: 'resign' | 'give-up', revision: number, context: CaptureContext): void {
     this.owner = null;
-    this.resigned = true;
-    resign(this.session.lease, this.etcd, context);
+    this.resignedRevision = revision;
+    resign(purpose, { lease: this.session.lease, revision }, this.etcd, context);
   }
 
   /* ---- ticks and messages ---------------------------------------------------------------------------------- */
@@ -496,7 +517,8 @@ export class CaptureActor implements Actor {
     if (this.owner === null) return;
     switch (message.kind) {
       case 'ticdc.resign-owner':
-        this.resign(context);
+        this.owner.askToResign();
+        this.maybeResign(context);
         return;
       case 'ticdc.move-span':
         this.owner.moveSpan(message);
@@ -508,7 +530,7 @@ export class CaptureActor implements Actor {
         this.owner.updateChangefeed(message);
         return;
       case 'ticdc.drain-capture':
-        context.ctx.send(message.process, message);
+        if (this.owner.mayDrain(message.process, this.mirror)) context.ctx.send(message.process, message);
         return;
       default:
         unreachable(message);
@@ -566,7 +588,6 @@ export class CaptureActor implements Actor {
       process,
       capture: `${process}#${incarnation}`,
       incarnation,
-      etcd: this.etcdMembers.current,
       upstreamPd: this.pd.current,
       upstreamPdMembers: upstreamPdMembers ?? [upstreamPd],
       recoveryPd,

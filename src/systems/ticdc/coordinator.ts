@@ -11,9 +11,11 @@ import { CaptureManager } from './capture-manager.ts';
 import type { DdlManager } from './ddl/ddl-manager.ts';
 import { MetaLog } from './redo/meta-log.ts';
 import { ReplicationManager } from './replication-manager.ts';
-import type { CaptureRecord, ChangefeedStatus, Position } from './keys.ts';
+import type { ChangefeedStatus, Position } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { AgentToOwner, ChangefeedSpec, OwnerToAgent, TableStatus } from './msg.ts';
+import type { ReplicationSet } from './replication-set.ts';
+import type { Roster } from './roster.ts';
 import { spansOf } from './span.ts';
 import { balance, drainMoves, placeAbsent, type Placement } from './schedulers.ts';
 import { Syncpoints } from './syncpoint.ts';
@@ -27,9 +29,8 @@ export interface OwnerMessage {
 }
 
 /**
- * The owner's scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/coordinator.go). A new coordinator first
- * asks every capture what it has and does nothing until all have answered; then it keeps each span on exactly one
- * capture.
+ * The owner's scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/coordinator.go). It keeps each span on exactly
+ * one capture, but schedules nothing while any capture has never told it what it has.
  */
 export class Coordinator {
   readonly epoch: number;
@@ -38,7 +39,10 @@ export class Coordinator {
   private inbox: AgentToOwner[] = [];
   private initialized = false;
   private heartbeatAtUs = 0;
-  private balanceAtUs: number;
+  /** The time of the balancer's next round. The first is due at once. */
+  private balanceAtUs = 0;
+  /** True if the balancer's last round moved spans, so that the next follows without a wait. */
+  private isBalancing = false;
   private moves: { readonly span: string; readonly to: ProcessId }[] = [];
   private failureNow: ChangefeedStateReason | null = null;
   private syncpoints: Syncpoints | null = null;
@@ -54,14 +58,11 @@ export class Coordinator {
     readonly spec: ChangefeedSpec,
     { epoch, checkpoint, resolved }: Pick<ChangefeedStatus, 'epoch' | 'checkpoint' | 'resolved'>,
     private readonly ownerRevision: number,
-    startedAtUs: number,
-    private readonly balanceIntervalUs: number,
     /** The manager of schema changes, or null in a scenario without tables. */
     readonly ddl: DdlManager | null = null,
   ) {
     this.epoch = epoch;
     this.replication = new ReplicationManager(spec, ddl === null ? spansOf(spec) : [], checkpoint, resolved);
-    this.balanceAtUs = startedAtUs + balanceIntervalUs;
     this.log = spec.redo === undefined ? null : new MetaLog(spec.id, spec.redo, checkpoint);
   }
 
@@ -118,6 +119,17 @@ export class Coordinator {
     return this.log;
   }
 
+  /** True once every capture has answered. */
+  get isScheduling(): boolean {
+    return this.initialized && this.captures.haveReported;
+  }
+
+  hasSpansOn(process: ProcessId): boolean {
+    return [...this.replication.all()].some(
+      ({ primary }) => primary !== null && this.captures.members.get(primary)?.process === process,
+    );
+  }
+
   moveSpan(span: string, to: ProcessId): void {
     this.moves.push({ span, to });
   }
@@ -130,10 +142,10 @@ export class Coordinator {
   }
 
   /** Runs one scheduling round, and returns the messages to send. `revision` is the newest etcd revision that this owner has seen. */
-  tick(alive: readonly CaptureRecord[], revision: number, context: CaptureContext): readonly OwnerMessage[] {
+  tick(roster: Roster, revision: number, context: CaptureContext): readonly OwnerMessage[] {
     const nowUs = context.ctx.monotonicUs();
     this.tickedAtUs = nowUs;
-    const newcomers = this.captures.follow(alive, nowUs, context);
+    const newcomers = this.captures.follow(roster, nowUs);
     const answers = this.takeAnswers(context);
     if (!this.initialized) this.maybeInitialize(context);
     if (this.initialized) this.replicate(answers, context);
@@ -160,7 +172,8 @@ export class Coordinator {
     if (slowest === null) return [['held.no-span']];
     const span: ResolvedTsHoldReason = ['held.span', slowest.span.id];
     const holdingCapture = slowest.primary ?? slowest.secondary;
-    if (holdingCapture === null) return [span, ['held.on-no-capture']];
+    if (holdingCapture === null)
+      return [span, [this.isScheduling ? 'held.on-no-capture' : 'held.captures-have-not-reported']];
     const unresponsive = this.captures.whyUnresponsive(holdingCapture, this.tickedAtUs);
     // The capture is gone or silent, so the reasons that it last reported are out of date.
     if (unresponsive !== null) return [span, unresponsive];
@@ -168,9 +181,10 @@ export class Coordinator {
   }
 
   get waits(): OwnerWaits {
-    const members = this.initialized ? [] : [...this.captures.members];
+    const { members, departed } = this.captures;
     return {
-      unreported: members.flatMap(([capture, { epoch }]) => (epoch === 0 ? [capture] : [])),
+      departed,
+      unreported: [...members].flatMap(([capture, { epoch }]) => (epoch === 0 ? [capture] : [])),
       spans: [...this.replication.all()].map(({ span, primary, captures, checkpoint }) => ({
         span: span.id,
         holders: primary === null ? [...captures] : [primary],
@@ -193,13 +207,14 @@ export class Coordinator {
 
   clone(): Coordinator {
     const ddlManager = this.ddl?.clone() ?? null;
-    const copy = new Coordinator(this.spec, this, this.ownerRevision, 0, this.balanceIntervalUs, ddlManager);
+    const copy = new Coordinator(this.spec, this, this.ownerRevision, ddlManager);
     copy.captures = this.captures.clone();
     copy.replication = this.replication.clone();
     copy.inbox = this.inbox.slice();
     copy.initialized = this.initialized;
     copy.heartbeatAtUs = this.heartbeatAtUs;
     copy.balanceAtUs = this.balanceAtUs;
+    copy.isBalancing = this.isBalancing;
     copy.moves = this.moves.slice();
     copy.failureNow = this.failureNow;
     copy.syncpoints = this.syncpoints?.clone() ?? null;
@@ -224,6 +239,8 @@ export class Coordinator {
       }
       if (answer.kind === 'ticdc.heartbeat-response')
         this.captures.onHeartbeatResponse(answer, this.tickedAtUs);
+      if (answer.kind === 'ticdc.heartbeat-response' && answer.error !== undefined)
+        this.failureNow = ['feed.sink-failed', answer.capture, answer.error];
       return true;
     });
   }
@@ -247,25 +264,42 @@ export class Coordinator {
     replication.advance(ddl, context, this.syncpoints?.barrier);
   }
 
+  /** Runs the schedulers in the order of their priority (tiflow: cdc/scheduler/internal/v3/scheduler/scheduler_manager.go). */
   private schedule(context: CaptureContext): void {
     const { replication, captures, moves } = this;
+    this.moves = [];
     const ready = captures.ready();
-    if (ready.length === 0) return;
-    replication.add(limited('ticdc.span-adds', placeAbsent(replication.all(), ready), context), context);
+    if (!this.isScheduling || ready.length === 0) return;
+    const sets = [...replication.all()];
+    const absent = placeAbsent(sets, ready);
+    replication.add(limited('ticdc.span-adds', absent, 0, context), context);
     replication.move(
-      limited('ticdc.span-moves', drainMoves(replication.all(), captures.draining, ready), context),
+      limited('ticdc.span-moves', drainMoves(sets, captures.draining, ready), 0, context),
       context,
     );
-    this.moves = [];
     for (const { span, to: process } of moves) {
       const replicationSet = replication.setOf(span);
       const to = ready.find((capture) => captures.members.get(capture)?.process === process);
       if (replicationSet !== undefined && to !== undefined)
         replication.move([{ set: replicationSet, to }], context);
     }
-    if (this.tickedAtUs < this.balanceAtUs) return;
-    this.balanceAtUs = this.tickedAtUs + this.balanceIntervalUs;
-    replication.move(limited('ticdc.span-moves', balance([...replication.all()], ready), context), context);
+    if (absent.length === 0 && moves.length === 0) this.rebalance(sets, ready, context);
+  }
+
+  /** Runs a round of the balancer if one is due (tiflow: cdc/scheduler/internal/v3/scheduler/scheduler_balance.go). */
+  private rebalance(
+    sets: readonly ReplicationSet[],
+    ready: readonly CaptureId[],
+    context: CaptureContext,
+  ): void {
+    if (!this.isBalancing && this.tickedAtUs < this.balanceAtUs) return;
+    const running = sets.filter(({ state }) => state !== 'Replicating').length;
+    if (running >= context.ctx.limit('ticdc.span-moves')) return;
+    if (!this.isBalancing) this.balanceAtUs = this.tickedAtUs + context.env.config.ticdc.balanceIntervalUs;
+    if (this.captures.draining.size > 0) return;
+    const placements = balance(sets, ready);
+    this.isBalancing = placements.length > 0;
+    this.replication.move(limited('ticdc.span-moves', placements, running, context), context);
   }
 
   /**
@@ -323,13 +357,16 @@ export class Coordinator {
   }
 }
 
-/** Returns as many of the spans' placements on captures as the limit `id` allows in one tick. The rest are left for a later tick. */
+/** Returns as many placements as the limit `id` allows beside those that are `running`. The rest are left for a later tick. */
 function limited(
   id: LimitId,
   placements: readonly Placement[],
+  running: number,
   { ctx }: CaptureContext,
 ): readonly Placement[] {
-  return ctx.reaches(id, placements.length) ? placements.slice(0, ctx.limit(id)) : placements;
+  return ctx.reaches(id, running + placements.length)
+    ? placements.slice(0, ctx.limit(id) - running)
+    : placements;
 }
 
 function tablesOf(answer: AgentToOwner): readonly TableStatus[] {

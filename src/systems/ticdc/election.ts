@@ -1,6 +1,6 @@
 import type { EtcdClient } from './etcd-client.ts';
 import type { CaptureContext } from './capture-context.ts';
-import { ownerKey } from './keys.ts';
+import { captureKey, ownerKey } from './keys.ts';
 import type { Mirror } from './mirror.ts';
 
 /** TiCDC campaigns at most once per second (tiflow: cdc/capture/capture.go). */
@@ -21,8 +21,23 @@ export function campaign(lease: number, etcd: EtcdClient, context: CaptureContex
   );
 }
 
-export function resign(lease: number, etcd: EtcdClient, context: CaptureContext): void {
-  etcd.txn({ for: 'resign' }, [], [{ type: 'delete', key: ownerKey(lease), prefix: false }], context);
+/** Deletes the owner key that was created at `revision`. A copy of the request that arrives late leaves the next campaign's key alone. */
+export function resign(
+  purpose: 'resign' | 'give-up',
+  { lease, revision }: { readonly lease: number; readonly revision: number },
+  etcd: EtcdClient,
+  context: CaptureContext,
+): void {
+  const key = ownerKey(lease);
+  const sameKeyCompare = { target: 'create', key, op: '=', revision } as const;
+  etcd.txn({ for: purpose }, [sameKeyCompare], [{ type: 'delete', key, prefix: false }], context);
+}
+
+/** Deletes a capture's key and its candidacy at once, so that a successor does not wait for this capture. */
+export function leave(lease: number, etcd: EtcdClient, context: CaptureContext): void {
+  const keys = [ownerKey(lease), captureKey(context.env.capture)];
+  const deletions = keys.map((key) => ({ type: 'delete', key, prefix: false }) as const);
+  etcd.txn({ for: 'leave' }, [], deletions, context);
 }
 
 /** Returns the owner revision if the session with `lease` is the owner, or else 0. */

@@ -1,8 +1,9 @@
-import type { ChangefeedId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
-import type { EtcdCompare, EtcdOp, EtcdRequest } from '../etcd/msg.ts';
+import type { EtcdCompare, EtcdOp, EtcdRequest, EtcdWatchCancel } from '../etcd/msg.ts';
+import { EtcdEndpoints } from './etcd-endpoints.ts';
 import { CDC_PREFIX, type ChangefeedStatus } from './keys.ts';
-import type { CaptureContext } from './capture-context.ts';
+import { setTimer, type CaptureContext } from './capture-context.ts';
 
 /** The purpose of a pending etcd request, which determines how its response is handled. */
 export type Purpose =
@@ -14,7 +15,10 @@ export type Purpose =
         | 'keep-alive'
         | 'campaign'
         | 'resign'
+        | 'give-up'
+        | 'leave'
         | 'revoke'
+        | 'health'
         | 'create';
     }
   | {
@@ -25,58 +29,147 @@ export type Purpose =
       readonly reason: ChangefeedStateReason | null;
     };
 
-/** A capture's etcd client, which tracks its pending requests. Responses to requests from before a disconnect are dropped. */
+/** The delay before a failed request is sent again (tiflow: pkg/etcd/client.go, backoffBaseDelayInMs). */
+const RETRY_US = 500_000;
+
+/** The client's timeouts on production timers, in seconds (tiflow: pkg/etcd/client.go). */
+const TIMEOUTS_S = {
+  /** gRPC's keepalive timeout, which also limits how long sent data may stay unacknowledged. */
+  connection: 20,
+  /** A watch that has been silent for this long is opened again. */
+  watch: 10,
+  healthInterval: 10,
+  health: 5,
+  /** How long a capture that shuts down tries to delete its key (tiflow: cdc/capture/capture.go, cleanMetaDuration). */
+  leave: 10,
+} as const;
+/** `net.keepaliveTimeoutUs` on production timers, in seconds. The client's timeouts scale with that setting. */
+const NET_KEEPALIVE_S = 13;
+
+export function etcdTimeoutUs(name: keyof typeof TIMEOUTS_S, { env }: Pick<CaptureContext, 'env'>): number {
+  return Math.ceil((TIMEOUTS_S[name] * env.config.net.keepaliveTimeoutUs) / NET_KEEPALIVE_S);
+}
+
+interface Call {
+  readonly purpose: Purpose;
+  readonly request: Extract<EtcdRequest, { id: number }>;
+  /** The member that has the request, or null while it waits to be sent. */
+  readonly member: ProcessId | null;
+  readonly sentAtUs: number;
+}
+
+/** The requests that the client never sends again, because their senders repeat them, and only while they are still wanted. */
+const NOT_RESENT: readonly Purpose['for'][] = ['keep-alive', 'health', 'create'];
+
+/** The requests that begin a session. They go to the member that will carry its streams, where TiCDC's go to the members in turn. */
+const SESSION_SETUP: readonly Purpose['for'][] = ['grant', 'register', 'load', 'campaign', 'create'];
+
+/**
+ * A capture's etcd client. Requests go to the members in turn, while the keep-alives and the watch each stay on one member.
+ *
+ *     a member refuses, or resets the connection ──▶ its requests and streams go to another, 500 ms later
+ *     a member is silent ──▶ they stay with it ──for 20 s──▶ the same, but a write of the owner fails
+ *
+ * The simulated network gives up on a silent peer sooner than this client does. So the client sends everything to a silent member again,
+ * which stands for TCP's retransmissions.
+ */
 export class EtcdClient {
-  private pending = new Map<number, Purpose>();
+  private endpoints: EtcdEndpoints;
+  private calls = new Map<number, Call>();
+  /** By member, the time since which it has not answered, once the network has reported its silence. */
+  private silentSinceUs = new Map<ProcessId, number>();
+  /** The members that have answered since they last failed. Only these can go silent: any other has no connection to wait on. */
+  private connected: readonly ProcessId[] = [];
+  private leaseMember: ProcessId | null = null;
+  /** The lease to renew as soon as a member is usable, or 0. */
+  private unsentLease = 0;
+  private watchMember: ProcessId | null = null;
   private watchNow = 0;
+  /** The revision from which the watch has to be opened again after a failure, or 0 if there is no watch. */
+  private watchRevision = 0;
+  private retryAtUs: number | null = null;
+
+  constructor(members: readonly ProcessId[]) {
+    this.endpoints = new EtcdEndpoints(members);
+  }
 
   get watch(): number {
     return this.watchNow;
   }
 
-  take(id: number): Purpose | null {
-    const purpose = this.pending.get(id) ?? null;
-    this.pending.delete(id);
-    return purpose;
+  /** The member that has the owner's unanswered write, and the time at which the client gives up if that member is silent. */
+  statusWrite(context: Pick<CaptureContext, 'env'>): { member: ProcessId; failsAtUs: number | null } | null {
+    const member = this.calls.values().find(({ purpose }) => purpose.for === 'status')?.member ?? null;
+    if (member === null) return null;
+    const sinceUs = this.silentSinceUs.get(member);
+    return {
+      member,
+      failsAtUs: sinceUs === undefined ? null : sinceUs + etcdTimeoutUs('connection', context),
+    };
   }
 
-  /** Drops all pending requests and the watch after the connection broke. */
-  forgetAll(): void {
-    this.pending.clear();
-    this.watchNow = 0;
+  /** The members whose answers the capture needs now. If there are none, the one that it would try. */
+  get membersInUse(): readonly ProcessId[] {
+    const calls = [...this.calls.values()].filter(({ purpose }) => !NOT_RESENT.includes(purpose.for));
+    const members = [...calls.map(({ member }) => member), this.watchMember, this.leaseMember];
+    const inUse = [...new Set(members)].filter((member) => member !== null);
+    return inUse.length > 0 ? inUse : this.endpoints.members.slice(0, 1);
+  }
+
+  start(context: CaptureContext): void {
+    if (this.endpoints.members.length > 1)
+      setTimer(context, etcdTimeoutUs('healthInterval', context), 'ticdc.etcd-health');
+  }
+
+  /** Returns the purpose of the request that a response answers, or null if nobody waits for it. */
+  take(from: ProcessId, id: number): Purpose | null {
+    this.onHeard(from);
+    const call = this.calls.get(id);
+    if (call?.member !== from) return null;
+    this.calls.delete(id);
+    if (call.purpose.for !== 'health') return call.purpose;
+    this.endpoints.add(from);
+    return null;
+  }
+
+  /** Records that the watch has delivered everything up to `revision`. */
+  onWatched(from: ProcessId, revision: number): void {
+    this.onHeard(from);
+    this.watchRevision = Math.max(this.watchRevision, revision + 1);
+  }
+
+  /** Cancels the watch and all requests of a session that has ended. The connections outlive it. */
+  endSession(context: CaptureContext): void {
+    this.cancelWatch(context);
+    this.watchRevision = 0;
+    this.unsentLease = 0;
+    for (const [id, { purpose }] of this.calls) if (purpose.for !== 'health') this.calls.delete(id);
   }
 
   grant(ttlUs: number, context: CaptureContext): void {
-    this.ask({ kind: 'etcd.grant', bytes: 16, id: this.expect({ for: 'grant' }, context), ttlUs }, context);
+    this.call({ for: 'grant' }, { kind: 'etcd.grant', bytes: 16, id: context.ids.next(), ttlUs }, context);
   }
 
   keepAlive(lease: number, context: CaptureContext): void {
-    this.ask(
-      { kind: 'etcd.keep-alive', bytes: 16, id: this.expect({ for: 'keep-alive' }, context), lease },
-      context,
-    );
+    this.leaseMember ??= this.endpoints.first;
+    this.unsentLease = this.leaseMember === null ? lease : 0;
+    if (this.leaseMember === null) return;
+    const request = { kind: 'etcd.keep-alive', bytes: 16, id: context.ids.next(), lease } as const;
+    this.send({ for: 'keep-alive' }, request, this.leaseMember, context);
   }
 
   revoke(lease: number, context: CaptureContext): void {
-    this.ask({ kind: 'etcd.revoke', bytes: 16, id: this.expect({ for: 'revoke' }, context), lease }, context);
+    this.call({ for: 'revoke' }, { kind: 'etcd.revoke', bytes: 16, id: context.ids.next(), lease }, context);
   }
 
   load(context: CaptureContext): void {
-    const id = this.expect({ for: 'load' }, context);
-    this.ask({ kind: 'etcd.range', bytes: 32, id, key: CDC_PREFIX, prefix: true }, context);
+    const id = context.ids.next();
+    this.call({ for: 'load' }, { kind: 'etcd.range', bytes: 32, id, key: CDC_PREFIX, prefix: true }, context);
   }
 
   watchFrom(startRevision: number, context: CaptureContext): void {
-    this.watchNow = context.ids.next();
-    this.ask(
-      { kind: 'etcd.watch', bytes: 32, watch: this.watchNow, prefix: CDC_PREFIX, startRevision },
-      context,
-    );
-  }
-
-  cancelWatch(context: CaptureContext): void {
-    this.ask({ kind: 'etcd.watch-cancel', bytes: 16, watch: this.watchNow }, context);
-    this.watchNow = 0;
+    this.watchRevision = startRevision;
+    this.openWatch(this.endpoints.first, context);
   }
 
   txn(
@@ -87,26 +180,157 @@ export class EtcdClient {
   ): void {
     let bytes = 32 + 48 * compares.length;
     for (const op of success) bytes += op.key.length + (op.type === 'put' ? op.value.length : 0);
-    this.ask(
-      { kind: 'etcd.txn', bytes, id: this.expect(purpose, context), compares, success, failure: [] },
-      context,
-    );
+    const id = context.ids.next();
+    this.call(purpose, { kind: 'etcd.txn', bytes, id, compares, success, failure: [] }, context);
+  }
+
+  /** Handles a broken connection to `peer`, which need not be a member. */
+  onDisconnected(peer: ProcessId, context: CaptureContext): void {
+    if (!this.endpoints.members.includes(peer)) return;
+    if (context.isPeerSilent === true && this.connected.includes(peer)) this.onSilent(peer, context);
+    else this.onFailed(peer, context);
+  }
+
+  /** Gives a member up until it answers a health check, and lets its requests and streams move to another. */
+  onFailed(member: ProcessId, context: CaptureContext): void {
+    this.endpoints.remove(member);
+    this.connected = this.connected.filter((each) => each !== member);
+    this.silentSinceUs.delete(member);
+    this.recall(member);
+    if (this.leaseMember === member) this.leaseMember = null;
+    if (this.watchMember === member) this.openWatch(null, context);
+    if (this.retryAtUs !== null) return;
+    this.retryAtUs = context.ctx.monotonicUs() + RETRY_US;
+    setTimer(context, RETRY_US, 'ticdc.etcd-due');
+  }
+
+  /**
+   * Handles the timeouts and the retry that are due. Returns true if a write of the owner has failed, because TiCDC does not retry one whose
+   * connection timed out (tiflow: pkg/errorutil/util.go, IsRetryableEtcdError).
+   */
+  onDue(context: CaptureContext): boolean {
+    const nowUs = context.ctx.monotonicUs();
+    let hasWriteFailed = false;
+    for (const [member, sinceUs] of this.silentSinceUs) {
+      if (nowUs >= sinceUs + etcdTimeoutUs('connection', context)) {
+        if (this.dropStatusWrites(member)) hasWriteFailed = true;
+        this.onFailed(member, context);
+      } else if (member === this.watchMember && nowUs >= sinceUs + etcdTimeoutUs('watch', context)) {
+        const next = this.endpoints.next();
+        if (next !== member) this.openWatch(next, context);
+      }
+    }
+    if (this.retryAtUs !== null && nowUs >= this.retryAtUs) this.retry(context);
+    return hasWriteFailed;
+  }
+
+  onHealthTimer(context: CaptureContext): void {
+    setTimer(context, etcdTimeoutUs('healthInterval', context), 'ticdc.etcd-health');
+    setTimer(context, etcdTimeoutUs('health', context), 'ticdc.etcd-health-timeout');
+    this.endpoints.beginCheck();
+    const checks = [...this.calls.values()].filter(({ purpose }) => purpose.for === 'health');
+    for (const member of this.endpoints.members) {
+      if (checks.some((check) => check.member === member)) continue;
+      const id = context.ids.next();
+      const request = { kind: 'etcd.range', bytes: 32, id, key: 'health', prefix: false } as const;
+      this.send({ for: 'health' }, request, member, context);
+    }
+  }
+
+  onHealthTimeout(): void {
+    this.endpoints.endCheck();
   }
 
   clone(): EtcdClient {
-    const copy = new EtcdClient();
-    copy.pending = new Map(this.pending);
-    copy.watchNow = this.watchNow;
-    return copy;
+    return Object.assign(new EtcdClient(this.endpoints.members), this, {
+      endpoints: this.endpoints.clone(),
+      calls: new Map(this.calls),
+      silentSinceUs: new Map(this.silentSinceUs),
+    });
   }
 
-  private expect(purpose: Purpose, context: CaptureContext): number {
-    const id = context.ids.next();
-    this.pending.set(id, purpose);
-    return id;
+  private onHeard(member: ProcessId): void {
+    this.silentSinceUs.delete(member);
+    if (!this.connected.includes(member)) this.connected = [...this.connected, member];
   }
 
-  private ask(request: EtcdRequest, context: CaptureContext): void {
-    context.ctx.send(context.env.etcd, request);
+  private onSilent(member: ProcessId, context: CaptureContext): void {
+    const nowUs = context.ctx.monotonicUs();
+    const calls = [...this.calls.values()].filter((call) => call.member === member);
+    if (!this.silentSinceUs.has(member)) {
+      const sinceUs = Math.min(nowUs, ...calls.map(({ sentAtUs }) => sentAtUs));
+      this.silentSinceUs.set(member, sinceUs);
+      for (const name of ['watch', 'connection'] as const)
+        setTimer(context, Math.max(0, sinceUs + etcdTimeoutUs(name, context) - nowUs), 'ticdc.etcd-due');
+    }
+    for (const { purpose, request } of calls) {
+      if (purpose.for === 'create') this.calls.delete(request.id);
+      else context.ctx.send(member, request);
+    }
+    if (this.watchMember === member) this.openWatch(member, context);
+  }
+
+  /** Returns true if the member had any. */
+  private dropStatusWrites(member: ProcessId): boolean {
+    const { size } = this.calls;
+    for (const [id, call] of this.calls)
+      if (call.member === member && call.purpose.for === 'status') this.calls.delete(id);
+    return this.calls.size < size;
+  }
+
+  /** Takes back the requests that a member will not answer. */
+  private recall(member: ProcessId): void {
+    for (const [id, call] of this.calls) {
+      if (call.member !== member) continue;
+      if (call.request.kind === 'etcd.keep-alive') this.unsentLease = call.request.lease;
+      if (NOT_RESENT.includes(call.purpose.for)) this.calls.delete(id);
+      else this.calls.set(id, { ...call, member: null });
+    }
+  }
+
+  private retry(context: CaptureContext): void {
+    this.retryAtUs = null;
+    this.endpoints.refill();
+    this.sendUnsent(context);
+  }
+
+  private sendUnsent(context: CaptureContext): void {
+    if (this.unsentLease !== 0) this.keepAlive(this.unsentLease, context);
+    if (this.watchRevision !== 0 && this.watchMember === null) this.openWatch(this.endpoints.first, context);
+    for (const [id, { purpose, request, member }] of [...this.calls]) {
+      if (member !== null) continue;
+      this.calls.delete(id);
+      this.call(purpose, { ...request, id: context.ids.next() }, context);
+    }
+  }
+
+  private openWatch(member: ProcessId | null, context: CaptureContext): void {
+    this.watchMember = member;
+    this.watchNow = member === null ? 0 : context.ids.next();
+    if (member === null) return;
+    const { watchNow: watch, watchRevision: startRevision } = this;
+    const request: EtcdRequest = { kind: 'etcd.watch', bytes: 32, watch, prefix: CDC_PREFIX, startRevision };
+    context.ctx.send(member, request);
+  }
+
+  private cancelWatch(context: CaptureContext): void {
+    const request: EtcdWatchCancel = { kind: 'etcd.watch-cancel', bytes: 16, watch: this.watchNow };
+    if (this.watchMember !== null) context.ctx.send(this.watchMember, request);
+    this.openWatch(null, context);
+  }
+
+  private call(purpose: Purpose, request: Call['request'], context: CaptureContext): void {
+    const member = SESSION_SETUP.includes(purpose.for) ? this.endpoints.first : this.endpoints.next();
+    if (member !== null || !NOT_RESENT.includes(purpose.for)) this.send(purpose, request, member, context);
+  }
+
+  private send(
+    purpose: Purpose,
+    request: Call['request'],
+    member: ProcessId | null,
+    { ctx }: CaptureContext,
+  ): void {
+    this.calls.set(request.id, { purpose, request, member, sentAtUs: ctx.monotonicUs() });
+    if (member !== null) ctx.send(member, request);
   }
 }

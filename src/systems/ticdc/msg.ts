@@ -143,6 +143,8 @@ export interface HeartbeatResponse extends AgentHeader {
   readonly tables: readonly TableStatus[];
   /** True if the capture is draining. Each coordinator learns this from the capture itself, so a drain outlives owners and epochs. */
   readonly drained?: true;
+  /** The error with which the capture's sink failed to connect, if any. */
+  readonly error?: SinkError;
 }
 
 /**

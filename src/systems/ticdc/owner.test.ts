@@ -19,7 +19,7 @@ test('goes on after a refused write, though the watch never shows the revision o
   mirror.load([kv(infoKey('cf-1'), encodeInfo(CHANGEFEED)), kv(statusKey('cf-1'), encodeStatus(STATUS))], 3);
   const ctx = new FakeContext('capture-a');
   const context = testContext(ctx, CONFIG);
-  const etcd = new EtcdClient();
+  const etcd = new EtcdClient(['etcd-1']);
   const owner = new Owner(2, ownerKey(1));
   const stop = (): EtcdTxn => {
     ctx.sent.length = 0;
@@ -31,7 +31,7 @@ test('goes on after a refused write, though the watch never shows the revision o
     );
   };
   const { id } = stop();
-  const purpose = must(etcd.take(id), 'what was asked');
+  const purpose = must(etcd.take('etcd-1', id), 'what was asked');
   if (purpose.for !== 'status') throw new Error(purpose.for);
   // PD's own keys have advanced the revision meanwhile, which a watch on the captures' keys does not report.
   const refused: EtcdTxnResponse = {

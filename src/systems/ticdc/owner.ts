@@ -1,6 +1,6 @@
 import type { Message } from '../../sim/actor.ts';
 import type { ChangefeedRow } from '../../model/frame.ts';
-import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
+import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EtcdTxnResponse } from '../etcd/msg.ts';
 import type { TsoResponse, UpdateSafePointResponse } from '../pd/msg.ts';
@@ -17,6 +17,7 @@ import { PdClock } from './pd-clock.ts';
 import type { Processor } from './processor.ts';
 import { LogCleanup } from './redo/cleanup.ts';
 import { Retries } from './retries.ts';
+import { EMPTY_ROSTER, followRoster } from './roster.ts';
 import { announce } from './sinks/watermark.ts';
 import { StatusWriter, type StatusWrite } from './status-writer.ts';
 import { changefeedRow } from './status.ts';
@@ -36,12 +37,13 @@ export class Owner {
   /** The last DDL manager of each changefeed that has stopped running. A restart uses it only if the rule R-DDL-FORGET is off. */
   private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
-  private knownCaptures: readonly CaptureId[] = [];
+  private roster = EMPTY_ROSTER;
   private clock = new PdClock();
   private gc = new GcManager();
   private retries = new Retries();
   private lifecycle = new Lifecycle(this.clock, this.gc, this.retries);
   private writer: StatusWriter;
+  private isAskedToResign = false;
   /** By changefeed, the time at which the owner last announced the checkpoint to the target's readers. */
   private announcedUs = new Map<ChangefeedId, number>();
 
@@ -56,6 +58,15 @@ export class Owner {
     this.coordinators.get(message.changefeed)?.receive(message);
   }
 
+  askToResign(): void {
+    this.isAskedToResign = true;
+  }
+
+  /** True if the owner was asked to resign, and is free to. Like every request, that waits while a write to etcd is unanswered. */
+  get resigns(): boolean {
+    return this.isAskedToResign && !this.writer.isBusy;
+  }
+
   moveSpan(message: MoveSpan): void {
     this.coordinators.get(message.changefeed)?.moveSpan(message.span, message.toProcess);
   }
@@ -68,6 +79,26 @@ export class Owner {
     this.lifecycle.updateChangefeed(order);
   }
 
+  /**
+   * True if a drain of this capture begins. TiCDC asks only changefeeds that are `normal` and whose captures have all answered; the others
+   * follow once one has begun (tiflow: cdc/owner/owner.go, handleDrainCaptures). Unlike TiCDC, an idle capture is marked as drained too.
+   */
+  mayDrain(process: ProcessId, mirror: Mirror): boolean {
+    if (this.writer.isBusy) return false;
+    const running = mirror.changefeeds().flatMap(({ id }) => {
+      const state = mirror.status(id)?.status.state;
+      if (state === undefined || !(isRunning(state) || state === 'pending')) return [];
+      const coordinator = this.coordinators.get(id);
+      const isAsked = state === 'normal' && coordinator?.isScheduling === true;
+      return [{ isAsked, hasSpans: coordinator?.hasSpansOn(process) === true }];
+    });
+    return running.every(({ isAsked }) => isAsked) || running.some((each) => each.isAsked && each.hasSpans);
+  }
+
+  followCaptures(mirror: Mirror, context: CaptureContext): void {
+    this.roster = followRoster(this.roster, mirror.captures(), context);
+  }
+
   /** Runs one owner tick, and returns the messages for the captures. Schema changes come from the `processor` of the same capture. */
   tick(
     mirror: Mirror,
@@ -78,11 +109,9 @@ export class Owner {
     this.clock.tick(context);
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
-    const liveCaptures = mirror.captures();
-    this.noticeGone(
-      liveCaptures.map((record) => record.capture),
-      context,
-    );
+    // The tick waits for its transaction, so no heartbeat carries a new barrier meanwhile (tiflow: pkg/orchestrator/etcd_worker.go, Run).
+    if (this.writer.isBusy) return [];
+    this.followCaptures(mirror, context);
     const outgoingMessages: OwnerMessage[] = [];
     if (this.writer.isAheadOf(mirror)) return outgoingMessages;
     for (const spec of mirror.changefeeds()) {
@@ -109,7 +138,7 @@ export class Owner {
       const coordinator = this.coordinatorOf(spec, status, context);
       coordinator.tickSyncpoints(status, context);
       coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context, coordinator.redo?.checkpoint);
-      outgoingMessages.push(...coordinator.tick(liveCaptures, mirror.revision, context));
+      outgoingMessages.push(...coordinator.tick(this.roster, mirror.revision, context));
       const write =
         this.retries.whileRunning(storedStatus, coordinator, context) ?? progressOf(coordinator, status);
       this.save(storedStatus, write, etcd, context);
@@ -194,10 +223,6 @@ export class Owner {
     this.gc.onPdDisconnected();
   }
 
-  onEtcdDisconnected(): void {
-    this.writer.onEtcdDisconnected();
-  }
-
   onSaved(
     purpose: Extract<Purpose, { for: 'status' }>,
     answer: EtcdTxnResponse,
@@ -239,6 +264,10 @@ export class Owner {
       );
   }
 
+  restartAtUs(changefeed: ChangefeedId): number | null {
+    return this.retries.restartAtUs(changefeed);
+  }
+
   waits(changefeed: ChangefeedId): OwnerWaits | null {
     return this.coordinators.get(changefeed)?.waits ?? null;
   }
@@ -249,11 +278,12 @@ export class Owner {
     copy.knownChangefeeds = new Map(this.knownChangefeeds);
     copy.retired = new Map(this.retired);
     copy.cleanups = this.cleanups.map((cleanup) => cleanup.clone());
-    copy.knownCaptures = this.knownCaptures;
+    copy.roster = this.roster;
     copy.clock = this.clock.clone();
     copy.gc = this.gc.clone();
     copy.retries = this.retries.clone();
     copy.lifecycle = this.lifecycle.clone(copy.clock, copy.gc, copy.retries);
+    copy.isAskedToResign = this.isAskedToResign;
     copy.writer = this.writer.clone();
     copy.announcedUs = new Map(this.announcedUs);
     return copy;
@@ -291,13 +321,6 @@ export class Owner {
     coordinator.onAnnounced(announce(coordinator.spec.sink, changefeed, checkpoint, context));
   }
 
-  private noticeGone(alive: readonly CaptureId[], context: CaptureContext): void {
-    for (const capture of this.knownCaptures) {
-      if (!alive.includes(capture)) context.ctx.trace({ kind: 'capture.gone', capture });
-    }
-    this.knownCaptures = alive;
-  }
-
   /** Saves a new changefeed's first status, which has its start ts. */
   private initialize(spec: ChangefeedSpec, etcd: EtcdClient, context: CaptureContext): void {
     this.save({ id: spec.id, modRevision: 0 }, this.lifecycle.first(spec, context), etcd, context);
@@ -311,12 +334,10 @@ export class Owner {
     const existingCoordinator = this.coordinators.get(spec.id);
     if (existingCoordinator !== undefined && existingCoordinator.epoch === status.epoch)
       return existingCoordinator;
-    const nowUs = context.ctx.monotonicUs();
-    const balanceIntervalUs = context.env.config.ticdc.balanceIntervalUs;
     const retiredDdl = this.retired.get(spec.id) ?? null;
     const ddlManager =
       context.env.tables === undefined ? null : DdlManager.from(spec, status, retiredDdl, context);
-    const newCoordinator = new Coordinator(spec, status, this.revision, nowUs, balanceIntervalUs, ddlManager);
+    const newCoordinator = new Coordinator(spec, status, this.revision, ddlManager);
     this.coordinators.set(spec.id, newCoordinator);
     return newCoordinator;
   }

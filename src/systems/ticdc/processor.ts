@@ -153,7 +153,8 @@ export class Processor {
 
   /** Passes a server's response to the redo writer, lock resolver or table sink that made the request. */
   receive(from: ProcessId, message: Message, context: CaptureContext): void {
-    for (const { redo } of this.agents.values()) if (redo?.receive(from, message, context) === true) return;
+    for (const { redo, connection } of this.agents.values())
+      if (redo?.receive(from, message, context) === true || connection?.takes(from, message) === true) return;
     if (this.resolver.receive(from, message, this.subscriptions(), context)) return;
     for (const table of this.tables()) if (table.receive(from, message, context)) return;
   }
@@ -164,7 +165,10 @@ export class Processor {
   }
 
   onDisconnected(peer: ProcessId, context: CaptureContext): void {
-    for (const { redo } of this.agents.values()) redo?.disconnected(peer, context);
+    for (const { redo, connection } of this.agents.values()) {
+      redo?.disconnected(peer, context);
+      connection?.disconnected(peer, context);
+    }
     for (const table of this.tables()) table.onDisconnected(peer, context);
     for (const { jobs } of this.agents.values()) jobs?.client.onDisconnected(peer, context);
     this.resolver.disconnected(peer, this.subscriptions(), context);

@@ -124,8 +124,10 @@ export class ReplicationManager {
   /** Removes departed captures from each set, collects failures, and lets fully removed spans be added again. */
   followSets(captures: CaptureManager, context: CaptureContext): void {
     for (const replicationSet of this.sets.values()) {
+      // Removing a departed capture could promote the secondary, which is scheduling, and so waits for every capture's answer.
+      const mayChange = replicationSet.secondary === null || captures.haveReported;
       for (const capture of [...replicationSet.captures])
-        if (!captures.members.has(capture)) {
+        if (mayChange && !captures.members.has(capture)) {
           context.ctx.sometimes(
             'ticdc.capture-gone-during-move',
             replicationSet.primary !== null && replicationSet.secondary !== null,

@@ -7,18 +7,21 @@ import type { ChangefeedStatus } from './keys.ts';
 import type { StoredStatus } from './mirror.ts';
 import { failsChangefeed } from './sinks/errors.ts';
 
-/** The longest backoff before a changefeed restarts, as a multiple of the first backoff. */
+/** The longest wait between two restarts of a changefeed, as a multiple of `changefeedBackoffUs`. */
 const BACKOFF_CAP = 60;
+/** Each wait is up to this many percent shorter or longer. */
+const JITTER_PERCENT = 10;
 
 /** The errors of a changefeed since it was last normal. */
 interface Errors {
+  /** The time of the first restart. */
   readonly sinceUs: number;
   /** The changefeed's checkpoint at the newest error. */
   readonly checkpoint: Ts;
   readonly restarts: number;
-  /** The changefeed's epoch in which the newest error occurred. The restart ended that epoch. */
+  /** The changefeed's epoch in which it last restarted. */
   readonly epoch: number;
-  /** The end of the backoff, after which the changefeed may run again. */
+  /** The earliest time of the next restart. */
   readonly untilUs: number;
 }
 
@@ -35,9 +38,10 @@ export interface Transition {
 }
 
 /**
- * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner forgets earlier errors. A
- * changefeed fails if it is still restarting `changefeedErrorStuckUs` (30 minutes in TiCDC) after the first error, or still has a warning
- * that long after its checkpoint last advanced.
+ * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner forgets earlier errors. The
+ * first restart comes at once, and the next ones 20, 40, 80 … 600 s after the one before. A changefeed fails when the next wait would end
+ * more than `changefeedErrorStuckUs` (30 minutes in TiCDC) after the first restart, or if it still has a warning that long after its
+ * checkpoint last advanced.
  *
  *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
  *        │                           │   ▲
@@ -48,9 +52,15 @@ export class Retries {
   private moves = new Map<ChangefeedId, Move>();
 
   whilePending({ id, status }: StoredStatus, context: CaptureContext): Transition | null {
-    const errors = this.errors.get(id) ?? this.restart(id, status, context);
-    const failTransition = giveUp(errors.sinceUs, status, context);
-    if (failTransition !== null || context.ctx.monotonicUs() < errors.untilUs) return failTransition;
+    const before = this.errorsOf(id, status.checkpoint);
+    const nowUs = context.ctx.monotonicUs();
+    // Until etcd has the state `warning`, a tick can find the same restart due again.
+    const isCounted = before.restarts > 0 && before.epoch === status.epoch;
+    if (!isCounted && nowUs < before.untilUs) return null;
+    const errors = isCounted ? before : afterRestart(before, status, context);
+    this.errors.set(id, errors);
+    const failTransition = giveUp(errors.untilUs - errors.sinceUs, status, context);
+    if (failTransition !== null) return failTransition;
     return { status: { ...status, state: 'warning' }, reason: ['feed.starts-over'] };
   }
 
@@ -66,25 +76,28 @@ export class Retries {
       (failure?.[0] === 'feed.sink-failed' && failsChangefeed(failure[2]))
     )
       return { status: { ...position, state: 'failed', epoch: epoch + 1, resumable: true }, reason: failure };
-    if (failure !== null) {
-      // Until etcd has the state `pending`, each tick finds the same failure again, so record only one restart per epoch.
-      if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);
+    if (failure !== null)
       return { status: { ...position, state: 'pending', epoch: epoch + 1 }, reason: failure };
-    }
     if (warning !== null) {
-      const errors = { ...this.errorsOf(id, checkpoint, context), checkpoint };
+      const errors = { ...this.errorsOf(id, checkpoint), checkpoint };
       this.errors.set(id, errors);
-      if (status.state !== 'normal') return giveUp(movedAtUs, status, context);
+      if (status.state !== 'normal') return giveUp(context.ctx.monotonicUs() - movedAtUs, status, context);
       return { status: { ...status, state: 'warning' }, reason: warning };
     }
     if (status.state === 'normal') {
       this.errors.delete(id);
       return null;
     }
-    const errors = this.errorsOf(id, status.checkpoint, context);
+    const errors = this.errorsOf(id, status.checkpoint);
     this.errors.set(id, errors);
     if (status.checkpoint <= errors.checkpoint) return null;
     return { status: { ...status, state: 'normal' }, reason: ['feed.recovered'] };
+  }
+
+  /** Returns the earliest time at which a pending changefeed restarts, or null if that is at once. */
+  restartAtUs(id: ChangefeedId): number | null {
+    const errors = this.errors.get(id);
+    return errors === undefined || errors.restarts === 0 ? null : errors.untilUs;
   }
 
   forget(id: ChangefeedId): void {
@@ -107,37 +120,30 @@ export class Retries {
     return atUs;
   }
 
-  private errorsOf(id: ChangefeedId, checkpoint: Ts, { ctx }: CaptureContext): Errors {
-    return (
-      this.errors.get(id) ?? { sinceUs: ctx.monotonicUs(), checkpoint, restarts: 0, epoch: 0, untilUs: 0 }
-    );
-  }
-
-  /** Records a restart, and sets a backoff that doubles each time. */
-  private restart(
-    id: ChangefeedId,
-    { checkpoint, epoch }: Pick<ChangefeedStatus, 'checkpoint' | 'epoch'>,
-    context: CaptureContext,
-  ): Errors {
-    const { sinceUs, restarts } = this.errorsOf(id, checkpoint, context);
-    let backoffFactor = 1;
-    for (let i = 0; i < restarts && backoffFactor < BACKOFF_CAP; i++) backoffFactor *= 2;
-    const waitUs = context.env.config.ticdc.changefeedBackoffUs * Math.min(backoffFactor, BACKOFF_CAP);
-    const errors = {
-      sinceUs,
-      checkpoint,
-      restarts: restarts + 1,
-      epoch,
-      untilUs: context.ctx.monotonicUs() + waitUs,
-    };
-    this.errors.set(id, errors);
-    return errors;
+  private errorsOf(id: ChangefeedId, checkpoint: Ts): Errors {
+    return this.errors.get(id) ?? { sinceUs: 0, checkpoint, restarts: 0, epoch: 0, untilUs: 0 };
   }
 }
 
-function giveUp(sinceUs: number, status: ChangefeedStatus, { ctx, env }: CaptureContext): Transition | null {
+/** Returns the errors after a restart that happens now, with the wait until the next one. */
+function afterRestart(
+  before: Errors,
+  { checkpoint, epoch }: ChangefeedStatus,
+  { ctx, env }: CaptureContext,
+): Errors {
+  const nowUs = ctx.monotonicUs();
+  const restarts = before.restarts + 1;
+  let factor = 1;
+  for (let i = 0; i < restarts && factor < BACKOFF_CAP; i++) factor *= 2;
+  const meanUs = env.config.ticdc.changefeedBackoffUs * Math.min(factor, BACKOFF_CAP);
+  const permille = 10 * (100 - JITTER_PERCENT) + ctx.rng('changefeed-backoff').below(20 * JITTER_PERCENT + 1);
+  const untilUs = nowUs + Math.floor((meanUs * permille) / 1_000);
+  return { sinceUs: restarts === 1 ? nowUs : before.sinceUs, checkpoint, restarts, epoch, untilUs };
+}
+
+function giveUp(stuckUs: number, status: ChangefeedStatus, { env }: CaptureContext): Transition | null {
   const { changefeedErrorStuckUs } = env.config.ticdc;
-  if (ctx.monotonicUs() - sinceUs < changefeedErrorStuckUs) return null;
+  if (stuckUs < changefeedErrorStuckUs) return null;
   return {
     status: { ...status, state: 'failed', epoch: status.epoch + 1, resumable: true },
     reason: ['feed.stuck', changefeedErrorStuckUs],

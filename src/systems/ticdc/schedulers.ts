@@ -20,41 +20,37 @@ export function placeAbsent(
   return placements;
 }
 
-/** Returns moves that take spans off draining captures and assign them to the others, round-robin. */
+/** Returns moves that take spans off draining captures and assign them to the others, round-robin. Returns none unless every span is Replicating. */
 export function drainMoves(
-  sets: Iterable<ReplicationSet>,
+  sets: readonly ReplicationSet[],
   draining: ReadonlySet<CaptureId>,
   captures: readonly CaptureId[],
 ): readonly Placement[] {
   const moves: Placement[] = [];
-  if (draining.size === 0) return moves;
+  if (draining.size === 0 || sets.some(({ state }) => state !== 'Replicating')) return moves;
   for (const replicationSet of sets) {
-    if (
-      replicationSet.state !== 'Replicating' ||
-      replicationSet.primary === null ||
-      !draining.has(replicationSet.primary)
-    )
-      continue;
+    if (replicationSet.primary === null || !draining.has(replicationSet.primary)) continue;
     const to = captures[moves.length % captures.length];
     if (to !== undefined && !draining.has(to)) moves.push({ set: replicationSet, to });
   }
   return moves;
 }
 
-/** Returns moves that leave no capture with more than ⌈spans / captures⌉ spans. Returns none unless every span is Replicating. */
+/** Returns moves that leave no capture with more than ⌈spans / captures⌉ spans. A span that is under way counts for no capture. */
 export function balance(
   sets: readonly ReplicationSet[],
   captures: readonly CaptureId[],
 ): readonly Placement[] {
-  if (captures.length < 2 || sets.some((set) => set.state !== 'Replicating')) return [];
+  if (captures.length < 2) return [];
+  const replicating = sets.filter(({ state }) => state === 'Replicating');
   const spanCountByCapture = new Map<CaptureId, number>();
   for (const capture of captures) spanCountByCapture.set(capture, 0);
-  for (const { primary } of sets)
+  for (const { primary } of replicating)
     if (primary !== null) spanCountByCapture.set(primary, (spanCountByCapture.get(primary) ?? 0) + 1);
   const spansPerCapture = Math.ceil(sets.length / captures.length);
   const placements: Placement[] = [];
   // Move spans from the end of the list, so that the first ones in key order stay.
-  for (const replicationSet of [...sets].reverse()) {
+  for (const replicationSet of replicating.toReversed()) {
     const { primary } = replicationSet;
     if (primary === null) continue;
     const primaryLoad = spanCountByCapture.get(primary) ?? 0;

@@ -96,11 +96,6 @@ export class Session {
     setTimer(context, keepAliveEveryUs(context), 'ticdc.keep-alive');
   }
 
-  /** Sends a keep-alive after a reconnect, because one may have been lost with the old connection. */
-  onReconnect(etcd: EtcdClient, context: CaptureContext): void {
-    if (this.leaseNow !== 0) etcd.keepAlive(this.leaseNow, context);
-  }
-
   /** True if no keep-alive was confirmed for a whole TTL, or etcd reported that the lease is gone. */
   expired(nowUs: number): boolean {
     return this.leaseNow !== 0 && this.phase !== 'ignored' && nowUs >= this.deadlineUs;
@@ -116,8 +111,13 @@ export class Session {
     this.phase = 'ignored';
   }
 
-  /** Sends the etcd request of the current phase, both the first time and after a reconnect. */
-  sendPhaseRequest(etcd: EtcdClient, context: CaptureContext): void {
+  /** Ends the session for good, because the process shuts down. The lease is left to expire. */
+  close(): void {
+    this.phase = 'waiting';
+    this.leaseNow = 0;
+  }
+
+  private sendPhaseRequest(etcd: EtcdClient, context: CaptureContext): void {
     const { capture, process, config } = context.env;
     if (this.phase === 'granting') etcd.grant(config.ticdc.sessionTtlUs, context);
     else if (this.phase === 'loading') etcd.load(context);

@@ -36,6 +36,11 @@ export class StatusWriter {
     return this.saving.has(changefeed);
   }
 
+  /** True while any write is unanswered. */
+  get isBusy(): boolean {
+    return this.saving.size > 0;
+  }
+
   /**
    * True if the capture's copy of etcd (`mirror`) lacks this owner's last write. No decision may be based on the copy until it has caught
    * up.
@@ -67,10 +72,6 @@ export class StatusWriter {
     // Wait only for a successful write. A refused write's revision may belong to other keys, which the watch never reports
     // (tiflow: pkg/orchestrator/etcd_worker.go).
     if (answer.succeeded) this.writtenRevision = Math.max(this.writtenRevision, answer.revision);
-  }
-
-  onEtcdDisconnected(): void {
-    this.saving.clear();
   }
 
   clone(): StatusWriter {

@@ -15,7 +15,6 @@ export function testContext(
       process: 'capture-a',
       capture: 'capture-a#1',
       incarnation: 1,
-      etcd: 'etcd-1',
       upstreamPd: 'pd-1',
       upstreamPdMembers: ['pd-1'],
       recoveryPd: 'r-pd-1',

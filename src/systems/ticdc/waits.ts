@@ -8,14 +8,18 @@ import type { TableState } from './msg.ts';
 export interface CaptureWaits {
   /** The capture's id, or null while it has no session. */
   readonly capture: CaptureId | null;
-  /** The etcd member that the capture uses. */
-  readonly etcd: ProcessId;
+  /** The members of etcd that have the capture's requests, its watch and its keep-alives. */
+  readonly etcd: readonly ProcessId[];
+  /** The owner's unanswered write, during which it does nothing else. `failsAtUs` is null unless the member is silent. */
+  readonly statusWrite: { readonly member: ProcessId; readonly failsAtUs: SimTime | null } | null;
   /** The member of the upstream PD that the capture uses. */
   readonly pd: ProcessId;
   readonly spans: readonly SpanWaits[];
   /** The ranges of the DDL job table, which wait for a resolved ts. */
   readonly jobs: readonly RangeAwaitingResolvedTs[];
   readonly redo: readonly AwaitedReply[];
+  /** The earliest time at which the owner restarts the changefeed after an error, if it has restarted it before. */
+  readonly restartAtUs: SimTime | null;
   /** The owner's waits, or null unless this capture is the owner and runs the changefeed. */
   readonly owner: OwnerWaits | null;
 }
@@ -36,8 +40,10 @@ export interface SpanWaits {
 }
 
 export interface OwnerWaits {
-  /** The captures that have not reported yet. A new owner schedules nothing until they have. */
+  /** The captures that have never answered. The owner schedules nothing until they have. */
   readonly unreported: readonly CaptureId[];
+  /** The captures that have left etcd, each with the time until which the owner leaves its spans alone. */
+  readonly departed: ReadonlyMap<CaptureId, SimTime>;
   /** Each span's checkpoint and holders: its primary or, without one, all captures that are stopping or preparing it. */
   readonly spans: readonly {
     readonly span: string;

@@ -79,6 +79,7 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
     case 'removePeer':
       return [lines.removeReplica, store(action.store)];
     case 'kill':
+    case 'terminate':
     case 'restart':
     case 'pause':
     case 'resume':

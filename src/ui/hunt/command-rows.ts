@@ -51,7 +51,14 @@ export interface CommandLane {
   readonly until: SimTime | 'end' | null;
 }
 
-const LASTING_ACTIONS: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
+const LASTING_ACTIONS: ReadonlySet<string> = new Set([
+  'fault',
+  'kill',
+  'terminate',
+  'killAz',
+  'pause',
+  'pauseChangefeed',
+]);
 
 /** Returns a lane for each command, except for commands that end the effect of another. */
 export function commandEffectLanes(commands: readonly ScenarioCommand[]): readonly CommandLane[] {

@@ -28,7 +28,7 @@ export function highlightsOfCommand(command: ScenarioCommand, data: CommandNarra
     const { started, elected } = leaderTransferEventsOf(command, data);
     if (started !== undefined && hasHappened(elected, data))
       return { transfer: { region: started.region, from: started.store, to: started.to } };
-  } else if (command.do === 'kill' || command.do === 'drainCapture') {
+  } else if (command.do === 'kill' || command.do === 'terminate' || command.do === 'drainCapture') {
     const lostSpans =
       data.experiment?.before?.spans.filter(({ process }) => process === command.process) ?? [];
     if (lostSpans.length > 0) return { lostSpans };

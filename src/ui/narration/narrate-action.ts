@@ -122,6 +122,27 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
   };
 }
 
+/** Returns the steps of a graceful shutdown. Nobody waits for an election or a lease, so those steps are not expected. */
+function shutsDown(process: ProcessId, data: CommandNarrationData): ProtocolStep[] {
+  const { steps } = say.story;
+  const name = say.story.process(process);
+  const exit = firstEventSinceCommand(data, 'process.crashed', (event) => event.process === process);
+  const transfer = firstEventSinceCommand(
+    data,
+    'raft.transfer-started',
+    ({ store, at }) => `store-${store}` === process && at <= (exit?.at ?? Infinity),
+  );
+  const recovery = clusterRecoveryProtocolSteps(data, process.startsWith('capture-') ? [process] : []);
+  return [
+    expectedProtocolStep(steps.signsOff(name), data),
+    ...[
+      ...protocolStepIfFound(steps.leadersLeave, transfer),
+      expectedProtocolStep(steps.exits, exit),
+      ...recovery.filter(({ words }) => words !== steps.leaseRunsOut),
+    ].sort((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE)),
+  ];
+}
+
 function stops(
   how: 'dies' | 'freezes',
   processes: readonly ProcessId[],
@@ -215,6 +236,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
 
   kill: signal('killed'),
+  terminate: {
+    opening: ({ process }) => actions().terminated(processLink(process)),
+    steps: ({ process }, data) => shutsDown(process, data),
+  },
   pause: signal('froze'),
   restart: {
     opening: ({ process }) => actions().restarted(processLink(process)),

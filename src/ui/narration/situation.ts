@@ -147,7 +147,7 @@ function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootNamed: boole
 function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
   if (action.do === 'fault') return action.id === fault && says[0] !== 'cause.several';
   return (
-    (action.do === 'kill' || action.do === 'pause') &&
+    (action.do === 'kill' || action.do === 'terminate' || action.do === 'pause') &&
     (says[0] === 'cause.down' || says[0] === 'cause.paused') &&
     who.join() === action.process
   );

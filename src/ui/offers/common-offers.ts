@@ -9,6 +9,7 @@ export const COMMON_ACTION_KINDS = [
   'txnCommit',
   'txnRollback',
   'kill',
+  'terminate',
   'restart',
   'pause',
   'resume',

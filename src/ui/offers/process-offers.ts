@@ -3,6 +3,7 @@ import type { Frame, ProcessRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
+import { stopsGracefully } from '../../model/servers.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
@@ -10,11 +11,14 @@ import { offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 import { sinkWorkerOffers } from './worker-offers.ts';
 
+const PROCESS_SIGNALS = ['kill', 'terminate', 'restart', 'pause', 'resume'] as const;
+
 export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[] {
   const offers = frame.processes.flatMap((row) => {
     const targetRefs = refsOfProcess(frame, row);
     const name = processDisplayName(frame, row.id);
-    return (['kill', 'restart', 'pause', 'resume'] as const).map((kind) =>
+    const signals = PROCESS_SIGNALS.filter((kind) => kind !== 'terminate' || stopsGracefully(row.kind));
+    return signals.map((kind) =>
       offerOneClickAction('processes', { do: kind, process: row.id }, say.offers[kind](name), targetRefs),
     );
   });

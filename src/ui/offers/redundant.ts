@@ -12,7 +12,10 @@ export function isRedundantAction(offer: OfferedMenuAction, frame: Frame): boole
     case 'kill':
       return healthOf(action.process) === 'down';
     case 'restart':
-      return healthOf(action.process) === 'up';
+      return frame.processes.some(
+        ({ id, health, isStopping }) => id === action.process && health === 'up' && !isStopping,
+      );
+    case 'terminate':
     case 'pause':
       return healthOf(action.process) !== 'up';
     case 'resume':

@@ -114,6 +114,8 @@ function commandBehind(
   { processes }: Frame,
 ): ScenarioCommand | undefined {
   return commands.findLast((command) => {
+    // A process that shuts down gracefully exits some time after the command.
+    if (command.do === 'terminate') return command.at / US_PER_MS <= sinceMs && who.includes(command.process);
     if (command.at / US_PER_MS !== sinceMs) return false;
     if (command.do === 'fault') return command.id === fault;
     if (command.do === 'killAz') return processes.some(({ id, az }) => az === command.az && who.includes(id));

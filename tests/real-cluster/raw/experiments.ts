@@ -57,14 +57,14 @@ function killed(id: string, victims: readonly string[], details: Details): RawEx
   return { id, victims, steps, ...details };
 }
 
-/** One experiment each for SIGKILL, SIGTERM and SIGSTOP. Raftide has no SIGTERM, so `handover` and a kill stand for it. */
-function signalled(name: string, victim: string, handover: Step[], details: Details): RawExperiment[] {
+/** One experiment each for SIGKILL, SIGTERM and SIGSTOP. */
+function signalled(name: string, victim: string, details: Details): RawExperiment[] {
   const victims = [victim];
-  const stopped = [...toEach(victims, 4, 'kill'), ...toEach(victims, details.hold, 'restart')];
+  const stopped = [...toEach(victims, 0, 'terminate'), ...toEach(victims, details.hold, 'restart')];
   const frozen = [...toEach(victims, 0, 'pause'), ...toEach(victims, details.hold, 'resume')];
   return [
     killed(`${name}-kill`, victims, details),
-    { id: `${name}-term`, victims, steps: [...handover, ...stopped], ...details },
+    { id: `${name}-term`, victims, steps: stopped, ...details },
     { id: `${name}-stop`, victims, steps: frozen, ...details },
   ];
 }
@@ -98,13 +98,13 @@ const PROCESSES: RawExperiment[] = [
     steps: [[0, 'transferLeader region=<region j> store=1']],
     hold: 8,
   },
-  ...signalled('worker', 'worker', [[0, 'drainCapture process=<worker>']], {
+  ...signalled('worker', 'worker', {
     figures: figures.CAPTURE,
     holder: 'worker',
     hold: 17,
     tail: 6,
   }),
-  ...signalled('owner', 'owner', [[0, 'resignOwner'], ...toEach(['owner'], 1, 'drainCapture')], {
+  ...signalled('owner', 'owner', {
     figures: figures.CAPTURE,
     holder: 'owner',
     hold: 17,
@@ -121,12 +121,12 @@ const PROCESSES: RawExperiment[] = [
     hold: 10,
     tail: 8,
   },
-  ...signalled('store', 'store-3', [[0, 'evictLeader store=3']], {
+  ...signalled('store', 'store-3', {
     figures: figures.STORE,
     hold: 30,
     tail: 6,
   }),
-  ...signalled('pd', 'pd-leader', [[0, 'resignPd']], { hold: 28, tail: 4 }),
+  ...signalled('pd', 'pd-leader', { hold: 28, tail: 4 }),
   killed('downstream-down', ['r-store-101'], { figures: figures.DOWNSTREAM, hold: 30, tail: 18 }),
   killed('two-stores-down', ['store-2', 'store-3'], {
     figures: figures.TWO_STORES,

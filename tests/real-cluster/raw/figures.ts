@@ -125,7 +125,8 @@ export const COMMON_FIGURES = {
   newOwnerAfter: (run) => firstAfter(byOthers(run, 'owner')),
   keyGoneAfter: (run) => firstAfter(byVictim(run, 'gone', 0, run.hold)),
   registersAgainAfter: (run) => firstAfter(byVictim(run, 'registered', run.hold, run.end), run.hold),
-  capturesLost: (run) => unique(run.of('gone').map(({ process }) => process)).length,
+  capturesLost: (run) =>
+    unique([...run.of('gone'), ...run.of('gaveUp')].map(({ process }) => process)).length,
   newLeaderAfter: (run) => firstAfter(byOthers(run, 'pdLeader')),
   leaderChanges: (run) => run.of('pdLeader').length,
   exits: (run) => namesOf(run.of('exit').map(({ process }) => process.replace(/-\w+$/, ''))),

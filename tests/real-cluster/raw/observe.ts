@@ -107,6 +107,8 @@ function observeControlPlane(event: TraceEvent, rig: Rig, run: RawRun): void {
       return run.add('registered', { at, process: event.process });
     case 'capture.gone':
       return run.add('gone', { at, process: processOf(event.capture) });
+    case 'capture.session-lost':
+      return run.add('gaveUp', { at, process: event.process });
     case 'etcd.lease-expired':
       if (event.owner.startsWith('capture')) run.add('gone', { at, process: event.owner });
       return;

@@ -60,6 +60,8 @@ interface EventFields {
   registered: { readonly process: string };
   /** A capture lost its session. */
   gone: { readonly process: string };
+  /** A capture gave its session up. If it can still revoke its lease, nobody else may see that it was gone. */
+  gaveUp: { readonly process: string };
   spanStarted: { readonly process: string };
   /** A process ended by itself. */
   exit: { readonly process: string };

@@ -109,6 +109,13 @@ const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electi
 
 const crash: FaultActionGenerator = ({ aim: { process } }) => [{ do: 'kill', process }];
 
+/** Sends SIGTERM to a store, a capture or a member of PD. Each kind is equally likely, however many stores there are. */
+const stopGracefully: FaultActionGenerator = ({ frame, rng }) => {
+  const servers = [frame.stores, frame.captures, frame.pd].filter(({ length }) => length > 0);
+  const process = oneOf<{ process: string }>(oneOf(servers, rng) ?? [], rng)?.process;
+  return process === undefined ? [] : [{ do: 'terminate', process }];
+};
+
 /** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
   ctx: NemesisContext,
@@ -199,7 +206,11 @@ const deposePd: FaultActionGenerator = ({ frame, rng }) => {
   if (process === undefined) return [];
   return [
     oneOf<Action>(
-      [{ do: 'resignPd' }, { do: 'resignPd' }, { do: 'kill', process }, { do: 'pause', process }],
+      [
+        { do: 'resignPd' },
+        { do: 'resignPd' },
+        ...(['kill', 'terminate', 'pause'] as const).map((signal) => ({ do: signal, process })),
+      ],
       rng,
     ),
   ];
@@ -252,7 +263,7 @@ const crashCapture: FaultActionGenerator = ({ frame, rng }) => {
     frame.captures.filter(({ spans }) => spans.length > 0),
     rng,
   )?.process;
-  return process === undefined ? [] : [{ do: 'kill', process }];
+  return process === undefined ? [] : [{ do: rng.chance(1, 3) ? 'terminate' : 'kill', process }];
 };
 
 /** Drops, delays or duplicates one message. The engine refuses what the transport cannot do, such as duplicating a message of a stream. */
@@ -378,6 +389,7 @@ export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisF
     operation('pd', 2, pdAdminActions),
     operation('stores', 2, storeChanges),
     CRASH_FAULT_KIND,
+    { name: 'graceful stop', weight: 4, move: stopGracefully },
     { name: 'pause', weight: 2, move: ({ aim: { process } }) => [{ do: 'pause', process }] },
     { name: 'power cut', weight: 1, move: powerCut },
     { name: 'messages', weight: 2, move: tamper },

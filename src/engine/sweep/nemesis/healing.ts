@@ -24,6 +24,9 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
         row.health !== 'up' && !frame.stores.some((store) => store.process === row.id && store.diskLost),
     )
     .map((row): Action => ({ do: row.health === 'down' ? 'restart' : 'resume', process: row.id }));
+  const awaitedRestarts = frame.processes
+    .filter(({ isStopping }) => isStopping)
+    .map(({ id }): Action => ({ do: 'restart', process: id }));
   const stores = frame.stores.filter((row) => row.service === 'Up' && row.cluster === 'upstream');
   // Delete stores that have lost their disk, and lift every leader eviction.
   const deleteStoreActions = stores
@@ -44,6 +47,7 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
   return [
     ...heals,
     ...reviveActions,
+    ...awaitedRestarts,
     ...captureRestartActions,
     ...deleteStoreActions,
     ...endEvictionActions,

@@ -6,10 +6,12 @@ import type { LogLinesFor } from './lines.ts';
 export const processLogLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.started': ({ process, incarnation }) =>
     incarnation > 1 ? `${process} restarts (start number ${incarnation})` : `${process} starts`,
-  'process.crashed': ({ process, panic }) =>
-    panic === undefined
-      ? `${process} crashes: what it had not written to disk is lost`
-      : `${process} panics: “${panic}”`,
+  'process.crashed': ({ process, panic, isGraceful }) => {
+    if (panic !== undefined) return `${process} panics: “${panic}”`;
+    return isGraceful
+      ? `${process} has shut down, and exits`
+      : `${process} crashes: what it had not written to disk is lost`;
+  },
   'process.paused': ({ process }) =>
     `${process} freezes: it does nothing, but the others still take it for running`,
   'process.resumed': ({ process }) => `${process} goes on where it was frozen`,

@@ -11,15 +11,14 @@ import { isIgnorable } from '../../sql-server/msg.ts';
 import type { ExecuteDdl, ExecuteTxnResponse, ShowDdlJobs } from '../../sql-server/msg.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
-import { DATABASE_BACKOFF } from '../sinks/backoff.ts';
 import { ServerRequest } from '../sinks/request.ts';
-import { DRIFT_US } from '../sinks/sql/index.ts';
+import { databasePolicy } from '../sinks/sql/connection.ts';
 
 const REQUEST_BYTES = 64;
 const ASK_EVERY_US = 5 * US_PER_S;
 /** The time to wait for ADD INDEX. TiDB keeps building the index after its client stops waiting. */
 const INDEX_WAIT_US = 10 * US_PER_S;
-/** The DDL operations that may rewrite a table, and therefore have no timeout (isReorgOrPartitionDDL). */
+/** The DDL operations that may rewrite a table, to which only `read-timeout` applies (isReorgOrPartitionDDL). */
 const REORG_DDL_OPS: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
 
 /**
@@ -117,11 +116,11 @@ export class SqlDdl {
   }
 
   private send(message: ExecuteDdl | ShowDdlJobs, timesOut: boolean, context: CaptureContext): void {
-    const { server, writeTimeoutUs } = this.target;
     this.atUs = context.ctx.monotonicUs();
-    this.request = new ServerRequest(server, {
-      ...{ tries: 'sink.ddl-tries', backoff: DATABASE_BACKOFF, statement: 'ddl' },
-      timeoutUs: timesOut ? writeTimeoutUs + DRIFT_US : Infinity,
+    this.request = new ServerRequest(this.target.server, {
+      ...databasePolicy(this.target),
+      ...{ tries: 'sink.ddl-tries', statement: 'ddl' },
+      ...(timesOut ? {} : { statementTimeoutUs: Infinity }),
     });
     this.request.send(message, context);
   }

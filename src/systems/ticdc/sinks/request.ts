@@ -15,7 +15,12 @@ import { rollBack } from './sql/transaction.ts';
 export interface RetryPolicy {
   readonly tries: LimitId | number;
   readonly backoff: Backoff;
+  /** How long any answer may take. */
   readonly timeoutUs: number;
+  /** For a database, how long a new connection may take. */
+  readonly dialTimeoutUs?: number;
+  /** For a database, how long statements may take, as opposed to BEGIN and COMMIT. */
+  readonly statementTimeoutUs?: number;
   /** The kind of statement, set only for a database. Each try then has its own connection, so responses to earlier tries are lost. */
   readonly statement?: Statement;
 }
@@ -31,6 +36,8 @@ const PRODUCER_RETRY_POLICY: RetryPolicy = {
 export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
   return Math.ceil(env.config.ticdc.changefeedBackoffUs / 10) * (5 + ctx.rng('sink-rebuild').below(25));
 }
+
+const STATEMENT_KINDS = ['sql.execute', 'sql.ddl', 'sql.show-ddl-jobs'];
 
 type Numbered = Message & { readonly id: number };
 type Reply = Message & { readonly id?: number; readonly error?: ServerError | null };
@@ -52,6 +59,8 @@ interface PendingRequest {
   readonly atUs: number;
   /** True if this try has ended: its connection broke, it timed out, or the server refused it. */
   readonly broken: boolean;
+  /** If the database has gone silent during this try, the time at which the try ends. */
+  readonly silentUntilUs?: number | undefined;
   readonly error?: ServerError;
   /** The server's error for the previous try. */
   readonly formerError?: ServerError | undefined;
@@ -92,9 +101,11 @@ export class ServerRequest {
     return this.refusal ?? ['sink.no-answer'];
   }
 
-  /** The time at which the current step was sent, or null if the try has ended. */
+  /** The time at which the current step was sent, or null if the try has ended or the server is silent. */
   get connectedAtUs(): number | null {
-    return this.unanswered && this.current?.broken === false ? this.current.atUs : null;
+    const { current } = this;
+    const isConnected = this.unanswered && current?.broken === false && current.silentUntilUs === undefined;
+    return isConnected ? current.atUs : null;
   }
 
   get awaited(): AwaitedReply[] {
@@ -143,7 +154,7 @@ export class ServerRequest {
     const next = current.steps[step];
     if (next === undefined || message.error !== null) return false;
     if (current.broken) return true;
-    this.current = { ...current, step, atUs: ctx.monotonicUs() };
+    this.current = { ...current, step, atUs: ctx.monotonicUs(), silentUntilUs: undefined };
     ctx.send(this.server, { ...next, id: current.id } as Numbered);
     return true;
   }
@@ -163,8 +174,12 @@ export class ServerRequest {
   }
 
   /** Starts the backoff when the connection to the server breaks. Disconnects caused by other requests do not extend a running backoff. */
-  disconnected(peer: ProcessId, { ctx }: CaptureContext): void {
-    if (peer === this.server && this.current?.broken === false) this.backOff(this.current, ctx);
+  disconnected(peer: ProcessId, context: CaptureContext): void {
+    const { current } = this;
+    if (peer !== this.server || current === null || current.broken) return;
+    const isWaitedOut = this.retryPolicy.statement !== undefined && current.error === undefined;
+    if (isWaitedOut && context.isPeerSilent === true) this.waitOutSilence(current, context);
+    else this.backOff(current, context.ctx);
   }
 
   /** Handles timeouts and retries. Returns false once the last try has failed, or after an error that is not retried. */
@@ -174,7 +189,7 @@ export class ServerRequest {
     if (current === null) return true;
     const { broken, error, atUs } = current;
     const nowUs = ctx.monotonicUs();
-    if (!broken && error === undefined && nowUs < atUs + this.retryPolicy.timeoutUs) return true;
+    if (!broken && error === undefined && nowUs < this.deadlineUs(current)) return true;
     if (current.tries === current.triesMax || this.refusal !== null) return this.giveUp(current, ctx);
     if (!broken) this.backOff(error === undefined ? this.timedOut(current, ctx) : current, ctx);
     else if (nowUs >= atUs) this.sendAgain(current, context);
@@ -185,6 +200,27 @@ export class ServerRequest {
     const copy = new ServerRequest(this.server, this.retryPolicy);
     copy.current = this.current;
     return copy;
+  }
+
+  private deadlineUs({ steps, step, atUs, silentUntilUs }: PendingRequest): number {
+    const { timeoutUs, statementTimeoutUs = Infinity } = this.retryPolicy;
+    const isStatement = STATEMENT_KINDS.includes(steps[step]?.kind ?? '');
+    return silentUntilUs ?? atUs + Math.min(timeoutUs, isStatement ? statementTimeoutUs : Infinity);
+  }
+
+  /**
+   * Keeps a try going although the simulated network has given up on a silent database, since the driver waits for its own timeout. The try
+   * starts over on a new connection, which stands for TCP's retransmissions. A later try, or a handshake, waits for that connection only.
+   */
+  private waitOutSilence(current: PendingRequest, context: CaptureContext): void {
+    const { steps, step, tries, atUs } = current;
+    const isDialling = step === 0 && (tries > 1 || steps[0].kind === 'sql.connect');
+    const silentUntilUs = isDialling
+      ? (current.silentUntilUs ?? atUs + (this.retryPolicy.dialTimeoutUs ?? Infinity))
+      : this.deadlineUs(current);
+    const message = { ...steps[0], id: requestNumber(context) };
+    this.current = { ...current, step: 0, id: message.id, silentUntilUs };
+    context.ctx.send(this.server, message);
   }
 
   private giveUp(current: PendingRequest, ctx: ActorContext): false {

@@ -35,7 +35,7 @@ export interface SpanSink {
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean;
   timer(due: object, context: CaptureContext): void;
   disconnected(peer: ProcessId, context: CaptureContext): void;
-  /** Stops new writes and retries. Requests in flight are still awaited. */
+  /** Stops new writes. Requests in flight are still awaited, and only the SQL sink still retries them. */
   close(context: CaptureContext): void;
   /** Releases what the sink holds at its target, when it is dropped without waiting for responses. */
   abandon?(context: CaptureContext): void;
@@ -45,7 +45,7 @@ export interface SpanSink {
   readonly queued: number;
   /** The size of the rows that the sink holds. Absent if they do not count towards the memory quota. */
   readonly bytes?: number;
-  /** The number of requests that have no response yet, and so may still take effect. */
+  /** The number of requests that may still take effect. */
   readonly unanswered: number;
   /** The error that stopped the sink, if any. It restarts the changefeed. */
   readonly failure?: SinkError | null;

@@ -65,6 +65,7 @@ export function heartbeatStore(s: Store, ctx: ActorContext): void {
     regionCount: s.peers.size,
     leaderCount,
     ...(s.slowScore.now > 1 ? { slowScore: s.slowScore.now } : {}),
+    ...(s.isStopping ? { isStopping: true } : {}),
   };
   s.sendPd(message, ctx);
 }

@@ -196,6 +196,8 @@ export class Store {
   pd: PdMembers;
   /** True if the connection to PD was lost, so this store must report its Regions to the next member that replies. */
   reportToPd = false;
+  /** True while the store waits in a graceful shutdown for PD to move its leaders away. */
+  isStopping = false;
   observers: RaftstoreObserver[] = [];
   /** Completes the reads and writes that waited for a read index. Set by `StoreActor`. */
   readServer: ReadServer | null = null;
@@ -353,6 +355,7 @@ export class Store {
     for (const [id, tombstone] of this.tombstones) copy.tombstones.set(id, tombstone);
     copy.locks = this.locks.clone();
     copy.pd = this.pd.clone();
+    copy.isStopping = this.isStopping;
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
     copy.hasOutgoing = this.hasOutgoing;

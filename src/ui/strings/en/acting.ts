@@ -53,6 +53,7 @@ export const userActionStringsEn = {
     /** Labels for small buttons, by the id of the action or fault. `reconnect` and `speedUp` heal a partition and a slow disk. */
     labels: {
       kill: 'Kill',
+      terminate: 'Stop',
       restart: 'Restart',
       pause: 'Freeze',
       resume: 'Resume',
@@ -78,6 +79,7 @@ export const userActionStringsEn = {
     movePeer: (id: number, from: number, to: number) =>
       `Move the replica of Region ${id} from store ${from} to store ${to}`,
     kill: (name: string) => `Kill ${name}`,
+    terminate: (name: string) => `Stop ${name} gracefully: unlike a kill, it signs off first`,
     restart: (name: string) => `Restart ${name}`,
     pause: (name: string) => `Freeze ${name}`,
     resume: (name: string) => `Resume ${name}`,

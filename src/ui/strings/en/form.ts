@@ -62,6 +62,7 @@ export const formEn: FormStrings = {
     removeFailedStores: ['Give up failed stores', { stores: 'Store numbers' }, 'unsafe recovery'],
     loseDisk: ['Lose a disk', { store }],
     kill: ['Kill a process', { process }, 'crash'],
+    terminate: ['Stop a process gracefully', { process }, 'SIGTERM terminate shut down'],
     restart: ['Restart a process', { process }],
     pause: ['Freeze a process', { process }, 'hang'],
     resume: ['Resume a process', { process }],

@@ -54,6 +54,7 @@ export const formZh: FormStrings = {
     removeFailedStores: ['放弃故障 store', { stores: 'store 编号' }, '有损恢复'],
     loseDisk: ['损毁磁盘', { store }],
     kill: ['终止进程', { process }, '崩溃 宕机'],
+    terminate: ['优雅关闭进程', { process }, 'SIGTERM 停止 正常退出'],
     restart: ['重启进程', { process }],
     pause: ['冻结进程', { process }, '暂停'],
     resume: ['恢复进程', { process }],

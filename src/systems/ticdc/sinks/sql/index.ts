@@ -17,23 +17,13 @@ import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { MountedRow } from '../../ddl/mounter.ts';
 import { rowBytes } from '../../row-bytes.ts';
-import { DATABASE_BACKOFF } from '../backoff.ts';
-import { ServerRequest } from '../request.ts';
+import type { ServerRequest } from '../request.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
+import { databaseRequest } from './connection.ts';
 import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
 import { rollBack, transactionSteps } from './transaction.ts';
-
-/** The allowance for network delay, which is added to the database's write timeout. */
-export const DRIFT_US = 5_000_000;
-
-export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
-  return new ServerRequest(server, {
-    ...{ tries: 'sink.sql-tries', backoff: DATABASE_BACKOFF, statement: 'dml' },
-    timeoutUs: writeTimeoutUs + DRIFT_US,
-  });
-}
 
 /** A transaction that may get more rows. */
 interface OpenTxn extends RowTxn {
@@ -100,8 +90,9 @@ export class SqlSink implements SpanSink {
     return this.bufferedBytes;
   }
 
+  /** A batch in its backoff counts too: it ends only when it commits or the sink fails (tiflow: cdc/sink/tablesink/progress_tracker.go). */
   get unanswered(): number {
-    return this.lanes.filter(({ request }) => request.unanswered).length;
+    return this.lanes.filter(({ request }) => request.pending).length;
   }
 
   get awaited(): readonly AwaitedReply[] {
@@ -152,8 +143,7 @@ export class SqlSink implements SpanSink {
   }
 
   tick(context: CaptureContext): void {
-    for (const { request } of this.lanes)
-      if ((request.unanswered || !this.closed) && !request.tick(context)) this.error ??= request.failure;
+    for (const { request } of this.lanes) if (!request.tick(context)) this.error ??= request.failure;
     this.write(context);
   }
 

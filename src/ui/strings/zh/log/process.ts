@@ -5,8 +5,10 @@ import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 export const processLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.started': ({ process, incarnation }) =>
     incarnation > 1 ? `${process} 重新启动（第 ${incarnation} 次启动）` : `${process} 启动`,
-  'process.crashed': ({ process, panic }) =>
-    panic === undefined ? `${process} 崩溃，未落盘的数据丢失` : `${process} panic 退出：“${panic}”`,
+  'process.crashed': ({ process, panic, isGraceful }) => {
+    if (panic !== undefined) return `${process} panic 退出：“${panic}”`;
+    return isGraceful ? `${process} 已正常关闭并退出` : `${process} 崩溃，未落盘的数据丢失`;
+  },
   'process.paused': ({ process }) => `${process} 冻结：进程停止处理，但其他节点仍认为其存活`,
   'process.resumed': ({ process }) => `${process} 恢复运行`,
   'store.configured': ({ store, name, value, was }) =>

@@ -53,6 +53,7 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
   offers: {
     labels: {
       kill: '终止',
+      terminate: '优雅关闭',
       restart: '重启',
       pause: '冻结',
       resume: '恢复',
@@ -77,6 +78,7 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
     removePeer: (id, store) => `移除 Region ${id} 在 store ${store} 上的副本`,
     movePeer: (id, from, to) => `把 Region ${id} 的副本从 store ${from} 迁移到 store ${to}`,
     kill: (name) => `终止 ${name}`,
+    terminate: (name) => `优雅关闭 ${name}：与终止不同，它退出前会先通知集群`,
     restart: (name) => `重启 ${name}`,
     pause: (name) => `冻结 ${name}`,
     resume: (name) => `恢复 ${name}`,

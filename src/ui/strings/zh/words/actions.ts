@@ -48,6 +48,7 @@ export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.lose-disk': (store) => `损毁 store ${store} 的磁盘`,
 
   'do.kill': (process) => `终止 ${process}`,
+  'do.terminate': (process) => `优雅关闭 ${process}`,
   'do.restart': (process) => `重启 ${process}`,
   'do.pause': (process) => `暂停 ${process}`,
   'do.resume': (process) => `恢复 ${process}`,

@@ -23,6 +23,7 @@ export const serversZh: TranslationsFor<ServerSentences> = {
   'gone.range-taken': 'key 范围已归属较新的 Region',
 
   'pd.resigned': '主动退位',
+  'pd.shuts-down': '进程正在关闭',
   'pd.lease-expired': '租约到期',
   'pd.lease-gone': 'etcd 中已没有其租约',
   'pd.leader-key-gone': 'etcd 中已没有其 leader key',

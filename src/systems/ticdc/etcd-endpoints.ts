@@ -1,0 +1,55 @@
+import type { ProcessId } from '../../model/ids.ts';
+
+/**
+ * The members of etcd as a capture's client sees them. gRPC gives each request to the next member that is connected
+ * (etcd: client/v3/internal/resolver/resolver.go), and TiCDC takes members that fail its health check off the list
+ * (tiflow: pkg/etcd/client.go, CreateRawEtcdClient).
+ */
+export class EtcdEndpoints {
+  private usable: readonly ProcessId[];
+  private turn = 0;
+  /** The members that have not answered the health check that is under way. */
+  private unanswered: readonly ProcessId[] = [];
+
+  constructor(readonly members: readonly ProcessId[]) {
+    this.usable = members;
+  }
+
+  /** The first usable member, or null. Captures list the members in different orders, which spreads their streams. */
+  get first(): ProcessId | null {
+    return this.usable[0] ?? null;
+  }
+
+  /** Returns the member for the next request, or null if none is usable. */
+  next(): ProcessId | null {
+    return this.usable.length === 0 ? null : (this.usable[this.turn++ % this.usable.length] ?? null);
+  }
+
+  add(member: ProcessId): void {
+    this.usable = this.members.filter((each) => each === member || this.usable.includes(each));
+    this.unanswered = this.unanswered.filter((each) => each !== member);
+  }
+
+  remove(member: ProcessId): void {
+    this.usable = this.usable.filter((each) => each !== member);
+  }
+
+  /** Puts all members back on the list if none is left, so that the client tries to connect again. */
+  refill(): void {
+    if (this.usable.length === 0) this.usable = this.members;
+  }
+
+  beginCheck(): void {
+    this.unanswered = this.members;
+  }
+
+  /** Takes the members that have not answered off the list, unless that would leave none. */
+  endCheck(): void {
+    const healthy = this.usable.filter((each) => !this.unanswered.includes(each));
+    if (healthy.length > 0) this.usable = healthy;
+  }
+
+  clone(): EtcdEndpoints {
+    return Object.assign(new EtcdEndpoints(this.members), this);
+  }
+}
