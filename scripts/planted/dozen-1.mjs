@@ -158,8 +158,8 @@ export const DOZEN_1 = [
     id: 108,
     words: 'an SQL sink counts as stopped while its transactions are still on their way',
     file: 'src/systems/ticdc/sinks/sql/index.ts',
-    right: 'return this.lanes.filter(({ request }) => request.unanswered).length;',
-    wrong: 'return this.closed ? 0 : this.lanes.filter(({ request }) => request.unanswered).length;',
+    right: 'return this.lanes.filter(({ request }) => request.pending).length;',
+    wrong: 'return this.closed ? 0 : this.lanes.filter(({ request }) => request.pending).length;',
     source: 'pingcap/tiflow#2716',
     witness: [
       'run',

@@ -198,10 +198,8 @@ export const DOZEN_3 = [
     id: 308,
     words: 'an SQL connection that has used up its tries reports no error',
     file: 'src/systems/ticdc/sinks/sql/index.ts',
-    right:
-      'if ((request.unanswered || !this.closed) && !request.tick(context)) this.error ??= request.failure;',
-    wrong:
-      'if ((request.unanswered || !this.closed) && !request.tick(context)) this.error ??= request.refusal;',
+    right: 'if (!request.tick(context)) this.error ??= request.failure;',
+    wrong: 'if (!request.tick(context)) this.error ??= request.refusal;',
     source: 'pingcap/tiflow#4915',
     witness: [
       'run',

@@ -112,6 +112,7 @@ const NOT_OF_A_VIEW = ['question', 'r', 'fp'];
 const VIEW_PARAMS = [
   't=1.5s',
   'sel=region:3',
+  'speed=0.5',
   'tool=log',
   'look=lesson',
   'stop=2',

@@ -1,9 +1,8 @@
-import { BASE64URL } from './link/payload.ts';
 import { assert, must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import { checksum } from './link/checksum.ts';
 import { encodeLink } from './link/codec.ts';
-import { packPayload } from './link/payload.ts';
+import { BASE64URL, packPayload } from './link/payload.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
