@@ -69,7 +69,8 @@ export class TriesJudge {
       prices: pricesOf(each.end, this.untouched.end),
       worstLagMs: this.worstJudged(each.worstLagsMs),
       stopsProcess:
-        commands[index]?.some((command) => ['kill', 'pause', 'killAz'].includes(command.do)) === true,
+        commands[index]?.some((command) => ['kill', 'terminate', 'pause', 'killAz'].includes(command.do)) ===
+        true,
     }));
   }
 

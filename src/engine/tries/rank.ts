@@ -32,7 +32,7 @@ export interface Contender extends Pick<
   TryResult,
   'index' | 'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining'
 > {
-  /** True if the try kills or freezes a process, even if that comes back. */
+  /** True if the try stops or freezes a process, even if that comes back. */
   readonly stopsProcess: boolean;
 }
 
