@@ -60,8 +60,9 @@ test('a click does not borrow the steps of an earlier one', () => {
 });
 
 test('the last of several clicks keeps its own steps', () => {
+  // The owner's write to the paused member of PD times out, so capture A resigns and is elected again.
   expect(stepsOf(FIRST, 4.5, '1.5s pause process=pd-3', '2s kill process=capture-b')).toMatch(
-    /^capture B dies, its lease runs out, capture A scans/,
+    /^capture B dies, its lease runs out, capture A is the owner, capture A scans/,
   );
   expect(stepsOf(FIRST, 3.6, '1.5s kill process=capture-b', '2s kill process=store-3')).toMatch(
     /^store 3 dies, store \d times out/,
@@ -285,7 +286,7 @@ test('without agents, every follower has one ribbon after the leader has moved',
 test('a client that the script has killed does not hide what a click did', () => {
   const story = storyOf('stuck-lock');
   const engine = runOf(story, 7.82, '4.99s killAz az=az-2', '6.17s splitRegion region=2');
-  expect(narrateRun(engine, story).plain).toMatch(/capture A is down\.$/);
+  expect(narrateRun(engine, story).plain).toMatch(/^You split Region 2 in two\. .*capture A is down\./);
 });
 
 test('“caught up” waits for a target that lacks a change below the checkpoint', () => {

@@ -80,9 +80,12 @@ function wrongSorter(
       'a row in the sorter was never written',
     committed.some(({ ts }) => rows.every((row) => row.ts !== ts)) &&
       'a resolved commit above the watermark has no line',
+    // The sink of the opposite changefeed writes several transfers in one commit, so a line can have more than two rows.
     lines.some(
-      ({ rows: [a, b] }) =>
-        typeof a?.amount === 'number' && typeof b?.amount === 'number' && a.amount !== -b.amount,
+      ({ rows: own }) =>
+        own.length > 1 &&
+        own.every(({ amount }) => amount !== null) &&
+        own.reduce((sum, { amount }) => sum + (amount ?? 0), 0) !== 0,
     ) && 'a transfer makes money',
   ];
 }

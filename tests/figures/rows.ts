@@ -83,6 +83,11 @@ const EXEMPTIONS: readonly {
       ),
     reason: 'The recount knows one changefeed that lasts the whole run, under true clocks and without views.',
   },
+  {
+    rows: ['Without service'],
+    reason:
+      'A Region without a majority has no service even if nobody writes to it, and no record marks that.',
+  },
   { rows: ['Median lag'], reason: 'It is the median of samples, whose moments are not in the trace.' },
   {
     rows: ['Across zones, a write'],

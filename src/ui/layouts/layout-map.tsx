@@ -7,7 +7,7 @@ import { deadStoresOf } from '../../scenario/document/imported-state.ts';
 import { initialPlacementRules, withZoneLabel } from '../../scenario/document/placement.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { cityName, layoutZoneName } from './text.ts';
+import { cityName, zoneNameInLayout } from './text.ts';
 import { storeIdsOf } from '../../scenario/document/ids.ts';
 
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
@@ -45,7 +45,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                   return (
                     <span
                       key={zone}
-                      title={layoutZoneName(layout.cluster, zone)}
+                      title={zoneNameInLayout(layout.cluster, zone)}
                       data-lost={lost.includes(zone) || undefined}
                     >
                       {zoneMarks.slice(0, MARKS_MAX).map(({ mark, n }) => (

@@ -31,7 +31,7 @@ export function formatLatencyMs(ms: number | null): string {
 /** Returns a city's display name. If no zone names this city, `id` is that of its first zone, and the zone's name is used. */
 export function cityName({ cluster }: ScenarioDoc, id: string): string {
   if (cluster.azs.some(({ city }) => city === id)) return id.charAt(0).toUpperCase() + id.slice(1);
-  return layoutZoneName(cluster, id);
+  return zoneNameInLayout(cluster, id);
 }
 
 /** Formats where a failure happens, such as `A1` or `A – B`; '' for a failure without a place. */
@@ -41,7 +41,7 @@ export function failurePlaceName(layout: ScenarioDoc, { kind, places, zones }: L
     kind === 'city' ||
     (places.length === 2 && !cities.some((city) => zones.flat().every((zone) => city.zones.includes(zone))));
   return places
-    .map((id) => (isOfCities ? cityName(layout, id) : layoutZoneName(layout.cluster, id)))
+    .map((id) => (isOfCities ? cityName(layout, id) : zoneNameInLayout(layout.cluster, id)))
     .join(' – ');
 }
 
@@ -136,7 +136,7 @@ export function explainFailureCell(
   { failure, runs, shown, remedy, lostWrites }: LayoutFailureResult,
 ): string {
   const words = say.layouts.reason;
-  const name = (zone: string) => layoutZoneName(layout.cluster, zone);
+  const name = (zone: string) => zoneNameInLayout(layout.cluster, zone);
   const { leaderZones, pdZone, step, stoppedRealIds = [], commands } = shown;
   const killed = commands
     .findLast((command) => command.includes(' kill process=store-'))
@@ -167,7 +167,7 @@ export function explainFailureCell(
 }
 
 /** Returns a zone's name. A pasted cluster's zones have their real names as long as the page knows these, although its links do not. */
-export function layoutZoneName(cluster: ScenarioDoc['cluster'], zone: string): string {
+export function zoneNameInLayout(cluster: ScenarioDoc['cluster'], zone: string): string {
   const { zoneOfStore } = pastedClusterStore.getState();
   const pasted = cluster.stores.flatMap(({ az, realId }) =>
     az === zone && realId !== undefined ? realId : [],

@@ -10,7 +10,7 @@ import {
 } from '../../scenario/layouts/city-map.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { layoutZoneName } from './text.ts';
+import { zoneNameInLayout } from './text.ts';
 
 interface PlacesProps {
   readonly layout: ScenarioDoc;
@@ -40,7 +40,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
       <form className="layouts-places" action={submit}>
         {azs.map((zone) => (
           <label key={zone.id}>
-            <span className="truncate">{layoutZoneName(layout.cluster, zone.id)}</span>
+            <span className="truncate">{zoneNameInLayout(layout.cluster, zone.id)}</span>
             <select
               className="field"
               value={cityOf.get(zone.id)}

@@ -90,14 +90,17 @@ function viewsRow(sides: readonly ComparisonSide[]): DesignComparisonRow {
   return {
     name: hasRestarts ? words.restarted : words.fellBehind,
     cells: sides.map(({ stream, frame }) => {
-      if (stream === null || stream.views.length === 0) return '–';
+      if (stream === null || (stream.views.length === 0 && !hasRestarts)) return '–';
       // A materialized view that is being delayed right now counts as behind too, because its card already shows the delay.
       const currentViews = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>
           fellBehind || currentViews.some((view) => view.name === name && view.cause !== undefined),
       );
-      return words.of((hasRestarts ? stream.restarted : behind).length, stream.views.length);
+      // A view that has never committed has no age, and so is not among `stream.views`. It can be restarted all the same.
+      return hasRestarts
+        ? words.of(stream.restarted.length, Math.max(stream.views.length, currentViews.length))
+        : words.of(behind.length, stream.views.length);
     }),
   };
 }
