@@ -21,6 +21,7 @@ import { parseRealTso } from '../../model/wire-time.ts';
 import type { RealTsoText } from '../../model/wire-time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { TICDC_ID } from '../../scenario/document/sinks.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -64,9 +65,7 @@ export const CHANGEFEED_HANDLERS = {
       return whyNoCapture(world);
     },
     whyNotAnew: ({ changefeed, startTs = 'now', targetTs }, { world, commandState }) => {
-      // TiCDC's rule for names (tiflow: cdc/model/changefeed.go, ValidateChangefeedID).
-      if (!changefeed.split('-').every((part) => /^[a-z\d]+$/i.test(part)))
-        return ['no.changefeed-name', changefeed];
+      if (!TICDC_ID.test(changefeed)) return ['no.changefeed-name', changefeed];
       if (startTs === 'backup') return whyEndsBefore(targetTs, commandState.failover?.backupTs);
       return startTs === 'now' ? whyEndsBefore(targetTs, tsOf(pdTimeUs(world))) : null;
     },

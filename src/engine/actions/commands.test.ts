@@ -92,7 +92,7 @@ test('an impossible action is refused with the reason, and nothing happens', () 
   const before = { fingerprint: engine.fingerprint, commands: engine.doc.commands };
   const reasons: readonly [Action, RegExp][] = [
     [{ do: 'splitRegion', region: 99 }, /no Region 99/],
-    [{ do: 'splitRegion', region: 2, key: 'zz' }, /not inside Region 2/],
+    [{ do: 'splitRegion', region: 2, key: 'zz' }, /cannot split Region 2/],
     [{ do: 'mergeRegion', region: 1, target: 4 }, /not adjacent/],
     [{ do: 'mergeRegion', region: 6 }, /last one/],
     [{ do: 'mergeRegion', region: 1, target: 77 }, /no Region 77/],

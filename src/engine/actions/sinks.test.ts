@@ -73,7 +73,7 @@ test('partition-num may not exceed that of the topic, and without it all partiti
     5,
     [],
   ]);
-  expect(run.engine.report().warnings).toEqual([expect.stringContaining('TiCDC would refuse the id cf_2')]);
+  expect(run.engine.report().warnings).toEqual([expect.stringContaining('TiCDC refuses the name "cf_2"')]);
 });
 
 test('no story has a sink to warn of', () => {

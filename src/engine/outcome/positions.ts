@@ -53,6 +53,12 @@ export class ChangefeedPositions {
       case 'changefeed.state-changed':
         this.onState(event, at);
         return;
+      // What piled up during a fault says nothing about the sink's capacity, so the count starts again.
+      case 'command.applied':
+        if (event.action === 'heal')
+          for (const [id, position] of this.changefeeds)
+            this.changefeeds.set(id, { ...position, sinkRows: [0, 0, 0] });
+        return;
       case 'recovery.reversed':
         this.changefeeds.clear();
         return;

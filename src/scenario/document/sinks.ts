@@ -17,7 +17,7 @@ interface Changefeed {
 }
 
 /** Matches the changefeed ids that TiCDC accepts (tiflow: cdc/model/changefeed.go, ValidateChangefeedID). */
-const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
+export const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
 
 /** Returns why the sink that an action names at time `at` cannot work; null if it can, and for an action without a sink. */
 export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDoc): string | null {
@@ -33,7 +33,8 @@ export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDo
 /** Returns warnings about the sinks of a document and of its first `executed` commands. */
 export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly string[] {
   const changefeeds = changefeedsOf(scenario, scenario.commands.slice(0, executed));
-  const ids = new Set(changefeeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
+  // A command with such an id has a warning of its own, since it would be refused as a new action.
+  const ids = new Set(scenario.cluster.changefeeds.map(({ id }) => id).filter((id) => !TICDC_ID.test(id)));
   const ofSinks = changefeeds.flatMap((changefeed, i) => {
     if (changefeed.sink === undefined) return [];
     const refusalReason =

@@ -166,7 +166,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
       },
       {
         id: 'move',
-        on: triggerAtSeconds(3.9),
+        on: triggerAtSeconds(4.3),
         caption:
           'A table moves in two phases. Capture B first **prepares** while capture A still writes, and then takes over. The target hardly waits.',
         points: 'spans:prepares',
