@@ -22,9 +22,9 @@ test('refused writes are time without service, with their cause, until timestamp
   expect(service.gaps.map(({ cause }) => cause)).toContain('refused');
   expect(service.waits).toMatchObject([{ refused: true, cause: { who: ['pd-1'], end: 'restart' } }]);
   expect(service.latency?.count).toBe(service.offered - service.failed);
-  expect(narrateRun(engine, STORY).plain).toMatch(
-    /^You killed pd-1\. Writes to .* fail for lack of timestamps: pd-1 is down\.$/,
-  );
+  const { plain } = narrateRun(engine, STORY);
+  expect(plain).toMatch(/^You killed pd-1\. Writes to .* fail for lack of timestamps: pd-1 is down\. In/);
+  expect(plain).toContain(`In the whole run, ${service.failed} writes have failed or timed out.`);
   engine.advance(7 * US_PER_S);
   expect(engine.frame().outcome.service.gaps.filter(({ untilMs }) => untilMs === null)).toEqual([]);
 });
