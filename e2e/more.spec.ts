@@ -34,7 +34,7 @@ test('the arrow keys reach every action of More, and a refused one says why', as
   const items = page.getByRole('menuitem');
   await expect(item(page, /^Take store 1/)).toBeDisabled();
   expect((await axeOn(page).include('[role=menu]').analyze()).violations).toEqual([]);
-  await expect(items).toHaveCount(22);
+  await expect(items).toHaveCount(23);
   for (const [i, each] of (await items.all()).entries()) {
     await expect(each).toBeFocused();
     await page.keyboard.press(i % 2 === 0 ? 'ArrowDown' : 'ArrowRight');

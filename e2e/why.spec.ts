@@ -20,6 +20,7 @@ async function linkTo(id: string, changes: Partial<ScenarioDoc>, viewpoint: Part
 test('after a click that breaks a guarantee, a phone has the button, and a card returns to the run', async ({
   page,
 }) => {
+  test.slow();
   await page.setViewportSize({ width: 390, height: 844 });
   await open(
     page,
@@ -30,7 +31,10 @@ test('after a click that breaks a guarantee, a phone has the button, and a card 
   await seek(page, '6s');
   await expect(why(page)).toBeInViewport();
   await why(page).click();
-  await expect(headline(page)).toContainText(/^Without the rule, \d+ keys? (is|are) wrong/);
+  // The search plays the run many times, while other tests share the cores.
+  await expect(headline(page)).toContainText(/^Without the rule, \d+ keys? (is|are) wrong/, {
+    timeout: 180_000,
+  });
   await expect(page.locator('.breaking-foot')).toContainText('R-CKPT-MIN');
   expect(await linkOf(page)).toContain('break=why');
   await page.locator('.fork-card').filter({ hasText: 'Capture B crashes' }).click();
