@@ -4,6 +4,7 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
+import { Progress } from '../widgets/progress.tsx';
 
 /** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
 const MESSAGE_DELAY_MS = 300;
@@ -61,17 +62,15 @@ export function LoadingProgressBar({ wait: { kind, to } }: { wait: LoadingState 
     return <div className="story-progress" data-working={kind === 'seeking' ? '' : undefined} />;
   return (
     <div className="story-progress">
-      <progress value={at / Math.max(1, to)} aria-label={words.progress(formatTimeToMs(to))} />
-      <span>
-        <b>{secondsWithTenths(at)}</b> {words.of(secondsWithTenths(to))}
-      </span>
-      <button
-        type="button"
-        className="btn"
-        onClick={() => (kind === 'opening' ? void controller.playFrom(0) : controller.stop())}
+      <Progress
+        done={at}
+        total={to}
+        label={words.progress(formatTimeToMs(to))}
+        cancelLabel={kind === 'opening' ? words.fromStart : words.stop}
+        onCancel={() => (kind === 'opening' ? void controller.playFrom(0) : controller.stop())}
       >
-        {kind === 'opening' ? words.fromStart : words.stop}
-      </button>
+        <b>{secondsWithTenths(at)}</b> {words.of(secondsWithTenths(to))}
+      </Progress>
     </div>
   );
 }
