@@ -75,7 +75,7 @@ test('neither the stage nor a tool has an accessibility fault @full', async ({ p
   expect.soft(await faults(page)).toEqual([]);
 
   await openTool(page, 'Inspector');
-  await expect(inspector(page)).toContainText('About this run');
+  await expect(page.locator('[data-view=servers]')).toBeVisible();
   expect.soft(await faults(page), 'with the dock open').toEqual([]);
 
   await thing(page, leaderName(4)).click();

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
+import { isWhatIf, tabOf } from '../src/ui/base/tool-keys.ts';
 import { dockStringsEn as words } from '../src/ui/strings/en/dock.ts';
 import { partOf } from '../tests/matrix.ts';
 import { endVisit, expect, freshTest, open, save, test } from './helpers.ts';
@@ -183,7 +184,11 @@ for (const browser of BROWSERS)
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
         for (const tool of partOf(TOOL_PANEL_IDS, 2)) {
           await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
-          const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
+          const opened = {
+            tool: isWhatIf(tool) ? words.dock.whatIf : words.dock.tools[tabOf(tool)],
+            isFilled: true,
+            coversStory: false,
+          };
           await expect.poll(() => dock(tab)).toEqual(opened);
           expect(await problem(tab), tool).toBe('');
         }

@@ -31,7 +31,7 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
   await page.getByRole('link', { name: /Raftide/ }).click();
   await click(
     page,
-    'New scenario',
+    'Cluster builder',
     '+ zone',
     '+ zone',
     'More replicas',

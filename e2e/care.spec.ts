@@ -16,7 +16,7 @@ import {
   seek,
   test,
   thing,
-  TOOL_NAMES,
+  TAB_NAMES,
   typeIntoPalette,
   until,
   upstream,
@@ -89,8 +89,8 @@ test.describe('by keyboard alone', () => {
     // Another action at an earlier moment is kept as a try, which Enter opens again.
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
-    await page.keyboard.press('l');
-    for (const name of ['Try something else', 'Put key=m value=other']) {
+    await page.keyboard.press('v');
+    for (const name of ['Another action', 'Go back and try another', 'Put key=m value=other']) {
       await tabTo(page, page.getByRole('button', { name }).first());
       await page.keyboard.press('Enter');
       await idle(page);
@@ -151,10 +151,10 @@ test.describe('by keyboard alone', () => {
   test('the page: tools, narrowing, language, colours, dialogs, the glossary @full', async ({ page }) => {
     await openAt(page, 'first-light', '6.2s');
     // From tab to tab. This story has nothing to recover.
-    const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${name}`) });
+    const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${RegExp.escape(name)}`) });
     await page.keyboard.press('4');
     await expect(tab('Checks')).toBeFocused();
-    for (const name of [...TOOL_NAMES.slice(1).filter((each) => each !== 'Recovery'), 'Checks']) {
+    for (const name of [...TAB_NAMES.slice(1).filter((each) => each !== 'Recovery'), 'Checks']) {
       await page.keyboard.press('ArrowRight');
       await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
       await expect(tab(name)).toBeFocused();
@@ -185,7 +185,7 @@ test.describe('by keyboard alone', () => {
     await expect(inspector(page)).toContainText('Region 2');
     for (const [key, name] of [
       ['e', 'Script'],
-      ['v', 'Compare'],
+      ['v', 'What if?'],
       ['l', 'Log'],
       ['c', 'Checks'],
     ] as const) {

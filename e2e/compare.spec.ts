@@ -6,14 +6,14 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
 }) => {
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');
   await page.keyboard.press('v');
-  const variant = page.getByRole('tabpanel', { name: 'Compare' });
+  const variant = page.getByRole('tabpanel', { name: 'What if?' });
   await variant.getByLabel('What the variant does differently').selectOption('set');
-  await variant.getByLabel('Setting').focus();
+  await variant.getByRole('combobox', { name: 'Setting' }).focus();
   await page.keyboard.type('config.net.crossAzUs=9000');
   await page.keyboard.press('Enter');
   await expect(variant.getByRole('listitem')).toContainText('config.net.crossAzUs=9000');
   await variant.getByLabel('Up to').fill('1s');
-  await variant.getByRole('button', { name: 'Compare', exact: true }).press('Enter');
+  await variant.getByRole('button', { name: 'Run', exact: true }).press('Enter');
   const figures = variant.getByRole('table');
   await expect(figures).toBeVisible({ timeout: 60_000 });
   await expect(variant.locator('[data-effects]')).toContainText(
@@ -29,7 +29,7 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
   expect(link).toContain('vs=--set%20config.net.crossAzUs%3D9000');
   await page.goto('about:blank');
   await open(page, link);
-  await expect(page.getByRole('tabpanel', { name: 'Compare' }).getByRole('listitem')).toContainText(
+  await expect(page.getByRole('tabpanel', { name: 'What if?' }).getByRole('listitem')).toContainText(
     'config.net.crossAzUs=9000',
   );
   await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible({
@@ -37,20 +37,20 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
   });
 });
 
-test('what cannot be is said at once, and Stop ends the work', async ({ page }) => {
+test('what cannot be is said at once, and Cancel ends the work', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
-  const variant = await openTool(page, 'Compare');
-  await expect(variant.getByRole('button', { name: 'Compare', exact: true })).toBeDisabled();
+  const variant = await openTool(page, 'Another setting or rule');
+  await expect(variant.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
   await variant.getByLabel('What the variant does differently').selectOption('set');
-  await variant.getByLabel('Setting').fill('config.nonsense=1');
+  await variant.getByRole('combobox', { name: 'Setting' }).fill('config.nonsense=1');
   await variant.getByRole('button', { name: 'Add' }).click();
   await expect(variant.getByRole('alert')).toContainText('config.nonsense');
   await variant.getByLabel('What the variant does differently').selectOption('off');
   await variant.getByRole('button', { name: 'Add' }).click();
-  await variant.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(variant.getByRole('button', { name: 'Stop' })).toBeVisible();
+  await variant.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(variant.getByRole('button', { name: 'Cancel' })).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(3);
-  await variant.getByRole('button', { name: 'Stop' }).click();
+  await variant.getByRole('button', { name: 'Cancel' }).click();
   await expectWorkersAtRest(page);
 });
 
@@ -59,7 +59,7 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openAt(page, 'a-store-dies', '1.5s');
-  const tool = await openTool(page, 'Compare');
+  const tool = await openTool(page, 'Another setting or rule');
   await tool.getByRole('button', { name: 'What if every disk were 20 ms slower?' }).click();
   await page.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(tool).toHaveCount(0);
@@ -92,11 +92,11 @@ test('the example of a story about a rule goes without it, by keys alone, and ca
   page,
 }) => {
   await openAt(page, 'h1-transfer-without-flush', '1s');
-  const tool = await openTool(page, 'Compare');
+  const tool = await openTool(page, 'Another setting or rule');
   const example = tool.getByRole('button', { name: 'What breaks without R-FLUSH-LEADER?' });
   await example.press('Enter');
   await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
-  await expect(tool.getByRole('button', { name: 'Compare', exact: true })).toBeFocused();
+  await expect(tool.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
   await tool.getByRole('button', { name: 'Remove without R-FLUSH-LEADER' }).click();
   await example.click();
   await expect(tool.locator('[data-effects]')).toContainText('causality is violated');

@@ -99,13 +99,13 @@ test('a click on the chart’s title adds curves, or shows the whole run', async
 
 test('a variant’s curves are drawn into the chart, until it is removed', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
-  const variant = await openTool(page, 'Compare');
+  const variant = await openTool(page, 'Another setting or rule');
   const plain = await chartOf(page);
   await variant.getByLabel('What the variant does differently').selectOption('set');
-  await variant.getByLabel('Setting').fill('config.net.crossAzUs=9000');
+  await variant.getByRole('combobox', { name: 'Setting' }).fill('config.net.crossAzUs=9000');
   await variant.getByRole('button', { name: 'Add' }).click();
   await variant.getByLabel('Up to').fill('2s');
-  await variant.getByRole('button', { name: 'Compare', exact: true }).click();
+  await variant.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(variant.locator('[data-effects]')).toBeAttached({ timeout: 60_000 });
   await expect.poll(async () => (await chartOf(page)) === plain).toBe(false);
   await variant.getByRole('button', { name: /^Remove config/ }).click();

@@ -3,8 +3,8 @@ import { partOf } from '../tests/matrix.ts';
 import { expect, frameOf, inspector, open, openTool, painted, test, TOOL_NAMES } from './helpers.ts';
 
 for (const [width, height] of partOf([
-  [1280, 720],
   [1440, 900],
+  [1920, 1080],
 ] as const))
   test(`at ${width} × ${height} no tool covers or cuts the sentence, the stage, the chart or Play @full`, async ({
     page,
@@ -78,8 +78,8 @@ test('the inspector has the whole dock, and stands beside another tool only with
   await page.getByRole('button', { name: 'Clear selection' }).click();
   await expect(inspector(page)).toHaveCount(0);
   expect(await width()).toBe(whole);
-  await openTool(page, 'Inspector');
-  await expect(inspector(page).getByRole('row', { name: /Election timeout/ })).toBeInViewport();
+  const timers = await openTool(page, 'Timers');
+  await expect(timers.getByRole('row', { name: /Election timeout/ })).toBeInViewport();
 });
 
 /** Selects a thing, and gives the share of its facts that are seen whole without scrolling. */

@@ -19,7 +19,12 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
   page,
 }) => {
   await openAt(page, 'a-store-dies', '2.1s');
-  await expect(page.locator('.dock [data-path-open]')).toHaveCount(PUBLISHED_DESIGN_IDS.length);
+  await expect(page.locator('.dock-destinations > button')).toHaveText([
+    'Five designs',
+    'Real bugs',
+    'Cluster builder',
+    'Layouts',
+  ]);
   for (const size of SIZES.toReversed()) {
     await page.setViewportSize(size);
     await expectWholeLabels(page, `${size.width}`);
@@ -29,6 +34,11 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
       ':is(a, button, select, input, [role=slider]):not([data-spot], .term, .sr-only, .sr-only *):visible';
     expect(await page.locator(controls).count()).toBeLessThanOrEqual(30);
   }
+  await page.getByRole('button', { name: 'Real bugs' }).click();
+  await expect(page.getByRole('heading', { name: 'Real bugs' })).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Five designs' }).click();
+  await expect(page.locator('[data-path-open]')).toHaveCount(PUBLISHED_DESIGN_IDS.length);
   await page.getByRole('link', { name: 'Undo recovery' }).click();
   await expect(page.locator('[data-path]')).toHaveAttribute('data-path', 'undo');
 });

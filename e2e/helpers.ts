@@ -105,20 +105,30 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
   return new RegExp(`^Region ${region}, store ${store}, (new )?leader`);
 }
 
-/** The tools that have a tab or a menu item at every width, by their names. */
-export const TOOL_NAMES = [
+/** The dock's tabs. */
+export const TAB_NAMES = [
   'Checks',
   'Log',
   'Messages',
   'Inspector',
   'Rules',
-  'Compare',
+  'What if?',
   'Script',
-  'Servers',
-  'Heatmap',
   'Recovery',
   'Console',
 ] as const;
+
+/** The views that are chosen under a tab, with that tab's name. */
+const VIEWS: Readonly<Record<string, string>> = {
+  Servers: 'Inspector',
+  Heatmap: 'Inspector',
+  Timers: 'Inspector',
+  'Another setting or rule': 'What if?',
+  'A range of a setting': 'What if?',
+};
+
+/** All that `openTool` opens. */
+export const TOOL_NAMES = [...TAB_NAMES, ...Object.keys(VIEWS)];
 
 /** The link to the run as it stands. */
 export async function linkOf(page: Page): Promise<string> {
@@ -129,12 +139,25 @@ export async function linkOf(page: Page): Promise<string> {
 
 /** Opens a tool of the dock with the mouse, by its tab or from the menu of those that have no room for one. */
 export async function openTool(page: Page, name: string): Promise<Locator> {
+  const parent = VIEWS[name];
+  if (parent === undefined) return openTab(page, name);
+  const panel = await openTab(page, parent);
+  const choice = panel.getByRole('button', { name: new RegExp(`^${name}`) }).first();
+  // The inspector of a selection has no choice of views.
+  if ((await choice.count()) === 0) await panel.getByRole('button', { name: 'Clear selection' }).click();
+  await choice.click();
+  await expect(panel.locator('[data-view]').first()).toBeVisible();
+  await page.evaluate(() => window.raftide.idle());
+  return panel;
+}
+
+async function openTab(page: Page, name: string): Promise<Locator> {
   const dock = page.getByRole('region', { name: 'Tools', exact: true });
   const panel = dock.getByRole('tabpanel', { name });
   await expect(dock.getByRole('tab').first()).toBeVisible();
   // The first screen names its tools only once the dock is open.
-  if ((await dock.locator('.dock-designs').count()) > 0) await dock.locator('.dock-toggle').click();
-  const tab = dock.getByRole('tab', { name: new RegExp(`^${name}`) });
+  if ((await dock.locator('.dock-destinations').count()) > 0) await dock.locator('.dock-toggle').click();
+  const tab = dock.getByRole('tab', { name: new RegExp(`^${RegExp.escape(name)}`) });
   // It has a tab only where there is something to recover.
   if (name === 'Recovery' && (await tab.count()) === 0)
     await page.evaluate(() => window.raftide.show({ view: 'recovery' }));
@@ -170,10 +193,9 @@ export async function chooseInTimers(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog', { name: 'Timers' }).getByRole('button', { name }).click();
 }
 
-/** For a story that is no design, which has the switch in the card of the chart's title. */
+/** Opens Trade-off on what its form proposes. */
 export async function openTradeOff(page: Page): Promise<void> {
-  await page.locator('[data-chart] .chart-title').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Trade-off' }).click();
+  await (await openTool(page, 'A range of a setting')).getByRole('button', { name: 'Run' }).click();
 }
 
 /** Right-clicks a thing and chooses from its menu. */

@@ -43,7 +43,7 @@ test('all text can be read, at every size @full', async ({ page }) => {
     await showStory(page, size, null);
     await expectReadable('page');
     await openTool(page, 'Inspector');
-    await expect(inspector(page)).toContainText('About this run');
+    await expect(page.locator('[data-view=servers]')).toBeVisible();
     await expectReadable('about');
     await thing(page, leaderName(4)).click();
     await expect(inspector(page).getByRole('button', { name: 'Actions' })).toBeVisible();

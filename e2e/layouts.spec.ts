@@ -40,7 +40,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   browser,
 }) => {
   await open(page, '#/new');
-  await page.getByRole('button', { name: 'Try every failure' }).click();
+  await page.getByRole('button', { name: 'Open in Layouts' }).click();
   await expect(sentence(page)).toContainText('Running');
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
@@ -79,11 +79,11 @@ test('a pasted cluster is asked for its cities @full', async ({ page }) => {
   await chooseInMenu(page, 'Your cluster');
   await page.getByRole('button', { name: 'Try an example' }).click();
   await page.getByRole('button', { name: 'Watch it happen' }).first().click();
-  await page.getByRole('button', { name: 'Try every failure' }).click();
+  await page.getByRole('button', { name: 'Open in Layouts' }).click();
   const dialog = page.getByRole('dialog', { name: 'Where are its zones?' });
   await dialog.getByRole('combobox').last().selectOption('City B');
   await dialog.getByLabel('Round trip between A and B').fill('45');
-  await dialog.getByRole('button', { name: 'Try every failure' }).click();
+  await dialog.getByRole('button', { name: 'Open in Layouts' }).click();
   await expect(page.locator('[data-column="0"] .layouts-map')).toContainText('45 ms');
   await expect(page.locator('[data-column="0"] [data-row="write"]')).toContainText(/\d\sms from A/, {
     timeout: 60_000,

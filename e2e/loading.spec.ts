@@ -89,7 +89,7 @@ test('the course and the builder show no story first', async ({ page }) => {
   await expect(page.locator('[data-view="story"]')).toHaveCount(0);
   await page.goto('about:blank');
   await page.goto('./#/new');
-  await expect(page.getByRole('main', { name: 'New scenario' })).toHaveAttribute('aria-busy', 'true');
+  await expect(page.getByRole('main', { name: 'Cluster builder' })).toHaveAttribute('aria-busy', 'true');
   await expect(page.locator('[data-view="story"]')).toHaveCount(0);
   await release(page);
   await expect(page.locator('[data-view="builder"]')).toBeVisible();

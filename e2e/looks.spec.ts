@@ -24,16 +24,17 @@ import { badLabels } from './labels.ts';
 /** Each view that is a tool, with the name of the tool and the `data-view` of its content. */
 const TOOL_VIEWS = [
   ['spacetime', 'Messages', 'spacetime'],
-  ['heat', 'Heatmap', 'heat'],
+  ['heat', 'Inspector', 'heat'],
   ['recovery', 'Recovery', 'recovery'],
   ['log', 'Log', 'log'],
   ['checks', 'Checks', 'checks'],
   ['console', 'Console', 'console'],
   ['messages', 'Messages', 'spacetime'],
   ['rules', 'Rules', 'rules'],
-  ['variant', 'Compare', 'variant'],
+  ['variant', 'What if?', 'variant'],
+  ['tries', 'What if?', 'tries'],
   ['script', 'Script', 'script'],
-  ['servers', 'Servers', 'servers'],
+  ['servers', 'Inspector', 'servers'],
 ] as const;
 
 const caption = (page: Page) => page.locator('[data-caption]');
@@ -89,7 +90,7 @@ for (const [query, tool] of [
   ['', null],
   ['&look=story', null],
   ['&look=instruments', 'Log'],
-  ['&tool=servers', 'Servers'],
+  ['&tool=servers', 'Inspector'],
   ['&look=instruments&tool=messages', 'Messages'],
 ] as const)
   test(`the link ?t=4.6s${query} opens the story with ${tool ?? 'no tool'}`, async ({ page }) => {
@@ -99,11 +100,11 @@ for (const [query, tool] of [
     await expect(page.locator('.stage [data-ref="peer:1@1"]')).toBeVisible();
   });
 
-test('a link with vs= opens Compare, with either look, and is copied with it', async ({ page }) => {
+test('a link with vs= opens What if?, with either look, and is copied with it', async ({ page }) => {
   const versus = `vs=${encodeURIComponent('--off R-SORT')}`;
   for (const look of ['', '&look=story']) {
     await openAnew(page, `#/first-light?t=1s&${versus}${look}`);
-    await expectTool(page, 'Compare');
+    await expectTool(page, 'What if?');
     await expect(view(page, 'variant').getByRole('listitem')).toContainText('R-SORT');
     expect(await linkOf(page)).toContain(versus);
   }
@@ -130,7 +131,7 @@ test('link() writes the look, and the tool if one is open', async ({ page }) => 
   await openTool(page, 'Heatmap');
   expect(await query()).toEqual(['instruments', 'heat']);
   await openAnew(page, await linkOf(page));
-  await expectTool(page, 'Heatmap');
+  await expect(view(page, 'heat')).toBeVisible();
 });
 
 test('a copied link opens in its look, whatever the recipient chose before', async ({ page }) => {
@@ -215,7 +216,7 @@ for (const [query, parts] of partOf([
 
 test('an embed shows any tool alone, whatever its link says of the dock', async ({ page }) => {
   test.slow();
-  for (const [id, , content] of partOf([...TOOL_VIEWS, ['inspector', '', 'inspector']])) {
+  for (const [id, , content] of partOf([...TOOL_VIEWS, ['inspector', '', 'servers']])) {
     await embed(page, `&view=${id}`, '#/a-store-dies?t=1s&look=instruments');
     await expect(view(page, content), id).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.stage, .dock')).toHaveCount(0);
@@ -244,7 +245,7 @@ test('P opens and closes the dock, and I, L, C, V and E open their tools', async
   for (const [key, tool] of [
     ['p', 'Log'],
     ['c', 'Checks'],
-    ['v', 'Compare'],
+    ['v', 'What if?'],
     ['l', 'Log'],
     ['e', 'Script'],
     ['p', null],

@@ -190,7 +190,7 @@ test('before anything has run nothing holds, and the changefeed is starting', as
 freshTest('a comparison leads with the time without service @full', async ({ page }) => {
   const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
-  const tool = page.getByRole('tabpanel', { name: 'Compare' });
+  const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.locator('[data-effects]')).toContainText(
     /^The variant is worse in 3 of 3 pairs of runs: [\d.]+ s without service/,
     { timeout: 60_000 },

@@ -78,12 +78,12 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   await expectOnlyRealIds('Share');
   await page.keyboard.press('Escape');
   await chooseInMenu(page, 'Edit');
-  await expect(page.getByRole('button', { name: 'Try every failure' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Open in Layouts' })).toBeVisible();
   await expectOnlyRealIds('the builder');
-  await press('Try every failure');
+  await press('Open in Layouts');
   const cities = page.getByRole('dialog', { name: 'Where are its zones?' });
   await expect(cities).toContainText('north');
-  await cities.getByRole('button', { name: 'Try every failure' }).click();
+  await cities.getByRole('button', { name: 'Open in Layouts' }).click();
   await page
     .locator('[data-column="0"] [data-failure^="store:"]:not([data-waiting])')
     .first()

@@ -43,8 +43,8 @@ test('the rules say what another way between zones saves', async ({ page }) => {
   await seek(page, '2s');
   expect(await relays()).toEqual([]);
 
-  // Compare says it before anything is run.
-  const variant = await openTool(page, 'Compare');
+  // What if? says it before anything is run.
+  const variant = await openTool(page, 'Another setting or rule');
   await variant.getByLabel('What the variant does differently').selectOption('replication');
   await expect(variant).toContainText('one copy per zone: about 50 % less between zones');
 

@@ -17,7 +17,10 @@ test('the palette finds a setting by its real name, and the form shows the value
   page,
 }) => {
   await openAt(page, 'a-store-dies', '1s');
-  const [name, value] = [form(page).getByLabel('Setting'), form(page).getByLabel('Value')];
+  const [name, value] = [
+    form(page).getByRole('combobox', { name: 'Setting' }),
+    form(page).getByLabel('Value'),
+  ];
   await choose(page, 'min-ts-interval');
   await expect(value).toHaveValue('200ms');
   await value.fill('200');
@@ -49,7 +52,7 @@ test('the palette finds a setting by its real name, and the form shows the value
 });
 
 test('the table of timers shows the value in force', async ({ page }) => {
-  await openAt(page, 'a-store-dies', '1s', 'inspector');
+  await openAt(page, 'a-store-dies', '1s', 'timers');
   const table = page.locator('[data-timers-table]');
   await act(page, 'storeConfig name=cdc.min-ts-interval value=700ms');
   await page.evaluate(() => window.raftide.seek('1.5s'));
@@ -58,13 +61,13 @@ test('the table of timers shows the value in force', async ({ page }) => {
   await expect(table).not.toContainText('0.7 s');
 });
 
-test('Compare finds a setting by its real name, and starts from its value', async ({ page }) => {
+test('What if? finds a setting by its real name, and starts from its value', async ({ page }) => {
   await openAt(page, 'a-store-dies', '1s');
-  const variant = await openTool(page, 'Compare');
+  const variant = await openTool(page, 'Another setting or rule');
   await variant.getByLabel('What the variant does differently').selectOption('set');
-  const input = variant.getByRole('textbox', { name: 'Setting' });
+  const input = variant.getByRole('combobox', { name: 'Setting' });
   await input.fill('min-ts-interval');
-  await variant.getByRole('button', { name: /cdc\.min-ts-interval/ }).click();
+  await variant.getByRole('option', { name: /cdc\.min-ts-interval/ }).click();
   await expect(input).toHaveValue('config.cdc.minTsIntervalUs=200ms');
   await page.keyboard.type('1s');
   await page.keyboard.press('Enter');

@@ -34,6 +34,23 @@ test('on a laptop Servers shows three zones, and Heatmap names its grey', async 
   await expect(heat.getByRole('listitem').first()).toHaveText('not captured');
 });
 
+test('on a laptop a tool opens with half the height, and can have all but the sentence and the playhead', async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  await openAt(page, 'a-store-dies', '2s');
+  const rules = await openTool(page, 'Rules');
+  const height = async () => (await rules.boundingBox())?.height;
+  expect(await height()).toBeGreaterThanOrEqual(LAPTOP.height / 2);
+  await expect(page.locator('.stage [data-ref="peer:1@3"]')).toBeInViewport({ ratio: 0.8 });
+  await page.getByRole('button', { name: 'Use the whole height' }).click();
+  await expect.poll(height).toBeGreaterThan(500);
+  for (const part of ['[data-caption]', '.story-play', '.run-strip'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('p');
+  await expect(page.locator('.stage')).toBeInViewport({ ratio: 1 });
+});
+
 test('a sentence beside three buttons stays in its box', async ({ page }) => {
   await open(page, '#/design/undo/5');
   await page.getByRole('button', { name: 'Show everything' }).click();

@@ -15,6 +15,7 @@ import {
   momentOf,
   open,
   openAt,
+  openTool,
   openTradeOff,
   painted,
   scrollOf,
@@ -73,11 +74,11 @@ test('choosing the chosen point again keeps its curve open, and whole at 200 % z
   }
 });
 
-test('after Kill capture the card proposes the lease, and a link restores the curve', async ({ page }) => {
+test('after Kill capture the form proposes the lease, and a link restores the curve', async ({ page }) => {
   test.slow();
   await openAt(page, 'a-store-dies', '3s');
   await page.locator('[data-verb=kill]').click();
-  await openTradeOff(page);
+  await openTool(page, 'A range of a setting');
   await expect(page.getByRole('combobox', { name: 'Vary' })).toHaveValue('config.ticdc.sessionTtlUs');
   await page.getByLabel('Values').fill('3s, 3s');
   await expect(page.getByRole('alert')).toContainText('3s is given twice');
@@ -98,7 +99,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   page,
 }) => {
   await openAt(page, 'first-light', '1s');
-  await openTradeOff(page);
+  await openTool(page, 'A range of a setting');
   await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
   await page.keyboard.press('Enter');
   await page.getByLabel('Values').fill('100,200,300,400');
@@ -115,7 +116,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await expect.poll(() => page.workers().length).toBe(workers);
 });
 
-test('a flat line offers the figure that moves, and the card warns of a doubtful list', async ({ page }) => {
+test('a flat line offers the figure that moves, and the form warns of a doubtful list', async ({ page }) => {
   await open(page, `#/one-write?vary=${encodeURIComponent('--over config.net.crossAzUs=2ms,1ms')}`);
   await button(page, 'Show it').click();
   await expect(page.locator('.chart-title')).toContainText('Median');
@@ -162,7 +163,7 @@ freshTest('the last step of a path leads to its dial, in an embed too @full', as
 });
 
 for (const language of ['en', 'zh'])
-  freshTest(`one click shows each dial whole, at three sizes (${language}) @full`, async ({ page }) => {
+  freshTest(`What if? shows each dial whole, at three sizes (${language}) @full`, async ({ page }) => {
     test.slow();
     await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
     await watchCanvases(page);
@@ -170,8 +171,8 @@ for (const language of ['en', 'zh'])
     await page.waitForFunction(() => 'raftide' in window);
     for (const story of TRADE_OFF_DIAL_IDS) {
       await page.evaluate((id) => window.raftide.load(id), story);
-      if (story === 'a-store-dies') await page.locator('.chart-title').click();
-      await page.locator('[data-axis-switch] [aria-pressed=false]').click();
+      await page.evaluate(() => window.raftide.show({ view: 'range' }));
+      await page.locator('.range-form [type=submit]').click();
       await expect(chart(page).getByRole('slider')).toBeAttached();
       expect(await page.locator('[data-status=waiting]').count(), story).toBe(0);
       for (const { width, height } of SCREENS) {

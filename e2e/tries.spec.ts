@@ -1,16 +1,16 @@
 import { axeOn } from './axe.ts';
-import { choose, expect, linkOf, open, openAt, save, test, thing } from './helpers.ts';
+import { choose, expect, linkOf, open, openAt, openTool, save, test, thing } from './helpers.ts';
 
 const SLOWLY = { timeout: 90_000 };
 const NAME = '<b>Drain</b> & wait';
 
 test('two remedies are compared by mouse, and a link and a saved page have both', async ({ page }) => {
   await openAt(page, 'wrong-remedy', '4s');
-  const tryElse = page.getByRole('button', { name: 'Try something else' });
-  const tool = page.getByRole('tabpanel', { name: 'Tries' });
+  const tool = page.getByRole('tabpanel', { name: 'What if?' });
   const names = tool.getByRole('rowheader').getByRole('button');
   await choose(page, thing(page, /^Capture B/i), 'Kill capture B');
-  await tryElse.click();
+  await openTool(page, 'What if?');
+  await tool.getByRole('button', { name: 'Go back and try another' }).click();
   await expect(names).toHaveCount(2);
   await choose(page, thing(page, /^Capture B/i), 'Drain capture B');
   await expect(tool.getByRole('status')).toHaveText(/^“Move all spans away from capture B” is best/, SLOWLY);
@@ -35,7 +35,7 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
 test('on the first screen, What would help? says that waiting is enough @full', async ({ page }) => {
   await openAt(page, 'a-store-dies', '4.4s');
   await page.getByRole('button', { name: 'What would help?', exact: true }).click();
-  const tool = page.getByRole('tabpanel', { name: 'Tries' });
+  const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.getByRole('status')).toHaveText(
     /^For writes and lag, no try beats waiting: all is usual again after/,
     SLOWLY,

@@ -1,5 +1,5 @@
 import { TOOL_PANEL_IDS } from '../../src/scenario/link/viewpoint.ts';
-import { TOOL_SHORTCUT_KEYS } from '../../src/ui/base/tool-keys.ts';
+import { isWhatIf, TOOL_SHORTCUT_KEYS } from '../../src/ui/base/tool-keys.ts';
 import { KEYBOARD_SHORTCUTS } from '../../src/ui/help/key-list.ts';
 import { dockStringsEn } from '../../src/ui/strings/en/dock.ts';
 import { helpDialogStringsEn } from '../../src/ui/strings/en/guide.ts';
@@ -7,9 +7,10 @@ import { code, codes, page, prose, table } from './markdown.ts';
 
 export function keysPage(): string {
   const { intro, keys: words } = helpDialogStringsEn.guide;
-  const tools = TOOL_PANEL_IDS.map((id) => {
+  const { tools: names, whatIf } = dockStringsEn.dock;
+  const tools = TOOL_PANEL_IDS.flatMap((id) => {
     const key = TOOL_SHORTCUT_KEYS[id];
-    return [dockStringsEn.dock.tools[id], key === undefined ? '' : code(key)];
+    return key === undefined ? [] : [[isWhatIf(id) ? `${whatIf} ${names[id]}` : names[id], code(key)]];
   });
   return page('Keys', `The keyboard shortcuts of the page. ${intro}`, [
     'On a Mac, `Ctrl` means `⌘`. Text fields, menus and dialogs keep their own keys.',

@@ -85,7 +85,7 @@ export interface RaftideApi {
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
   range(): Promise<RangeTable | null>;
   /**
-   * Plays remedies side by side from the time `at`, and shows them in the Tries tool. Each is one or more commands, as for
+   * Plays remedies side by side from the time `at`, and shows them in the What if? tool. Each is one or more commands, as for
    * `raftide tries --try`. Without an argument, it resolves with the tries that the page has.
    */
   tries(wanted?: WantedTries | null): Promise<Result<TriesComparison>>;
@@ -106,7 +106,7 @@ export interface ShowOptions {
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant' | 'tries')
-    | ('script' | 'servers' | 'heat' | 'recovery' | 'console');
+    | ('range' | 'script' | 'servers' | 'heat' | 'timers' | 'recovery' | 'console');
   /** Text that replaces the page's description of the run, until it is set to null or another run is opened. */
   readonly caption?: string | null;
   /** The playback speed, in simulated seconds per second. */

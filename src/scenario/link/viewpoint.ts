@@ -15,18 +15,20 @@ export function isPageMode(text: string | null): text is PageMode {
   return PAGE_MODES.some((look) => look === text);
 }
 
-/** The tools in the panel below the cluster drawing, in the order of their tabs. */
+/** What the panel below the cluster drawing can show. The Inspector and What if? each have several of these views under one tab. */
 export const TOOL_PANEL_IDS = [
   'checks',
   'log',
   'messages',
   'inspector',
-  'rules',
-  'variant',
-  'tries',
-  'script',
   'servers',
   'heat',
+  'timers',
+  'rules',
+  'tries',
+  'variant',
+  'range',
+  'script',
   'recovery',
   'console',
 ] as const;

@@ -8,7 +8,7 @@ import { allOfferedActions, offeredActionsFor } from '../offers/offers.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
-import { TOOL_SHORTCUT_KEYS } from '../base/tool-keys.ts';
+import { isWhatIf, TOOL_SHORTCUT_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
 import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/open-waterfall.ts';
 import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
@@ -156,11 +156,13 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
       toggleDock(controller),
     ),
     plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
-    plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.dock.resetHeight, '', () => resizeDock(store, null)),
     ...TOOL_PANEL_IDS.map((id) =>
-      plain('go', say.palette.show(say.dock.tools[id]), TOOL_SHORTCUT_KEYS[id] ?? '', () =>
-        showTool(controller, id),
+      plain(
+        'go',
+        say.palette.show(isWhatIf(id) ? `${say.dock.whatIf} ${say.dock.tools[id]}` : say.dock.tools[id]),
+        TOOL_SHORTCUT_KEYS[id] ?? '',
+        () => showTool(controller, id),
       ),
     ),
     ...(frame === null
@@ -191,7 +193,7 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
       searchWords: say.sharing.demoSearchWords,
     },
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
-    plain('page', say.header.newScenario, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
+    plain('page', say.header.builder, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
     plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
     plain('page', say.header.huntHere, say.header.hunt, () => huntFailuresInOpenScenario(store)),

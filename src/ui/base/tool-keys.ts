@@ -1,4 +1,4 @@
-import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { TOOL_PANEL_IDS, type ToolId } from '../../scenario/link/viewpoint.ts';
 
 /** The keyboard shortcuts of the tools that have one, as the command palette and the reference show them. */
 export const TOOL_SHORTCUT_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
@@ -8,3 +8,18 @@ export const TOOL_SHORTCUT_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
   variant: 'V',
   script: 'E',
 };
+
+export const CLUSTER_VIEWS = ['servers', 'heat', 'timers'] as const;
+export const WHAT_IF_CHOICES = ['tries', 'variant', 'range'] as const;
+
+/** Returns the tab under which a view is shown. The tab of What if? has the id of its first choice. */
+export function tabOf(id: ToolId): ToolId {
+  if (CLUSTER_VIEWS.some((view) => view === id)) return 'inspector';
+  return WHAT_IF_CHOICES.some((choice) => choice === id) ? 'tries' : id;
+}
+
+export const TAB_IDS = TOOL_PANEL_IDS.filter((id) => tabOf(id) === id);
+
+export function isWhatIf(id: ToolId | null): boolean {
+  return id !== null && tabOf(id) === 'tries';
+}

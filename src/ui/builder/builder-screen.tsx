@@ -118,7 +118,7 @@ function Header() {
         {strings.showJson}
       </button>
       <button type="button" className="btn max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
-        {say.layouts.tryEveryFailure}
+        {say.layouts.open}
       </button>
       <WhyButton />
     </>
@@ -157,7 +157,7 @@ function Body() {
       style={cssScaleUnitStyle(useDisplayMode())}
       data-view="builder"
       data-running={isRunning}
-      aria-label={say.header.newScenario}
+      aria-label={say.header.builder}
     >
       <p
         className="story-caption chart-voice"

@@ -1,18 +1,19 @@
 import { X } from 'lucide-react';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { ruleHolds, RULES } from '../../scenario/rules/index.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { applyVariantChanges } from '../../scenario/document/variant.ts';
 import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
-import { addFieldPathHintToError } from '../../scenario/trade-off/fields.ts';
+import { addFieldPathHintToError, fieldText, type VariableField } from '../../scenario/trade-off/fields.ts';
 import { say, translateRule } from '../strings/index.ts';
-import { SettingInput } from './setting-input.tsx';
+import { SettingSearch } from '../widgets/setting-search.tsx';
 import { withoutFlags } from '../base/without-flags.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
-const KINDS: readonly Kind[] = ['seed', 'off', 'on', 'generation', 'replication', 'set'];
+const KINDS: readonly Kind[] = ['set', 'off', 'on', 'seed', 'generation', 'replication'];
 const FIELDS = ['off', 'on', 'set', 'do'] as const;
 
 /** The form that collects the changes that make a run's variant. Each change is validated before it is added. */
@@ -25,7 +26,7 @@ export function CompareForm({
   changes: VariantChanges;
   onChange: (changes: VariantChanges) => void;
 }) {
-  const [kind, setKind] = useState<Kind>('seed');
+  const [kind, setKind] = useState<Kind>('set');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const opposites = oppositesOf(scenario);
@@ -105,6 +106,36 @@ export function CompareForm({
       )}
       <ChangeList changes={changes} onChange={onChange} />
     </form>
+  );
+}
+
+/** An input for `path=value`. Until it has an equals sign, its text is a search. */
+function SettingInput({
+  scenario,
+  text,
+  onChange,
+}: {
+  scenario: ScenarioDoc;
+  text: string;
+  onChange: (text: string) => void;
+}) {
+  const input = useRef<HTMLInputElement>(null);
+  // The scenario's value is filled in and selected, so that typing replaces it.
+  const choose = ({ path, value }: VariableField) => {
+    flushSync(() => onChange(`${path}=${fieldText(path, value)}`));
+    input.current?.focus();
+    input.current?.setSelectionRange(path.length + 1, input.current.value.length);
+  };
+  return (
+    <SettingSearch
+      ref={input}
+      scenario={scenario}
+      label={say.compare.value.set}
+      value={text}
+      query={text.trim() === '' || text.includes('=') ? null : text}
+      onValueChange={onChange}
+      onChoose={choose}
+    />
   );
 }
 

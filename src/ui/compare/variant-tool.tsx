@@ -20,6 +20,7 @@ import { CompareForm } from './compare-form.tsx';
 import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
+import { Progress } from '../widgets/progress.tsx';
 
 /**
  * The tool that compares a run with a variant on the same client requests: the differences beyond random variation, and the metrics of
@@ -28,7 +29,7 @@ import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 export function CompareWithVariantTool() {
   const scenario = useUi(({ history, shown }) => (shown !== null ? history?.present.document : undefined));
   return (
-    <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
+    <div className="@container relative h-full overflow-y-auto px-[14px] py-2" data-view="variant">
       {/* The key resets the form's end time when the times or kinds of the commands change. */}
       {scenario !== undefined && (
         <Comparison
@@ -84,10 +85,9 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     startOnMount.current();
   }, []);
 
-  const isRunning = progress?.stage === 'running';
   return (
     <div className="flex flex-col gap-2">
-      <div className="flex flex-wrap items-center gap-2">
+      <div className="flex flex-wrap items-baseline gap-2">
         <CompareForm scenario={scenario} changes={changes} onChange={change} />
         <label className="flex items-center gap-2 text-xs text-ink-2">
           {say.compare.until}
@@ -103,23 +103,17 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
           ref={runButton}
           type="button"
           className="btn btn-ink"
-          disabled={hasNoChanges && !isRunning}
-          style={hasNoChanges && !isRunning ? { opacity: 0.45 } : {}}
-          onClick={isRunning ? stop : () => runComparison(changes, until)}
+          disabled={hasNoChanges}
+          style={hasNoChanges ? { opacity: 0.45 } : {}}
+          onClick={() => runComparison(changes, until)}
         >
-          {isRunning ? say.compare.stop : say.compare.run}
+          {say.tradeOff.card.run}
         </button>
         {progress?.stage === 'done' && (
           <button type="button" className="btn" onClick={() => void page.copyLink()}>
             {say.compare.link}
           </button>
         )}
-        <output className="text-xs text-ink-2">
-          {isRunning &&
-            (progress.done < 1
-              ? say.compare.working(Math.round(progress.done * 100))
-              : say.difference.pending)}
-        </output>
       </div>
       {hasNoChanges && (
         <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
@@ -139,7 +133,14 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
   return (
     <>
       {progress?.stage === 'running' && (
-        <progress className="w-full" value={progress.done < 1 ? progress.done : undefined} max={1} />
+        <Progress
+          done={progress.done < 1 ? progress.done : null}
+          total={1}
+          label={
+            progress.done < 1 ? say.compare.working(Math.round(progress.done * 100)) : say.difference.pending
+          }
+          onCancel={progress.stop}
+        />
       )}
       {error !== null && (
         <p role="alert" className="text-sm text-warn">
@@ -162,7 +163,7 @@ function Findings({ sides }: { sides: RunComparison }) {
   const isTooSoon = endsTooSoonAfterDivergence(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
-      <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
+      <p className="chart-voice what-if-answer mb-1" data-effects={sides.effects.length}>
         {describeRunDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">

@@ -33,7 +33,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
   const next = wayOn(page, screen, isEmbedded);
   const tradeOff = step === names.length &&
     design !== 'basics' && {
-      label: say.tradeOff.fromPath,
+      label: say.tradeOff.name,
       open: () => page.openFragment(`#/${PUBLISHED_DESIGNS[design].stories[0]}?vary`),
     };
   const title =

@@ -1,3 +1,4 @@
+import { isWhatIf, tabOf } from '../base/tool-keys.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
@@ -5,7 +6,9 @@ import { cssScaleUnitStyle, useDockPx, useDisplayMode } from '../widgets/use-dis
 import './dock.css';
 import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';
+import { tabNameOf } from './tab.ts';
 import { DockToolPane } from './tool.tsx';
+import { ViewChoices } from './view-choices.tsx';
 
 /**
  * The panel of tools (the dock) under the drawing of the cluster. When closed, it is a bar of their tabs. On a wide screen, the inspector
@@ -14,26 +17,31 @@ import { DockToolPane } from './tool.tsx';
 export function Dock() {
   const openTool = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);
+  const isTall = useUi((state) => state.isDockTall);
   const height = useDockPx();
   const displayMode = useDisplayMode(height);
   const { isPhone } = displayMode;
-  const isSplit = hasSelection && !isPhone && openTool !== null && openTool !== 'inspector';
+  const isSplit =
+    hasSelection && !isPhone && openTool !== null && openTool !== 'inspector' && !isWhatIf(openTool);
   return (
     <section
       className="dock"
       style={{ ...cssScaleUnitStyle(displayMode), height }}
       aria-label={say.dock.title}
       data-view="details"
+      data-tall={isTall || undefined}
       data-open={openTool !== null || undefined}
       data-resting={(displayMode.isTalk && displayMode.isStill) || undefined}
     >
       <h2 className="sr-only">{say.dock.title}</h2>
-      {openTool !== null && <Splitter />}
-      <Tabs shown={openTool} isPhone={isPhone} />
+      {openTool !== null && !isTall && <Splitter />}
+      <Tabs shown={openTool && tabOf(openTool)} isPhone={isPhone} />
       {!isPhone && <RunTimelineStrip />}
       {openTool !== null && (
-        <div id="dock-tool" role="tabpanel" aria-label={say.dock.tools[openTool]} className="dock-tool">
-          <DockToolPane id={openTool} />
+        <div id="dock-tool" role="tabpanel" aria-label={tabNameOf(openTool)} className="dock-tool">
+          <ViewChoices shown={openTool}>
+            <DockToolPane id={openTool} />
+          </ViewChoices>
         </div>
       )}
       {isSplit && (

@@ -14,8 +14,12 @@ const WaterfallPanel = lazyWithPrefetch(
   async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel,
 );
 
+const ServersTool = lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool);
+
 function Inspector() {
-  return useUi(({ selection }) => hasWaterfallChart(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
+  const selection = useUi((state) => state.selection);
+  if (selection === null) return <ServersTool />;
+  return hasWaterfallChart(selection) ? <WaterfallPanel /> : <InspectorPanel />;
 }
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
@@ -27,14 +31,16 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).CompareWithVariantTool),
   tries: lazyWithPrefetch(async () => (await import('../tries/tries-tool.tsx')).TriesTool),
   script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
-  servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
+  range: lazyWithPrefetch(async () => (await import('../trade-off/range-tool.tsx')).RangeTool),
+  servers: ServersTool,
+  timers: lazyWithPrefetch(async () => (await import('../panels/timers-table.tsx')).TimersView),
   heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
   recovery: lazyWithPrefetch(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
   console: lazyWithPrefetch(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };
 
 /** The tools that stay mounted while the document is run again, and so keep their search text and focus. */
-const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector', 'tries'];
+const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector', 'timers', 'tries', 'range'];
 
 /** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
 export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {

@@ -1,8 +1,8 @@
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { usePage } from '../state/context.ts';
-import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem } from '../widgets/menu.tsx';
+import { showTab, tabNameOf } from './tab.ts';
 
 /** The menu of the dock's tools that have no room for a tab. */
 export function ToolsMenu({
@@ -19,12 +19,12 @@ export function ToolsMenu({
   return (
     <Menu {...menu} label={say.dock.title} place={{ position: 'absolute', inset: 0 }} side="top">
       {tools.map((id) => (
-        <MenuItem key={id} className="menu-item" onSelect={() => showTool(controller, id)}>
-          {say.dock.tools[id]}
+        <MenuItem key={id} className="menu-item" onSelect={() => showTab(controller, id)}>
+          {tabNameOf(id)}
         </MenuItem>
       ))}
       {canClose && (
-        <MenuItem className="menu-item" onSelect={() => showTool(controller, null)}>
+        <MenuItem className="menu-item" onSelect={() => showTab(controller, null)}>
           {say.dock.close}
         </MenuItem>
       )}

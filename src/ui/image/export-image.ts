@@ -11,7 +11,7 @@ const FOOT = '.story-foot, .lesson-foot';
  * The controls that an exported image leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is
  * off.
  */
-const CONTROLS_SELECTOR = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
+const CONTROLS_SELECTOR = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
 /** Exports one pane as it looks now, with its fonts: as a PNG of twice its size, or as an SVG of shapes and text. */
 export async function exportImage(

@@ -74,7 +74,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
           </label>
         ))}
         <button type="submit" className="btn btn-ink">
-          {say.layouts.tryEveryFailure}
+          {say.layouts.open}
         </button>
       </form>
     </ModalDialog>

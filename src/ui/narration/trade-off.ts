@@ -178,7 +178,7 @@ export function noteOnTradeOff(curves: TradeOffCurves): Note {
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const allPoints = tradeOffPointsWithResults(curves);
-  // Skip the warnings of individual runs, which are too long for the note under the plot. The popover for choosing the setting shows them.
+  // Skip the warnings of individual runs, which are too long for the note under the plot. The form for choosing the setting shows them.
   const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOnTradeOff(plan)];
   const hasCaution = (kind: TradeOffRemark['is']) => cautions.some(({ is }) => is === kind);
   const offer =

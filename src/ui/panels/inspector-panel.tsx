@@ -18,7 +18,6 @@ import { InspectorFacts } from './facts.tsx';
 import './inspector.css';
 import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
-import { RunSummary } from './run-summary.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
 import { ActionMenuItems } from '../actions/action-menu-items.tsx';
 
@@ -32,7 +31,7 @@ export function InspectorPanel() {
     before: state.inspectionBefore,
     frame: state.shown,
   }));
-  if (selection === null || frame === null) return <RunSummary />;
+  if (selection === null || frame === null) return null;
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }

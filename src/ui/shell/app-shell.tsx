@@ -44,12 +44,14 @@ const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).E
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
 
 const Share = onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
+const Stories = onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog);
 
 const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
   share: Share,
   demo: Share,
   author: onDemand(async () => (await import('../script/captions-form.tsx')).CaptionsDialog),
-  stories: onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog),
+  stories: Stories,
+  bugs: Stories,
   help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
   glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
   fidelity: onDemand(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
@@ -176,8 +178,8 @@ function CourseScreen() {
 function BuilderOutline() {
   return (
     <>
-      <HeaderBar title={say.header.newScenario} hasLink={false} />
-      <main className="builder-outline" aria-label={say.header.newScenario} aria-busy="true">
+      <HeaderBar title={say.header.builder} hasLink={false} />
+      <main className="builder-outline" aria-label={say.header.builder} aria-busy="true">
         <p className="chart-voice">{say.app.loading}</p>
         <i />
         <i />

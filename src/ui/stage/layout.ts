@@ -13,6 +13,8 @@ import {
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
+/** In less height than this the stage scrolls whatever it leaves out, and is packed so that the zones show at once. */
+const SLIT_PX = 260;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The least height of a disaster's picture: the two clusters' histories, with the recovery cards below them. */
@@ -195,6 +197,7 @@ function fitStage<S extends Placed>(
     );
     const fittingLayout =
       smallerLayouts.find(({ height }) => height <= size.h) ??
+      (size.h < SLIT_PX ? smallerLayouts[1] : undefined) ??
       (layout.txnStrip === null ? undefined : smallerLayouts[0]);
     if (fittingLayout !== undefined) return fittingLayout;
   }

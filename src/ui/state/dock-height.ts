@@ -1,13 +1,17 @@
+import { firstTrueKey } from '../base/first-true.ts';
 import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
+import { isWhatIf } from '../base/tool-keys.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiState, UiStore } from './store.ts';
 
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
 const DEFAULT_HEIGHT_PX = 268;
-/** The tries need room for a sentence and a table of five rows, as far as the window has it. */
-const TRIES_HEIGHT = { px: 350, share: 0.42 };
+/** What if? needs room for a sentence and a table. */
+const WHAT_IF_HEIGHT_PX = 380;
+/** A window lower than this cannot show the whole stage above a tool of any use, so the tool gets half of it. */
+const LOW_WINDOW_PX = 740;
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -23,18 +27,14 @@ const STORAGE_KEY = 'raftide.dock';
 export function dockHeights(wished: number | null, { w, h }: Size, tool: UiState['tool'] = null) {
   const isPhone = w <= PHONE_BREAKPOINT_PX;
   const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
-  const usual = isPhone ? 0.36 * h : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
-  return {
-    px: Math.round(
-      clamp(
-        wished ?? (tool === 'tries' ? Math.min(TRIES_HEIGHT.px, TRIES_HEIGHT.share * h) : usual),
-        MIN_HEIGHT_PX,
-        max,
-      ),
-    ),
-    min: MIN_HEIGHT_PX,
-    max,
-  };
+  const usual = firstTrueKey({ phone: isPhone, low: h < LOW_WINDOW_PX, whatIf: isWhatIf(tool) }, 'tall');
+  const usualPx = {
+    phone: 0.36 * h,
+    low: h / 2 + DOCK_TAB_BAR_PX,
+    whatIf: WHAT_IF_HEIGHT_PX,
+    tall: Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h),
+  }[usual];
+  return { px: Math.ceil(clamp(wished ?? usualPx, MIN_HEIGHT_PX, max)), min: MIN_HEIGHT_PX, max };
 }
 
 export function storedDockHeight(): number | null {
@@ -44,6 +44,6 @@ export function storedDockHeight(): number | null {
 
 /** Sets and saves the height of the tool panel (dock). Null restores the default. */
 export function resizeDock(store: UiStore, px: number | null): void {
-  store.setState({ dockPx: px });
+  store.setState({ dockPx: px, isDockTall: false });
   browserStorage.set(STORAGE_KEY, String(px ?? ''));
 }

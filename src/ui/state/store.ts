@@ -18,8 +18,17 @@ import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatmapMetric = 'writes' | 'lag' | 'leader';
-/** The id of a dialog. `demo` is the Share dialog, scrolled to the Playwright script. */
-export type DialogId = 'share' | 'demo' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
+/** The id of a dialog. `demo` is the Share dialog, scrolled to the Playwright script, and `bugs` the list of stories, at Real bugs. */
+export type DialogId =
+  | 'share'
+  | 'demo'
+  | 'author'
+  | 'stories'
+  | 'bugs'
+  | 'help'
+  | 'glossary'
+  | 'fidelity'
+  | 'inspect';
 
 export interface LogFilter {
   /** The family of trace kinds to show, which is their first word: `raft`, `region`, `cdc` …; '' shows all. */
@@ -75,6 +84,8 @@ export interface UiState extends RunState {
   readonly lastTool: ToolId;
   /** The height to which the user dragged the tool panel (dock); null for the default. */
   readonly dockPx: number | null;
+  /** True while the open tool has the stage's room too. */
+  readonly isDockTall: boolean;
   /** True if single letters, digits and symbols act as keyboard shortcuts. */
   readonly hasLetterKeys: boolean;
   readonly screen: Screen;
@@ -129,6 +140,7 @@ export const INITIAL_UI_STATE: UiState = {
   familiesOff: [],
   tool: null,
   lastTool: 'log',
+  isDockTall: false,
   dockPx: null,
   hasLetterKeys: true,
   screen: RUN_SCREEN,

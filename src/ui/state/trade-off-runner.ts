@@ -21,6 +21,7 @@ import { say } from '../strings/index.ts';
 import { RECORDED_RESULTS } from '../subjects/recorded.ts';
 import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
+import { showTool } from './tools.ts';
 import {
   leaveTradeOff,
   isTradeOffPlotAvailable,
@@ -72,7 +73,7 @@ export class TradeOffRunner {
       else if (state.language !== before.language) this.update({});
     });
     if (store.getState().playing || !isTradeOffPlotAvailable(store.getState())) return leaveTradeOff(store);
-    if (flags === '' && !this.hasDial) return;
+    if (flags === '' && !this.hasDial) return showTool(this.services.controller, 'range');
 
     const request = parseVary(flags);
     const plan = request.ok ? this.plan(request.value) : request;

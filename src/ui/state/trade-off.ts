@@ -1,8 +1,6 @@
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import type { PlannedChartPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
 import type { TradeOffRunResults } from '../../scenario/trade-off/report.ts';
-import { lessonIfOpen } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
@@ -27,7 +25,7 @@ export function leaveTradeOff(store: UiStore): void {
 }
 
 /**
- * True if the switch to the trade-off plot is offered. Not in a series of lessons, which leads there from its last step, nor for an
+ * True if the trade-off plot is offered. Not in a series of lessons, which leads there from its last step, nor for an
  * imported cluster, which has no workload.
  */
 export function isTradeOffPlotAvailable({ screen, scenario, embed }: UiState): boolean {
@@ -37,15 +35,6 @@ export function isTradeOffPlotAvailable({ screen, scenario, embed }: UiState): b
     !isImportedScenario(scenario) &&
     (embed === null || embed === 'story' || embed === 'latency')
   );
-}
-
-/**
- * True if the switch to the trade-off plot is shown directly on the page, as in a story about a design. Otherwise the switch is in the
- * popover of the chart's title; `hasCard` says whether that popover exists.
- */
-export function showsTradeOffSwitch(state: UiState, hasCard: boolean): boolean {
-  if (!isTradeOffPlotAvailable(state) || lessonIfOpen(state) !== null) return false;
-  return !hasCard || state.tradeOff !== null || publishedDesignOf(state.scenario) !== null;
 }
 
 export function isComputingTradeOff({ tradeOff }: UiState): boolean {

@@ -7,7 +7,6 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { baselineScenarioOf } from '../../scenario/library/design-of.ts';
-import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
 import { chartTitleLayout } from './chart-notes.ts';
 import { DesignComparisonTable } from './design-table.tsx';
 import { medianAndSlowestLatency } from './latency-plot.ts';
@@ -22,7 +21,6 @@ import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
 import { withAndWithoutActionRows } from '../narration/with-and-without-table.ts';
-import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
 import {
   canOpenWaterfall,
   openWaterfall,
@@ -140,14 +138,6 @@ export function ChartControls({
           {title}
           <ChevronDown size={13} aria-hidden="true" />
         </PopoverButton>
-      )}
-      {isTradeOffSwitchOnTimeline(layout, state) && (
-        <div
-          className="stage-choice"
-          style={rectStyle({ ...timeline, x: timeline.x + timeline.w - AXIS_SWITCH_PX, w: AXIS_SWITCH_PX })}
-        >
-          <TimeOrTradeOffSwitch isTradeOff={false} />
-        </div>
       )}
       {belowChart !== null && state.range === null && (
         <div className="stage-below" style={rectStyle(belowChart)}>

@@ -10,12 +10,10 @@ import { formatTimeRange } from '../narration/range-table.ts';
 import { chartWindowAt } from '../state/chart-window.ts';
 import { selectRange } from '../state/range.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isTradeOffPlotAvailable, showsTradeOffSwitch } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
-import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
 
 interface Question {
   readonly words: string;
@@ -39,7 +37,6 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
     seriesOn: state.seriesOn,
     showsWholeRun: state.showsWholeRun,
   }));
-  const hasTradeOff = useUi((state) => isTradeOffPlotAvailable(state) && !showsTradeOffSwitch(state, true));
   const toggleCurve = (id: ChartLineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
@@ -61,11 +58,6 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
       align="start"
       className="max-h-(--radix-popover-content-available-height) w-[270px] overflow-y-auto px-3 py-2 text-xs"
     >
-      {hasTradeOff && (
-        <div className="mt-1 mb-2.5 flex">
-          <TimeOrTradeOffSwitch isTradeOff={false} />
-        </div>
-      )}
       <ShownFigures design={design} onSelect={place.onClose} />
       {[...(hasShortage ? [shortageCurve] : []), ...optionalCurves(series, colours)].map(
         ({ id, name, stroke }) => (

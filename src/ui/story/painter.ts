@@ -31,7 +31,6 @@ import { fitLabels, labelBoxes, separateOverlappingNotes } from './chart-notes.t
 import { designMetricPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { shortagePlots } from './shortage-plot.ts';
-import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
 import { viewAgePlots } from './view-age-plots.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { LagSampleRef } from '../../model/waterfall.ts';
@@ -274,7 +273,7 @@ function paintChart(
     window,
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
-    coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : (layout.timelineCoveredPx ?? 0),
+    coveredPx: layout.timelineCoveredPx ?? 0,
   };
   const { plots, boxes } = separateOverlappingNotes(
     context,

@@ -2,10 +2,9 @@ import { currentWaitsOf } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
-import type { ChartId, StageContentOptions, StageLayout } from '../stage/layout.ts';
+import type { ChartId, StageContentOptions } from '../stage/layout.ts';
 import type { UiState } from '../state/store.ts';
 import { stagePartOfEmbed } from '../state/tools.ts';
-import { showsTradeOffSwitch } from '../state/trade-off.ts';
 import { pictureHasTrait } from '../subjects/for-story.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { txnStripHeightOf } from '../state/txn-strip.ts';
@@ -93,13 +92,4 @@ function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
         kind === 'pd' && cluster === 'upstream' && (health !== 'up' || blamedProcesses.includes(id)),
     )
   );
-}
-
-export const AXIS_SWITCH_PX = 70;
-
-export function isTradeOffSwitchOnTimeline(
-  { isStacked, showsReads, timelineCoveredPx }: StageLayout,
-  state: UiState,
-): boolean {
-  return isStacked && timelineCoveredPx === undefined && showsTradeOffSwitch(state, !showsReads);
 }

@@ -1,6 +1,9 @@
+import { sum } from 'd3-array';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, useRef } from 'react';
 import { firstTrueKey } from '../base/first-true.ts';
+import { clamp } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import { formatStepTime } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
@@ -10,11 +13,27 @@ import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
+import { useSize } from '../widgets/canvas-layer.tsx';
 
 const CAPTIONS_MAX = 9;
+const DOT_PX = 24;
+/** The width of a step's dot and of the line before it, in em. `story.css` draws them. */
+const STEP_EM = 3.3;
+/** The dots give way before the current step's words have less room than this. */
+const WORDS_LEAST_PX = 110;
 
 /** Under the sentence: the protocol's steps with their times, or a dot for each of the latest captions. Each is a button that seeks. */
-export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrative: Narrative }) {
+export function ProtocolStepsNav({
+  state,
+  narrative,
+  unit,
+}: {
+  state: UiState;
+  narrative: Narrative;
+  unit: number;
+}) {
+  const row = useRef<HTMLElement>(null);
+  const { w } = useSize(row);
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
@@ -28,18 +47,20 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
         ? []
         : authoredCaptionsSoFar(scenario, marks, cursor, tracedFrom ?? -1);
     return (
-      <nav aria-label={say.story.captions} className="story-steps" data-dots="">
-        {captions.slice(-CAPTIONS_MAX).map(({ at, words }, index, shown) => (
-          <button
-            key={`${at} ${words}`}
-            type="button"
-            data-state={index === shown.length - 1 ? 'current' : 'done'}
-            aria-label={say.story.caption(index + 1, stripMarkup(words))}
-            onClick={() => void controller.seek(at)}
-          >
-            <i />
-          </button>
-        ))}
+      <nav ref={row} aria-label={say.story.captions} className="story-steps" data-dots="">
+        {captions
+          .slice(-clamp(Math.floor(w / DOT_PX), 1, CAPTIONS_MAX))
+          .map(({ at, words }, index, shown) => (
+            <button
+              key={`${at} ${words}`}
+              type="button"
+              data-state={index === shown.length - 1 ? 'current' : 'done'}
+              aria-label={say.story.caption(index + 1, stripMarkup(words))}
+              onClick={() => void controller.seek(at)}
+            >
+              <i />
+            </button>
+          ))}
       </nav>
     );
   }
@@ -52,8 +73,17 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
       {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
     </span>
   );
+  // Steps that have no room for their words are dots, and the current one is named.
+  const font = labelFont(14.5, unit, 600, 12);
+  const widthOf = (step: ProtocolStep) =>
+    textWidth(`${step.words} ${isDone(step) ? formatStepTime(step, steps, stepsFrom) : ''}`, font) +
+    STEP_EM * font.px;
+  const fit = firstTrueKey(
+    { words: sum(steps, widthOf) <= w, dots: steps.length * DOT_PX + WORDS_LEAST_PX <= w },
+    'current',
+  );
   return (
-    <nav aria-label={say.story.steps.title} className="story-steps">
+    <nav ref={row} aria-label={say.story.steps.title} className="story-steps" data-fit={fit}>
       {steps.map((step, index) => (
         <button
           key={`${index} ${step.words}`}
@@ -73,7 +103,9 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
           {labelOf(step)}
         </button>
       ))}
-      <p aria-hidden="true">{currentStep !== undefined && labelOf(currentStep)}</p>
+      <p aria-hidden="true" title={currentStep?.words}>
+        {currentStep !== undefined && labelOf(currentStep)}
+      </p>
     </nav>
   );
 }

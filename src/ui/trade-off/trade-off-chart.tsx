@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
-import { useEffect, useRef, useState, type CSSProperties } from 'react';
+import { useEffect, useRef, type CSSProperties } from 'react';
 import type { PlottedFigureId, TradeOffPointStatus } from '../../model/trade-off.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { linkNameOfChartPoint } from '../../scenario/trade-off/plan.ts';
@@ -19,12 +19,13 @@ import {
   type TradeOffCurves,
 } from '../narration/trade-off.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
+import { usePage } from '../state/context.ts';
+import { showTool } from '../state/tools.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
-import type { TradeOffState } from '../state/trade-off.ts';
+import { leaveTradeOff, type TradeOffState } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import { PopoverButton } from '../widgets/popover-button.tsx';
+import { Progress } from '../widgets/progress.tsx';
 import { colourOfLine, layoutCurves } from './layout-curves.ts';
-import { SettingCard } from './setting-card.tsx';
 import './trade-off.css';
 
 interface Shown {
@@ -48,7 +49,7 @@ export function TradeOffChart({
   box: Rect;
 }) {
   const { plan, answers, chosen } = tradeOff;
-  const [isChoosing, setChoosing] = useState<boolean | null>(null);
+  const { controller } = usePage();
   const words = say.tradeOff;
   const tableH = box.h >= 330 ? TABLE_PX : 0;
   const plotsH = box.h - TITLE_PX - SLIDER_PX - tableH;
@@ -58,12 +59,7 @@ export function TradeOffChart({
   const chartProps = plan && chosen && { curves: { plan, answers, chosen }, runner };
   return (
     <section className="trade-off" style={rectStyle(box)} aria-label={words.name} data-view="trade-off">
-      <PopoverButton
-        open={isChoosing ?? plan === null}
-        setOpen={setChoosing}
-        card={(card) => <SettingCard {...card} tradeOff={tradeOff} runner={runner} />}
-        className="chart-title"
-      >
+      <button type="button" className="chart-title" onClick={() => showTool(controller, 'range')}>
         {plan === null ? (
           words.chooseTitle
         ) : (
@@ -72,7 +68,7 @@ export function TradeOffChart({
           </span>
         )}
         <ChevronDown size={13} aria-hidden="true" />
-      </PopoverButton>
+      </button>
       {chartProps === null ? (
         [upperPlotBox, lowerPlotBox].map((each) => (
           <div key={each.y} className="outline-shape" style={rectStyle(each)} />
@@ -247,8 +243,18 @@ function Table({ curves, runner }: Shown) {
  * unreliable.
  */
 export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOffState }) {
+  const { store } = usePage();
   if (plan === null || chosen === null || runner === null) return null;
   const { words, warns, offer } = noteOnTradeOff({ plan, answers, chosen });
+  if (answers.includes(null))
+    return (
+      <Progress
+        done={answers.filter((each) => each !== null).length}
+        total={answers.length}
+        label={words}
+        onCancel={() => leaveTradeOff(store)}
+      />
+    );
   const acceptOffer = () => {
     const changedPlan = runner.plan({ ...plan.request, ...offer?.change });
     if (changedPlan.ok) void runner.run(changedPlan.value);

@@ -1,8 +1,7 @@
-import { GitFork, Pause, Play, RotateCcw } from 'lucide-react';
+import { Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
-import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { canContinueRun } from '../base/playable.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -94,7 +93,7 @@ interface Sentence {
 }
 
 /** A button that opens the message flow of the user's last action. */
-export function MessageFlowButton({ state, narrative }: Sentence) {
+function MessageFlowButton({ state, narrative }: Sentence) {
   const { controller } = usePage();
   const hasFlow = state.episode?.isMine === true && narrative.steps.length > 0;
   if (!hasFlow || !hasDock(state) || state.tool === 'messages') return null;
@@ -106,7 +105,7 @@ export function MessageFlowButton({ state, narrative }: Sentence) {
 }
 
 /** Buttons for what the story's sentence describes: break its rule, skip its slow motion, or replay it. */
-export function NarrationButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
+export function NarrationButtons({ state, narrative }: Sentence) {
   const { controller } = usePage();
   const hasOpened = useHasFirstRunOpened();
   const { episode, frame, embed } = state;
@@ -124,7 +123,7 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
             {words.compareWays}
           </button>
         )}
-      {withFlow && <MessageFlowButton state={state} narrative={narrative} />}
+      <MessageFlowButton state={state} narrative={narrative} />
       {frame !== null && canContinueRun(frame) && (
         <button
           type="button"
@@ -141,38 +140,15 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
 }
 
 /**
- * Try something else, Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons
- * before them come and go. Script has its own Undo and Redo.
+ * Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
+ * go. Script has its own.
  */
-export function HistoryButtons({ state, withTry = true }: { state: UiState; withTry?: boolean }) {
-  const { history, tool } = state;
-  if (history === null || !hasSteps(history)) return null;
+export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
+  if (history === null || !hasSteps(history) || tool === 'script') return null;
   return (
     <span className="story-history">
-      {withTry && <TryElseButton state={state} />}
-      {tool !== 'script' && <UndoButtons isBrief />}
+      <UndoButtons isBrief />
     </span>
-  );
-}
-
-export function TryElseButton({ state: { history, lesson, embed } }: { state: UiState }) {
-  const { controller } = usePage();
-  if (history === null || embed !== null || lesson?.isOpen === true) return null;
-  const { document, clicks } = history.present;
-  const hasActed = document.commands.some((each, i) => clicks.includes(i) && !isContinueRunCommand(each));
-  if (!hasActed && history.tries === undefined) return null;
-  const tryElse = async () => (await import('../state/tries.ts')).trySomethingElse(controller);
-  return (
-    <button
-      type="button"
-      className="btn"
-      title={say.timeline.tryElseHint}
-      aria-label={say.timeline.tryElse}
-      onClick={() => void tryElse()}
-    >
-      <GitFork size={13} aria-hidden="true" className="min-[701px]:hidden" />
-      <span className="whitespace-nowrap max-[700px]:hidden">{say.timeline.tryElse}</span>
-    </button>
   );
 }
 

@@ -1,12 +1,12 @@
-import { cross, least, max, min, range } from 'd3-array';
-import { US_PER_MS, type SimTime } from '../../model/time.ts';
+import { cross, least, max, min, pairs, range } from 'd3-array';
+import { US_PER_MS } from '../../model/time.ts';
 import type { TriesReport } from '../../model/tries.ts';
 import { clamp, overlaps, rect, type Rect, type Size } from '../base/geometry.ts';
-import { textWidth } from '../base/text-width.ts';
+import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { yOfValue } from '../chart/plot.ts';
-import { linearScale, logScale } from '../chart/scales.ts';
+import { downwardLagScale, linearScale, logScale } from '../chart/scales.ts';
 import { text, type Shape } from '../chart/shapes.ts';
 import { roundUpToNiceNumber } from '../chart/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
@@ -14,7 +14,7 @@ import type { Palette } from '../theme/palette.ts';
 import { triesStrings, type TryRow } from './rows.ts';
 
 const MARGIN = { left: 48, right: 16, top: 20, bottom: 20 };
-const LABEL = { px: 11, weight: 600, heightPx: 13, letters: 38 };
+const LABEL = { px: 11, weight: 600, heightPx: 13 };
 const GRID = {
   tickPx: 30,
   label: (ms: number) => (ms === 0 || ms >= 1_000 ? `${ms / 1_000} s` : `${ms} ms`),
@@ -22,6 +22,7 @@ const GRID = {
 const REGIONS_GRID = { ...GRID, label: (count: number) => (Number.isInteger(count) ? String(count) : '') };
 
 interface Curve {
+  /** '' for a curve that only the table names. */
   readonly name: string;
   readonly colour: string;
   readonly width: number;
@@ -29,7 +30,10 @@ interface Curve {
   readonly samples: readonly Sample[];
 }
 
-/** Lays out one named curve for each try that has been played. A latency spans decades, so its scale is logarithmic. */
+/**
+ * Lays out a curve for each try that has been played, and names those of the winner and of doing nothing. Lag grows downwards, as on the
+ * stage. A latency spans decades, so its scale is logarithmic.
+ */
 export function triesFigure(
   report: TriesReport,
   rows: readonly TryRow[],
@@ -37,7 +41,10 @@ export function triesFigure(
   colours: Palette,
 ): Shape[] {
   const times = report.timesMs.map((ms) => ms * US_PER_MS);
-  const curves = rows.flatMap(({ name, colour, dashes, result, isBest }): Curve[] => {
+  const winner = rows.find(({ isBest }) => isBest);
+  const curves = rows.flatMap((row): Curve[] => {
+    const { colour, dashes, result, isBest } = row;
+    const name = row === winner || row.kept === null ? row.name : '';
     const samples = times.map((at, i) => ({ at, value: result?.curve[i] ?? Number.NaN }));
     return result === null
       ? []
@@ -59,7 +66,9 @@ export function triesFigure(
   const plot: Plot = {
     box,
     grid: report.plotted === 'repair' ? REGIONS_GRID : GRID,
-    scale: report.plotted === 'latency' ? logScale(bottom, top) : linearScale(top),
+    scale: { latency: logScale(bottom, top), lag: downwardLagScale(top, top), repair: linearScale(top) }[
+      report.plotted
+    ],
     layers: [
       { is: 'mark', at: report.atMs * US_PER_MS, colour: colours.line, width: 1.5 },
       ...curves.toReversed().map((curve): PlotLayer => ({ is: 'curve', ...curve })),
@@ -70,65 +79,36 @@ export function triesFigure(
     size: 12,
     weight: 600,
   });
-  return [
-    ...layOutChart({ plots: [plot], axis }, colours),
-    title,
-    ...labelsOf(curves, plot, axis, report.atMs * US_PER_MS, colours),
-  ];
+  return [...layOutChart({ plots: [plot], axis }, colours), title, ...labelsOf(curves, plot, axis, colours)];
 }
 
-/** Names each curve near the end of its peak, where the name covers no other name and few points. A dotted grey line, unlike any curve, leads from a distant name to the peak. */
-function labelsOf(
-  curves: readonly Curve[],
-  plot: Plot,
-  axis: TimeAxis,
-  forkAt: SimTime,
-  colours: Palette,
-): Shape[] {
+/** Puts each name where it covers no line and no other name, as near its curve's end as that allows. Without such a place it is left out. */
+function labelsOf(curves: readonly Curve[], plot: Plot, axis: TimeAxis, colours: Palette): Shape[] {
   const { box } = plot;
   const h = LABEL.heightPx;
   const pointsOf = ({ samples }: Curve) =>
     samples.flatMap(({ at, value }) =>
       Number.isNaN(value) ? [] : { x: xOfTime(axis, at), y: yOfValue(plot, value) },
     );
-  const obstacles = curves.flatMap(pointsOf).map(({ x, y }) => rect(x - 1, y - 1, 2, 2));
-  const taken: Rect[] = [];
+  const taken: Rect[] = curves
+    .flatMap((curve) => pairs(pointsOf(curve)))
+    .map(([a, b]) => rect(a.x - 1, Math.min(a.y, b.y) - 2, b.x - a.x + 2, Math.abs(b.y - a.y) + 4));
   return curves.flatMap((curve): Shape[] => {
-    const { name, colour } = curve;
-    const peak = least(
-      pointsOf(curve)
-        .filter(({ x }) => x >= xOfTime(axis, forkAt))
-        .toReversed(),
-      ({ y }) => y,
-    );
-    if (peak === undefined) return [];
-    const letters = Array.from(name);
-    const words = letters.length > LABEL.letters ? `${letters.slice(0, LABEL.letters - 1).join('')}…` : name;
+    const end = pointsOf(curve).at(-1);
+    if (end === undefined || curve.name === '') return [];
+    const words = fitTextToWidth(curve.name, LABEL, 0.7 * box.w);
     const w = textWidth(words, LABEL);
-    const places = cross(
-      [peak.x + 8, peak.x - 8 - w, box.x + box.w - w],
-      range(box.y, box.y + box.h - h, h / 2),
-      (x, y) => rect(clamp(x, box.x + 2, box.x + box.w - w), y, w, h - 1),
-    ).filter((place) => !taken.some((other) => overlaps(place, other)));
-    const nearest = ({ x, y }: Rect) => ({
-      x: clamp(peak.x, x - 2, x + w + 2),
-      y: clamp(peak.y, y + 3, y + h - 3),
-    });
-    const distanceOf = (place: Rect) => Math.hypot(nearest(place).x - peak.x, nearest(place).y - peak.y);
+    const right = box.x + box.w - w - 2;
+    const places = cross([right, right - box.w / 8], range(box.y, box.y + box.h - h, 3), (x, y) =>
+      rect(x, y, w, h),
+    );
     const place = least(
-      places,
-      (each) => distanceOf(each) + (obstacles.some((point) => overlaps(each, point)) ? 200 : 0),
+      places.filter((each) => !taken.some((other) => overlaps(each, other))),
+      ({ x, y }) => Math.hypot(right - x, y + h / 2 - end.y),
     );
     if (place === undefined) return [];
     taken.push(place);
-    const leader: Shape = {
-      is: 'polyline',
-      points: [peak, nearest(place)],
-      colour: colours.ink3,
-      width: 1,
-      dashes: [1, 2],
-    };
-    const style = { colour, size: LABEL.px, weight: LABEL.weight, halo: colours.paper };
-    return [...(distanceOf(place) > 10 ? [leader] : []), text(words, place.x, place.y + h / 2, style)];
+    const style = { colour: curve.colour, size: LABEL.px, weight: LABEL.weight, halo: colours.paper };
+    return [text(words, place.x, place.y + h / 2, style)];
   });
 }

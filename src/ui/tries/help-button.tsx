@@ -1,8 +1,10 @@
-import { LifeBuoy } from 'lucide-react';
 import { useState } from 'react';
 import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
+import { isWhatIf } from '../base/tool-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { showWhatIf } from '../state/tools.ts';
+import { isTradeOffPlotAvailable } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 
 /** A wait that ends by itself is not worth asking about before it has lasted this long. */
@@ -18,24 +20,27 @@ function hasWait(outcome: Outcome): boolean {
   );
 }
 
-/** What would help?, while something waits. It is not offered in a lesson or an embed, nor for a moment whose tries are shown. */
-export function HelpButton() {
+/**
+ * The stage's one way to What if?. While something waits it reads "What would help?", and asks that at once. It is not offered in a
+ * lesson, nor while it would only open what is open.
+ */
+export function WhatIfButton() {
   const page = usePage();
-  const { atMs, waits, isWanted } = useUi(
-    ({ shown, lesson, embed, tradeOff, tool, history, pendingSeek }) => ({
+  const { atMs, waits, isOffered, isOpen, canHelp } = useUi((state) => {
+    const { shown, lesson, embed, tradeOff, tool, history, pendingSeek } = state;
+    return {
       atMs: shown?.outcome.atMs ?? -1,
       waits: shown !== null && hasWait(shown.outcome),
-      isWanted:
-        pendingSeek === null &&
-        lesson?.isOpen !== true &&
-        embed === null &&
-        tradeOff === null &&
-        !(tool === 'tries' && history?.tries),
-    }),
-  );
+      isOffered: lesson?.isOpen !== true && (embed === null || isTradeOffPlotAvailable(state)),
+      isOpen: isWhatIf(tool),
+      canHelp:
+        pendingSeek === null && embed === null && tradeOff === null && !(tool === 'tries' && history?.tries),
+    };
+  });
   const [waitedAtMs, setWaitedAtMs] = useState(-Infinity);
   if (waits && waitedAtMs !== atMs) setWaitedAtMs(atMs);
-  if (!isWanted || atMs < waitedAtMs || atMs > waitedAtMs + LINGER_MS) return null;
+  const isWrong = canHelp && atMs >= waitedAtMs && atMs <= waitedAtMs + LINGER_MS;
+  if (!isOffered || (isOpen && !isWrong)) return null;
   const ask = async () => {
     // A returned engine rests in the pool, so its worker starts while the page prepares the tries.
     page.startSpareEngine(new AbortController().signal).close();
@@ -44,12 +49,11 @@ export function HelpButton() {
   return (
     <button
       type="button"
-      className="btn story-help max-[700px]:px-[5px]"
-      aria-label={say.timeline.help}
-      onClick={() => void ask()}
+      className="btn story-help"
+      data-wrong={isWrong || undefined}
+      onClick={() => (isWrong ? void ask() : showWhatIf(page.controller))}
     >
-      <LifeBuoy size={13} aria-hidden="true" className="min-[701px]:hidden" />
-      <span className="max-[700px]:hidden">{say.timeline.help}</span>
+      {isWrong ? say.timeline.help : say.dock.whatIf}
     </button>
   );
 }

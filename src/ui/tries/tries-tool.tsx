@@ -6,9 +6,10 @@ import type { Try } from '../../scenario/document/tries.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { lengthenTries } from '../state/tries.ts';
+import { lengthenTries, ownCommandsOf, trySomethingElse } from '../state/tries.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
+import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
 import { addRemedies, playTheRest } from './help.ts';
 import { IncidentList } from './incident-list.tsx';
@@ -18,17 +19,37 @@ import { saveTriesPage } from './saved-page.tsx';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
-/** The dock's Tries tool: one curve and one row for each try, and which is best. */
+/** The first choice of What if?: one curve and one row for each action that was tried, and which is best. */
 export function TriesTool() {
   const history = useUi((state) => state.history);
   const open = useMemo(() => history?.tries && openTriesOf(history.present, history.tries), [history]);
   if (open === undefined)
     return (
-      <div className="flex h-full" data-view="tries">
-        <p className="tool-empty chart-voice">{triesStrings().empty}</p>
+      <div className="flex h-full overflow-y-auto" data-view="tries">
+        <div className="tool-empty grid justify-items-center gap-3">
+          <p className="chart-voice what-if-answer text-ink-2">{triesStrings().empty}</p>
+          <TryAnotherButton className="btn btn-ink" />
+        </div>
       </div>
     );
   return <Comparison open={open} />;
+}
+
+/** Keeps the visitor's action as a try, and goes back to the moment before it. It is offered once there is such an action. */
+function TryAnotherButton({ className = 'btn' }: { className?: string }) {
+  const { controller } = usePage();
+  const hasActed = useUi(({ history }) => history !== null && ownCommandsOf(history.present).length > 0);
+  if (!hasActed) return null;
+  return (
+    <button
+      type="button"
+      className={className}
+      title={say.timeline.tryElseHint}
+      onClick={() => void trySomethingElse(controller)}
+    >
+      {say.timeline.tryElse}
+    </button>
+  );
 }
 
 function Comparison({ open }: { open: OpenTries }) {
@@ -55,9 +76,15 @@ function Comparison({ open }: { open: OpenTries }) {
         <Figure shown={shown} />
         <section>
           <IncidentList open={open} />
-          <output className="chart-voice">
-            {verdict ?? problem ?? words.working(Math.floor((100 * played.done) % 100))}
-          </output>
+          <output className="chart-voice what-if-answer">{verdict ?? problem}</output>
+          {verdict === null && problem === null && (
+            <Progress
+              done={played.done % 1}
+              total={1}
+              label={words.working(Math.floor((100 * played.done) % 100))}
+              onCancel={() => runner.cancel()}
+            />
+          )}
           <TriesTable {...shown} />
           <footer>
             <span>
@@ -67,7 +94,7 @@ function Comparison({ open }: { open: OpenTries }) {
                 ...(open.open < 0 ? [words.next(formatTimeToMs(request.at))] : []),
               ])}
             </span>
-            {verdict === null && problem === null && button(words.cancel, () => runner.cancel())}
+            {open.open >= 0 && <TryAnotherButton />}
             {verdict === null && problem !== null && button(words.resume, () => playTheRest(page, open))}
             {hasMoreRemedies && button(say.timeline.help, () => addRemedies(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}

@@ -28,6 +28,7 @@ export function HeaderMenu({
   const words = say.header;
   const rows: readonly Omit<HeaderControl, keyof RankedItem>[] = [
     { id: 'stories', words: say.stories.title, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
+    { id: 'bugs', words: say.stories.bugs, run: () => store.setState({ dialog: 'bugs' }) },
     ...controls,
     {
       id: 'layouts',

@@ -9,7 +9,7 @@ interface Props extends RangeTableOptions {
   readonly columns: readonly { readonly head: string; readonly figures: RangeFigures }[];
 }
 
-/** The table of a time range's metrics, used below the chart, in the chart's card, and in Compare. */
+/** The table of a time range's metrics, used below the chart, in the chart's card, and in What if?. */
 export function RangeMetricsTable({ corner, columns, ...topic }: Props) {
   const figures = columns.map((column) => column.figures);
   const note = timeRangeTableNote(figures);

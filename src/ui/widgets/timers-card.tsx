@@ -21,8 +21,7 @@ export function TimersCard({ scenario, ...place }: PopoverAnchorProps & { scenar
   };
   const showValues = () => {
     place.onClose();
-    controller.select(null);
-    showTool(controller, 'inspector');
+    showTool(controller, 'timers');
   };
   return (
     <FloatingCard

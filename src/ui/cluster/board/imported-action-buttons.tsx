@@ -61,7 +61,7 @@ export function ImportedClusterActionButtons() {
         </button>
       ))}
       <button type="button" className="story-verb" onClick={() => compareLayoutsWithOpenRun(page.store)}>
-        <b className="max-sm:whitespace-normal!">{say.layouts.tryEveryFailure}</b>
+        <b className="max-sm:whitespace-normal!">{say.layouts.open}</b>
       </button>
       <MoreActionsMenu target={selection ?? refTo.store(id)} />
     </fieldset>

@@ -1,6 +1,7 @@
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
+import { useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import { CourseCards } from './course-cards.tsx';
 import { storyFilterForDesign, topicFilters } from './filters.ts';
@@ -17,9 +18,13 @@ interface OverviewProps {
 /** The gallery while nothing is typed: the course, and the library one topic at a time. */
 export function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
   const [topics] = useState(() => topicFilters(all));
-  const [chosen, setChosen] = useState(topics[0]);
+  const opensOnBugs = useUi(({ dialog }) => dialog === 'bugs');
+  const [chosen, setChosen] = useState(topics.find(({ isBugs }) => opensOnBugs && isBugs) ?? topics[0]);
   const library = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (opensOnBugs) library.current?.scrollIntoView();
+  }, [opensOnBugs]);
   const chooseTopic = (topic: StoryFilter) => {
     setChosen(topic);
     // The topic buttons stay in view while a long list scrolls, so scroll back to show the new list from its top.

@@ -74,13 +74,13 @@ export function StoriesDialog() {
       </label>
       <fieldset className="gallery-own" aria-label={say.builder.makeYourOwn}>
         <button type="button" className="btn" onClick={() => openBuilder(page.store, 'new')}>
-          {say.header.newScenario}
+          {say.header.builder}
         </button>
         <button type="button" className="btn" onClick={() => openBuilder(page.store, 'open-run')}>
           {say.header.editScenario}
         </button>
         <button type="button" className="btn" onClick={() => openLayoutComparison(page.store)}>
-          {say.layouts.compare}
+          {say.header.layouts}
         </button>
       </fieldset>
     </>

@@ -1,7 +1,6 @@
 /** English strings for comparing a run with a variant that gets the same client requests. */
 export const compareStringsEn = {
   compare: {
-    open: 'Compare with another run (a variant) …',
     intro:
       'This run and a variant that you choose get the same requests, unless their seeds differ. A difference counts only if it shows again when both are repeated.',
     sides: { a: 'this run', b: 'variant' },
@@ -24,7 +23,6 @@ export const compareStringsEn = {
       leader: 'the leader serves every replica, as TiKV does',
     },
     example: {
-      setting: 'workload.threads=8',
       off: (rule: string) => `What breaks without ${rule}?`,
       on: (rule: string) => `What changes with ${rule}?`,
       fairLocking: (isOn: boolean) => `What changes ${isOn ? 'with' : 'without'} fair locking?`,
@@ -41,8 +39,6 @@ export const compareStringsEn = {
     },
     afterEnd: (until: string, end: string) => `${until} is after the run’s end, at ${end}.`,
     until: 'Up to',
-    run: 'Compare',
-    stop: 'Stop',
     nothing: 'Choose how the variant differs, or run an example:',
     same: 'The variant does not differ from this run.',
     working: (percent: number) => `Running both: ${percent} %`,

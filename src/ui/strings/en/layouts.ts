@@ -1,7 +1,6 @@
 export const clusterLayoutStringsEn = {
   layouts: {
-    compare: 'Compare layouts',
-    tryEveryFailure: 'Try every failure',
+    open: 'Open in Layouts',
     presets: {
       'three-zones': 'Three zones',
       'two-cities-2-1': 'Two cities, 2-1',

@@ -1,10 +1,8 @@
 /** English strings for the panels, such as the inspector. */
 export const panelStringsEn = {
   inspector: {
-    run: 'About this run',
     cause: 'What holds the checkpoint',
     hint: 'Click a Region, a store, a capture or a message. A right click shows what can be done to it.',
-    beginHere: 'New here? What a resolved ts is',
     waiting: 'Asking the engine …',
     actions: 'What can be done now',
     changes: 'Since the last step',

@@ -34,7 +34,7 @@ export const timeControlStringsEn = {
     nothingToRedo: 'There is nothing to redo.',
     noCommand: 'There is no such command any more.',
     help: 'What would help?',
-    tryElse: 'Try something else',
+    tryElse: 'Go back and try another',
     tryElseHint: 'Go back to the moment of your action, and keep it as a try to compare',
     triesFull: (count: number) => `At most ${count} tries can be kept. Remove one first.`,
     edit: {

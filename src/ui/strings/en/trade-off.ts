@@ -31,12 +31,11 @@ function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison
 
 export const tradeOffStringsEn = {
   tradeOff: {
-    axis: 'The chart’s axis',
     overTime: 'Over time',
     name: 'Trade-off',
-    fromPath: 'When does it pay?',
     choose: 'Choose a setting to vary. Each of its values becomes a whole run.',
     chooseTitle: 'Choose a setting',
+    unavailable: 'This run has no setting to vary.',
     by: 'by',
     hint: (seed: number) =>
       `Each dot is a whole run on seed ${seed}, and the ringed one is on the stage. Drag the slider, or click a dot.`,

@@ -3,7 +3,8 @@ import { triesWordsEn } from '../../../model/words/tries.ts';
 /** English strings for the tries. */
 export const triesEn = {
   ...triesWordsEn,
-  empty: 'Act on the cluster, then press “Try something else”. Your tries are compared here.',
+  empty:
+    'Act on the cluster, then go back and try another action. They are ranked here, beside doing nothing.',
   next: (at: string) => `Act again at ${at} to add a try.`,
   then: (names: readonly string[]) => names.join(', then '),
   plotted: { lag: 'Lag', latency: 'Slowest write', repair: 'Regions short of a replica' },
@@ -20,7 +21,6 @@ export const triesEn = {
   cancelled: 'Not all tries have been played.',
   noRemedy: 'There is no remedy to offer for this moment.',
   replaced: 'The earlier tries were replaced. Undo brings them back.',
-  cancel: 'Cancel',
   resume: 'Play the rest',
   span: (from: string, to: string) => `From ${from} to ${to}.`,
   longer: 'Play longer',

@@ -3,7 +3,6 @@ import type { TranslationOf } from '../../translation-of.ts';
 
 export const compareStringsZh: TranslationOf<typeof english> = {
   compare: {
-    open: '与另一次运行（变体）比较 …',
     intro:
       '运行两次：一次保持原样，一次按你的选择修改。随机种子相同时，请求序列也相同。只有重复运行时能复现的差异才算数。',
     sides: { a: '这次运行', b: '变体' },
@@ -26,7 +25,6 @@ export const compareStringsZh: TranslationOf<typeof english> = {
       leader: 'leader 直接发给每个副本（TiKV 的现行做法）',
     },
     example: {
-      setting: 'workload.threads=8',
       off: (rule) => `关闭 ${rule} 会出什么问题？`,
       on: (rule) => `开启 ${rule} 会有什么变化？`,
       fairLocking: (isOn) => `${isOn ? '开启' : '关闭'}公平锁会有什么变化？`,
@@ -43,8 +41,6 @@ export const compareStringsZh: TranslationOf<typeof english> = {
     },
     afterEnd: (until, end) => `${until} 晚于运行的结束时刻 ${end}。`,
     until: '直到',
-    run: '比较',
-    stop: '停止',
     nothing: '选择变体的改动，或运行一个示例：',
     same: '变体与这次运行没有区别。',
     working: (percent) => `正在运行两组：${percent} %`,

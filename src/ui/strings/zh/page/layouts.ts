@@ -3,8 +3,7 @@ import type { TranslationOf } from '../../translation-of.ts';
 
 export const clusterLayoutStringsZh: TranslationOf<typeof english> = {
   layouts: {
-    compare: '对比部署方案',
-    tryEveryFailure: '试遍每种故障',
+    open: '在部署方案中打开',
     presets: {
       'three-zones': '同城三可用区',
       'two-cities-2-1': '两地，2-1',

@@ -3,10 +3,8 @@ import type { TranslationOf } from '../../translation-of.ts';
 
 export const panelStringsZh: TranslationOf<typeof english> = {
   inspector: {
-    run: '关于这次运行',
     cause: 'checkpoint 卡在哪里',
     hint: '点击 Region、store、capture 或消息查看详情，右键可列出可用操作。',
-    beginHere: '初次使用？先了解 resolved ts',
     waiting: '正在加载 …',
     actions: '可用操作',
     changes: '与上一步相比',

@@ -15,12 +15,11 @@ const formatComparison = ({ own, other }: MetricComparison) =>
 
 export const tradeOffStringsZh: TranslationOf<typeof english> = {
   tradeOff: {
-    axis: '图表的横轴',
     overTime: '按时间',
     name: '权衡',
-    fromPath: '何时划算？',
     choose: '选择要调整的参数。每个取值都会完整运行一次。',
     chooseTitle: '选择参数',
+    unavailable: '这次运行没有可调整的参数。',
     by: '·',
     hint: (seed) => `每个点是一次完整运行（种子 ${seed}），当前显示的是带圈的点。拖动滑块，或点击任意一点。`,
     flat: {

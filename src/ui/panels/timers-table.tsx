@@ -1,4 +1,4 @@
-import { memo, useMemo } from 'react';
+import { useMemo } from 'react';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -8,12 +8,9 @@ import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { storyShowsRule } from '../../scenario/rules/index.ts';
 import { maxStoreDownInForceUs, minTsIntervalInForceUs } from '../base/timers-in-force.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { useUi } from '../state/context.ts';
 import { formatLongDuration } from '../strings/format.ts';
-import { say, translateStory } from '../strings/index.ts';
-
-/** The id of the introductory story, which is offered to newcomers. Links rely on this id. */
-const INTRO_STORY_ID = 'resolved-ts';
+import { say } from '../strings/index.ts';
 
 type Config = ScenarioDoc['config'];
 
@@ -34,39 +31,15 @@ function timer(us: number): string {
   return us >= 120 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`;
 }
 
-/**
- * The inspector's content while nothing is selected: the run's timers, with the fast and production values side by side if the run can
- * switch between them, and the story's summary.
- */
-export const RunSummary = memo(function RunSummary() {
-  const { store, openStory } = usePage();
+/** The run's timers, with the fast and production values side by side if the run can switch between them. */
+export function TimersView() {
   const scenario = useUi((state) => state.scenario);
-  if (scenario === null) return null;
   return (
-    <section
-      aria-label={say.inspector.run}
-      className="grid h-full content-start gap-x-12 gap-y-3 overflow-y-auto md:grid-cols-2 px-[14px] py-2 text-xs"
-      data-view="inspector"
-    >
-      <TimersTable scenario={scenario} />
-      <div className="flex flex-col gap-2">
-        <h3 className="text-[14px] font-semibold">{say.inspector.run}</h3>
-        <p className="text-ink-2">{translateStory(scenario.id, scenario.shows)}</p>
-        <p className="text-ink-3">{say.inspector.hint}</p>
-        <p className="flex flex-wrap gap-[6px]">
-          {scenario.id !== INTRO_STORY_ID && (
-            <button type="button" className="btn" onClick={() => openStory(INTRO_STORY_ID)}>
-              {say.inspector.beginHere}
-            </button>
-          )}
-          <button type="button" className="btn" onClick={() => store.setState({ dialog: 'help' })}>
-            {say.help.legend}
-          </button>
-        </p>
-      </div>
-    </section>
+    <div className="h-full overflow-y-auto px-[14px] pb-2 text-xs" data-view="timers">
+      {scenario !== null && <TimersTable scenario={scenario} />}
+    </div>
   );
-});
+}
 
 function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   const words = say.timers;
@@ -84,8 +57,7 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   );
   const { departures } = configDeviationsOf(scenario.config);
   return (
-    <div data-timers-table="">
-      <h3 className="mr-2 inline text-[14px] font-semibold">{words.title}</h3>
+    <div className="max-w-[640px]" data-timers-table="">
       <span className="text-ink-2">{words.keepSpeed}</span>
       <table className="mt-1 w-full text-right [&_td]:pl-3 [&_td]:whitespace-nowrap">
         <thead>
