@@ -38,29 +38,6 @@ for (const link of partOf(ALONE, 8))
     }
   });
 
-const CLICKED = ['a-store-dies', 'ycsb-a', 'capture-joins', 'ckpt-global-vs-partial', 'fr-vs-leader'];
-
-for (const [index, story] of [...CLICKED, ...CLICKED].entries())
-  test(`no label collides or is cut after clicks in ${story} (${index}) @full`, async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await open(page, `#/${story}?t=2s`);
-    const verbs = page.locator('[data-verb]:not([aria-disabled=true])');
-    for (const click of [1, 2]) {
-      await verbs.nth((index * click + click) % (await verbs.count())).click();
-      await page.evaluate(
-        async (seconds) => {
-          await window.raftide.pause();
-          await window.raftide.seek(seconds);
-          await window.raftide.idle();
-        },
-        2 + 0.7 * click,
-      );
-    }
-    await fetched(page);
-    await expect(page.locator('[data-toast]')).toHaveCount(0, { timeout: 10_000 });
-    await expectWholeLabels(page, story);
-  });
-
 freshTest('a label that is cut or lies on another is found', async ({ page }) => {
   await watchCanvases(page);
   await open(page, '#/a-store-dies?t=4.6s');
@@ -73,24 +50,29 @@ freshTest('a label that is cut or lies on another is found', async ({ page }) =>
   expect(faults.join()).toMatch(/"Write latency" on "dot: a write/);
 });
 
-freshTest('a label under an element, an SVG shape or paint on a canvas is found', async ({ page }) => {
-  await page.setContent(`
+freshTest(
+  'a label under an element, an SVG shape or paint on a canvas, or on a control, is found',
+  async ({ page }) => {
+    await page.setContent(`
     <style>p { position: relative } p > * { position: absolute; inset: 0; width: 30px; height: 20px; pointer-events: none }</style>
     <p>first<i style="background: red"></i></p>
     <p>second<svg><rect width="30" height="20" /></svg></p>
     <p>third<canvas></canvas></p>
     <svg><text y="20">fourth</text><circle cx="15" cy="15" r="9" /></svg>
+    <p>fifth<button class="btn" aria-label="Go" style="opacity: 0.2; pointer-events: auto"></button></p>
     <p>tinted<i style="background: red; opacity: 0.2"></i></p>
     <p>on top<i style="background: red; z-index: -1"></i></p>
     <p>unpainted<canvas></canvas></p>
     <script>document.querySelector('canvas').getContext('2d').fillRect(0, 0, 300, 150)</script>`);
-  expect(await badLabels(page)).toEqual([
-    '"first" under i',
-    '"second" under rect',
-    '"third" under canvas',
-    '"fourth" under circle',
-  ]);
-});
+    expect(await badLabels(page)).toEqual([
+      '"first" under i',
+      '"second" under rect',
+      '"third" under canvas',
+      '"fourth" under circle',
+      '"fifth" on the control "Go"',
+    ]);
+  },
+);
 
 test('no labels overlap on the tide while transactions wait for a held row', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });

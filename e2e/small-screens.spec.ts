@@ -1,4 +1,4 @@
-import { expect, open, test } from './helpers.ts';
+import { expect, open, test, thing } from './helpers.ts';
 
 test('the verbs stay on screen in a low window', async ({ page }) => {
   await open(page, '#/a-store-dies?t=2s&look=story');
@@ -11,15 +11,35 @@ test('the verbs stay on screen in a low window', async ({ page }) => {
   }
 });
 
-test('on a phone, Kill capture brings the lag plot into view', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 720 });
-  await open(page, '#/a-store-dies?t=2s&look=story');
-  const hiddenBelowPx = () =>
-    page.locator('.story-body').evaluate((body) => body.scrollHeight - body.clientHeight - body.scrollTop);
-  await expect.poll(hiddenBelowPx).toBeGreaterThan(30);
-  await page.locator('[data-verb=kill]').click();
-  await expect.poll(hiddenBelowPx).toBeLessThan(12);
-});
+for (const [width, height] of [
+  [375, 553],
+  [390, 720],
+  [844, 390],
+] as const)
+  test(`at ${width} × ${height} a tap shows what it did, on the stage and in the chart`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, '#/a-store-dies?t=2s&look=story');
+    const chartTitle = page.locator('.chart-title');
+    const timeline = page.locator('.stage [data-seeker]');
+    await page.locator('[data-verb=kill]').click();
+    for (const part of [thing(page, /^Capture B/i), thing(page, /^Downstream/), timeline])
+      await expect(part).toBeInViewport({ ratio: 0.3 });
+    await expect
+      .poll(() =>
+        page
+          .locator('.story-body')
+          .evaluate((body) => body.scrollHeight - body.clientHeight - body.scrollTop),
+      )
+      .toBeLessThan(12);
+    await page.locator('[data-verb=move]').click();
+    for (const part of [
+      page.locator('[data-ref="peer:4@1"]'),
+      page.locator('[data-ref="peer:4@3"]'),
+      chartTitle,
+    ])
+      await expect(part).toBeInViewport({ ratio: 0.9 });
+    await expect(page.locator('[data-caption]')).toBeInViewport({ ratio: 1 });
+  });
 
 test('on a phone, a lesson shows its result with the rule, and names both histories @full', async ({
   page,

@@ -215,11 +215,9 @@ for (const [name, width, height] of [
       .getByRole('main')
       .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
     expect(overflow).toEqual([0, 0]);
-    // `sizes.spec.ts` checks this screen's labels at the other two sizes.
+    // `overprint.spec.ts` checks this screen's labels at other sizes.
     if (name === 'a laptop' || name === 'an embed') expect(await badLabels(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
-    // A narrow page has the choice of timestamps only in Menu.
-    const place = width > 900 ? page.getByRole('main') : await openMenu(page);
-    await expect(place.getByRole('button', { name: /^HLC/ })).toBeInViewport({ ratio: 1 });
+    await expect((await openMenu(page)).getByRole('button', { name: /^HLC/ })).toBeInViewport({ ratio: 1 });
   });

@@ -69,6 +69,8 @@ export interface StageContentOptions {
   readonly isLost?: boolean;
   /** True if rows and pictures get their minimum heights. */
   readonly isTight?: boolean;
+  /** True while the effects of a click on a store or a Region are shown. A short phone then has the chart right under the zones. */
+  readonly favoursZones?: boolean;
   /** True to hide the rows of the captures and of the changefeed's target. */
   readonly hidesSink?: boolean;
   /** `hidesCluster` hides the client and the zones, and `hidesRegions` the Regions' names. Hidden rows have no height. */
@@ -189,18 +191,23 @@ function fitStage<S extends Placed>(
   const unit = unitOf(size, pageUnit, content);
   if (content.hasBoard === true) return layoutBoard(size, isPhone, unit, content);
   let layout = layoutParts(cluster, size, isPhone, unit, content);
+  const hasPd = content.hasPd && content.isPdOptional !== true;
   // Shrink the layout to fit, except on a phone: scrolling is easy there, and PD's row must stay reachable.
   if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
-    const hasPd = content.hasPd && content.isPdOptional !== true;
     const smallerLayouts = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
       layoutParts(cluster, size, isPhone, unit, { ...content, ...less }),
     );
     const fittingLayout =
-      smallerLayouts.find(({ height }) => height <= size.h) ??
-      (size.h < SLIT_PX ? smallerLayouts[1] : undefined) ??
-      (layout.txnStrip === null ? undefined : smallerLayouts[0]);
+      smallerLayouts.find(({ height }) => height <= size.h) ?? scrollingLayout(smallerLayouts, size);
     if (fittingLayout !== undefined) return fittingLayout;
   }
+  if (isPhone && needsChartUnderZones(layout, size, content))
+    return layoutParts(cluster, size, isPhone, unit, {
+      ...content,
+      hasPd,
+      hasChangefeed: false,
+      isTight: true,
+    });
   // On a phone, what a disaster would lose matters more than the rows of the captures.
   if (isPhone && content.chart === 'rpo' && content.hidesSink !== true && layout.height > size.h)
     return fitStage(cluster, size, isPhone, unit, { ...content, hidesSink: true });
@@ -213,6 +220,24 @@ function fitStage<S extends Placed>(
 /** Returns the scale factor of the cluster diagram. A picture that is embedded alone is scaled to its own size, if that makes it larger. */
 function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageContentOptions): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
+}
+
+/** Chooses between a smaller and a tight layout, neither of which fits; undefined to keep the full one. */
+function scrollingLayout<S>(
+  [smaller, tight]: readonly StageLayout<S>[],
+  { h }: Size,
+): StageLayout<S> | undefined {
+  if (h < SLIT_PX) return tight;
+  return smaller?.txnStrip === null ? undefined : smaller;
+}
+
+/** True if a click on the zones is being shown, and the Regions' names and the latency plot cannot be in view together. */
+function needsChartUnderZones(
+  { hasChart, header, latency }: StageLayout<unknown>,
+  { h }: Size,
+  { favoursZones = false, hasSubject }: StageContentOptions,
+): boolean {
+  return favoursZones && !hasSubject && hasChart && latency.y + latency.h - header.y > h;
 }
 
 function isRecoverySqueezed({ lost, subject, isStacked, hasChart }: StageLayout<unknown>): boolean {

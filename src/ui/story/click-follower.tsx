@@ -1,26 +1,23 @@
-import { isCaptureFaultOrRepair } from '../../scenario/document/baselines.ts';
+import { rect } from '../base/geometry.ts';
 import { reveal } from '../base/reveal.ts';
-import { isTargetOf } from '../base/sink-trouble.ts';
-import type { CommandEpisode } from '../narration/episode.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
-import { usePage } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import { clickedRowsOf } from './stage-content.ts';
 
 /**
- * Scrolls a phone's stage, once for each click, to where that click shows: the lag plot for a fault of a capture or a target, and the top for a change of
- * a Region.
+ * Scrolls a stage that does not fit, once for each click, to where that click shows: the zones and the latency, or the rows below the zones
+ * and the lag.
  */
-export function ClickFollower({ layout, episode }: { layout: StageLayout; episode: CommandEpisode | null }) {
-  const { store } = usePage();
-  const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
-  if (last === undefined || !layout.isStacked || layout.lag === null) return null;
-  const { frame } = store.getState();
-  const values: unknown[] = Object.values(last.do === 'fault' ? last.with : last);
-  const isOfTarget = values.some(
-    (each) => typeof each === 'string' && frame?.changefeeds.some(({ id }) => isTargetOf(frame, id, each)),
-  );
-  if (!isOfTarget && !isCaptureFaultOrRepair(last) && !('region' in last)) return null;
-  const box = 'region' in last ? { ...layout.header, y: 0 } : layout.lag;
+export function ClickFollower({ layout, state }: { layout: StageLayout; state: UiState }) {
+  const rows = clickedRowsOf(state);
+  const last = state.episode?.commands.at(-1);
+  if (rows === null || last === undefined) return null;
+  const { header, height, isStacked, hasChart, latency, bands, subject } = layout;
+  const zonesEnd = bands.map(({ box }) => box.y + box.h).at(-1) ?? header.y;
+  const end = isStacked && hasChart && layout.tide === null ? latency.y + latency.h : zonesEnd;
+  const box =
+    rows === 'zones' && subject === null ? rect(0, header.y, 1, end - header.y) : rect(0, height - 1, 1, 1);
   return (
     <span
       key={`${last.at} ${last.do}`}

@@ -7,6 +7,9 @@ import type { UiState } from '../state/store.ts';
 import { stagePartOfEmbed } from '../state/tools.ts';
 import { pictureHasTrait } from '../subjects/for-story.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import { isCaptureFaultOrRepair } from '../../scenario/document/baselines.ts';
+import { isTargetOf } from '../base/sink-trouble.ts';
+import { effectsHighlightedUntil } from '../state/chart-window.ts';
 import { txnStripHeightOf } from '../state/txn-strip.ts';
 import type { StoryViewContents } from '../state/story-view-contents.ts';
 import { lessonIfOpen } from '../state/lesson.ts';
@@ -54,6 +57,7 @@ export function stageContentOptionsOf(
     hidesCluster: hidden.has('cluster'),
     hidesRegions: hidden.has('regions'),
     hidesSink: hidden.has('sink'),
+    favoursZones: clickedRowsOf(state) === 'zones' && state.cursor < effectsHighlightedUntil(state),
     openZone: state.openZone,
     only: onlyPart,
     // If the cluster diagram lacks height, it drops the captures and their target first. If the lesson points at those, the diagram scrolls
@@ -62,6 +66,22 @@ export function stageContentOptionsOf(
       isCramped &&
       !(paneHighlightedByLesson(state) === 'sink' && lessonIfOpen(state) !== null && !hidden.has('sink')),
   };
+}
+
+/**
+ * Returns the rows in which the visitor's latest click shows: the zones, or those below them. Null without a click, and for a write, which
+ * passes through them all.
+ */
+export function clickedRowsOf({ episode, frame }: UiState): 'zones' | 'below' | null {
+  const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
+  if (last === undefined || ('key' in last && !('region' in last))) return null;
+  const fields = last.do === 'fault' ? last.with : last;
+  const names = Object.values(fields).filter((each) => typeof each === 'string');
+  const isOfTarget = names.some((each) => frame?.changefeeds.some(({ id }) => isTargetOf(frame, id, each)));
+  if (isOfTarget || isCaptureFaultOrRepair(last)) return 'below';
+  const isOfZones =
+    'region' in fields || 'store' in fields || names.some((each) => /^(store|pd|az)-/.test(each));
+  return isOfZones ? 'zones' : 'below';
 }
 
 function rangesShown({ range, zoom, tradeOff }: UiState, only: StageContentOptions['only']) {

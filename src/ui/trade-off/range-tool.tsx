@@ -1,6 +1,12 @@
 import { useMemo, useState } from 'react';
 import { PLOTTED_FIGURE_IDS } from '../../model/trade-off.ts';
-import { variableFieldsOf, fieldText, suggestFieldToVary } from '../../scenario/trade-off/fields.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import {
+  variableFieldsOf,
+  fieldText,
+  suggestFieldToVary,
+  type VariableField,
+} from '../../scenario/trade-off/fields.ts';
 import { longestRunUs, defaultPlottedMetrics } from '../../scenario/trade-off/plan.ts';
 import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
 import { proposedRequest } from '../../scenario/trade-off/proposed-request.ts';
@@ -45,19 +51,17 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
   const page = usePage();
   const { scenario } = runner;
   const words = say.tradeOff.card;
-  const fields = useMemo(() => variableFieldsOf(scenario), [scenario]);
-  const [query, setQuery] = useState<string | null>(null);
   const [request, setRequest] = useState<VaryRequest>(
     () =>
       tradeOff?.plan?.request ??
-      (runner.hasDial ? { over: [] } : proposedRequest(scenario, suggestFieldToVary(scenario, fields))),
+      (runner.hasDial
+        ? { over: [] }
+        : proposedRequest(scenario, suggestFieldToVary(scenario, variableFieldsOf(scenario)))),
   );
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
   const dial = plan.ok && plan.value.dial !== null ? plan.value : null;
   const figures = request.figures?.split(',') ?? dial?.figures ?? defaultPlottedMetrics(scenario);
-  const chosenField = fields.find((field) => field.path === path);
-  const name = chosenField === undefined ? '' : nameOfField(scenario, path);
   return (
     <form
       className="range-form"
@@ -71,32 +75,17 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
     >
       <p className="chart-voice what-if-answer">{say.tradeOff.choose}</p>
       <span>{words.vary}</span>
-      <div>
-        <SettingSearch
-          scenario={scenario}
-          label={words.vary}
-          value={query ?? (dial ? nameOfSetting(dial) : path)}
-          query={query}
-          onValueChange={setQuery}
-          onClick={() => setQuery(query ?? '')}
-          onBlur={() => setQuery(null)}
-          onChoose={(field) => {
-            setQuery(null);
-            setRequest({
-              ...proposedRequest(scenario, field),
-              figures: request.figures,
-              against: request.against,
-            });
-          }}
-        />
-        {chosenField && (
-          <small>
-            {name !== '' && <b>{sentenceCase(name)}. </b>}
-            {chosenField.meaning}{' '}
-            {chosenField.setting && words.inProduction(fieldText(path, chosenField.setting.real))}
-          </small>
-        )}
-      </div>
+      <SettingField
+        scenario={scenario}
+        shown={dial ? nameOfSetting(dial) : path}
+        onChoose={(field) =>
+          setRequest({
+            ...proposedRequest(scenario, field),
+            figures: request.figures,
+            against: request.against,
+          })
+        }
+      />
       <label>
         {words.values}
         <input
@@ -144,6 +133,48 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
         {tradeOff !== null && <SaveCsv {...tradeOff} />}
       </footer>
     </form>
+  );
+}
+
+/** Shows the chosen setting with its meaning, until a click or a key starts a search. */
+function SettingField({
+  scenario,
+  shown,
+  onChoose,
+}: {
+  scenario: ScenarioDoc;
+  shown: string;
+  onChoose: (field: VariableField) => void;
+}) {
+  const [query, setQuery] = useState<string | null>(null);
+  const words = say.tradeOff.card;
+  const chosen = useMemo(
+    () => variableFieldsOf(scenario).find(({ path }) => path === shown),
+    [scenario, shown],
+  );
+  const name = chosen === undefined ? '' : nameOfField(scenario, shown);
+  return (
+    <div>
+      <SettingSearch
+        scenario={scenario}
+        label={words.vary}
+        value={query ?? shown}
+        query={query}
+        onValueChange={setQuery}
+        onClick={() => setQuery(query ?? '')}
+        onBlur={() => setQuery(null)}
+        onChoose={(field) => {
+          setQuery(null);
+          onChoose(field);
+        }}
+      />
+      {chosen && (
+        <small>
+          {name !== '' && <b>{sentenceCase(name)}. </b>}
+          {chosen.meaning} {chosen.setting && words.inProduction(fieldText(shown, chosen.setting.real))}
+        </small>
+      )}
+    </div>
   );
 }
 

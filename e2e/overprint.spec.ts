@@ -1,0 +1,118 @@
+import process from 'node:process';
+import type { Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
+import { Rng } from '../src/base/rng.ts';
+import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
+import { TEST_ALL } from '../tests/matrix.ts';
+import { expect, open, openMenu, pause, seek } from './helpers.ts';
+import { canvasTest as test, expectWholeLabels, fetched } from './labels.ts';
+
+/** No text lies on other text or on a control, whatever is open or was clicked, at any size and in either language. */
+
+/** `OVERPRINT_SEED=2 npm run e2e -- e2e/overprint.spec.ts` draws other visits. */
+const SEED = Number(process.env['OVERPRINT_SEED'] ?? 1);
+
+/** Busy moments of each kind of story. */
+const STORIES = {
+  cluster: ['a-store-dies?t=4.6s', 'store-lost?t=7s', 'stuck-quorum?t=6s', 'split-vote?t=3.6s'],
+  spans: ['capture-joins?t=9s'],
+  relay: ['fr-vs-leader?t=3s', 'fr-agent-crash?t=4s'],
+  views: ['ckpt-view-fails?t=5s', 'ckpt-slow-view?t=6s', 'ckpt-global-vs-partial?t=2s'],
+  transactions: ['txn-bank?t=4.5s', 'txn-follow?t=2.2062s', 'txn-locks-move?t=6.3s'],
+  histories: ['dr-undo?t=8.5s', 'dr-undo?t=1.5s', 'dr-redo?t=8.5s'],
+  log: ['incomplete-log?t=3.2s', 'old-term-entry?t=7s'],
+  tide: ['resolved-ts?t=7s', 'slow-capture?t=3.9s', 'one-lock-holds-all?t=6s', 'many-changefeeds?t=3s'],
+  lease: ['lost-lease?t=4.8s', 'forgotten-lease?t=5.6s'],
+  load: ['ycsb-a?t=2s', 'first-light?t=6s'],
+  sorter: ['three-streams?t=5.35s'],
+  sink: ['mq-consumer?t=7.5s'],
+  gate: ['ddl-every-kind?t=6s'],
+  alerts: ['alerts-fire?t=8s'],
+  clocks: ['hlc-transfer?t=3.6s'],
+  copies: ['rawkv-case-1?t=2s', 'h9-cas-order?t=3s'],
+  accounts: ['dr-nothing?t=7.2s'],
+  reads: ['reads-three-ways?t=4s'],
+};
+
+/** Screens without action buttons and tools. */
+const OTHER_SCREENS = {
+  basics: ['1?stop=4', '3?stop=3', '4?stop=2', '4?stop=3', '5?question'].map((at) => `design/basics/${at}`),
+  designs: [
+    ...['1?stop=3', '3?stop=2', '4?stop=3', '5?stop=3', '6?stop=3'].map((at) => `ticdc/${at}`),
+    ...['1?stop=3', '2?stop=3', '3?stop=3'].map((at) => `undo/${at}`),
+    ...['2?stop=2', '4?stop=2', '5?question'].map((at) => `follower-replication/${at}`),
+    ...['rawkv-cdc/2?stop=4', 'rawkv-cdc/4?stop=2', 'partial-checkpoints/1?stop=4'],
+  ].map((step) => `design/${step}`),
+  builder: ['new'],
+};
+
+/** The least and greatest width, then height, of a phone, a phone on its side, a tablet, a laptop and a desk. */
+const WINDOWS = [
+  [360, 430, 553, 860],
+  [701, 930, 340, 430],
+  [600, 1100, 700, 1180],
+  [1200, 1536, 600, 800],
+  [1440, 1920, 860, 1080],
+] as const;
+
+const pick = <T>(rng: Rng, items: readonly T[]): T => must(items[rng.below(items.length)], 'an item');
+
+/** Judges the page in windows of `count` different kinds. */
+async function expectReadable(page: Page, rng: Rng, what: string, count: number): Promise<void> {
+  await fetched(page);
+  const first = rng.below(WINDOWS.length);
+  for (let i = 0; i < count; i++) {
+    const [w0, w1, h0, h1] = must(WINDOWS[(first + 2 * i) % WINDOWS.length], 'a window');
+    const [width, height] = [rng.between(w0, w1), rng.between(h0, h1)];
+    await page.setViewportSize({ width, height });
+    // The tools' tables shorten their cells.
+    await expectWholeLabels(page, `${what}, at ${width} × ${height}`, '.dock');
+  }
+}
+
+/** Clicks an action button, if one is enabled, and goes on to some moment of its effects. */
+async function click(page: Page, rng: Rng): Promise<string> {
+  const verbs = page.locator('[data-verb]:not([aria-disabled=true])');
+  const [choice, afterS] = [rng.below(12), pick(rng, [0.005, 0.7, 2.5])];
+  const count = await verbs.count();
+  if (count === 0) return 'no click';
+  const verb = verbs.nth(choice % count);
+  const name = await verb.getAttribute('data-verb');
+  const { at } = await page.evaluate(() => window.raftide.moment());
+  await verb.click();
+  await page.mouse.move(0, 0);
+  await expect.poll(() => page.evaluate(async () => (await window.raftide.moment()).at)).toBeGreaterThan(at);
+  await pause(page);
+  await seek(page, at / 1e6 + afterS);
+  // A notice lies over the header on purpose.
+  await page
+    .locator('[data-toast] button:last-child')
+    .evaluateAll((all: HTMLElement[]) => all.forEach((each) => each.click()));
+  return `${afterS} s after ${name}`;
+}
+
+for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREENS }).entries()) {
+  const drawn = pick(Rng.fromSeed(SEED).fork(kind), links);
+  for (const link of TEST_ALL ? links : [drawn]) {
+    const rng = Rng.fromSeed(SEED).fork(link);
+    const isChinese = rng.chance(1, 2);
+    test(`no text is overprinted in ${link}${isChinese ? ', in Chinese' : ''}${index % 5 === 0 ? '' : ' @full'}`, async ({
+      page,
+    }) => {
+      test.slow();
+      await open(page, `#/${link}`);
+      await expect(page.locator('[data-lesson]:not([data-stop]), main progress')).toHaveCount(0);
+      if (isChinese) {
+        await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
+        await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+      }
+      await expectReadable(page, rng, 'as opened', kind in STORIES ? 1 : 5);
+      if (!(kind in STORIES)) return;
+      const clicked = await click(page, rng);
+      await expectReadable(page, rng, clicked, 3);
+      const view = pick(rng, TOOL_PANEL_IDS);
+      await page.evaluate((id) => window.raftide.show({ view: id }), view);
+      await expectReadable(page, rng, `${clicked}, with ${view}`, 2);
+    });
+  }
+}
