@@ -33,6 +33,7 @@ import {
 import { slowWriteThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifferingTime, sortCommands } from '../scenario/document/commands.ts';
+import { withAlternatives } from './actions/alternatives.ts';
 import type { AdvanceResult, Caption, Engine, EngineOptions, Refusal, TraceWindow } from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
@@ -401,11 +402,11 @@ export class EngineCore implements Omit<
     const action = resolveProcessRoles(given, world);
     const preconditions = schedule.preconditionState(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
-    return (
+    const reason: RefusalStatement | null =
       whyActionIsImpossible(action, preconditions) ??
       whyUserActionIsRefused(action, preconditions) ??
-      (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
-    );
+      (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit]);
+    return reason && withAlternatives(reason, preconditions);
   }
 
   /* ---- looking -------------------------------------------------------------------------------------- */

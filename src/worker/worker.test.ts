@@ -93,7 +93,7 @@ describe('the calls to the engine', () => {
     expect(done.ok).toBe(true);
     expect(await engine.act({ do: 'splitRegion', region: 99 })).toEqual({
       ok: false,
-      error: ['no.region', 99],
+      error: ['no.but-one-of', ['no.region', 99], expect.stringMatching(/^1, 2/)],
     });
     expect((await engine.document()).commands[0]).toEqual({
       at: 2 * S,

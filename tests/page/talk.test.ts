@@ -55,7 +55,7 @@ test('a story’s captions after a removed command can be kept, and go only with
   const all = editableCaptionsOf(tab.state).map(({ caption }) => caption);
   await removeCommand(tab.controller, 0);
   const hiddenCount = hiddenCaptionsOf(tab.state).length;
-  expect(noticeOf(tab)).toMatch(/^That also hid \d+ later captions/);
+  expect(noticeOf(tab)).toMatch(`That also hid ${hiddenCount} later captions`);
   expect(editableCaptionsOf(tab.state)).toHaveLength(all.length - hiddenCount);
   await addCaption(tab, 100_000);
   expect(noticeOf(tab)).toBe(`That also removed ${hiddenCount} captions.`);

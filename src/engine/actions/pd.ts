@@ -61,7 +61,9 @@ export const PD_HANDLERS = {
         : null),
     // A placement rule needs at least one replica. In a document, 0 stands for the count at the start.
     whyNotAnew: ({ name, value }) =>
-      name === 'max-replicas' && Number(value) === 0 ? ['no.option-value', name, value] : null,
+      name === 'max-replicas' && Number(value) === 0
+        ? ['no.store-option-value', name, value, ...pdOptionRange(name)]
+        : null,
     perform: ({ name, value }, { give }) =>
       give(['config', name, must(readPdOption(name, value), 'a value that was judged')]),
   },

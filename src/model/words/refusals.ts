@@ -2,11 +2,12 @@ import type { ZoneId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.
 import type { SimTime } from '../time.ts';
 import { formatTimeToMs } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
-import type { StatementOf, TranslationsFor } from './statement.ts';
+import type { AnyStatement, StatementOf, TranslationsFor } from './statement.ts';
 import type { SqlErrors, StreamRefusals } from './streaming.ts';
 
 /** Messages for why an action is impossible. `all` lists the valid alternatives, separated by commas. */
 export type RefusalSentences = {
+  'no.but-one-of': [reason: AnyStatement, all: string];
   'no.etcd-process': [members: string];
   'no.process': [process: ProcessId, all: string];
   'no.zones-left': [most: number];
@@ -104,7 +105,6 @@ export type RefusalSentences = {
   'no.store-given-up': [process: ProcessId];
   'no.store-failed': [store: StoreId];
   'no.stores-named': [];
-  'no.option-value': [name: string, value: string];
   'no.store-option-value': [name: string, value: string, min: string, max: string];
   'no.store-runs': [];
   'no.label-change': [store: StoreId, zone: string];
@@ -211,6 +211,7 @@ export type RefusalStatement = StatementOf<RefusalSentences & StreamRefusals & S
 export type ExpectationStatement = StatementOf<ExpectationSentences>;
 
 export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentences> = {
+  'no.but-one-of': (reason, all) => `${reason}; expected ${all.includes(',') ? 'one of ' : ''}${all}`,
   'no.etcd-process': (members) => `etcd is embedded in PD in this scenario: use ${members}`,
   'no.process': (process, all) => `there is no process ${JSON.stringify(process)}; there are ${all}`,
   'no.zones-left': (most) => `a run has at most ${most} zones`,
@@ -334,7 +335,6 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.store-failed': (store) => `PD still receives heartbeats from store ${store}: it has not failed`,
   'no.stores-named': 'specify the stores, as in stores=2,3',
   'no.rolling-twice': 'a rolling restart is under way',
-  'no.option-value': (name, value) => `${name} cannot be ${JSON.stringify(value)}`,
   'no.store-option-value': (name, value, min, max) =>
     `${name} cannot be ${JSON.stringify(value)}: expected ${/\d$/.test(max) ? 'a whole number' : 'a value with its unit,'} from ${min} to ${max}`,
   'no.store-runs': 'no store is running',

@@ -27,6 +27,7 @@ import { SELECTION_PATTERN } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { hasWaterfallChart, messageOfRef, processOfRef, regionOfRef } from '../base/refs.ts';
 import { traceNarrationStart } from '../narration/caption-validity.ts';
+import { captionsFrom } from '../state/hidden-captions.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
@@ -232,12 +233,7 @@ export function hiddenCaptionsOf({
   const { document } = history.present;
   // These runs are narrated from their start, so no change hides a caption.
   if (narrationOptionsOf(document).isNarratedFromTrace === true || isImportedScenario(document)) return [];
-  const until = captionsEndOf(history.present);
-  let previous = 0;
-  return document.beats.filter((beat) => {
-    previous = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
-    return previous >= until && (previous > 0 || until < 0);
-  });
+  return captionsFrom(document.beats, captionsEndOf(history.present), { marks, newest });
 }
 
 /** Returns the times of the clicks that came after the captions were written. A caption at such a time shows the state before the click. */

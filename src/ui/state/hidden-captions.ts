@@ -25,18 +25,30 @@ export function newlyHiddenCaptionCount(
   );
 }
 
-/** Counts the captions after `from` and up to `to`. One whose event has not happened yet comes no earlier than the one listed before it. */
+/** Counts the captions that are hidden if the narration begins at `from` instead of `to`. */
 export function captionCountBetween(
   beats: readonly CaptionSpec[],
   from: SimTime,
   to: SimTime,
-  { marks, newest }: KnownEvents,
+  known: KnownEvents,
 ): number {
+  return Math.max(0, captionsFrom(beats, from, known).length - captionsFrom(beats, to, known).length);
+}
+
+/**
+ * Returns the captions that give way to a narration that begins at `at`. One whose event has not happened yet comes no earlier than the
+ * one listed before it.
+ */
+export function captionsFrom(
+  beats: readonly CaptionSpec[],
+  at: SimTime,
+  { marks, newest }: KnownEvents,
+): readonly CaptionSpec[] {
   let previous = 0;
   return beats.filter((beat) => {
-    previous = captionTimeOf(beat, marks) ?? Math.max(previous, newest + 1);
-    return previous > from && previous <= to;
-  }).length;
+    previous = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
+    return previous >= at && (previous > 0 || at < 0);
+  });
 }
 
 function firstUncaptionedClickTime({ document, clicks, captioned }: AuthoredDocument): number {

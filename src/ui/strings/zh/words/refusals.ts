@@ -31,6 +31,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.zone-all-down': (zone) => `可用区 ${zone} 中没有运行中的进程`,
   'no.zone-none-down': (zone) => `可用区 ${zone} 中没有宕机的进程`,
 
+  'no.but-one-of': (reason, all) => `${reason}；可用的有 ${all}`,
   'no.region': (region) => `Region ${region} 不存在`,
   'no.region-busy': (region, operator) => `Region ${region} 正在执行其他调度：${operator}`,
   'no.region-after': (region) => `Region ${region} 是最后一个 Region，请指定合并的目标 Region`,
@@ -116,7 +117,6 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.store-failed': (store) => `PD 仍能收到 store ${store} 的心跳，该 store 没有故障`,
   'no.stores-named': '请指定 store，例如 stores=2,3',
   'no.rolling-twice': '滚动重启正在进行',
-  'no.option-value': (name, value) => `${name} 不能设为 ${JSON.stringify(value)}`,
   'no.store-option-value': (name, value, min, max) =>
     `${name} 不能设为 ${JSON.stringify(value)}：应为 ${min} 到 ${max} 之间${/\d$/.test(max) ? '的整数' : '、带单位的值'}`,
   'no.store-runs': '没有正在运行的 store',
