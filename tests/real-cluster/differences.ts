@@ -13,26 +13,10 @@ export interface Difference {
 /** Every figure that disagrees with the real cluster. Correct the model from the real source code, or add the reason here. Tune no constant. */
 export const DIFFERENCES: readonly Difference[] = [
   {
-    figures: ['ticdc-zone-cut.peakLag', 'ticdc-zone-cut.usualAfter'],
-    shown: { what: 'A zone is cut off from TiCDC: peak lag', today: [28], unit: 's' },
-    reason:
-      'Both owners hang for 20 s on a silent member of PD, and resign. The real capture then took a second to close. The rest is not known, but may be the stall of another store’s resolved ts, below.',
-  },
-  {
     figures: ['ticdc-pd-kill.peakLag', 'ticdc-pd-kill.usualAfter'],
     shown: { what: 'PD’s leader is killed under TiCDC: peak lag', today: [13, 17], unit: 's' },
     reason:
       'The real stores turned to the new leader only after 19 to 23 s. They probably look for it only when a request fails, and the cluster was quiet.',
-  },
-  {
-    figures: ['ticdc-read-only+drain.tables'],
-    shown: {
-      what: 'A drain while the sink backs off: tables 44 s later',
-      today: ['owner 6', 'owner 6, worker 2'],
-      unit: '',
-    },
-    reason:
-      'In both, a table stays until its batches end. Here the 20 rows of a table conflict, so few connections back off, and some tables leave sooner. With 1,000 rows the figure agrees.',
   },
   {
     figures: [
@@ -53,13 +37,12 @@ export const DIFFERENCES: readonly Difference[] = [
       'power-30s.harm',
       'power-5s.harm',
       'pd-leader-alone.capturesLost',
-      'pd-leader-alone.worstLag',
+      'pd-leader-alone.storeResolvedWorstAge',
       'leader-zone.capturesLost',
-      'leader-zone.worstLag',
     ],
-    shown: { what: 'A zone is cut off for 30 s: peak lag', today: [21, 30], unit: 's' },
+    shown: { what: 'A zone is cut off for 30 s: peak lag', today: [30, 39], unit: 's' },
     reason:
-      'A silent member of PD stalls a capture for 20 s in TiCDC, and here. TiKV-CDC waits up to 30 s, and its capture then often exits.',
+      'A silent member of PD stalls each owner for up to 20 s in TiCDC, and here. TiKV-CDC waits up to 30 s, and its capture then often exits.',
   },
   {
     figures: [
@@ -73,6 +56,12 @@ export const DIFFERENCES: readonly Difference[] = [
     shown: { what: 'PD’s leader is killed: peak lag', today: [19, 21], unit: 's' },
     reason:
       'A capture of TiKV-CDC loses its session, and often exits, through an error of etcd that TiCDC 8.5 retries.',
+  },
+  {
+    figures: ['pd-stop.checkpointStall', 'pd-stop.worstLag', 'pd-stop.storeResolvedWorstAge'],
+    shown: { what: 'PD’s leader is frozen: stall of the checkpoint', today: [28, 30], unit: 's' },
+    reason:
+      'Both captures of TiKV-CDC lost their session, and began anew. Here one stays, and as the new owner it waits for the frozen member, as TiCDC’s source says. No real TiCDC was tried.',
   },
   {
     figures: ['all-pd-down.caughtUpAfter'],
@@ -131,12 +120,8 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: 'Not known.',
   },
   {
-    figures: [
-      'power-30s.resolvedStallOfOthers',
-      'zone-30s.resolvedStallOfOthers',
-      'store-pair.checkpointStall',
-    ],
-    shown: { what: 'A store goes silent: stall of another store’s resolved ts', today: [1], unit: 's' },
+    figures: ['store-pair.checkpointStall'],
+    shown: { what: 'Two stores are cut from each other: stall of the checkpoint', today: [1], unit: 's' },
     reason:
       'For up to a minute, TiKV still awaits a quorum for Regions that it no longer leads (`progresses` in `tikv: components/resolved_ts/src/advance.rs`). This looks like a bug, and has not been reported.',
   },

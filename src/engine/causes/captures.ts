@@ -63,16 +63,19 @@ export function captureEtcdObstacle(
   changefeed: ChangefeedId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const { etcd, statusWrite } = whatCaptureWaitsFor(process, changefeed, ctx);
+  const { etcd, ownerRequest } = whatCaptureWaitsFor(process, changefeed, ctx);
   const isUpstream = ctx.world.process(process).cluster === 'upstream';
   const ofMember = (member: ProcessId) =>
     isUpstream ? etcdWriteObstacle(process, member, ctx) : serverObstacle(process, member, ctx);
   const ofAnyUse = prependCauseLink(['via.etcd'], worstObstacle(...etcd.map(ofMember)));
-  if (statusWrite === null) return ofAnyUse;
-  const ofWrite = ofMember(statusWrite.member);
-  if (ofWrite?.end !== 'timeout') return ofAnyUse;
-  const hangingWrite = { ...ofWrite, endsAt: statusWrite.failsAtUs };
-  return worstObstacle(prependCauseLink(['via.owner-write', statusWrite.member], hangingWrite), ofAnyUse);
+  if (ownerRequest === null) return ofAnyUse;
+  const ofRequest = ofMember(ownerRequest.member);
+  if (ofRequest?.end !== 'timeout') return ofAnyUse;
+  const hangingRequest = { ...ofRequest, endsAt: ownerRequest.failsAtUs };
+  return worstObstacle(
+    prependCauseLink(['via.owner-request', ownerRequest.member], hangingRequest),
+    ofAnyUse,
+  );
 }
 
 /**

@@ -27,7 +27,8 @@ function play(seconds: number, script: readonly string[], more: Partial<Incident
   };
 }
 
-const cut = (from: string, to: string) => `2s fault id=${from}-${to} fault=cut-link from=${from} to=${to}`;
+const cut = (from: string, to: string, at = 2) =>
+  `${at}s fault id=${from}-${to} fault=cut-link from=${from} to=${to}`;
 
 describe('SIGTERM', () => {
   test('a worker hands nothing over, and the owner waits for its last writes, but not for its lease', () => {
@@ -149,7 +150,7 @@ describe('the owner', () => {
     const script = [cut('capture-a', 'pd-3'), cut('capture-b', 'pd-3')];
     const hanging = play(3.8, [...script, '3s resignOwner'], { cluster: THREE_PDS });
     expect(hanging.all('owner.elected', 2)).toEqual([]);
-    expect(hanging.cause).toMatchObject({ chain: [['via.owner-write', 'pd-3']], end: 'timeout' });
+    expect(hanging.cause).toMatchObject({ chain: [['via.owner-request', 'pd-3']], end: 'timeout' });
     expect(hanging.all('sql.committed', 3)).toEqual([]);
     const run = play(7, script, { cluster: THREE_PDS });
     const lost = run.first('capture.session-lost');
@@ -157,6 +158,17 @@ describe('the owner', () => {
     expect(1_000 * lost.s).toBeCloseTo(must(hanging.cause?.endsAtMs, 'an end'), -2);
     expect(run.first('capture.registered', 2).capture).toBe(`${lost.process}#2`);
     expect(run.all('sql.committed', lost.s)).not.toEqual([]);
+  });
+
+  test('that succeeds it waits for the same member, but its reads are sent again, so it stays in office', () => {
+    const script = [cut('capture-a', 'pd-3', 2.2), cut('capture-b', 'pd-3', 2.2)];
+    const run = play(6.5, script, { cluster: THREE_PDS });
+    const elected = run.first('owner.elected', 2);
+    const { cause } = play(Math.ceil(10 * elected.s + 1) / 10, script, { cluster: THREE_PDS });
+    expect(cause).toMatchObject({ chain: [['via.owner-request', 'pd-3']], end: 'timeout' });
+    const endsAtS = must(cause?.endsAtMs, 'an end') / 1_000;
+    expect(run.first('span.state-changed', elected.s).s).toBeGreaterThan(endsAtS);
+    expect(run.all('owner.elected', 2)).toHaveLength(1);
   });
 
   test.each([
@@ -214,6 +226,24 @@ describe('the SQL sink', () => {
       .all('span.table-state', 3.5)
       .filter(({ capture }) => capture === 'capture-b#1');
     expect(states.map(({ state }) => state)).toEqual(['Stopping']);
+  });
+
+  test('keeps a span with a backlog while another span of its capture retries', () => {
+    const cluster = { tables: [...'abcd'].map((name) => ({ name })) };
+    const workload = [{ kind: 'journal', id: 'j', threads: 1, rows: 8, thinkUs: '20ms' }];
+    const script = [
+      '2s fault id=f fault=target-error process=mysql-1 error=read-only',
+      '3.5s heal id=f',
+      '3.5s drainCapture process=capture-b',
+    ];
+    const run = play(8, script, { cluster, workload });
+    const ofWorker = ({ capture }: { capture: string }) => capture === 'capture-b#1';
+    const lastWrite = must(run.all('sink.wrote').findLast(ofWorker), 'a write');
+    const stops = run
+      .all('span.table-state', 3.5)
+      .filter((each) => ofWorker(each) && each.state === 'Stopped');
+    expect(stops.length).toBeGreaterThan(1);
+    for (const { s } of stops) expect(s).toBeGreaterThanOrEqual(lastWrite.s);
   });
 
   test('is not drained while its changefeed is in error', () => {

@@ -14,7 +14,8 @@ export const twoChangefeedsStory = defineStory({
     ...CDC_CLUSTER,
     changefeeds: [
       { id: 'cf-1', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1 },
-      { id: 'cf-2', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1 },
+      // In a shared target, the changefeed that is behind would overwrite the other's keys with older values.
+      { id: 'cf-2', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1, sink: 'blackhole://' },
     ],
   },
   config: {

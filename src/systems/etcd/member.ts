@@ -197,6 +197,8 @@ export class EtcdMember {
         this.state.cancelWatch(from, typedMessage.watch);
         return;
       default: {
+        if (typedMessage.kind === 'etcd.range' && typedMessage.serializable === true)
+          return this.state.onRange(from, typedMessage, ctx);
         const untilTick = this.ticks + this.requestTicks;
         this.pending.set(++this.lastRequestId, { from, request: typedMessage, untilTick });
         this.submit(this.lastRequestId, ctx);

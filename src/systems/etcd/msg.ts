@@ -99,6 +99,8 @@ export interface EtcdRange extends Message {
   readonly id: number;
   readonly key: string;
   readonly prefix: boolean;
+  /** If true, the member answers from its own state, without asking the leader. */
+  readonly serializable?: boolean;
 }
 
 export interface EtcdRangeResponse extends Message {

@@ -121,7 +121,7 @@ export class Agent {
     this.log?.tick(context);
     if (this.connection?.tick(context) === false) this.connectionError = this.connection.failure;
     for (const table of this.tablesBySpan.values()) {
-      table.maybeStopped(context);
+      table.maybeStopped(this.tablesBySpan, context);
       this.allow(table, context);
     }
     for (const [span, task] of [...this.tasks]) {
@@ -254,7 +254,7 @@ export class Agent {
     const table = this.tablesBySpan.get(span.id);
     if (task.action === 'remove') {
       table?.stop(context);
-      table?.maybeStopped(context);
+      table?.maybeStopped(this.tablesBySpan, context);
       return table === undefined || table.state === 'Stopped';
     }
     if (table === undefined) {

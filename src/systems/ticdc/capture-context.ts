@@ -83,7 +83,7 @@ export interface CaptureTimer {
     | 'ticdc.reset'
     | 'ticdc.etcd-due'
     | 'ticdc.etcd-health'
-    | 'ticdc.etcd-health-timeout'
+    | 'ticdc.etcd-monitor'
     | 'ticdc.etcd-leave-timeout'
     | 'ticdc.keep-alive'
     | 'ticdc.campaign'

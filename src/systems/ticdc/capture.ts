@@ -142,8 +142,8 @@ export class CaptureActor implements Actor {
       case 'ticdc.etcd-health':
         this.etcd.onHealthTimer(context);
         return;
-      case 'ticdc.etcd-health-timeout':
-        this.etcd.onHealthTimeout();
+      case 'ticdc.etcd-monitor':
+        this.etcd.onMonitorTimer(context);
         return;
       case 'ticdc.etcd-leave-timeout':
         ctx.exit();
@@ -327,7 +327,7 @@ export class CaptureActor implements Actor {
     return {
       capture: this.session.registered ? capture : null,
       etcd: this.etcd.membersInUse,
-      statusWrite: this.etcd.statusWrite({ env: this.env }),
+      ownerRequest: this.etcd.ownerRequest({ env: this.env }),
       pd,
       ...this.processor.waits(changefeed),
       restartAtUs: this.owner?.restartAtUs(changefeed) ?? null,
@@ -403,7 +403,7 @@ export class CaptureActor implements Actor {
       this.etcd.onFailed(from, context);
       return;
     }
-    const purpose = this.etcd.take(from, message.id);
+    const purpose = this.etcd.take(from, message.id, context);
     if (purpose === null) return;
     switch (message.kind) {
       case 'etcd.grant-response':
@@ -414,6 +414,7 @@ export class CaptureActor implements Actor {
         this.maybeLost(context);
         return;
       case 'etcd.range-response':
+        if (purpose.for === 'take-over') return this.startOwner(purpose.revision, context);
         this.mirror.load(message.kvs, message.revision);
         this.etcd.watchFrom(message.revision + 1, context);
         if (this.session.onLoaded()) this.becomeLive(context);
@@ -463,9 +464,16 @@ export class CaptureActor implements Actor {
     }
     const { process, capture } = this.env;
     this.owner = new Owner(revision, ownerKey(this.session.lease));
-    this.owner.followCaptures(this.mirror, context);
     context.ctx.trace({ kind: 'owner.elected', process, capture, revision });
     setTimer(context, this.env.config.ticdc.ownerTickUs, 'ticdc.owner-tick', '', revision);
+    if (!this.etcd.takeOver(revision, context)) this.startOwner(revision, context);
+  }
+
+  /** Lets the owner begin its work, if it is still in office. It waits for no capture that has left etcd before now. */
+  private startOwner(revision: number, context: CaptureContext): void {
+    if (this.owner?.revision !== revision) return;
+    this.owner.start(this.mirror, context);
+    this.maybeResign(context);
   }
 
   /** An error of etcd that is not retried ends the owner. It resigns, and then its capture starts anew (tiflow: cdc/capture/capture.go). */

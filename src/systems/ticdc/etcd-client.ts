@@ -1,9 +1,16 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
-import type { EtcdCompare, EtcdOp, EtcdRequest, EtcdWatchCancel } from '../etcd/msg.ts';
+import type { EtcdCompare, EtcdOp, EtcdRange, EtcdRequest, EtcdWatchCancel } from '../etcd/msg.ts';
 import { EtcdEndpoints } from './etcd-endpoints.ts';
 import { CDC_PREFIX, type ChangefeedStatus } from './keys.ts';
 import { setTimer, type CaptureContext } from './capture-context.ts';
+
+/**
+ * The reads that the client makes for itself. A `health` check finds out whether a failed member is back. The monitor sends a `probe` to
+ * every member and then asks for the list of `members`, as the health check does too (tiflow: cdc/server/server.go, upstreamPDHealthChecker).
+ * Only that list goes over the connection that the capture's requests use.
+ */
+const BACKGROUND = ['health', 'probe', 'members'] as const;
 
 /** The purpose of a pending etcd request, which determines how its response is handled. */
 export type Purpose =
@@ -18,9 +25,10 @@ export type Purpose =
         | 'give-up'
         | 'leave'
         | 'revoke'
-        | 'health'
-        | 'create';
+        | 'create'
+        | (typeof BACKGROUND)[number];
     }
+  | { readonly for: 'take-over'; readonly revision: number; readonly readsLeft: number }
   | {
       readonly for: 'status';
       readonly changefeed: ChangefeedId;
@@ -39,7 +47,9 @@ const TIMEOUTS_S = {
   /** A watch that has been silent for this long is opened again. */
   watch: 10,
   healthInterval: 10,
-  health: 5,
+  monitorInterval: 3,
+  /** How long the monitor waits for a probe. */
+  probe: 5,
   /** How long a capture that shuts down tries to delete its key (tiflow: cdc/capture/capture.go, cleanMetaDuration). */
   leave: 10,
 } as const;
@@ -59,7 +69,13 @@ interface Call {
 }
 
 /** The requests that the client never sends again, because their senders repeat them, and only while they are still wanted. */
-const NOT_RESENT: readonly Purpose['for'][] = ['keep-alive', 'health', 'create'];
+const NOT_RESENT: readonly Purpose['for'][] = ['keep-alive', 'create', ...BACKGROUND];
+
+/**
+ * The reads of an elected owner before its first tick: older candidates, its own revision, the version of the metadata, and all keys
+ * (tiflow: cdc/capture/capture.go, campaignOwner).
+ */
+const TAKE_OVER_READS = 4;
 
 /** The requests that begin a session. They go to the member that will carry its streams, where TiCDC's go to the members in turn. */
 const SESSION_SETUP: readonly Purpose['for'][] = ['grant', 'register', 'load', 'campaign', 'create'];
@@ -69,6 +85,9 @@ const SESSION_SETUP: readonly Purpose['for'][] = ['grant', 'register', 'load', '
  *
  *     a member refuses, or resets the connection ──▶ its requests and streams go to another, 500 ms later
  *     a member is silent ──▶ they stay with it ──for 20 s──▶ the same, but a write of the owner fails
+ *
+ * The 20 s begin with the first request that the member leaves unanswered. On a capture that is not the owner, that is usually a request for
+ * the list of members.
  *
  * The simulated network gives up on a silent peer sooner than this client does. So the client sends everything to a silent member again,
  * which stands for TCP's retransmissions.
@@ -88,6 +107,8 @@ export class EtcdClient {
   /** The revision from which the watch has to be opened again after a failure, or 0 if there is no watch. */
   private watchRevision = 0;
   private retryAtUs: number | null = null;
+  /** The time at which the monitor began its round, or null while it waits for the next. */
+  private probedAtUs: number | null = null;
 
   constructor(members: readonly ProcessId[]) {
     this.endpoints = new EtcdEndpoints(members);
@@ -97,9 +118,10 @@ export class EtcdClient {
     return this.watchNow;
   }
 
-  /** The member that has the owner's unanswered write, and the time at which the client gives up if that member is silent. */
-  statusWrite(context: Pick<CaptureContext, 'env'>): { member: ProcessId; failsAtUs: number | null } | null {
-    const member = this.calls.values().find(({ purpose }) => purpose.for === 'status')?.member ?? null;
+  /** The member that has the request for which the owner stands still, and the time at which the client gives up if that member is silent. */
+  ownerRequest(context: Pick<CaptureContext, 'env'>): { member: ProcessId; failsAtUs: number | null } | null {
+    const isOwners = ({ purpose }: Call) => purpose.for === 'status' || purpose.for === 'take-over';
+    const member = this.calls.values().find(isOwners)?.member ?? null;
     if (member === null) return null;
     const sinceUs = this.silentSinceUs.get(member);
     return {
@@ -117,18 +139,23 @@ export class EtcdClient {
   }
 
   start(context: CaptureContext): void {
-    if (this.endpoints.members.length > 1)
-      setTimer(context, etcdTimeoutUs('healthInterval', context), 'ticdc.etcd-health');
+    if (this.endpoints.members.length === 1) return;
+    setTimer(context, etcdTimeoutUs('healthInterval', context), 'ticdc.etcd-health');
+    setTimer(context, etcdTimeoutUs('monitorInterval', context), 'ticdc.etcd-monitor');
   }
 
   /** Returns the purpose of the request that a response answers, or null if nobody waits for it. */
-  take(from: ProcessId, id: number): Purpose | null {
+  take(from: ProcessId, id: number, context: CaptureContext): Purpose | null {
     this.onHeard(from);
     const call = this.calls.get(id);
     if (call?.member !== from) return null;
     this.calls.delete(id);
-    if (call.purpose.for !== 'health') return call.purpose;
-    this.endpoints.add(from);
+    const { purpose } = call;
+    if (purpose.for === 'health') this.endpoints.add(from);
+    else if (purpose.for === 'probe') this.maybeEndRound(context);
+    else if (purpose.for === 'take-over' && purpose.readsLeft > 0)
+      this.call({ ...purpose, readsLeft: purpose.readsLeft - 1 }, readOf('owner', context), context);
+    else if (purpose.for !== 'members') return purpose;
     return null;
   }
 
@@ -143,7 +170,7 @@ export class EtcdClient {
     this.cancelWatch(context);
     this.watchRevision = 0;
     this.unsentLease = 0;
-    for (const [id, { purpose }] of this.calls) if (purpose.for !== 'health') this.calls.delete(id);
+    for (const [id, { purpose }] of this.calls) if (!isBackground(purpose)) this.calls.delete(id);
   }
 
   grant(ttlUs: number, context: CaptureContext): void {
@@ -165,6 +192,20 @@ export class EtcdClient {
   load(context: CaptureContext): void {
     const id = context.ids.next();
     this.call({ for: 'load' }, { kind: 'etcd.range', bytes: 32, id, key: CDC_PREFIX, prefix: true }, context);
+  }
+
+  /**
+   * Begins the reads of the owner with this revision. They go to the members in turn, so a silent member holds one of them. Returns false
+   * with a single member, where they are left out.
+   */
+  takeOver(revision: number, context: CaptureContext): boolean {
+    if (this.endpoints.members.length === 1) return false;
+    this.call(
+      { for: 'take-over', revision, readsLeft: TAKE_OVER_READS - 1 },
+      readOf('owner', context),
+      context,
+    );
+    return true;
   }
 
   watchFrom(startRevision: number, context: CaptureContext): void {
@@ -197,6 +238,7 @@ export class EtcdClient {
     this.connected = this.connected.filter((each) => each !== member);
     this.silentSinceUs.delete(member);
     this.recall(member);
+    this.maybeEndRound(context);
     if (this.leaseMember === member) this.leaseMember = null;
     if (this.watchMember === member) this.openWatch(null, context);
     if (this.retryAtUs !== null) return;
@@ -226,19 +268,27 @@ export class EtcdClient {
 
   onHealthTimer(context: CaptureContext): void {
     setTimer(context, etcdTimeoutUs('healthInterval', context), 'ticdc.etcd-health');
-    setTimer(context, etcdTimeoutUs('health', context), 'ticdc.etcd-health-timeout');
-    this.endpoints.beginCheck();
-    const checks = [...this.calls.values()].filter(({ purpose }) => purpose.for === 'health');
-    for (const member of this.endpoints.members) {
-      if (checks.some((check) => check.member === member)) continue;
-      const id = context.ids.next();
-      const request = { kind: 'etcd.range', bytes: 32, id, key: 'health', prefix: false } as const;
-      this.send({ for: 'health' }, request, member, context);
-    }
+    for (const member of this.endpoints.failed)
+      if (!this.has('health', member))
+        this.send({ for: 'health' }, readOf('health', context), member, context);
+    this.call({ for: 'members' }, readOf('members', context), context);
   }
 
-  onHealthTimeout(): void {
-    this.endpoints.endCheck();
+  /** Begins a round of the monitor, or ends the one whose probes have timed out. */
+  onMonitorTimer(context: CaptureContext): void {
+    const nowUs = context.ctx.monotonicUs();
+    const [intervalUs, probeUs] = [
+      etcdTimeoutUs('monitorInterval', context),
+      etcdTimeoutUs('probe', context),
+    ];
+    const waitUs = this.probedAtUs === null ? 0 : this.probedAtUs + probeUs - nowUs;
+    setTimer(context, waitUs > 0 ? waitUs : intervalUs, 'ticdc.etcd-monitor');
+    if (waitUs > 0) return;
+    for (const [id, { purpose }] of this.calls) if (purpose.for === 'probe') this.calls.delete(id);
+    this.maybeEndRound(context);
+    this.probedAtUs = nowUs;
+    for (const member of this.endpoints.members)
+      this.send({ for: 'probe' }, { ...readOf('health', context), serializable: true }, member, context);
   }
 
   clone(): EtcdClient {
@@ -249,6 +299,19 @@ export class EtcdClient {
     });
   }
 
+  private has(purpose: Purpose['for'], member?: ProcessId): boolean {
+    return this.calls
+      .values()
+      .some((call) => call.purpose.for === purpose && call.member === (member ?? call.member));
+  }
+
+  private maybeEndRound(context: CaptureContext): void {
+    if (this.probedAtUs === null || this.has('probe')) return;
+    this.probedAtUs = null;
+    // Only the member that gets this frequent request matters, so the model spares it the round to the leader.
+    this.call({ for: 'members' }, { ...readOf('members', context), serializable: true }, context);
+  }
+
   private onHeard(member: ProcessId): void {
     this.silentSinceUs.delete(member);
     if (!this.connected.includes(member)) this.connected = [...this.connected, member];
@@ -256,8 +319,10 @@ export class EtcdClient {
 
   private onSilent(member: ProcessId, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
-    const calls = [...this.calls.values()].filter((call) => call.member === member);
-    if (!this.silentSinceUs.has(member)) {
+    const calls = [...this.calls.values()].filter(
+      (call) => call.member === member && call.purpose.for !== 'probe' && call.purpose.for !== 'health',
+    );
+    if (!this.silentSinceUs.has(member) && (calls.length > 0 || this.watchMember === member)) {
       const sinceUs = Math.min(nowUs, ...calls.map(({ sentAtUs }) => sentAtUs));
       this.silentSinceUs.set(member, sinceUs);
       for (const name of ['watch', 'connection'] as const)
@@ -333,4 +398,13 @@ export class EtcdClient {
     this.calls.set(request.id, { purpose, request, member, sentAtUs: ctx.monotonicUs() });
     if (member !== null) ctx.send(member, request);
   }
+}
+
+function isBackground(purpose: Purpose): boolean {
+  return BACKGROUND.some((each) => each === purpose.for);
+}
+
+/** Returns a read whose result nobody needs. It costs what a real one does. */
+function readOf(key: string, { ids }: CaptureContext): EtcdRange {
+  return { kind: 'etcd.range', bytes: 32, id: ids.next(), key, prefix: false };
 }

@@ -2,14 +2,12 @@ import type { ProcessId } from '../../model/ids.ts';
 
 /**
  * The members of etcd as a capture's client sees them. gRPC gives each request to the next member that is connected
- * (etcd: client/v3/internal/resolver/resolver.go), and TiCDC takes members that fail its health check off the list
- * (tiflow: pkg/etcd/client.go, CreateRawEtcdClient).
+ * (etcd: client/v3/internal/resolver/resolver.go). TiCDC's health check waits 30 s for a silent member, so a failed request finds it first
+ * (tiflow: pkg/etcd/client.go, IsHealthy).
  */
 export class EtcdEndpoints {
   private usable: readonly ProcessId[];
   private turn = 0;
-  /** The members that have not answered the health check that is under way. */
-  private unanswered: readonly ProcessId[] = [];
 
   constructor(readonly members: readonly ProcessId[]) {
     this.usable = members;
@@ -27,7 +25,6 @@ export class EtcdEndpoints {
 
   add(member: ProcessId): void {
     this.usable = this.members.filter((each) => each === member || this.usable.includes(each));
-    this.unanswered = this.unanswered.filter((each) => each !== member);
   }
 
   remove(member: ProcessId): void {
@@ -39,14 +36,8 @@ export class EtcdEndpoints {
     if (this.usable.length === 0) this.usable = this.members;
   }
 
-  beginCheck(): void {
-    this.unanswered = this.members;
-  }
-
-  /** Takes the members that have not answered off the list, unless that would leave none. */
-  endCheck(): void {
-    const healthy = this.usable.filter((each) => !this.unanswered.includes(each));
-    if (healthy.length > 0) this.usable = healthy;
+  get failed(): readonly ProcessId[] {
+    return this.members.filter((each) => !this.usable.includes(each));
   }
 
   clone(): EtcdEndpoints {

@@ -21,6 +21,7 @@ test('goes on after a refused write, though the watch never shows the revision o
   const context = testContext(ctx, CONFIG);
   const etcd = new EtcdClient(['etcd-1']);
   const owner = new Owner(2, ownerKey(1));
+  owner.start(mirror, context);
   const stop = (): EtcdTxn => {
     ctx.sent.length = 0;
     owner.setChangefeed({ kind: 'ticdc.set-changefeed', bytes: 64, changefeed: 'cf-1', to: 'stopped' });
@@ -31,7 +32,7 @@ test('goes on after a refused write, though the watch never shows the revision o
     );
   };
   const { id } = stop();
-  const purpose = must(etcd.take('etcd-1', id), 'what was asked');
+  const purpose = must(etcd.take('etcd-1', id, context), 'what was asked');
   if (purpose.for !== 'status') throw new Error(purpose.for);
   // PD's own keys have advanced the revision meanwhile, which a watch on the captures' keys does not report.
   const refused: EtcdTxnResponse = {

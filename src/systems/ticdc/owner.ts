@@ -43,6 +43,7 @@ export class Owner {
   private retries = new Retries();
   private lifecycle = new Lifecycle(this.clock, this.gc, this.retries);
   private writer: StatusWriter;
+  private hasStarted = false;
   private isAskedToResign = false;
   /** By changefeed, the time at which the owner last announced the checkpoint to the target's readers. */
   private announcedUs = new Map<ChangefeedId, number>();
@@ -62,9 +63,9 @@ export class Owner {
     this.isAskedToResign = true;
   }
 
-  /** True if the owner was asked to resign, and is free to. Like every request, that waits while a write to etcd is unanswered. */
+  /** True if the owner was asked to resign, and is free to. Like every request, that waits while the owner waits for etcd. */
   get resigns(): boolean {
-    return this.isAskedToResign && !this.writer.isBusy;
+    return this.isAskedToResign && !this.waitsForEtcd;
   }
 
   moveSpan(message: MoveSpan): void {
@@ -84,7 +85,7 @@ export class Owner {
    * follow once one has begun (tiflow: cdc/owner/owner.go, handleDrainCaptures). Unlike TiCDC, an idle capture is marked as drained too.
    */
   mayDrain(process: ProcessId, mirror: Mirror): boolean {
-    if (this.writer.isBusy) return false;
+    if (this.waitsForEtcd) return false;
     const running = mirror.changefeeds().flatMap(({ id }) => {
       const state = mirror.status(id)?.status.state;
       if (state === undefined || !(isRunning(state) || state === 'pending')) return [];
@@ -95,7 +96,8 @@ export class Owner {
     return running.every(({ isAsked }) => isAsked) || running.some((each) => each.isAsked && each.hasSpans);
   }
 
-  followCaptures(mirror: Mirror, context: CaptureContext): void {
+  start(mirror: Mirror, context: CaptureContext): void {
+    this.hasStarted = true;
     this.roster = followRoster(this.roster, mirror.captures(), context);
   }
 
@@ -110,8 +112,8 @@ export class Owner {
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
     // The tick waits for its transaction, so no heartbeat carries a new barrier meanwhile (tiflow: pkg/orchestrator/etcd_worker.go, Run).
-    if (this.writer.isBusy) return [];
-    this.followCaptures(mirror, context);
+    if (this.waitsForEtcd) return [];
+    this.roster = followRoster(this.roster, mirror.captures(), context);
     const outgoingMessages: OwnerMessage[] = [];
     if (this.writer.isAheadOf(mirror)) return outgoingMessages;
     for (const spec of mirror.changefeeds()) {
@@ -283,10 +285,15 @@ export class Owner {
     copy.gc = this.gc.clone();
     copy.retries = this.retries.clone();
     copy.lifecycle = this.lifecycle.clone(copy.clock, copy.gc, copy.retries);
+    copy.hasStarted = this.hasStarted;
     copy.isAskedToResign = this.isAskedToResign;
     copy.writer = this.writer.clone();
     copy.announcedUs = new Map(this.announcedUs);
     return copy;
+  }
+
+  private get waitsForEtcd(): boolean {
+    return !this.hasStarted || this.writer.isBusy;
   }
 
   /** Drops all state of a removed changefeed, so that its name can be reused, and starts deleting its redo log. */

@@ -256,9 +256,17 @@ export class Table {
     this.become(this.stateNow === 'Replicating' ? 'Stopping' : 'Stopped', context);
   }
 
-  /** Moves from Stopping to Stopped once no write is in flight. */
-  maybeStopped(context: CaptureContext): void {
+  /**
+   * Moves from Stopping to Stopped once no write is in flight. In TiCDC, only a connection can discard a waiting transaction, and the
+   * `siblings` on this capture share the connections. So a backlog also waits for their retries (tiflow: cdc/sink/dmlsink/txn/worker.go).
+   */
+  maybeStopped(siblings: ReadonlyMap<string, Table>, context: CaptureContext): void {
     if (this.stateNow !== 'Stopping' || (this.sink?.unanswered ?? 0) > 0) return;
+    if (
+      this.sink?.needsConnection === true &&
+      siblings.values().some(({ sink }) => sink?.isRetrying === true)
+    )
+      return;
     this.sink = null;
     this.become('Stopped', context);
   }

@@ -10,8 +10,8 @@ export interface CaptureWaits {
   readonly capture: CaptureId | null;
   /** The members of etcd that have the capture's requests, its watch and its keep-alives. */
   readonly etcd: readonly ProcessId[];
-  /** The owner's unanswered write, during which it does nothing else. `failsAtUs` is null unless the member is silent. */
-  readonly statusWrite: { readonly member: ProcessId; readonly failsAtUs: SimTime | null } | null;
+  /** The owner's unanswered request to etcd, during which it does nothing else. `failsAtUs` is null unless the member is silent. */
+  readonly ownerRequest: { readonly member: ProcessId; readonly failsAtUs: SimTime | null } | null;
   /** The member of the upstream PD that the capture uses. */
   readonly pd: ProcessId;
   readonly spans: readonly SpanWaits[];

@@ -84,6 +84,12 @@ export class ServerRequest {
     return this.current !== null && this.current.error === undefined;
   }
 
+  /** True if a try of the pending request has failed. */
+  get isRetrying(): boolean {
+    const { current } = this;
+    return current !== null && (current.tries > 1 || current.broken || current.error !== undefined);
+  }
+
   /** The step that was sent last, unless the server has refused it. */
   get unansweredStep(): Message | undefined {
     return this.unanswered ? this.current?.steps[this.current.step] : undefined;

@@ -47,6 +47,10 @@ export interface SpanSink {
   readonly bytes?: number;
   /** The number of requests that may still take effect. */
   readonly unanswered: number;
+  /** True if the sink holds transactions that no database connection has taken yet. */
+  readonly needsConnection?: boolean;
+  /** True if a batch has failed, and keeps its database connection busy with further tries. */
+  readonly isRetrying?: boolean;
   /** The error that stopped the sink, if any. It restarts the changefeed. */
   readonly failure?: SinkError | null;
   /** The error that interrupted the sink, if any. The sink retries by itself. */

@@ -95,6 +95,14 @@ export class SqlSink implements SpanSink {
     return this.lanes.filter(({ request }) => request.pending).length;
   }
 
+  get needsConnection(): boolean {
+    return this.dispatch.queued.length > 0;
+  }
+
+  get isRetrying(): boolean {
+    return this.lanes.some(({ request }) => request.isRetrying);
+  }
+
   get awaited(): readonly AwaitedReply[] {
     const {
       error,
