@@ -100,6 +100,7 @@ test('Explain, a path’s ending and the list all lead to the next lesson', asyn
   await expect(page.locator('[data-path=basics]')).toHaveAttribute('data-path-step', '5');
   await open(page, '#/design/undo/5?stop=3');
   await expectStop(page, 3);
+  await page.getByText('Which claims hold?').click();
   await page.getByText('Next lesson: Partial checkpoints').click();
   await expect(page.locator('[data-path=partial-checkpoints]')).toBeVisible();
   await page.goto('./#/course');

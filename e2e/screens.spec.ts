@@ -68,6 +68,7 @@ const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
     ],
   ],
   course: 'a list',
+  claims: 'a table, whose rows open as runs',
   builder: 'a form, whose run is shared once it is opened',
   layouts: 'a table, whose cells open as runs',
   hunt: 'a search, whose find opens as a run',

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { runnerImport } from 'vite';
 import { root } from './sources.mjs';
 
-/** `npm run docs`: writes the generated pages of docs/reference/, the known bugs, the tables of docs/validation.md, and the page's meanings of settings. Vite loads the generator, since Node cannot strip the parameter properties of the classes that it imports. */
+/** `npm run docs`: writes the generated pages of docs/reference/, the known bugs, the tables of docs/validation.md and of the designs' claims, and the page's meanings of settings. Vite loads the generator, since Node cannot strip the parameter properties of the classes that it imports. */
 
 /** @type {{ module: typeof import('./reference/pages.ts') }} */
 const { module } = await runnerImport(path.join(root, 'scripts/reference/pages.ts'), { root });

@@ -1,3 +1,5 @@
+import { assert } from '../../src/base/assert.ts';
+
 /** The pieces of a generated page. A block is a string, and an empty one is left out. */
 
 export const code = (text: string | number): string => `\`${text}\``;
@@ -53,4 +55,14 @@ export const fenced = (language: string, ...lines: readonly string[]): string =>
 export function page(title: string, intro: string, blocks: readonly string[]): string {
   const origin = '_`npm run docs` generates this page from the code. Do not edit it._';
   return [`# ${title}`, intro, origin, ...blocks].filter((block) => block !== '').join('\n\n');
+}
+
+/** Replaces the generated section `name` of a page that is otherwise written by hand. */
+export function withSection(text: string, [name, content]: [string, string]): string {
+  const section = new RegExp(
+    `(?<=<!-- npm run docs: begin ${name} -->\n).*?(?=<!-- npm run docs: end -->)`,
+    's',
+  );
+  assert(section.test(text), `the page marks its generated section "${name}"`);
+  return text.replace(section, () => `\n${content}\n\n`);
 }

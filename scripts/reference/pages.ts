@@ -1,7 +1,9 @@
 import { format } from 'oxfmt';
+import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { readSource } from '../sources.mjs';
 import { actionsPage } from './actions.ts';
 import { checksPage } from './checks.ts';
+import { DESIGN_PAGES, designPage } from './claims.ts';
 import { commandsPage } from './commands.ts';
 import { faultsPage } from './faults.ts';
 import { glossaryPage } from './glossary.ts';
@@ -42,6 +44,7 @@ function generated(file: string, write: () => string | Promise<string>) {
 export const PAGES = [
   ...Object.entries(WRITERS).map(([name, write]) => generated(`docs/reference/${name}.md`, write)),
   generated('docs/protocols/known-bugs.md', knownBugsPage),
+  ...PUBLISHED_DESIGN_IDS.map((design) => generated(DESIGN_PAGES[design], () => designPage(design))),
   generated('docs/validation.md', validationPage),
   generated('src/scenario/trade-off/meanings.json', meaningsJson),
 ];

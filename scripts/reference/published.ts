@@ -9,7 +9,7 @@ import { PUBLISHED_MEASUREMENTS, PUBLISHED_IDS } from '../../src/scenario/publis
 import type { PublishedId } from '../../src/scenario/published/rows.ts';
 import { simulatedRangeText } from '../../src/scenario/published/simulated.ts';
 import { readSource } from '../sources.mjs';
-import { table } from './markdown.ts';
+import { table, withSection } from './markdown.ts';
 import { measuredSections } from './measured.ts';
 
 /** docs/validation.md, with its sections of measured and published results written anew. */
@@ -19,15 +19,6 @@ export async function validationPage(): Promise<string> {
   const links = await Promise.all(PUBLISHED_IDS.map((id) => publishedLinksOf(id, text)));
   const published = `${table(head, PUBLISHED_IDS.map(publishedCellsOf))}\n\n${links.flat().join('\n')}`;
   return Object.entries({ ...measuredSections(), published }).reduce(withSection, text);
-}
-
-function withSection(page: string, [name, content]: [string, string]): string {
-  const section = new RegExp(
-    `(?<=<!-- npm run docs: begin ${name} -->\n).*?(?=<!-- npm run docs: end -->)`,
-    's',
-  );
-  assert(section.test(page), `docs/validation.md marks its generated section "${name}"`);
-  return page.replace(section, () => `\n${content}\n\n`);
 }
 
 function publishedCellsOf(id: PublishedId): string[] {

@@ -6,11 +6,18 @@ import { LIMITS } from '../document/limits.ts';
 import { parseScenario } from '../document/parse.ts';
 import { omitDefaults } from '../document/omit-defaults.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
+import type { PublishedDesignId } from '../library/designs.ts';
 import { LEGACY_TUTORIAL_CHAPTERS } from '../library/former-chapters.ts';
 import { libraryDoc } from '../library/index.ts';
 import { SCREEN_TOUR_LESSON } from '../library/lessons/this-screen.ts';
 import { scenarioOfLesson } from '../library/path-runs.ts';
-import { LEARNING_PATH_IDS, stepHref, stepsOfLearningPath, type PathStepRef } from '../library/paths.ts';
+import {
+  claimsHref,
+  LEARNING_PATH_IDS,
+  stepHref,
+  stepsOfLearningPath,
+  type PathStepRef,
+} from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
 import { DISPLAY_CHOICE_URL_PARAMS } from './display-choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
@@ -28,6 +35,7 @@ export type PageAddress =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
   | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathStepRef)
+  | { readonly kind: 'claims'; readonly design: PublishedDesignId }
   | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** The screen that searches for a run that violates a check. Without a `rule` to switch off, it searches random scenarios. */
@@ -78,6 +86,7 @@ function paramsOf(address: PageAddress): string[] {
 
 function pathOf(address: Exclude<PageAddress, RunAddress>): string {
   if (address.kind === 'path') return stepHref(address).slice(2);
+  if (address.kind === 'claims') return claimsHref(address.design).slice(2);
   if (address.kind === 'hunt' && address.rule !== null) return `hunt/${address.rule}`;
   return address.kind === 'home' ? '' : address.kind;
 }
@@ -152,6 +161,8 @@ function readStep(path: string, params: Route['params']): Result<PageAddress> {
   const learningPathId = LEARNING_PATH_IDS.find((each) => each === id);
   if (learningPathId === undefined)
     return fail(`link: expected one of ${LEARNING_PATH_IDS.join(', ')} after #/design/`);
+  if (rest.join('/') === 'claims' && learningPathId !== 'basics')
+    return ok({ kind: 'claims', design: learningPathId });
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
   const lessonParams = readLessonParams(params);
   if (!lessonParams.ok) return lessonParams;

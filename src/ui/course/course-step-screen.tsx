@@ -1,6 +1,12 @@
 import { Check, ChevronRight } from 'lucide-react';
-import { PUBLISHED_DESIGNS } from '../../scenario/library/designs.ts';
-import type { PathStepRef } from '../../scenario/library/paths.ts';
+import { Suspense } from 'react';
+import { PUBLISHED_DESIGNS, type PublishedDesignId } from '../../scenario/library/designs.ts';
+import {
+  claimsHref,
+  stepsOfLearningPath,
+  type LearningPathId,
+  type PathStepRef,
+} from '../../scenario/library/paths.ts';
 import { BreakRuleScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -10,6 +16,7 @@ import type { Screen } from '../state/screen.ts';
 import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
 import { RaftBasicsSceneView } from './scene/basics-scene-view.tsx';
 import './course.css';
@@ -21,23 +28,34 @@ const LONGER_TITLE_PX = 130;
 /** The width of the header without the step buttons. If the window is too narrow for both, the buttons get a row of their own. */
 const HEADER_WIDTH_PX = 690;
 
-/** The screen for one step of the course: its lesson, below a navigation bar of the path's steps. */
-export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
-  const { design, step, brokenRule } = screen;
+const ClaimsTable = lazyWithPrefetch(async () => (await import('./claims/claims-table.tsx')).ClaimsTable);
+
+type CourseScreen = Extract<Screen, { kind: 'path' | 'claims' }>;
+
+/** A button's label and action. */
+interface Way {
+  readonly label: string;
+  readonly open: () => void;
+}
+
+/** The screen for one step of the course: its lesson, or a design's claims, below a navigation bar of the path's steps. */
+export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
+  const { design } = screen;
   const page = usePage();
   const isEmbedded = useUi(({ embed }) => embed !== null);
-  const ofScene = useUi(({ lesson }) => (lesson?.panes.showsWrites ? lesson : null));
-  const names = Object.values(say.paths.steps[design]);
-  const stepsWidthPx = names.length * STEP_BUTTON_PX;
+  const steps = stepsOf(page, design);
+  const step = screen.kind === 'claims' ? steps.length : screen.step;
+  const stepsWidthPx = steps.length * STEP_BUTTON_PX;
   const isInHeader = useWindowSize().w >= HEADER_WIDTH_PX + stepsWidthPx && !isEmbedded;
-  const next = wayOn(page, screen, isEmbedded);
-  const tradeOff = step === names.length &&
-    design !== 'basics' && {
-      label: say.tradeOff.name,
-      open: () => page.openFragment(`#/${PUBLISHED_DESIGNS[design].stories[0]}?vary`),
-    };
+  const nextStep = steps[step];
+  const next = nextStep
+    ? { ...nextStep, label: say.paths.nextStep(nextStep.label) }
+    : wayAfterPath(page, design, isEmbedded);
   const title =
     isInHeader && design !== 'basics' ? say.paths.of(lessonPathName(design)) : lessonPathName(design);
+  const copyClaims = screen.kind === 'claims' && (
+    <WayButton label={say.header.copyLink} open={() => void page.copyLink(screen)} className="btn btn-ink" />
+  );
   const stepButtons = (
     <div
       className="course-steps"
@@ -45,7 +63,7 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
       data-path-step={step}
       data-row={!isInHeader || undefined}
     >
-      <Steps {...{ design, step, names }} />
+      <Steps {...{ design, step, steps }} />
       <button
         type="button"
         className="btn btn-ghost"
@@ -61,47 +79,64 @@ export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: '
   return (
     <>
       {!isEmbedded && (
-        <HeaderBar title={title} ownPx={stepsWidthPx + LONGER_TITLE_PX}>
+        <HeaderBar
+          title={title}
+          hasLink={copyClaims === false}
+          link={copyClaims}
+          ownPx={stepsWidthPx + LONGER_TITLE_PX}
+        >
           {isInHeader && stepButtons}
         </HeaderBar>
       )}
       {!isInHeader && stepButtons}
-      {brokenRule === null ? (
-        <LessonView
-          scene={ofScene !== null && <RaftBasicsSceneView lesson={ofScene} />}
-          onward={tradeOff === false ? next : tradeOff}
-          ending={
-            tradeOff !== false && (
-              <button type="button" className="btn explain" onClick={next.open}>
-                {next.label}
-              </button>
-            )
-          }
-          openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
-        />
+      {screen.kind === 'path' ? (
+        <StepLesson screen={screen} next={next} />
       ) : (
-        <BreakRuleScreen key={brokenRule} rule={brokenRule} header={false} />
+        <Suspense fallback={<span hidden data-screen-loading="" />}>
+          <ClaimsTable design={screen.design}>
+            <WayButton {...wayToTradeOff(page, screen.design)} className="btn" />
+            <WayButton {...next} className="btn btn-ink" />
+          </ClaimsTable>
+        </Suspense>
       )}
     </>
   );
 }
 
-function Steps({ design, step, names }: PathStepRef & { names: readonly string[] }) {
+function StepLesson({ screen, next }: { screen: Extract<Screen, { kind: 'path' }>; next: Way }) {
+  const { design, step, brokenRule } = screen;
   const page = usePage();
+  const ofScene = useUi(({ lesson }) => (lesson?.panes.showsWrites ? lesson : null));
+  if (brokenRule !== null) return <BreakRuleScreen key={brokenRule} rule={brokenRule} header={false} />;
+  const endsDesign = design !== 'basics' && step === stepsOfLearningPath(design).length;
+  return (
+    <LessonView
+      scene={ofScene !== null && <RaftBasicsSceneView lesson={ofScene} />}
+      onward={endsDesign ? wayToTradeOff(page, design) : next}
+      ending={endsDesign && <WayButton {...next} label={say.paths.toClaims} className="btn explain" />}
+      openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
+    />
+  );
+}
+
+function WayButton({ label, open, className }: Way & { className: string }) {
+  return (
+    <button type="button" className={className} onClick={open}>
+      {label}
+    </button>
+  );
+}
+
+function Steps({ design, step, steps }: PathStepRef & { steps: readonly Way[] }) {
   return (
     <nav aria-label={say.paths.title} className="course-parts">
-      {names.map((name, index) => {
+      {steps.map(({ label, open }, index) => {
         const stepRef = { design, step: index + 1 };
         const isCurrentStep = stepRef.step === step;
         return (
-          <button
-            key={name}
-            type="button"
-            aria-current={isCurrentStep ? 'step' : undefined}
-            onClick={() => page.openStep(stepRef)}
-          >
+          <button key={label} type="button" aria-current={isCurrentStep ? 'step' : undefined} onClick={open}>
             <b aria-hidden="true">{!isCurrentStep && isLessonFinished(stepRef) ? <Check /> : stepRef.step}</b>
-            <span>{name}</span>
+            <span>{label}</span>
           </button>
         );
       })}
@@ -109,14 +144,26 @@ function Steps({ design, step, names }: PathStepRef & { names: readonly string[]
   );
 }
 
-/**
- * Returns the label and action of the Next button: the next step, the next path, or finally the course's list. An embedded page has no
- * list, and restarts at Basics.
- */
-function wayOn(page: Page, { design, step }: PathStepRef, isEmbedded: boolean) {
-  const name = Object.values(say.paths.steps[design])[step];
-  if (name !== undefined)
-    return { label: say.paths.nextStep(name), open: () => page.openStep({ design, step: step + 1 }) };
+/** Returns a path's lessons and, for a design, its claims. */
+function stepsOf(page: Page, design: LearningPathId): Way[] {
+  const lessons = Object.values(say.paths.steps[design]).map((label, index) => ({
+    label,
+    open: () => page.openStep({ design, step: index + 1 }),
+  }));
+  return design === 'basics'
+    ? lessons
+    : [...lessons, { label: say.paths.claims, open: () => page.openFragment(claimsHref(design)) }];
+}
+
+function wayToTradeOff(page: Page, design: PublishedDesignId): Way {
+  return {
+    label: say.tradeOff.name,
+    open: () => page.openFragment(`#/${PUBLISHED_DESIGNS[design].stories[0]}?vary`),
+  };
+}
+
+/** Returns the way to the next path, or finally to the course's list. An embedded page has no list, and restarts at Basics. */
+function wayAfterPath(page: Page, design: LearningPathId, isEmbedded: boolean): Way {
   const stepRef: PathStepRef | null =
     lessonAfterPath(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
   return stepRef === null

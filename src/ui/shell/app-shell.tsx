@@ -132,6 +132,8 @@ function CurrentScreen() {
   );
   if (screen.kind === 'hunt') return withErrorBoundary(<HuntScreen request={screen.request} />, null);
   if (screen.kind === 'course') return <CourseScreen />;
+  if (screen.kind === 'claims')
+    return withErrorBoundary(<Path screen={screen} />, <HeaderBar title="" hasLink={false} />);
   if (screen.kind === 'layouts') {
     const loadingHeader = <HeaderBar title={say.header.layouts} hasLink={false} />;
     return screen.request === 'address'

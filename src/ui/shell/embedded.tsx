@@ -31,11 +31,12 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
   const tool = toolOfView(view);
   const screen = useUi((state) => state.screen);
   const rule = view === 'story' ? brokenRuleOf(screen) : null;
-  const hasLesson = useUi(({ lesson }) => lesson !== null);
-  const isLessonOrRuleView = useUi((state) => lessonIfOpen(state) !== null) || rule !== null;
+  const showsClaims = screen.kind === 'claims';
+  const hasLesson = useUi(({ lesson }) => lesson !== null) || showsClaims;
+  const isLessonOrRuleView = useUi((state) => lessonIfOpen(state) !== null) || rule !== null || showsClaims;
   const standaloneView =
     rule === null ? <LessonView /> : <BreakScreen key={rule} rule={rule} header={false} onward={false} />;
-  const framedView = screen.kind === 'path' ? <Path screen={screen} /> : standaloneView;
+  const framedView = screen.kind === 'path' || showsClaims ? <Path screen={screen} /> : standaloneView;
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
@@ -54,7 +55,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
               )}
             </StoryView>
           )}
-          {isDocked && rule === null ? (
+          {isDocked && rule === null && !showsClaims ? (
             <Dock />
           ) : (
             <div className="embedded-strip" hidden={isLessonOrRuleView}>

@@ -1,6 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
 
 /** Where to search for a failing run: with one rule off, in one scenario, or in randomly generated scenarios and races. */
@@ -27,6 +28,8 @@ export type Screen =
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
   | (PathStepRef & { readonly kind: 'path'; readonly brokenRule: string | null })
+  /** The table of claims that ends a design's lessons. */
+  | { readonly kind: 'claims'; readonly design: PublishedDesignId }
   /** After every edit, the scenario builder runs the scenario again up to `moment`, or to its end if that is earlier. */
   | { readonly kind: 'builder'; readonly from: BuilderStartingPoint; readonly moment: SimTime }
   /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
@@ -63,7 +66,7 @@ export function withoutHuntScreen(screen: Screen): Screen {
 }
 
 export function screenHidesRun({ kind }: Screen): boolean {
-  return kind === 'hunt' || kind === 'builder' || kind === 'course' || kind === 'layouts';
+  return ['hunt', 'builder', 'course', 'claims', 'layouts'].includes(kind);
 }
 
 export function withoutBrokenRuleScreen(screen: Screen): Screen {

@@ -27,7 +27,7 @@ export interface Shown {
 /** Returns what the screen shows; null while that is not known. */
 export function shownOf(state: UiState): Shown | null {
   const { screen, history, tradeOff, brokenRun } = state;
-  if (screen.kind === 'course') return { address: { kind: 'course' }, run: null };
+  if (screen.kind === 'course' || screen.kind === 'claims') return { address: screen, run: null };
   if (screen.kind === 'layouts')
     return screen.request === 'address'
       ? null

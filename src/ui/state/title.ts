@@ -7,6 +7,7 @@ import type { UiState } from './store.ts';
  * design.
  */
 export function pageTitleOf({ screen, scenario }: UiState): string {
+  if (screen.kind === 'claims') return `${lessonPathName(screen.design)} · ${say.paths.claims}`;
   if (screen.kind !== 'path') return translateStory(scenario?.id, scenario?.title ?? '');
   const { design, step } = screen;
   return `${lessonPathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;

@@ -12,6 +12,7 @@ import { engineEn } from './en/engine.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 import type { BugStrings } from './en/bugs.ts';
+import type { ClaimStrings } from './en/claims.ts';
 import type { ForkStrings } from './en/fork/index.ts';
 import type { MenuStrings } from './en/menu.ts';
 import type { MessageStrings } from './en/messages.ts';
@@ -51,6 +52,7 @@ export interface Translations {
   readonly messages: MessageStrings;
   readonly form: FormStrings;
   readonly bugs: BugStrings;
+  readonly claims: ClaimStrings;
   readonly menu: MenuStrings;
   readonly tries: TriesStrings;
   story(id: string, text: string): string | undefined;
@@ -115,7 +117,7 @@ export function translateStory(id: string | undefined, text: string): string {
  * visit need not load them.
  */
 export function lazyStrings<
-  Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'tries' | 'waterfall',
+  Part extends 'bugs' | 'claims' | 'fork' | 'form' | 'menu' | 'messages' | 'tries' | 'waterfall',
 >(part: Part, inEnglish: Translations[Part]): Translations[Part] {
   return catalogues?.[part] ?? inEnglish;
 }

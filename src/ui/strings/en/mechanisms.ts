@@ -8,6 +8,8 @@ export const designLessonStringsEn = {
     title: 'How it works',
     of: (design: string) => `${design}: how it works`,
     nextStep: (name: string) => `Next: ${name}`,
+    claims: 'Claims',
+    toClaims: 'Which claims hold?',
     steps: {
       basics: { 1: 'Write', 2: 'Power cut', 3: 'Election', 4: 'Votes', 5: 'Split', 6: 'Merge' },
       'rawkv-cdc': { 1: 'Problem', 2: 'Max ts', 3: 'Break it', 4: 'The test', 5: 'Result' },

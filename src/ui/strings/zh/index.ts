@@ -9,6 +9,7 @@ import { STORIES_ZH } from './stories/index.ts';
 import { LESSONS_ZH } from './lessons/index.ts';
 import { forkZh } from './fork/index.ts';
 import { waterfallZh } from './waterfall.ts';
+import { claimsZh } from './claims.ts';
 import { formZh } from './form.ts';
 import { menuZh } from './menu.ts';
 import { messagesZh } from './messages.ts';
@@ -24,6 +25,7 @@ export const translationsZh: Translations = {
   waterfall: waterfallZh,
   form: formZh,
   bugs: bugsZh,
+  claims: claimsZh,
   menu: menuZh,
   messages: messagesZh,
   tries: triesZh,

@@ -9,6 +9,8 @@ export const designLessonStringsZh: TranslationOf<typeof english> = {
     title: '工作原理',
     of: (design) => `${design}：工作原理`,
     nextStep: (name) => `下一步：${name}`,
+    claims: '论断',
+    toClaims: '哪些论断成立？',
     steps: {
       basics: { 1: '写入', 2: '断电', 3: '选举', 4: '投票', 5: '分裂', 6: '合并' },
       'rawkv-cdc': { 1: '问题', 2: 'Max ts', 3: '反例', 4: '验证', 5: '结果' },

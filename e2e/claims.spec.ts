@@ -1,0 +1,37 @@
+import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
+import { claimsHref } from '../src/scenario/library/paths.ts';
+import { claimLinksOf } from '../src/ui/course/claims/links.ts';
+import { expect, freshTest } from './helpers.ts';
+import { expectStop } from './lessons.ts';
+
+freshTest(
+  'a design ends with its claims, and Back returns to them from a claim’s moment',
+  async ({ page }) => {
+    await page.goto('./#/design/undo/5?stop=3');
+    await page.getByRole('button', { name: 'Which claims hold?' }).click();
+    const row = page.locator('[data-claim=rollBack]');
+    await expect(row.locator('[data-verdict]')).toHaveText('Yes');
+    await expect(page.locator('[data-claim=rto] [data-verdict]')).toHaveText('The model cannot tell');
+    await row.getByRole('link').click();
+    await expectStop(page, 6);
+    await page.goBack();
+    await expect(row).toBeVisible();
+    await page.reload();
+    await page.getByRole('main').getByRole('button', { name: /^Next/ }).click();
+    await expect(page.locator('[data-path]')).toHaveAttribute('data-path', 'partial-checkpoints');
+  },
+);
+
+for (const design of PUBLISHED_DESIGN_IDS)
+  freshTest(`in a narrow embed, each claim of ${design} opens its run @full`, async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem('raftide.language', 'zh'));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`./?embed=v1&view=story${claimsHref(design)}`);
+    for (const [id] of claimLinksOf(design)) {
+      await expect(page.locator('[data-claim]')).toHaveCount(claimLinksOf(design).length);
+      expect(await page.getByRole('main').evaluate((main) => main.scrollWidth)).toBe(390);
+      await page.locator(`[data-claim=${id}] a`).click();
+      await expect(page.locator('[data-view=story], [data-view=trade-off]').first()).toBeVisible();
+      await page.reload();
+    }
+  });

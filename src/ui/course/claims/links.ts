@@ -1,0 +1,54 @@
+import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
+
+const THROUGHPUT_PLOT =
+  '--over workload.threads=4,16,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
+
+/** Each published design's claims in order, each with the link to a moment that shows it. Its figures are measured in that link's run. */
+export const CLAIM_LINKS = {
+  'rawkv-cdc': {
+    maxTs: '#/design/rawkv-cdc/1?stop=6',
+    secondValue: '#/design/rawkv-cdc/4?stop=4',
+    backup: '#/br-restore-then-follow?t=10s',
+    rawLag: '#/design/rawkv-cdc/5?stop=2',
+    latency: '#/design/rawkv-cdc/5?stop=3',
+    throughput: `#/ycsb-a?vary=${THROUGHPUT_PLOT.replaceAll(' ', '%20')}`,
+  },
+  ticdc: {
+    watermark: '#/design/ticdc/2?stop=4',
+    commitOrder: '#/design/ticdc/6?stop=4',
+    duplicates: '#/mq-consumer?t=7.5s',
+    sinks: '#/design/ticdc/4?stop=1',
+    moves: '#/design/ticdc/5?stop=3',
+    failover: '#/design/ticdc/5?stop=6',
+  },
+  undo: {
+    tsoMap: '#/design/undo/2?stop=3',
+    rollBack: '#/design/undo/3?stop=6',
+    undoSql: '#/design/undo/3?stop=2',
+    rpo: '#/design/undo/5?stop=2',
+    rto: '#/dr-undo?t=9s',
+  },
+  'partial-checkpoints': {
+    slowView: '#/design/partial-checkpoints/5?stop=2',
+    barrierStream: '#/ckpt-barrier-rpc?t=6.5s',
+    viewLog: '#/design/partial-checkpoints/2?stop=2',
+    policies: '#/design/partial-checkpoints/3?stop=3',
+    unconnected: '#/ckpt-two-databases?t=5.4s',
+    connected: '#/design/partial-checkpoints/4?stop=3',
+  },
+  'follower-replication': {
+    traffic: '#/design/follower-replication/5?stop=1',
+    ownLog: '#/design/follower-replication/5?stop=2',
+    deadAgent: '#/design/follower-replication/3?stop=2',
+    zones: '#/fr-zone-change?t=4.9s',
+    diskRead: '#/design/follower-replication/2?stop=5',
+  },
+} as const satisfies Record<PublishedDesignId, Record<string, string>>;
+
+export type ClaimId = {
+  [Design in PublishedDesignId]: keyof (typeof CLAIM_LINKS)[Design];
+}[PublishedDesignId];
+
+export function claimLinksOf(design: PublishedDesignId): readonly (readonly [ClaimId, string])[] {
+  return Object.entries(CLAIM_LINKS[design]) as [ClaimId, string][];
+}

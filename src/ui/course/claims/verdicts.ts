@@ -1,0 +1,70 @@
+import { OVERHEAD_GOAL_PERCENT } from '../../strings/en/designs.ts';
+import type { ClaimId } from './links.ts';
+import MEASURED from './measured.json' with { type: 'json' };
+
+/** By claim, the figures that `tests/figures/claims.test.ts` has measured. */
+export type ClaimFigures = typeof MEASURED;
+
+/** `unknown` means that the figure rests on an assumption of the model, and says little about a real cluster. */
+export type Verdict = 'holds' | 'partly' | 'fails' | 'unknown';
+
+/** The words of each claim in one language. */
+export type ClaimWords = {
+  readonly [Id in ClaimId]: {
+    readonly claim: string;
+    /** A sentence, or the rows of a table of variants, its heads first. */
+    readonly figure: (figures: ClaimFigures[Id]) => string | readonly (readonly string[])[];
+    readonly simplified: string;
+  };
+};
+
+const holdsIf = (isTrue: boolean): Verdict => (isTrue ? 'holds' : 'fails');
+
+/** Only a cost that is too high even for idle stores would be the protocol's. The others follow from assumed CPU times. */
+const ofOverhead = ({ percent }: { percent: number }): Verdict =>
+  Math.abs(percent) < OVERHEAD_GOAL_PERCENT ? 'unknown' : 'fails';
+
+const BANK_SUM = 1_000;
+
+const JUDGES: { readonly [Id in ClaimId]: (figures: ClaimFigures[Id]) => Verdict } = {
+  maxTs: ({ failing }) => holdsIf(failing === 0),
+  secondValue: ({ wrong }) => holdsIf(wrong === 0),
+  backup: ({ wrong }) => holdsIf(wrong === 0),
+  rawLag: ({ productionS }) => holdsIf(productionS < 60),
+  latency: ofOverhead,
+  throughput: ofOverhead,
+
+  watermark: ({ disordered, sum }) => holdsIf(disordered === 0 && sum === BANK_SUM),
+  commitOrder: ({ expected, replaySum, finalSum }) =>
+    finalSum === expected && replaySum !== expected ? 'partly' : holdsIf(finalSum === expected),
+  duplicates: ({ repeated, rows, equal }) => holdsIf(repeated > 0 && equal === rows),
+  sinks: ({ targets, equal }) => holdsIf(equal === targets),
+  moves: ({ tables, captures, most }) => holdsIf(most === Math.ceil(tables / captures)),
+  failover: ({ lacking }) => holdsIf(lacking === 0),
+
+  tsoMap: ({ syncpoints, unequal }) => holdsIf(syncpoints > 0 && unequal === 0),
+  rollBack: ({ sum, equal }) => holdsIf(equal && sum === BANK_SUM),
+  undoSql: ({ equal }) => holdsIf(equal),
+  rpo: ({ undoS, redoS }) => (undoS > redoS ? 'partly' : 'holds'),
+  // The time grows with the data, and the model has ten accounts.
+  rto: () => 'unknown',
+
+  slowView: ({ partialS, globalS }) => holdsIf(partialS < globalS),
+  barrierStream: ({ streamS, unaryS }) => holdsIf(streamS < unaryS),
+  viewLog: ({ upstreamS, slowS }) => holdsIf(upstreamS < slowS),
+  policies: ({ each }) => (each.every(({ sum }) => sum === BANK_SUM) ? 'holds' : 'partly'),
+  unconnected: ({ views, restarted }) => holdsIf(restarted < views),
+  connected: ({ restarted, restartedGlobally }) => holdsIf(restarted < restartedGlobally),
+
+  traffic: ({ savedPercent }) => holdsIf(savedPercent > 0),
+  ownLog: ({ writeMs, writeWithoutMs }) => holdsIf(writeMs <= writeWithoutMs),
+  deadAgent: ({ failed }) => holdsIf(failed === 0),
+  zones: ({ beforeKb, movedKb }) => holdsIf(movedKb <= beforeKb),
+  diskRead: ({ reads, slowestMs, slowestBeforeMs }) => holdsIf(reads > 0 && slowestMs < 2 * slowestBeforeMs),
+};
+
+/** Returns a claim's row, for the page and for the manual. */
+export function claimRowOf<Id extends ClaimId>(id: Id, words: ClaimWords) {
+  const { claim, figure, simplified } = words[id];
+  return { claim, figure: figure(MEASURED[id]), verdict: JUDGES[id](MEASURED[id]), simplified };
+}

@@ -1,0 +1,179 @@
+import type { ClaimStrings } from '../en/claims.ts';
+
+const signed = (percent: number) => `${percent < 0 ? '−' : '+'}${Math.abs(percent)}%`;
+
+export const claimsZh: ClaimStrings = {
+  intro: '论断由我们转述，数据来自 Raftide 的运行。',
+  heads: { claim: '论断', figure: '测量结果', verdict: '是否成立', simplified: '简化之处' },
+  verdicts: { holds: '成立', partly: '部分成立', fails: '不成立', unknown: '模型无法判断' },
+  show: '查看',
+  claims: {
+    maxTs: {
+      claim: '在追加日志、快照、迁移 leader、分裂和合并中，Region 的 max ts 都能保持写入的顺序。',
+      figure: ({ runs, failing, failingWithout }) =>
+        `${runs} 次运行中有 ${failing} 次违反检查；关闭各自的规则后有 ${failingWithout} 次。`,
+      simplified:
+        '默认使用 TiKV 实际发布的批量 TSO，原型的时钟是一个配置项。Raftide 增加了规则 R-HLC-RESOLVED。',
+    },
+    secondValue: {
+      claim: '对同一个 key 写两次，第二个值一定到达，即使 changefeed 启动较晚，或 Region 分裂、合并、迁移。',
+      figure: ({ runs, keys, wrong }) => `${runs} 个测试用例的 ${keys} 个 key 中，有 ${wrong} 个错误。`,
+      simplified:
+        '原型使用 400 个线程，每个写 1,000 个 key。store 没有 TiKV 的 value 编码，无锁 resolved ts 是 Raftide 自己的设计。',
+    },
+    backup: {
+      claim: '备份加上 changefeed 可以得到完整的副本。',
+      figure: ({ keys, wrong }) => `${keys} 个 key 中有 ${wrong} 个错误。`,
+      simplified: '备份使用 JSON 文件，而不是 SST 文件。',
+    },
+    rawLag: {
+      claim: '下游只落后几秒（RPO）。',
+      figure: ({ lagS, productionS }) =>
+        `同步延迟中位数为 ${lagS} s，使用生产环境定时器时为 ${productionS} s。`,
+      simplified: 'TiKV-CDC 的一个 changefeed 只有一个 span。它的告警规则未被计算。',
+    },
+    latency: {
+      claim: '写入变慢不到 10%。',
+      figure: ({ medianMs, medianWithoutMs, threads, percent, manyThreads, manyPercent }) =>
+        `中位数为 ${medianMs} ms，无 CDC 时为 ${medianWithoutMs} ms。p99：${threads} 个线程时 ${signed(percent)}，${manyThreads} 个线程时 ${signed(manyPercent)}。`,
+      simplified: 'CPU 时间是假设值。真实原型的 p99 上升了 16.5%。',
+    },
+    throughput: {
+      claim: '吞吐量下降不到 10%。',
+      figure: ({ threads, percent, manyThreads, manyPercent }) =>
+        `YCSB A：${threads} 个线程时 ${signed(percent)}；${manyThreads} 个线程使 store 饱和，此时 ${signed(manyPercent)}。`,
+      simplified: '每个 store 只有一个 apply 线程，而 TiKV 使用线程池。',
+    },
+
+    watermark: {
+      claim: '水位把所有 Region 的数据流合并成完整的事务。',
+      figure: ({ rows, disordered, sum, sumWithout }) =>
+        `${rows} 行中有 ${disordered} 行乱序。账户总额为 ${sum}，不等待水位时为 ${sumWithout}。`,
+      simplified: '事务来自负载和脚本，而不是 SQL。',
+    },
+    commitOrder: {
+      claim: '下游按提交顺序收到事务。',
+      figure: ({ expected, replaySum, finalSum }) =>
+        `宕机后的重放期间不成立：应为 ${expected} 的总额此时是 ${replaySum}，之后是 ${finalSum}。`,
+      simplified: '每张表使用各自的连接。',
+    },
+    duplicates: {
+      claim: '重复的消息可以去除。',
+      figure: ({ repeated, rows, equal }) =>
+        `宕机后消费者丢弃了 ${repeated} 条，${rows} 行中有 ${equal} 行正确。`,
+      simplified: '消息队列只有一个 broker，格式为 Canal-JSON 或 Open Protocol。',
+    },
+    sinks: {
+      claim: '解码后的行可以写入消息队列、对象存储和 MySQL。',
+      figure: ({ targets, equal }) => `${targets} 个下游中有 ${equal} 个最终与上游一致。`,
+      simplified: '每个下游只有一台服务器。t1_r42 这样的 key 代表一条记录。',
+    },
+    moves: {
+      claim: 'owner 把表迁移到新加入的节点。',
+      figure: ({ tables, captures, most, lagS }) =>
+        `${captures} 个 capture 分担 ${tables} 张表，每个最多 ${most} 张。同步延迟最高 ${lagS} s。`,
+      simplified: '与 TiCDC 一样，负载按表的数量计算，因此繁忙的表不会被迁移。',
+    },
+    failover: {
+      claim: '宕机节点的表会被重新分配，etcd 会选出新的 owner。',
+      figure: ({ leaseS, workerLagS, ownerLagS, lacking }) =>
+        `租约为 ${leaseS} s 时，同步延迟分别最高 ${workerLagS} s 和 ${ownerLagS} s。缺少 ${lacking} 行。`,
+      simplified: '生产环境的租约为 10 s，非 owner 节点的表还要再等 5 s。',
+    },
+
+    tsoMap: {
+      claim: 'TSO 映射记录下游与上游一致的时刻。',
+      figure: ({ syncpoints, unequal }) =>
+        `${syncpoints} 个 syncpoint 中，两个集群在 ${unequal} 个上不一致。`,
+      simplified: '该映射就是 TiCDC 的 syncpoint 表。',
+    },
+    rollBack: {
+      claim: '灾难发生后，一条命令即可回滚到最近的一致时刻。',
+      figure: ({ sumBefore, sum, lostTxns }) =>
+        `账户总额从 ${sumBefore} 回到 ${sum}，丢失 ${lostTxns} 笔转账。`,
+      simplified: '它拒绝跨越 DDL 回滚。',
+    },
+    undoSql: {
+      claim: '独立的 puller 把下游的变更转换成 undo SQL。',
+      figure: ({ commits, rows }) => `它撤销了 ${commits} 次提交，共 ${rows} 行。`,
+      simplified: '它没有 mounter，直接写入行而不执行 SQL。两个 span 代表两张表。',
+    },
+    rpo: {
+      claim: 'Undo 可以代替 redo log（RPO）。',
+      figure: ({ undoS, redoS }) => `它可能丢失更多数据：中位数为 ${undoS} s，redo log 为 ${redoS} s。`,
+      simplified: 'syncpoint 每 2 s 一次。TiCDC 允许的最短间隔是 30 s。',
+    },
+    rto: {
+      claim: '服务很快恢复（RTO）。',
+      figure: ({ rtoS, undoS }) => `客户端在命令发出 ${undoS} s 后、灾难发生 ${rtoS} s 后成功提交。`,
+      simplified: '只有十个账户。真实的 undo 耗时随数据量增长。',
+    },
+
+    slowView: {
+      claim: '每张表有各自已提交的 epoch，因此慢视图不会拖累其他视图。',
+      figure: ({ partialS, globalS }) =>
+        `其他视图的数据延迟最高 ${partialS} s，全局 checkpoint 下为 ${globalS} s。`,
+      simplified: '所有数据库共用一个 barrier 定时器。存储使用 JSON，没有 compactor 和缓存。',
+    },
+    barrierStream: {
+      claim: '用长连接流收集 barrier 比逐次调用更快。',
+      figure: ({ streamS, unaryS }) => `链路变慢时，数据延迟最高 ${streamS} s，逐次调用为 ${unaryS} s。`,
+      simplified: '每个视图只有一个 actor。',
+    },
+    viewLog: {
+      claim: '视图可以落后于上游视图，并读取它的日志。',
+      figure: ({ upstreamS, slowS, logKb }) =>
+        `两者的数据延迟最高为 ${slowS} s 和 ${upstreamS} s。日志增长到 ${logKb} kB。`,
+      simplified: '日志只包含已提交的变更。提案还会转发未提交的变更。',
+    },
+    policies: {
+      claim: '策略为每个查询选出一致的 epoch，因此账户总额总是 1000。',
+      figure: ({ each }) => [
+        ['策略', '快视图的延迟', '与慢视图 join'],
+        ...each.map(({ policy, ageS, joinS, sum }) => [policy, `${ageS} s`, `${joinS} s 后得 ${sum}`]),
+      ],
+      simplified: '这些策略是 Raftide 的配置项，RisingWave 没有。',
+    },
+    unconnected: {
+      claim: '故障不会重启与之无关的视图。',
+      figure: ({ views, restarted }) => `${views} 个视图中有 ${restarted} 个重启。`,
+      simplified: '视图整体迁出宕机的节点。',
+    },
+    connected: {
+      claim: '下游视图恢复期间，上游视图继续运行。',
+      figure: ({ views, restarted, restartedGlobally }) =>
+        `${views} 个视图中有 ${restarted} 个重启，全局 checkpoint 下有 ${restartedGlobally} 个。`,
+      simplified: '故障视图的下游视图只是等待。提案会重启它们。',
+    },
+
+    traffic: {
+      claim: '向其他每个可用区的 agent 只发一条 MsgBroadcast，可以减少跨可用区流量。',
+      figure: ({ savedPercent }) => `每个可用区有两个副本时，每次写入少发送 ${savedPercent}%。`,
+      simplified: 'TiFlash learner 是独占一个 store 的普通 learner。',
+    },
+    ownLog: {
+      claim: 'agent 用自己的日志为同区节点构造 MsgAppend，写入不会变慢。',
+      figure: ({ writeMs, writeWithoutMs, lagMs, lagWithoutMs }) =>
+        `写入耗时 ${writeMs} ms，无 agent 时 ${writeWithoutMs} ms。副本落后 ${lagMs} ms，无 agent 时 ${lagWithoutMs} ms。`,
+      simplified: '“broadcast”模式多带一个任期。RFC 原本的消息是“ranges”模式。',
+    },
+    deadAgent: {
+      claim: 'leader 仍然跟踪每个 follower，因此 agent 宕机不会阻塞写入。',
+      figure: ({ writes, failed, slowestMs }) =>
+        `${writes} 次写入中有 ${failed} 次失败。最慢的耗时 ${slowestMs} ms。`,
+      simplified: 'leader 的回退方式是 Raftide 自己的设计。',
+    },
+    zones: {
+      claim: '每个 peer 都知道各 store 的可用区，变更之后也是如此。',
+      figure: ({ beforeKb, movedKb, mislabelledKb }) =>
+        `每次写入跨可用区发送 ${beforeKb} kB，副本迁移后 ${movedKb} kB，标签错误时 ${mislabelledKb} kB。`,
+      simplified: '默认情况下，一个 store 的所有 peer 共用一张可用区表。',
+    },
+    diskRead: {
+      claim: '来自评审意见：agent 读取旧日志时不会拖慢写入。',
+      figure: ({ slowestMs, slowestBeforeMs }) =>
+        `读盘期间最慢的写入耗时 ${slowestMs} ms，此前为 ${slowestBeforeMs} ms。`,
+      simplified: '这需要“forward”模式。读盘耗时是固定值。',
+    },
+  },
+};
