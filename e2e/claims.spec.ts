@@ -1,6 +1,6 @@
 import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { claimsHref } from '../src/scenario/library/paths.ts';
-import { claimLinksOf } from '../src/ui/course/claims/links.ts';
+import { claimLinksOf } from '../src/scenario/claims/links.ts';
 import { expect, freshTest } from './helpers.ts';
 import { expectStop } from './lessons.ts';
 

@@ -1,7 +1,7 @@
 import { DEFAULT_BASE_URL } from '../../src/headless/link-base.ts';
 import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
-import { claimLinksOf } from '../../src/ui/course/claims/links.ts';
-import { claimRowOf } from '../../src/ui/course/claims/verdicts.ts';
+import { claimLinksOf } from '../../src/scenario/claims/links.ts';
+import { claimRowOf } from '../../src/scenario/claims/verdicts.ts';
 import { claimsEn } from '../../src/ui/strings/en/claims.ts';
 import { readSource } from '../sources.mjs';
 import { table, withSection } from './markdown.ts';

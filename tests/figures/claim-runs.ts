@@ -14,7 +14,7 @@ import { learningStepAt, scenarioOfLesson } from '../../src/scenario/library/pat
 import { readAddress, scenarioOfAddress } from '../../src/scenario/link/address.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import { withAndWithoutRule } from '../../src/scenario/rules/with-and-without.ts';
-import type { ClaimId } from '../../src/ui/course/claims/links.ts';
+import type { ClaimId } from '../../src/scenario/claims/links.ts';
 import { accountsPictureAt } from '../../src/ui/subjects/accounts.ts';
 import { readRecording } from './recording.ts';
 

@@ -3,10 +3,10 @@ import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { readAddress } from '../../src/scenario/link/address.ts';
-import { claimLinksOf } from '../../src/ui/course/claims/links.ts';
+import { claimLinksOf } from '../../src/scenario/claims/links.ts';
 import { CLAIM_RUNS, linkedMomentOf } from './claim-runs.ts';
 
-const FILE = new URL('../../src/ui/course/claims/measured.json', import.meta.url);
+const FILE = new URL('../../src/scenario/claims/measured.json', import.meta.url);
 const RECORD_AGAIN =
   'record it again: TEST_ALL=1 UPDATE_GOLDEN=1 npx vitest run tests/figures/claims.test.ts && npm run docs';
 const readMeasured = () => JSON.parse(readFileSync(FILE, 'utf8')) as Record<string, unknown>;

@@ -82,6 +82,9 @@ export const PUBLISHED_DESIGNS = {
   },
 } as const satisfies Record<string, PublishedDesign>;
 
+/** The overhead of RawKV CDC, in percent, that pingyu/tikv#1 sets as its goal. */
+export const OVERHEAD_GOAL_PERCENT = 10;
+
 export type PublishedDesignId = keyof typeof PUBLISHED_DESIGNS;
 
 export const PUBLISHED_DESIGN_IDS = Object.keys(PUBLISHED_DESIGNS) as readonly PublishedDesignId[];

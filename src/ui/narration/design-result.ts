@@ -3,7 +3,7 @@ import { hasSlowedOrFailedView, comparisonSidesOf } from '../subjects/design-com
 import type { DesignComparison, ComparisonSide } from '../subjects/design-comparison.ts';
 import { comparisonSideName } from './design-table.ts';
 import { msToUs } from './format-metric.ts';
-import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
+import { OVERHEAD_GOAL_PERCENT } from '../../scenario/library/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */
 export function describeDesignVsBaseline(compared: DesignComparison): string | null {

@@ -4,8 +4,8 @@ import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import { usePage } from '../../state/context.ts';
 import { claimsEn } from '../../strings/en/claims.ts';
 import { lazyStrings, say } from '../../strings/index.ts';
-import { claimLinksOf, type ClaimId } from './links.ts';
-import { claimRowOf } from './verdicts.ts';
+import { claimLinksOf, type ClaimId } from '../../../scenario/claims/links.ts';
+import { claimRowOf } from '../../../scenario/claims/verdicts.ts';
 import './claims.css';
 
 const ICONS = { holds: Check, partly: Contrast, fails: X, unknown: CircleHelp };

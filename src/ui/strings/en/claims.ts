@@ -1,4 +1,4 @@
-import type { ClaimWords } from '../../course/claims/verdicts.ts';
+import type { ClaimWords } from '../../../scenario/claims/verdicts.ts';
 
 const signed = (percent: number) => `${percent < 0 ? '−' : '+'}${Math.abs(percent)} %`;
 

@@ -1,4 +1,4 @@
-import { OVERHEAD_GOAL_PERCENT } from '../../strings/en/designs.ts';
+import { OVERHEAD_GOAL_PERCENT } from '../library/designs.ts';
 import type { ClaimId } from './links.ts';
 import MEASURED from './measured.json' with { type: 'json' };
 

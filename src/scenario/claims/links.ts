@@ -1,4 +1,4 @@
-import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
+import type { PublishedDesignId } from '../library/designs.ts';
 
 const THROUGHPUT_PLOT =
   '--over workload.threads=4,16,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
