@@ -137,7 +137,7 @@ export async function linkOf(page: Page): Promise<string> {
   return link.value;
 }
 
-/** Opens a tool of the dock with the mouse, by its tab or from the menu of those that have no room for one. */
+/** Opens a tool of the dock with the mouse. */
 export async function openTool(page: Page, name: string): Promise<Locator> {
   const parent = VIEWS[name];
   if (parent === undefined) return openTab(page, name);
@@ -156,17 +156,12 @@ async function openTab(page: Page, name: string): Promise<Locator> {
   const panel = dock.getByRole('tabpanel', { name });
   await expect(dock.getByRole('tab').first()).toBeVisible();
   // The first screen names its tools only once the dock is open.
-  if ((await dock.locator('.dock-destinations').count()) > 0) await dock.locator('.dock-toggle').click();
+  if ((await dock.getByRole('tab').count()) === 1) await dock.locator('.dock-toggle').click();
   const tab = dock.getByRole('tab', { name: new RegExp(`^${RegExp.escape(name)}`) });
   // It has a tab only where there is something to recover.
   if (name === 'Recovery' && (await tab.count()) === 0)
     await page.evaluate(() => window.raftide.show({ view: 'recovery' }));
-  else if ((await tab.count()) === 0) {
-    await dock.locator('.dock-tabs [aria-haspopup=menu]').click();
-    await page.getByRole('menuitem', { name }).click();
-    // The closed menu leaves the pointer on the stage, where a tooltip would soon appear.
-    await page.mouse.move(0, 0);
-  } else if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
+  else if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
   return panel;

@@ -291,17 +291,14 @@ for (const look of ['story', 'instruments'])
     }
   });
 
-for (const [width, close] of [
-  [1440, (page: Page) => page.getByRole('button', { name: 'Tools', exact: true })],
-  [390, (page: Page) => page.getByRole('tab', { name: 'Log' })],
-] as const)
+for (const width of [1440, 390])
   test(`a pointer opens the dock and closes it at ${width} px @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await open(page, '');
     await openTool(page, 'Log');
     await expectTool(page, 'Log');
     await expect(page.getByRole('button', { name: 'Copy link' })).toBeInViewport({ ratio: 1 });
-    await close(page).click();
+    await page.getByRole('button', { name: 'Tools', exact: true }).click();
     await expectTool(page, null);
   });
 

@@ -109,11 +109,6 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
         >
           {say.tradeOff.card.run}
         </button>
-        {progress?.stage === 'done' && (
-          <button type="button" className="btn" onClick={() => void page.copyLink()}>
-            {say.compare.link}
-          </button>
-        )}
       </div>
       {hasNoChanges && (
         <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">

@@ -5,8 +5,7 @@ import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { cssScaleUnitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
-import { Tabs } from './tabs.tsx';
-import { tabNameOf } from './tab.ts';
+import { tabNameOf, Tabs } from './tabs.tsx';
 import { DockToolPane } from './tool.tsx';
 import { ViewChoices } from './view-choices.tsx';
 

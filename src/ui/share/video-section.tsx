@@ -8,6 +8,7 @@ import type { UiState } from '../state/store.ts';
 import { momentOf } from '../state/viewpoint.ts';
 import { say } from '../strings/index.ts';
 import { VIDEO_FRAMES_MAX, laterFrameTimes, renderVideo } from './video.ts';
+import { Progress } from '../widgets/progress.tsx';
 import { ShareSection } from './share-section.tsx';
 import { paneElement } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
@@ -92,13 +93,14 @@ export function VideoSection() {
             {say.sharing.record}
           </button>
         ) : (
-          <>
-            <progress value={share} aria-label={say.sharing.film} className="w-[90px]" />
-            {left !== null && <span className="num text-2xs text-ink-2">{say.sharing.left(left)}</span>}
-            <button type="button" className="btn" onClick={() => abortRef.current?.abort()}>
-              {say.sharing.cancel}
-            </button>
-          </>
+          <Progress
+            done={share}
+            total={1}
+            label={say.sharing.film}
+            onCancel={() => abortRef.current?.abort()}
+          >
+            {left === null ? '' : say.sharing.left(left)}
+          </Progress>
         )}
       </div>
       <p className="mt-1 text-2xs text-ink-3">{problem === '' ? say.sharing.filmFrames(frames) : problem}</p>

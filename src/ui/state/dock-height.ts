@@ -1,4 +1,3 @@
-import { firstTrueKey } from '../base/first-true.ts';
 import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { isWhatIf } from '../base/tool-keys.ts';
@@ -27,14 +26,12 @@ const STORAGE_KEY = 'raftide.dock';
 export function dockHeights(wished: number | null, { w, h }: Size, tool: UiState['tool'] = null) {
   const isPhone = w <= PHONE_BREAKPOINT_PX;
   const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
-  const usual = firstTrueKey({ phone: isPhone, low: h < LOW_WINDOW_PX, whatIf: isWhatIf(tool) }, 'tall');
-  const usualPx = {
-    phone: 0.36 * h,
-    low: h / 2 + DOCK_TAB_BAR_PX,
-    whatIf: WHAT_IF_HEIGHT_PX,
-    tall: Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h),
-  }[usual];
-  return { px: Math.ceil(clamp(wished ?? usualPx, MIN_HEIGHT_PX, max)), min: MIN_HEIGHT_PX, max };
+  const tallPx = isWhatIf(tool)
+    ? WHAT_IF_HEIGHT_PX
+    : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
+  const widePx = h < LOW_WINDOW_PX ? h / 2 + DOCK_TAB_BAR_PX : tallPx;
+  const px = Math.ceil(clamp(wished ?? (isPhone ? 0.36 * h : widePx), MIN_HEIGHT_PX, max));
+  return { px, min: MIN_HEIGHT_PX, max };
 }
 
 export function storedDockHeight(): number | null {

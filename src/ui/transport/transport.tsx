@@ -10,7 +10,7 @@ import { PLAYBACK_RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { playbackRateAt } from '../narration/pace.ts';
-import { hasDock, showTool, showView } from '../state/tools.ts';
+import { hasDock, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
@@ -115,14 +115,6 @@ export function NarrationButtons({ state, narrative }: Sentence) {
       <Suspense fallback={null}>
         {hasOpened && <BreakOffer isWanted={embed === null && episode?.isMine !== true} />}
       </Suspense>
-      {(frame?.recovery ?? null) !== null &&
-        embed === null &&
-        state.tool === null &&
-        episode?.isMine !== true && (
-          <button type="button" className="btn" onClick={() => showTool(controller, 'recovery')}>
-            {words.compareWays}
-          </button>
-        )}
       <MessageFlowButton state={state} narrative={narrative} />
       {frame !== null && canContinueRun(frame) && (
         <button

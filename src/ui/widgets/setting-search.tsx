@@ -31,7 +31,7 @@ export function SettingSearch({ scenario, label, query, onChoose, ...input }: Pr
         <Command.Empty>{words.nothing}</Command.Empty>
         {query !== null &&
           searchFields(fields, query, nameOf).map((field) => (
-            <Command.Item key={field.path} value={field.path} onSelect={() => onChoose(field)}>
+            <Command.Item key={`${query} ${field.path}`} value={field.path} onSelect={() => onChoose(field)}>
               <b>{nameOf(field.path) || field.online?.name || field.path}</b> <small>{field.meaning}</small>
             </Command.Item>
           ))}

@@ -44,6 +44,5 @@ export const compareStringsEn = {
     working: (percent: number) => `Running both: ${percent} %`,
     violates: (ids: string) => `violates ${ids}`,
     firstAt: (at: string, words: string) => `first at ${at}: ${words}`,
-    link: 'Copy link to this comparison',
   },
 } as const;

@@ -5,7 +5,6 @@ import { marked } from '../marked.ts';
 export const dockStringsEn = {
   dock: {
     title: 'Tools',
-    more: 'More',
     tools: {
       checks: 'Checks',
       log: 'Log',

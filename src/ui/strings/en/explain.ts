@@ -16,7 +16,7 @@ export const explanatoryPanelStringsEn = {
     search: (rules: number) => `Search ${rules} rules`,
     breakIt: 'Break it',
     replicationArea: 'Replication',
-    compareOne: 'Compare',
+    compareOne: 'What if?',
     actions: (id: string) => `More for ${id}`,
     intro:
       'Safety rules of the protocols. Switch one off and the run is computed again without it. The checks that guard it should then find the damage.',

@@ -52,7 +52,6 @@ export const shareDialogStringsEn = {
     from: 'from',
     to: 'to',
     record: 'Record',
-    cancel: 'Cancel',
     filmFrames: (count: number) => `${count} pictures, and more in slow motion`,
     filmRange: 'Two moments of this run such as 2s and 4.5s, the earlier one first.',
     filmLong: (max: number) => `More than ${max} pictures: take a shorter stretch, or a higher speed.`,

@@ -280,6 +280,5 @@ export const stageStringsEn = {
     next: 'Next',
     replay: 'Replay',
     keepRunning: 'Keep running',
-    compareWays: 'Compare methods',
   },
 } as const;

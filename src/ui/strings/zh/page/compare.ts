@@ -46,6 +46,5 @@ export const compareStringsZh: TranslationOf<typeof english> = {
     working: (percent) => `正在运行两组：${percent} %`,
     violates: (ids) => `违反 ${ids}`,
     firstAt: (at, words) => `最早在 ${at}：${words}`,
-    link: '复制这次比较的链接',
   },
 };

@@ -5,7 +5,6 @@ import { marked } from '../../marked.ts';
 export const dockStringsZh: TranslationOf<typeof english> = {
   dock: {
     title: '工具',
-    more: '更多',
     tools: {
       checks: '检查',
       log: '日志',

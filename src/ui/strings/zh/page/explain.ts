@@ -16,7 +16,7 @@ export const explanatoryPanelStringsZh: TranslationOf<typeof english> = {
     search: (rules) => `搜索 ${rules} 条规则`,
     breakIt: '看反例',
     replicationArea: '复制',
-    compareOne: '对比',
+    compareOne: '如果……？',
     actions: (id) => `${id} 的更多操作`,
     intro: '协议的安全规则。关闭一条规则后会重新运行，对应的检查应能发现由此造成的问题。',
     on: '开',

@@ -36,7 +36,6 @@ export const shareDialogStringsZh: TranslationOf<typeof english> = {
     from: '从',
     to: '到',
     record: '录制',
-    cancel: '取消',
     filmFrames: (count) => `${count} 帧，慢动作时更多`,
     filmRange: '请输入起止时刻，例如 2s 和 4.5s。',
     filmLong: (max) => `超过 ${max} 帧：请缩短时间范围或提高速度。`,

@@ -271,6 +271,5 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     next: '下一步',
     replay: '重播',
     keepRunning: '继续运行',
-    compareWays: '对比恢复方式',
   },
 };
