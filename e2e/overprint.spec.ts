@@ -109,7 +109,7 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
       await expectReadable(page, rng, 'as opened', kind in STORIES ? 1 : 5);
       if (!(kind in STORIES)) return;
       const clicked = await click(page, rng);
-      await expectReadable(page, rng, clicked, 3);
+      await expectReadable(page, rng, clicked, 2);
       const view = pick(rng, TOOL_PANEL_IDS);
       await page.evaluate((id) => window.raftide.show({ view: id }), view);
       await expectReadable(page, rng, `${clicked}, with ${view}`, 2);

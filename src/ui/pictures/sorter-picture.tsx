@@ -3,7 +3,7 @@ import type { SentCommit, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
 import { rect, type Rect } from '../base/geometry.ts';
-import { fitTextToWidth } from '../base/text-width.ts';
+import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { formatCount, shortTs, valueWithoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
@@ -88,6 +88,10 @@ export function CaptureSorterPicture({
   );
 }
 
+function sentLabelY(sent: readonly Rect[], hasBalances: boolean, em: number): number {
+  return (sent[0]?.y ?? 0) + (sent.length > 1 || !hasBalances ? 0.9 : -0.1) * em;
+}
+
 function Labels({
   view,
   layout: { em, left, markY, headingY, sent, isNarrow, hasShortLabels, hasStamps },
@@ -96,20 +100,25 @@ function Labels({
 }: Props & { balances: TargetRow['balances']; saysComplete: boolean }) {
   const words = say.sorter;
   const x = hasShortLabels ? 4 : 0.9 * em;
-  const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
+  const sentY = sentLabelY(sent, balances !== null, em);
+  const title = hasShortLabels || !hasStamps ? words.name : words.title;
+  const heading = hasStamps ? 'commit ts' : words.newerUp;
+  const spareW = left - 0.6 * em - x - textWidth(heading, { px: em });
+  // Where the heading has no room beside the title, it needs a line of its own.
+  const headingLeastY = textWidth(title, { px: 1.1 * em, weight: 600 }) < spareW ? 0 : 2 * em;
   return (
     <>
       <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
-        {hasShortLabels || !hasStamps ? words.name : words.title}
+        {title}
       </Text>
       {view.process !== null && !hasShortLabels && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>
           {words.inside(say.story.process(view.process))}
         </Text>
       )}
-      {headingY !== null && (
+      {headingY !== null && headingY >= headingLeastY && (
         <Text x={left - 0.6 * em} y={headingY} align="end">
-          {hasStamps ? 'commit ts' : words.newerUp}
+          {heading}
         </Text>
       )}
       <Text parts="sorter:watermark" x={x} y={markY + (hasShortLabels ? 0.6 * em : 0)} tone="water" isBold>

@@ -148,8 +148,8 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
     return <Detail peer={peer} words={isPlainFollower ? '' : words} room={textRoomPx} unit={layout.unit} />;
   const isLabelFitting = textRoomPx > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - textRoomPx - 4)) / 2;
-  // Omit the label "follower" while a Raft log is shown: the columns are then narrow, and arrows or lines would cross the word.
-  const namesFollower = props.isFirst && props.state.openLog === null;
+  // Omit the label "follower" beside a Raft log or locks, which push it to where arrows or lines would cross it.
+  const namesFollower = props.isFirst && props.state.openLog === null && !layout.hasLocks;
   return (
     isLabelFitting && (!isPlainFollower || namesFollower) && <span style={{ left: shift }}>{words}</span>
   );

@@ -23,6 +23,8 @@ const RECOVERY_LEAST_PX = 270;
 const CHART_LEAST_PX = 136;
 /** The height that the panel of materialized views needs on a phone: two clusters of four views, with their chart. */
 const PHONE_BOARD_PX = 600;
+/** The height that the two plots beside that panel need. */
+const BOARD_LEAST_PX = 170;
 
 /** The metric that the main chart plots. The ids must not change: they are the chart's `data-chart` attribute. */
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
@@ -274,7 +276,7 @@ function layoutBoard<S extends Placed>(
   const h =
     isPhone && !isShortPhone && content.only === null && content.shrinks !== true
       ? Math.max(size.h, PHONE_BOARD_PX)
-      : size.h;
+      : Math.max(size.h, isPhone ? 0 : BOARD_LEAST_PX);
   const layout = layoutParts<S>({ zones: [], stores: [] }, { ...size, h }, isPhone, unit, {
     ...content,
     ...minimalContent,
