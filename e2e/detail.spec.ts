@@ -149,8 +149,9 @@ test('the first tab is the verdict with the number of alerts, and Checks lists t
 test('the inspector lists every setting that differs from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.5s');
   await chooseInTimers(page, 'What the timers are');
-  await inspector(page)
+  await page
+    .locator('[data-view=timers]')
     .getByText(/^All \d+ settings that differ/)
     .click();
-  await expect(inspector(page).getByRole('cell', { name: 'raft.tickUs' })).toBeVisible();
+  await expect(page.locator('[data-view=timers]').getByRole('cell', { name: 'raft.tickUs' })).toBeVisible();
 });

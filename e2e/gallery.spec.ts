@@ -1,6 +1,6 @@
 import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../src/scenario/library/designs.ts';
 import { axeOn } from './axe.ts';
-import { act, chooseInTimers, copiedBy, copyLink, expect, inspector, open, openAt, test } from './helpers.ts';
+import { act, chooseInTimers, copiedBy, copyLink, expect, open, openAt, test } from './helpers.ts';
 
 test('the gallery opens on its search, which gives one ranked list', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
@@ -128,8 +128,11 @@ test('the timers switch leads to the settings that differ from production', asyn
   await openAt(page, 'first-light', '0.1s');
   await expect(page.getByRole('button', { name: 'Fast timers' })).toBeVisible();
   await chooseInTimers(page, 'What the timers are');
-  await inspector(page)
+  await page
+    .locator('[data-view=timers]')
     .getByText(/^All \d+ settings that differ from production$/)
     .click();
-  await expect(inspector(page).getByRole('row', { name: 'raft.tickUs 100 ms 1.00 s' })).toBeVisible();
+  await expect(
+    page.locator('[data-view=timers]').getByRole('row', { name: 'raft.tickUs 100 ms 1.00 s' }),
+  ).toBeVisible();
 });

@@ -158,7 +158,7 @@ test('show() opens and closes the dock by its look, and any tool by its view', a
     await expectTool(page, tool);
   }
   await show(page, { view: 'inspector' });
-  await expect(inspector(page)).toBeVisible();
+  await expect(view(page, 'servers')).toBeVisible();
   for (const [id, name, content] of TOOL_VIEWS) {
     await show(page, { view: id });
     await expectTool(page, name);
@@ -256,7 +256,7 @@ test('P opens and closes the dock, and I, L, C, V and E open their tools', async
     await expectTool(page, tool);
   }
   await page.keyboard.press('i');
-  await expect(inspector(page)).toBeVisible();
+  await expect(view(page, 'servers')).toBeVisible();
 });
 
 test('1 to 4 focus the stage, the tide, the chart and the dock', async ({ page }) => {

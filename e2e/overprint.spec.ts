@@ -51,23 +51,38 @@ const WINDOWS = [
   [360, 430, 553, 860],
   [701, 930, 340, 430],
   [600, 1100, 700, 1180],
-  [1200, 1536, 600, 800],
+  [1200, 1400, 600, 800],
   [1440, 1920, 860, 1080],
 ] as const;
 
 const pick = <T>(rng: Rng, items: readonly T[]): T => must(items[rng.below(items.length)], 'an item');
 
-/** Judges the page in windows of `count` different kinds. */
-async function expectReadable(page: Page, rng: Rng, what: string, count: number): Promise<void> {
+const LAPTOP = 3;
+
+/** Judges the page in windows of `count` different kinds, from the kind `first` on. */
+async function expectReadable(
+  page: Page,
+  rng: Rng,
+  what: string,
+  count: number,
+  first = rng.below(WINDOWS.length),
+): Promise<void> {
   await fetched(page);
-  const first = rng.below(WINDOWS.length);
+  const stride = 1 + rng.below(WINDOWS.length - 1);
   for (let i = 0; i < count; i++) {
-    const [w0, w1, h0, h1] = must(WINDOWS[(first + 2 * i) % WINDOWS.length], 'a window');
+    const [w0, w1, h0, h1] = must(WINDOWS[(first + stride * i) % WINDOWS.length], 'a window');
     const [width, height] = [rng.between(w0, w1), rng.between(h0, h1)];
     await page.setViewportSize({ width, height });
     // The tools' tables shorten their cells.
     await expectWholeLabels(page, `${what}, at ${width} × ${height}`, '.dock');
   }
+}
+
+/** A notice lies over the header on purpose. */
+async function closeNotices(page: Page): Promise<void> {
+  await page
+    .locator('[data-toast] button:last-child')
+    .evaluateAll((all: HTMLElement[]) => all.forEach((each) => each.click()));
 }
 
 /** Clicks an action button, if one is enabled, and goes on to some moment of its effects. */
@@ -84,10 +99,7 @@ async function click(page: Page, rng: Rng): Promise<string> {
   await expect.poll(() => page.evaluate(async () => (await window.raftide.moment()).at)).toBeGreaterThan(at);
   await pause(page);
   await seek(page, at / 1e6 + afterS);
-  // A notice lies over the header on purpose.
-  await page
-    .locator('[data-toast] button:last-child')
-    .evaluateAll((all: HTMLElement[]) => all.forEach((each) => each.click()));
+  await closeNotices(page);
   return `${afterS} s after ${name}`;
 }
 
@@ -109,10 +121,23 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
       await expectReadable(page, rng, 'as opened', kind in STORIES ? 1 : 5);
       if (!(kind in STORIES)) return;
       const clicked = await click(page, rng);
-      await expectReadable(page, rng, clicked, 2);
+      await expectReadable(page, rng, clicked, 2, LAPTOP);
       const view = pick(rng, TOOL_PANEL_IDS);
       await page.evaluate((id) => window.raftide.show({ view: id }), view);
       await expectReadable(page, rng, `${clicked}, with ${view}`, 2);
     });
   }
 }
+
+test('the longest row of steps has room beside its buttons @full', async ({ page }) => {
+  await open(page, '#/capture-joins?t=9s');
+  await page.locator('[data-verb=kill-owner]').click();
+  await expect(page.locator('.story-steps')).toContainText('dies');
+  await pause(page);
+  await seek(page, 15);
+  await closeNotices(page);
+  for (const width of [1280, 1366]) {
+    await page.setViewportSize({ width, height: 650 });
+    await expectWholeLabels(page, `${width}`);
+  }
+});

@@ -1,4 +1,4 @@
-import { chooseInTimers, expect, inspector, momentOf, open, test } from './helpers.ts';
+import { chooseInTimers, expect, momentOf, open, test } from './helpers.ts';
 
 test('the switch runs the story again on production timers, and brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
@@ -12,7 +12,7 @@ test('the switch runs the story again on production timers, and brings it back',
   await expect(page.locator('.stage-span')).toHaveText([/^copies/, /^copies/, /^copies/, /^copies/]);
   await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
   await chooseInTimers(page, 'What the timers are');
-  await expect(inspector(page).getByRole('row', { name: /Election timeout/ })).toHaveText(
+  await expect(page.locator('[data-view=timers]').getByRole('row', { name: /Election timeout/ })).toHaveText(
     /1 to 2 s\s*10 to 20 s/,
   );
 

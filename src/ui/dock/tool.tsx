@@ -14,12 +14,8 @@ const WaterfallPanel = lazyWithPrefetch(
   async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel,
 );
 
-const ServersTool = lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool);
-
 function Inspector() {
-  const selection = useUi((state) => state.selection);
-  if (selection === null) return <ServersTool />;
-  return hasWaterfallChart(selection) ? <WaterfallPanel /> : <InspectorPanel />;
+  return useUi(({ selection }) => hasWaterfallChart(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
 }
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
@@ -32,7 +28,7 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   tries: lazyWithPrefetch(async () => (await import('../tries/tries-tool.tsx')).TriesTool),
   script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
   range: lazyWithPrefetch(async () => (await import('../trade-off/range-tool.tsx')).RangeTool),
-  servers: ServersTool,
+  servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
   timers: lazyWithPrefetch(async () => (await import('../panels/timers-table.tsx')).TimersView),
   heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
   recovery: lazyWithPrefetch(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
@@ -45,7 +41,8 @@ const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector', 'timers'
 /** Renders one tool of the dock, filling its parent. The tool's code is loaded lazily. */
 export const DockToolPane = memo(function DockToolPane({ id }: { id: ToolId }) {
   const isLoading = useUi(({ shown }) => shown === null);
-  const Shown = COMPONENTS[id];
+  const Shown =
+    COMPONENTS[useUi(({ selection }) => (id === 'inspector' && selection === null ? 'servers' : id))];
   if (isLoading && !OF_DOCUMENT.includes(id))
     return <p className="tool-empty chart-voice">{say.waiting.tool}</p>;
   return (

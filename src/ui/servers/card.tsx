@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import type { ProcessHealth } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { showTool } from '../state/tools.ts';
 import { describeEntity } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 
@@ -45,6 +47,11 @@ export function Card({
     chosen: selection === refName,
     described: shown === null ? undefined : describeEntity(shown, refName)?.name,
   }));
+  const select = () => {
+    // Where there is room, the cards stay, and the selection is shown beside them.
+    if (window.innerWidth > PHONE_BREAKPOINT_PX) showTool(controller, 'servers');
+    controller.select(chosen ? null : refName);
+  };
   return (
     <button
       type="button"
@@ -52,7 +59,7 @@ export function Card({
       data-health={health}
       aria-label={name ?? described ?? title}
       aria-pressed={chosen}
-      onClick={() => controller.select(chosen ? null : refName)}
+      onClick={select}
       className={`flex max-w-full flex-col max-sm:grow rounded-[7px] border bg-panel px-[9px] py-px text-left text-2xs/[13px] text-ink-2 ${WIDTHS[width]} ${chosen ? 'border-ink ring-1 ring-ink' : 'border-line hover:border-ink-3'}`}
       style={
         health === 'up'
