@@ -118,13 +118,13 @@ export const TAB_NAMES = [
   'Console',
 ] as const;
 
-/** The views that are chosen under a tab, with that tab's name. */
-const VIEWS: Readonly<Record<string, string>> = {
-  Servers: 'Inspector',
-  Heatmap: 'Inspector',
-  Timers: 'Inspector',
-  'Another setting or rule': 'What if?',
-  'A range of a setting': 'What if?',
+/** The views that are chosen under a tab, with that tab's name and their id. */
+const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
+  Servers: ['Inspector', 'servers'],
+  Heatmap: ['Inspector', 'heat'],
+  Timers: ['Inspector', 'timers'],
+  'Another setting or rule': ['What if?', 'variant'],
+  'A range of a setting': ['What if?', 'range'],
 };
 
 /** All that `openTool` opens. */
@@ -139,13 +139,13 @@ export async function linkOf(page: Page): Promise<string> {
 
 /** Opens a tool of the dock with the mouse. */
 export async function openTool(page: Page, name: string): Promise<Locator> {
-  const parent = VIEWS[name];
-  if (parent === undefined) return openTab(page, name);
-  const panel = await openTab(page, parent);
+  const [tab, view] = VIEWS[name] ?? [name];
+  const panel = await openTab(page, tab);
+  if (view === undefined) return panel;
   const choice = panel.getByRole('button', { name: new RegExp(`^${name}`) }).first();
   // The inspector of a selection has no choice of views.
-  if ((await choice.count()) === 0) await panel.getByRole('button', { name: 'Clear selection' }).click();
-  await choice.click();
+  if ((await choice.count()) === 0) await page.evaluate((id) => window.raftide.show({ view: id }), view);
+  else await choice.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
   return panel;
