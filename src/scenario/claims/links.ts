@@ -1,9 +1,9 @@
 import type { PublishedDesignId } from '../library/designs.ts';
 
 const THROUGHPUT_PLOT =
-  '--over workload.threads=4,16,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
+  '--over workload.threads=16,32,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
 
-/** Each published design's claims in order, each with the link to a moment that shows it. Its figures are measured in that link's run. */
+/** Each published design's claims in order, each with the link to a moment that shows it. */
 export const CLAIM_LINKS = {
   'rawkv-cdc': {
     maxTs: '#/design/rawkv-cdc/1?stop=6',
@@ -11,12 +11,12 @@ export const CLAIM_LINKS = {
     backup: '#/br-restore-then-follow?t=10s',
     rawLag: '#/design/rawkv-cdc/5?stop=2',
     latency: '#/design/rawkv-cdc/5?stop=3',
-    throughput: `#/ycsb-a?vary=${THROUGHPUT_PLOT.replaceAll(' ', '%20')}`,
+    throughput: `#/ycsb-a?vary=${THROUGHPUT_PLOT.replaceAll(' ', '%20')}&point=own:32`,
   },
   ticdc: {
     watermark: '#/design/ticdc/2?stop=4',
     commitOrder: '#/design/ticdc/6?stop=4',
-    duplicates: '#/mq-consumer?t=7.5s',
+    duplicates: '#/mq-consumer?t=8s',
     sinks: '#/design/ticdc/4?stop=1',
     moves: '#/design/ticdc/5?stop=3',
     failover: '#/design/ticdc/5?stop=6',
