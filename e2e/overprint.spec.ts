@@ -94,9 +94,11 @@ async function click(page: Page, rng: Rng): Promise<string> {
   const verb = verbs.nth(choice % count);
   const name = await verb.getAttribute('data-verb');
   const { at } = await page.evaluate(() => window.raftide.moment());
+  const commands = () => page.evaluate(() => window.raftide.commands());
+  const before = await commands();
   await verb.click();
   await page.mouse.move(0, 0);
-  await expect.poll(() => page.evaluate(async () => (await window.raftide.moment()).at)).toBeGreaterThan(at);
+  await expect.poll(commands).not.toEqual(before);
   await pause(page);
   await seek(page, at / 1e6 + afterS);
   await closeNotices(page);

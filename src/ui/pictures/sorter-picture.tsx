@@ -88,10 +88,6 @@ export function CaptureSorterPicture({
   );
 }
 
-function sentLabelY(sent: readonly Rect[], hasBalances: boolean, em: number): number {
-  return (sent[0]?.y ?? 0) + (sent.length > 1 || !hasBalances ? 0.9 : -0.1) * em;
-}
-
 function Labels({
   view,
   layout: { em, left, markY, headingY, sent, isNarrow, hasShortLabels, hasStamps },
@@ -100,25 +96,23 @@ function Labels({
 }: Props & { balances: TargetRow['balances']; saysComplete: boolean }) {
   const words = say.sorter;
   const x = hasShortLabels ? 4 : 0.9 * em;
-  const sentY = sentLabelY(sent, balances !== null, em);
-  const title = hasShortLabels || !hasStamps ? words.name : words.title;
-  const heading = hasStamps ? 'commit ts' : words.newerUp;
-  const spareW = left - 0.6 * em - x - textWidth(heading, { px: em });
-  // Where the heading has no room beside the title, it needs a line of its own.
-  const headingLeastY = textWidth(title, { px: 1.1 * em, weight: 600 }) < spareW ? 0 : 2 * em;
+  const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
+  // The newest commit ts, or else the heading of those, shares the title's line.
+  const titleRoomW = left - x - 0.6 * em - textWidth('0 000 · 0', { px: em, weight: 600, tabular: true });
+  const hasTitle = hasStamps && textWidth(words.title, { px: 1.1 * em, weight: 600 }) < titleRoomW;
   return (
     <>
       <Text parts="sorter:name" x={x} y={em} tone="ink" size={1.1} isBold>
-        {title}
+        {hasTitle ? words.title : words.name}
       </Text>
       {view.process !== null && !hasShortLabels && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>
           {words.inside(say.story.process(view.process))}
         </Text>
       )}
-      {headingY !== null && headingY >= headingLeastY && (
+      {headingY !== null && (
         <Text x={left - 0.6 * em} y={headingY} align="end">
-          {heading}
+          {hasStamps ? 'commit ts' : words.newerUp}
         </Text>
       )}
       <Text parts="sorter:watermark" x={x} y={markY + (hasShortLabels ? 0.6 * em : 0)} tone="water" isBold>
