@@ -102,8 +102,10 @@ test('Back always changes something, however often a place was opened', async ({
     await (count === 1 ? openTradeOff(page) : page.getByRole('button', { name: 'Over time' }).click());
     await expectCurves(count);
   }
-  await page.goBack();
-  await expect(page.locator('[data-view=range]')).toBeVisible();
+  for (const count of [1, 0]) {
+    await page.goBack();
+    await expectCurves(count);
+  }
   // That is the dial's run, which is shorter than the story.
   await expect(page).toHaveURL(/#\/run\//);
   await page.goBack();

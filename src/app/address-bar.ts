@@ -27,10 +27,15 @@ function withoutMoment(shown: Shown | null): unknown {
   return { ...shown.address, viewpoint: { ...shown.address.viewpoint, at: null } };
 }
 
-/** Normalises a URL for comparison, by dropping its moment and the parameters that the page adds to every link. */
+/**
+ * Normalises a URL for comparison, by dropping its moment and the parameters that the page adds to every link. The form of a trade-off is
+ * only the way to a place.
+ */
 function placeOf(address: string): string {
   const parts = address.replace(/^[^#]*#?\/?/, '').split(/[?&]/);
-  return parts.filter((part) => !/^(t|r|fp|look(?==story|=instruments))=/.test(part)).join('&');
+  return parts
+    .filter((part) => !/^(t|r|fp|look(?==story|=instruments)|tool(?==range))=/.test(part))
+    .join('&');
 }
 
 /** The parts of `window` that the address bar uses, so that a test can fake them. */
