@@ -2,7 +2,7 @@ import { axeOn } from './axe.ts';
 import { choose, expect, linkOf, open, openAt, openTool, save, test, thing } from './helpers.ts';
 
 const SLOWLY = { timeout: 90_000 };
-const NAME = '<b>Drain</b> & wait';
+const NAME = '<b>Evict</b> & wait';
 
 test('two remedies are compared by mouse, and a link and a saved page have both', async ({ page }) => {
   await openAt(page, 'wrong-remedy', '4s');
@@ -12,15 +12,15 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
   await openTool(page, 'What if?');
   await tool.getByRole('button', { name: 'Go back and try another' }).click();
   await expect(names).toHaveCount(2);
-  await choose(page, thing(page, /^Capture B/i), 'Drain capture B');
-  await expect(tool.getByRole('status')).toHaveText(/^“Move all spans away from capture B” is best/, SLOWLY);
-  await tool.getByRole('button', { name: /^Rename “Move all spans/ }).click();
+  await choose(page, thing(page, /^Store 3/i), 'Evict leaders from store 3');
+  await expect(tool.getByRole('status')).toHaveText(/^“Evict leaders from store 3” is best/, SLOWLY);
+  await tool.getByRole('button', { name: /^Rename “Evict/ }).click();
   await page.keyboard.type(`${NAME}\n`);
   await expect(names).toHaveText([NAME, 'Kill capture B', 'Do nothing']);
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
   const html = (await save(page, 'Save as a page')).toString();
-  expect(html).toContain('&lt;b&gt;Drain&lt;/b&gt; &amp; wait');
+  expect(html).toContain('&lt;b&gt;Evict&lt;/b&gt; &amp; wait');
   expect(html).toMatch(/<svg.*<table.*The limits of the model.*href="[^"]*tries=/s);
 
   await names.nth(1).click();
@@ -40,5 +40,19 @@ test('on the first screen, What would help? says that waiting is enough @full', 
     /^For writes and lag, no try beats waiting: all is usual again after/,
     SLOWLY,
   );
-  await expect(tool.getByRole('row', { name: /Restart store 3/ })).toContainText('tiup cluster start');
+  await expect(tool.locator('details[open] pre')).toContainText('tiup cluster start');
+});
+
+test('What would help? names the cause, and its search goes on after Cancel', async ({ page }) => {
+  await openAt(page, 'wrong-remedy', '4.5s');
+  await page.getByRole('button', { name: 'What would help?', exact: true }).click();
+  const tool = page.getByRole('tabpanel', { name: 'What if?' });
+  await expect(tool.getByRole('status')).toHaveText(/^“Evict leaders from store 3” is best/, SLOWLY);
+  await expect(tool).toContainText(/the link from capture B to store 3 is cut/);
+  await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Take it back/s);
+  await tool.getByRole('button', { name: 'Try them too' }).click();
+  await tool.getByRole('button', { name: 'Cancel' }).click();
+  await expect(tool.getByRole('status')).toHaveText('Not all tries have been played.');
+  await tool.getByRole('button', { name: 'Play the rest' }).click();
+  await expect(tool.getByRole('progressbar')).toBeVisible();
 });

@@ -21,7 +21,7 @@ interface Wanted {
 export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
   const shown = wanted ? await show(page, wanted) : ok(true);
   if (!shown.ok) return shown;
-  if (wanted?.texts.length === 0) await addRemedies(page);
+  if (wanted?.texts.length === 0) await addRemedies(page, 'likely');
   const open = openTriesOn(page);
   if (open === null) return fail('the page has no tries; expected { at, tries }');
   const { request, incident, tries, all } = open;

@@ -6,6 +6,7 @@ import type { TriesComparison } from '../model/tries.ts';
 import { triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
+import { runbookText } from '../scenario/actions/runbook.ts';
 import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { openTriesOf, type OpenTries } from '../scenario/document/kept-tries.ts';
@@ -29,7 +30,7 @@ export const TRIES_COMMAND: CliCommand = {
   name: 'tries',
   summary: 'Play several remedies from one moment, beside doing nothing, and rank them.',
   details:
-    "Without --try, it plays the remedies that fit what waits at that moment. The scenario's own later commands happen in every try. A link with tries supplies the defaults of the flags. Exits with 1 if any try violates a check, also doing nothing, or if the memory budget stops one.",
+    "Without --try, it searches for remedies among the likely ones. The scenario's own later commands happen in every try. A link with tries supplies the defaults of the flags. Exits with 1 if any try violates a check, also doing nothing, or if the memory budget stops one.",
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --at TIME [--try ACTION]…'],
   flags: {
@@ -41,6 +42,7 @@ export const TRIES_COMMAND: CliCommand = {
       about:
         "One try, such as 'evictLeader store=3'. Semicolons separate several commands, and at= delays one.",
     },
+    '--all': { about: 'Search among all that an operator could do, and not only the likely remedies.' },
     '--until': {
       value: 'TIME',
       about: 'Play each try up to this time (default: long enough to see a recovery last).',
@@ -68,7 +70,7 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
   const { scenario, toggled } = linked?.request ?? { scenario: document };
   const all = [...(linked?.all ?? []), ...typed.value];
   const compared = await triesComparison({
-    ...{ scenario, at, toggled, tries: all, base: args.value('--base') },
+    ...{ scenario, at, toggled, tries: all, all: args.has('--all'), base: args.value('--base') },
     until: givenUntil.value ?? linked?.tries.until ?? null,
     allowsRefusals,
     memoryBytes: RUN_HEAP_SHARE * deps.heapBytes,
@@ -95,19 +97,27 @@ function asText(
     ...commands.map((action) => formatTimedCommand({ at: action.at, action })),
   ];
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
-  const realCommands = report.tries.flatMap(({ name, realCommand }) =>
-    realCommand === null ? [] : [`  ${name}`, `    ${realCommand}`].map(escapeControlChars),
+  const runbooks = report.tries.flatMap(({ name, runbook }) =>
+    runbook === null
+      ? []
+      : `${escapeControlChars(triesWordsEn.onRealCluster(name))}\n${runbookText(runbook, triesWordsEn.runbook)}`,
   );
+  const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
+  const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to try them.'] : [];
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));
   return [
     `${document.id}, seed ${document.seed}, timers: ${timers}, from ${from} to ${to}\n` +
       escapeControlChars(`incident: ${triesWordsEn.shortList(incident) || 'none'}`),
+    escapeControlChars(report.cause),
     formatTable(
       [columns, ...rows.map((row) => row.map(escapeControlChars))],
       [...columns.keys()].slice(1, -1),
     ),
     escapeControlChars(report.verdict),
-    ...(realCommands.length === 0 ? [] : [['On a real cluster:', ...realCommands].join('\n')]),
+    [...searched, ...hint].join(' '),
+    ...runbooks,
     triesWordsEn.modelOnly,
-  ].join('\n\n');
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }

@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '../base/result.ts';
-import { Fork, toEnd } from '../engine/tries/fork.ts';
+import { Comparison, toEnd } from '../engine/tries/comparison.ts';
+import { Fork } from '../engine/tries/fork.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { english } from '../model/words/index.ts';
@@ -9,7 +10,13 @@ import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
-import { defaultTriesEnd, whyUnplayable, type KeptTries, type Try } from '../scenario/document/tries.ts';
+import {
+  defaultTriesEnd,
+  explicitEnd,
+  whyUnplayable,
+  type KeptTries,
+  type Try,
+} from '../scenario/document/tries.ts';
 import { comparisonOfTries, typedNameOfTry } from '../scenario/link/compared-tries.ts';
 import { invalidFaultError, refusedCommandText, userCommandTexts } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
@@ -19,8 +26,10 @@ export interface TriesPlan {
   readonly at: SimTime;
   /** Null for long enough to see a recovery last. */
   readonly until: SimTime | null;
-  /** None for the remedies that the actions offer at `at`. */
+  /** None to search for the likely remedies. */
   readonly tries: readonly Try[];
+  /** True to search among all that an operator could do, beside any `tries`. */
+  readonly all?: boolean | undefined;
   readonly base: string | null;
   /** From a link: the commands that its sender has moved into the incident, or out of it. */
   readonly toggled?: KeptTries['toggled'];
@@ -34,24 +43,22 @@ export async function triesComparison(
   plan: TriesPlan,
 ): Promise<Result<{ report: TriesComparison; columns: string[]; rows: string[][] }>> {
   const { scenario, at, until, toggled } = plan;
-  const requestFor = (all: readonly Try[]) => {
-    const lists = all.map(({ commands }) => commands);
-    return { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
-  };
+  const lists = plan.tries.map(({ commands }) => commands);
+  const request = { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
   const faultError = plan.tries
     .map(({ commands }) => invalidFaultError({ ...scenario, commands }))
     .find(Boolean);
-  const problem = whyUnplayable(requestFor(plan.tries)) ?? (faultError && `try: ${faultError}`);
+  const problem = whyUnplayable(request) ?? (faultError && `try: ${faultError}`);
   if (problem) return fail(problem);
   const fork = Fork.of({ scenario, at, toggled }, plan.memoryBytes);
   if (!fork.ok) return fork;
-  toEnd(fork.value.reach());
-  const offered = fork.value
-    .remedies()
-    .filter((commands) => commands.every((each) => each.at < (until ?? Infinity)));
-  const tries = plan.tries.length > 0 ? plan.tries : offered.map((commands) => ({ name: '', commands }));
-  const request = requestFor(tries);
-  const played = toEnd(fork.value.compare(request));
+  const scope = plan.all === true ? 'all' : 'likely';
+  const search = scope === 'all' || plan.tries.length === 0 ? scope : undefined;
+  const played = toEnd(new Comparison(fork.value, request.until).run({ ...request, search }));
+  const tries = played.tries
+    .toSorted((a, b) => a.index - b.index)
+    .slice(1)
+    .map(({ commands }, i) => ({ name: plan.tries[i]?.name ?? '', commands }));
   const typed = userCommandTexts(scenario);
   const refused = fork.value.refusalsUntil(request.until).find((each) => typed.has(formatTimedCommand(each)));
   if (refused !== undefined && plan.allowsRefusals !== true) return fail(refusedCommandText(refused));
@@ -60,7 +67,9 @@ export async function triesComparison(
     after: 0,
     timers: timersInUseOf(scenario).timers,
     kept: tries,
-    ...(until !== null && { until }),
+    ...(until === null
+      ? explicitEnd({ ...request, tries: tries.map(({ commands }) => commands) })
+      : { until }),
     ...(toggled && { toggled }),
   };
   return ok({

@@ -2,8 +2,10 @@ import type { Action } from './command.ts';
 import type { ProcessId, StoreId, ZoneId } from './ids.ts';
 import type { Effect } from './outcome.ts';
 import type { SimTime } from './time.ts';
-import type { WaitStatement } from './words/causes.ts';
+import type { RootCauseStatement, WaitStatement } from './words/causes.ts';
+import type { FaultStatement } from './words/faults.ts';
 import type { CancelStatement } from './words/operators.ts';
+import type { PdIdleReason } from './words/pd-idle.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
 /** Several continuations of one run from the same moment, the fork. Each adds some commands, and is called a try. */
@@ -48,10 +50,35 @@ export type Price =
       readonly unmodelled: UnmodelledCost | null;
     };
 
+/** What an operator would do on a real cluster, as lines for a terminal. A line that begins with `#` is a note. */
+export interface Runbook {
+  /** The commands in order, with the waits between them. */
+  readonly steps: readonly string[];
+  /** How to see that they have worked. */
+  readonly check: readonly string[];
+  /** How to take them back. */
+  readonly undo: readonly string[];
+}
+
+/** How far a search for remedies goes: to those that concern a suspect and their pairs, or to all that an operator could do. */
+export type SearchScope = 'likely' | 'all';
+
+/** What has become of the candidates of a search that are not among its tries. */
+export interface SearchCounts {
+  /** Those that help too, but less. */
+  readonly weaker: number;
+  readonly inVain: number;
+  readonly untried: number;
+}
+
 /** How one try went, from the fork on. */
 export interface TryResult {
-  /** The try's place in the request, where doing nothing is 0. */
+  /** The try's place in the request, where doing nothing is 0. The remedies that a search has found follow. */
   readonly index: number;
+  /** The commands that the try adds; none for doing nothing. */
+  readonly commands: TimedActions;
+  /** Why it cannot win: it may lose data, the real system has no such command, or it has not beaten waiting in repeats. */
+  readonly barred: 'last-resort' | 'no-command' | 'luck' | null;
   /** The time from the fork until all is usual again and stays so; null if that is not reached. */
   readonly recoveredAfterMs: number | null;
   /** The time from the fork until no Region is short of a replica: 0 if none is short from then on, and null if that is not reached. */
@@ -72,7 +99,7 @@ export interface TryResult {
   /** True if one of its commands was refused. Such a try has no command for a real cluster. */
   readonly isRefused: boolean;
   /** Why one of its commands was refused or has failed; null if none was. */
-  readonly notCarriedOut: RefusalStatement | CancelStatement | null;
+  readonly notCarriedOut: RefusalStatement | CancelStatement | PdIdleReason | null;
   /** The fingerprint of its run at the end. */
   readonly fingerprint: string;
   /** What the report plots, in ms or in Regions, at each of its `timesMs`; null where there is none. */
@@ -95,8 +122,15 @@ export interface TriesReport {
   readonly leftOut: readonly string[];
   /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
   readonly helpsInPart: boolean;
-  /** What an operator could do about the waits at the fork, whether or not it was tried. */
-  readonly remedies: readonly TimedActions[];
+  /** Null if no remedies were searched for. */
+  readonly search: SearchCounts | null;
+  /** The waits that explain the trouble; none if nothing is amiss, or no cause is known. */
+  readonly causes: readonly WaitStatement[];
+  /** What is broken at the end if nothing is done. */
+  readonly broken: readonly (FaultStatement | RootCauseStatement)[];
+  /** Why PD neither repairs short Regions nor empties a deleted store if nothing is done; null if it is not stuck. */
+  readonly repairObstacle: PdIdleReason | null;
+  readonly cdcSystem: 'TiCDC' | 'TiKV-CDC';
   /** What is still stuck at the end: after the try that helps in part, or else after any that stops nothing. */
   readonly lasting: readonly WaitStatement[];
 }
@@ -110,12 +144,14 @@ export interface TriesProgress {
 /** What `raftide tries --json` prints. */
 export interface TriesComparison extends Pick<
   TriesReport,
-  'atMs' | 'untilMs' | 'best' | 'illWithoutIncident'
+  'atMs' | 'untilMs' | 'best' | 'illWithoutIncident' | 'search'
 > {
   /** False if a check is violated in any try, also in doing nothing, or if the memory budget has stopped one. */
   readonly ok: boolean;
   /** What the reference leaves out. */
   readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
+  /** Why the run is in trouble, or that no cause is known; '' if nothing is amiss. */
+  readonly cause: string;
   /** Which try is best and what it costs. */
   readonly verdict: string;
   /** Best first. Doing nothing is always among them. */
@@ -124,10 +160,8 @@ export interface TriesComparison extends Pick<
 
 export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefused' | 'notCarriedOut'> {
   readonly name: string;
-  /** The commands that the try adds; none for doing nothing. */
-  readonly commands: TimedActions;
-  /** What an operator would type on a real cluster; null if that is not known, or a command was refused. */
-  readonly realCommand: string | null;
+  /** Null if Raftide knows no real command for the try, or a command was refused. */
+  readonly runbook: Runbook | null;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: string | null;
   /** The link that opens its run, beside the other tries; null if that is too large for a link. */

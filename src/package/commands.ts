@@ -89,8 +89,10 @@ export interface TriesOptions extends Overrides {
   readonly seed?: number;
   /** The moment from which the tries differ. */
   readonly at: Time;
-  /** Each try's commands, as for `--try`. By default, the remedies that fit what waits at `at`. */
+  /** Each try's commands, as for `--try`. By default, it searches for remedies among the likely ones. */
   readonly tries?: readonly string[];
+  /** Searches among all that an operator could do. */
+  readonly all?: boolean;
   /** The URL that the link to each try's run begins with. */
   readonly base?: string;
 }
@@ -180,14 +182,14 @@ export async function vary(scenario: Scenario, options: VaryOptions = {}): Promi
 export async function tries(scenario: Scenario, options: TriesOptions): Promise<Result<TriesComparison>> {
   const parsedOptions = readArgument('options', shape.triesOptionsSchema, withoutUndefined(options));
   if (!parsedOptions.ok) return parsedOptions;
-  const { at, seed, base = null, until = null, ...overrides } = parsedOptions.value;
+  const { at, seed, all, base = null, until = null, ...overrides } = parsedOptions.value;
   const found = find(scenario);
   if (!found.ok) return found;
   const start = overridden({ ...found.value, seed: seed ?? found.value.seed }, overrides);
   if (!start.ok) return start;
-  const all = parseTryTexts(overrides.tries, at);
-  if (!all.ok) return all;
-  const compared = await triesComparison({ scenario: start.value, at, until, tries: all.value, base });
+  const typed = parseTryTexts(overrides.tries, at);
+  if (!typed.ok) return typed;
+  const compared = await triesComparison({ scenario: start.value, at, until, tries: typed.value, all, base });
   return compared.ok ? ok(compared.value.report) : compared;
 }
 

@@ -43,7 +43,7 @@ import type {
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
-import type { Fork } from '../engine/tries/fork.ts';
+import type { Comparison, Fork } from '../engine/tries/index.ts';
 import type { TriesProgress } from '../model/tries.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
@@ -89,7 +89,7 @@ function noWork() {
     forks: new LastComputationCache<Search<ForkExplanation>>(),
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
     triesForks: new LastComputationCache<Result<Fork>>(),
-    tries: new LastComputationCache<ReturnType<Fork['compare']>>(),
+    tries: new LastComputationCache<ReturnType<Comparison['run']>>(),
     comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
 }
@@ -250,11 +250,13 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>> {
-    const { Fork } = await import('../engine/tries/fork.ts');
+    const { Comparison, Fork } = await import('../engine/tries/index.ts');
     const { scenario, at, toggled, ...continuations } = request;
     const fork = this.work.triesForks.get(null, [scenario, at, toggled], () => Fork.of(request));
     if (!fork.ok) return fork;
-    const work = this.work.tries.get(fork, continuations, () => fork.value.compare(continuations));
+    const work = this.work.tries.get(fork, continuations, () =>
+      new Comparison(fork.value, request.until).run(request),
+    );
     const deadlineMs = performance.now() + budgetMs;
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) {

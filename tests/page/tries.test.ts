@@ -7,7 +7,7 @@ import { openTriesOf } from '../../src/scenario/document/kept-tries.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
 import { commandRolesOf, setCommandRole, type CommandRole } from '../../src/ui/state/incident.ts';
 import { openTry, removeTry, renameTry, setTries, trySomethingElse } from '../../src/ui/state/tries.ts';
-import { askWhatWouldHelp, openTriesOn, playTheRest } from '../../src/ui/tries/help.ts';
+import { askWhatWouldHelp, openTriesOn, playTries } from '../../src/ui/tries/help.ts';
 import { shownTriesOf } from '../../src/ui/tries/rows.ts';
 import { TriesRunner } from '../../src/ui/tries/runner.ts';
 import { openTab, valueOf, type TestTab } from './tab.ts';
@@ -158,7 +158,7 @@ test('each try has a name and a look of its own, and keeps its look when another
   valueOf(await setTries(tab.controller, { at: AT, kept }));
   const runner = TriesRunner.of({ ...tab, link: tab.linkOrError });
   const rowsNow = () =>
-    shownTriesOf(openOf(tab), runner.store.getState(), runner.looksOf(openOf(tab).request.tries)).rows;
+    shownTriesOf(openOf(tab), runner.store.getState(), (tries) => runner.looksOf(tries)).rows;
   const looksNow = () => rowsNow().map(({ colour, dashes }) => `${colour} ${dashes.join()}`);
   const before = looksNow();
   expect([new Set(before).size, new Set(rowsNow().map(({ name }) => name)).size]).toEqual([9, 9]);
@@ -178,7 +178,7 @@ test('Play the rest goes on with a search for remedies that was cancelled', asyn
   });
   await asked;
   expect(triesIn(tab).all).toEqual([]);
-  await playTheRest(page, openOf(tab));
+  await playTries(page);
   expect(triesIn(tab).all).toEqual(['restart']);
 });
 

@@ -65,7 +65,8 @@ test('an impossible --do is refused as by run', async () => {
 
 test('a try that makes a later command impossible has a link that replays it', async () => {
   const script = flags('--do', ['at=1s kill process=store-1', 'at=2s restart process=store-1']);
-  const { named } = await tries('a-store-dies', ...QUIET, ...script, '--at', '1.5s', '--until', '3s');
+  const sooner = ['--at', '1.5s', '--until', '3s', '--try', 'restart process=store-1'];
+  const { named } = await tries('a-store-dies', ...QUIET, ...script, ...sooner);
   const { link, fingerprint } = named('restart');
   const { code, out, err } = await cli(['open', must(link, 'a link'), '--json'], { real: true });
   expect([code, err]).toEqual([
@@ -90,15 +91,14 @@ test('a price is what stays at the end, whatever the commands were', async () =>
   } = await tries('a-store-dies', ...QUIET, '--at', '1s', '--until', '4s', ...flags('--try', texts));
   expect(named('evictLeader store=1')).toMatchObject({
     prices: [{ is: 'evicted', store: 1 }],
-    realCommand: null,
+    runbook: null,
   });
   expect(named('evictLeader store=2').prices).toEqual([]);
   expect(named('drainCapture').prices).toEqual([{ is: 'drained', process: 'capture-b' }]);
   expect(named('storeConfig')).toMatchObject({
     prices: [{ is: 'setting', value: '1GiB', unmodelled: 'scans' }],
-    realCommand: "SET CONFIG tikv `cdc.incremental-scan-speed-limit` = '1GiB'",
   });
-  expect(named('pdConfig')).toMatchObject({ prices: [], realCommand: null });
+  expect(named('pdConfig')).toMatchObject({ prices: [], runbook: null });
   expect(all.slice(0, best).filter(({ isWorse }) => isWorse)).toEqual([]);
 });
 

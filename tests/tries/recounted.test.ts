@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { timeThresholdsOf } from '../../src/engine/outcome/thresholds.ts';
-import { compareTries } from '../../src/engine/tries/fork.ts';
+import { compareTries } from '../../src/engine/tries/comparison.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';

@@ -15,7 +15,7 @@ import { incidentOn, type IncidentName } from './incidents.ts';
 
 const MS = 1_000;
 const WINNERS: Record<IncidentName, RegExp> = {
-  'cut link': /^(drainCapture process=capture-b|evictLeader store=3)$/,
+  'cut link': /^evictLeader store=3$/,
   'slow disk': /^evictLeader store=2$/,
   'dead store': /^restart process=store-2$/,
   'starved scan': /^(pauseChangefeed changefeed=cf-new|storeConfig name=cdc.incremental-scan-)/,
@@ -39,8 +39,8 @@ test.each(CASES)(
     expect(winner.name).toMatch(WINNERS[name]);
     expect(tries.length).toBeLessThanOrEqual(9);
     for (const each of tries.filter(({ commands }) => commands.length > 0)) {
-      expect(each.name).not.toMatch(/heal|setLoad|removeChangefeed|pauseChangefeed changefeed=cf-1/);
-      expect(each.realCommand, each.name).not.toBeNull();
+      expect(each.name).not.toMatch(/heal|setLoad|removeChangefeed|pauseChangefeed changefeed=cf-1$/);
+      expect(each.runbook, each.name).not.toBeNull();
     }
     const { doc } = orThrow(await decodeLink(must(winner.link, 'a link').replace(/^[^#]*/, '')));
     const engine = engineOf(doc, false);

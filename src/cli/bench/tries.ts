@@ -1,9 +1,10 @@
 import { ok, type Result } from '../../base/result.ts';
-import { compareTries } from '../../engine/tries/fork.ts';
+import { compareTries } from '../../engine/tries/comparison.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { scenarioOfTry, type TriesRequest } from '../../scenario/document/tries.ts';
+import { parseScenario } from '../../scenario/document/parse.ts';
+import { defaultTriesEnd, scenarioOfTry, type TriesRequest } from '../../scenario/document/tries.ts';
 import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { cpuMs } from '../cpu-time.ts';
 import type { CliDependencies } from '../dependencies.ts';
@@ -37,7 +38,24 @@ const REQUEST: TriesRequest = {
   tries: REMEDIES.map((command) => [command]),
 };
 
-/** `bench tries`: the CPU time of five tries from their fork, against five replays from time 0. */
+const ZONES = ['az-1', 'az-2', 'az-3'];
+const LETTERS = 'abcdefghijklmnopqrstuvwxy';
+/** Nine stores, 200 Regions and a changefeed, one of whose captures loses its link to a store. */
+const LARGE_INCIDENT = {
+  ...{ v: 2, id: 'large-incident', timers: 'fast', untilUs: '40s' },
+  cluster: {
+    stores: [...ZONES, ...ZONES, ...ZONES].map((az) => ({ az })),
+    splitKeys: Array.from({ length: 199 }, (_, i) => `${LETTERS.charAt(i >> 3)}${i & 7}`),
+    captures: ZONES.map((az) => ({ az })),
+    changefeeds: [{ id: 'cf-1', spans: 3, sink: 'blackhole://' }],
+  },
+  workload: [{ kind: 'mixed', id: 'load', threads: 24, keys: 2_000, thinkUs: '300ms', endAtUs: '1h' }],
+  commands: [
+    { at: '5s', do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'capture-b', to: 'store-3' } },
+  ],
+};
+
+/** `bench tries`: the CPU time of five tries from their fork, against five replays from time 0, and that of one search on a large cluster. */
 export async function benchTries(
   json: boolean,
   io: Io,
@@ -61,10 +79,14 @@ export async function benchTries(
     median(rounds.map(({ replayed }) => replayed)),
   ];
   const ratio = median(rounds.map(({ forked, replayed }) => forked / replayed));
+  const [scenario, at] = [orThrow(parseScenario(LARGE_INCIDENT)), 9 * US_PER_S];
+  const until = defaultTriesEnd(scenario, at, []);
+  const searchMs = timed(() => orThrow(compareTries({ scenario, at, until, tries: [], search: 'likely' })));
   await io.out(
     json
-      ? `${JSON.stringify({ forkedMs, replayedMs, ratio })}\n`
-      : `five tries of 10 s from 60 s: ${forkedMs.toFixed(0)} ms of CPU time; five replays: ${replayedMs.toFixed(0)} ms; ratio ${ratio.toFixed(2)}\n`,
+      ? `${JSON.stringify({ forkedMs, replayedMs, ratio, searchMs })}\n`
+      : `five tries of 10 s from 60 s: ${forkedMs.toFixed(0)} ms of CPU time; five replays: ${replayedMs.toFixed(0)} ms; ratio ${ratio.toFixed(2)}\n` +
+          `a search for remedies with nine stores and 200 Regions: ${searchMs.toFixed(0)} ms of CPU time\n`,
   );
   return ok(0);
 }

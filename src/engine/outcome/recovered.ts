@@ -19,6 +19,8 @@ const TAIL_FACTOR = 4;
 const RATE_SHARE = 0.6;
 /** The two runs' counts of writes both scatter. A shortfall counts only beyond this many standard deviations. */
 const RATE_DEVIATIONS = 4;
+/** The share of a view's samples under its high age. The rest may belong to its backfill. */
+const HIGH_AGE_QUANTILE = 0.9;
 
 /** What the reference allows at one of its samples. */
 export interface Usual {
@@ -47,12 +49,14 @@ export interface LastTrouble {
 
 /**
  * Returns what is usual at each sample of a reference. With `hasLocks`, its writes can wait for each other. That happens rarely and at
- * random moments, so its slowest write and its failures count for the whole run.
+ * random moments, so its slowest write and its failures count for the whole run. So do the high ages of its `views`: an age adds two cycles,
+ * the changefeed's and the barriers', whose phases drift and which a restart shifts.
  */
 export function usualOf(
   samples: readonly HealthSample[],
   { electionUs, waitsUs }: Pick<TimeThresholds, 'electionUs' | 'waitsUs'>,
   hasLocks: boolean,
+  views: readonly string[] = [],
 ): Usual[] {
   const lags = new UsualLags(electionUs);
   const hold = holdSamplesOf(electionUs);
@@ -65,9 +69,15 @@ export function usualOf(
     return { slowUs: Math.max(waitsUs, TAIL_FACTOR * slowestUs), hasFailures };
   };
   const always = hasLocks ? serviceBetween(0, samples.length) : null;
+  const highAgesUs = views.map((id) => {
+    const ages = samples.flatMap(({ lagsUs }) => lagsUs.get(id) ?? []).sort((a, b) => a - b);
+    return [id, ages[Math.floor(HIGH_AGE_QUANTILE * ages.length)] ?? 0] as const;
+  });
   return samples.map((sample, i) => {
     const { slowUs, hasFailures } = always ?? serviceBetween(i - hold, i + hold);
     const lagLimitsUs = lags.limitsAt(sample.at, sample.lagsUs);
+    for (const [id, us] of highAgesUs.filter(([each]) => lagLimitsUs.has(each)))
+      lagLimitsUs.set(id, Math.max(lagLimitsUs.get(id) ?? 0, us + LAG_DIFFERENCE_MIN_US));
     return { sample, lagLimitsUs, hasFailures, slowUs: Math.max(slowUs, sample.slowestUs ?? 0) };
   });
 }

@@ -1,21 +1,17 @@
 import { assert, must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { currentWaitsOf, type WaiterWithCause } from '../../model/cause.ts';
-import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { TriesProgress, TriesReport } from '../../model/tries.ts';
+import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import { lastCommandAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { incidentCommandsOf, referenceOf } from '../../scenario/document/incident.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { scenarioOfTry, type TriesRequest } from '../../scenario/document/tries.ts';
 import { startRun } from '../run/start.ts';
-import { TriesJudge } from './judge.ts';
 import { playedTryOf, type PlayedTry } from './played-try.ts';
-import { isAhead, isWithinLuck, rankTries } from './rank.ts';
 import { RecordedRun } from './recorded-run.ts';
 import { Reference } from './reference.ts';
-import { remediesFor } from './remedies.ts';
 
 type Commands = readonly ScenarioCommand[];
 
@@ -27,6 +23,17 @@ const WAIT_SAMPLES = 10;
  */
 export const MEMORY_SHARE = 0.4;
 
+/** A try is checked for having changed nothing this many election timeouts after its last command. */
+const IDLE_ELECTIONS = 2;
+
+/** The random numbers of a try: those of the run itself for salt 0, and otherwise new ones from the fork or the incident on. */
+export interface Draw {
+  readonly salt: number;
+  readonly from: 'fork' | 'incident';
+}
+
+export const SAME_DRAW: Draw = { salt: 0, from: 'fork' };
+
 type ForkRequest = Pick<TriesRequest, 'scenario' | 'at' | 'toggled'>;
 
 /**
@@ -37,11 +44,13 @@ export class Fork {
   /** When the incident's first command is given, or else the time of the fork. */
   readonly incidentAt: SimTime;
   readonly at: SimTime;
+  /** The incident's commands up to the fork. */
+  readonly incident: Commands;
   /** The run just before `incidentAt`. The reference begins there, and so does a try that is repeated with other random timeouts. */
   private beforeIncident: RecordedRun | null = null;
   private reference: { readonly until: SimTime; readonly played: Reference } | null = null;
-  /** Newest first. */
-  private readonly waits: WaiterWithCause[] = [];
+  /** What has waited just before the fork, newest first. */
+  readonly waits: WaiterWithCause[] = [];
   private samplesLeft = WAIT_SAMPLES;
   private readonly played = new Map<string, PlayedTry>();
 
@@ -51,7 +60,8 @@ export class Fork {
   ) {
     const { scenario, at, toggled } = request;
     this.at = at;
-    this.incidentAt = Math.min(at, incidentCommandsOf(scenario, toggled)[0]?.at ?? at);
+    this.incident = incidentCommandsOf(scenario, toggled).filter((command) => command.at <= at);
+    this.incidentAt = this.incident[0]?.at ?? at;
   }
 
   /** Fails if the cluster cannot be built. */
@@ -77,117 +87,80 @@ export class Fork {
     }
   }
 
-  /** Returns the remedies for what has waited just before the fork. Call `reach` first. */
-  remedies(): Commands[] {
-    return this.start.run.world.now < this.at ? [] : remediesFor(this.waits, this.start.run);
+  /** False if the run has ended before the fork. Call `reach` first. */
+  get isReached(): boolean {
+    return this.start.run.world.now >= this.at;
   }
 
-  /** Returns the commands that the run in which nothing is done has refused. Call `compare` first. */
+  /** Returns the commands that the run in which nothing is done has refused. Play that run first. */
   refusalsUntil(until: SimTime): PlayedTry['refusals'] {
-    return this.resultOf([], until, 0).refusals;
+    return must(this.played.get(keyOf([], until, SAME_DRAW)), 'a try that was played').refusals;
   }
 
-  /** Plays the reference, doing nothing and each try, and ranks them as they finish. */
-  *compare({ until, tries }: Pick<TriesRequest, 'until' | 'tries'>): Generator<TriesProgress, TriesReport> {
-    const { at } = this;
-    const totalUs = at + (tries.length + 2) * (until - at);
-    const played: PlayedTry[] = [];
-    let runsDone = 0;
-    let report: TriesReport | null = null;
-    const progress = (now: SimTime) => ({
-      done: Math.min(0.99, (runsDone * (until - at) + now) / totalUs),
-      report,
-    });
-    for (const now of this.reach()) yield progress(now);
-    // If the memory budget has stopped the run before the fork, no try can begin.
-    const all = this.start.run.state === 'full' ? [[]] : [[], ...tries];
-    for (const now of this.playReference(until)) yield progress(Math.max(at, now));
-    runsDone++;
-    let judge: TriesJudge | undefined;
-    for (const commands of all) {
-      for (const now of this.play(commands, until, 0)) yield progress(Math.max(at, now));
-      played.push(this.resultOf(commands, until, 0));
-      runsDone++;
-      judge ??= new TriesJudge(this, until, this.resultOf([], until, 0), this.playedReference);
-      report = judge.report(played, all);
-      yield progress(at);
-    }
-    const finalJudge = must(judge, 'a judge');
-    const tied = new Set<number>();
-    const confirmation = this.findLuck(finalJudge, played, all, until, tied);
-    while (confirmation.next().done !== true) yield progress(at);
-    return finalJudge.report(played, all, tied);
+  /** Plays one try, unless that is done. Play the reference first. */
+  *play(commands: Commands, until: SimTime, draw: Draw): Generator<SimTime, PlayedTry> {
+    return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
   }
 
-  /** Adds to `tied` each try whose place behind the winner may rest on an election timeout, unless the lead recurs with other timeouts. */
-  private *findLuck(
-    judge: TriesJudge,
-    played: readonly PlayedTry[],
-    all: readonly Commands[],
+  /** Like `play`, but asks `isIdle` about the try soon after its last command, and gives up with null if so. */
+  *playUnless(
+    commands: Commands,
     until: SimTime,
-    tied: Set<number>,
-  ) {
-    const { electionMs } = judge;
-    const { order, best } = rankTries(judge.contenders(played, all), electionMs);
-    const [winner] = order;
-    if (winner === undefined) return;
-    for (const other of order.slice(best)) {
-      const pair = [winner, other].map(({ index }) => all[index] ?? []);
-      const isRandom = [winner, other].some(({ index }) => played[index]?.hasTimedOut);
-      if (!isRandom || !isWithinLuck(winner, other, electionMs)) continue;
-      for (let draw = 1; draw < RUN_PAIRS_TO_CONFIRM && !tied.has(other.index); draw++) {
-        for (const commands of pair) yield* this.play(commands, until, draw);
-        const [winnerMs = null, otherMs = null] = pair.map((commands) =>
-          judge.recoveredAfterMs(this.resultOf(commands, until, draw)),
-        );
-        if (!isAhead(winnerMs, otherMs, electionMs)) tied.add(other.index);
-      }
-    }
-  }
-
-  /** Plays one try, unless that is done. Draw 0 is the run itself; any other draws new random numbers from the start of the incident on. */
-  private *play(commands: Commands, until: SimTime, draw: number): Generator<SimTime, void> {
+    isIdle: (recorded: RecordedRun) => boolean,
+    draw = SAME_DRAW,
+  ): Generator<SimTime, PlayedTry | null> {
     const key = keyOf(commands, until, draw);
-    if (this.played.has(key)) return;
+    const known = this.played.get(key);
+    if (known !== undefined) return known;
     const scenario = scenarioOfTry({ ...this.request, until }, commands);
-    const origin = draw === 0 ? this.start : must(this.beforeIncident, 'the run before its incident');
-    const recorded =
-      draw > 0 || this.sharesBeginning(scenario) ? origin.fork(scenario) : this.startAnew(scenario);
-    if (draw > 0) recorded.run.world.reroll(draw);
-    yield* this.playPastFork(recorded, until);
-    this.played.set(key, playedTryOf(recorded, this.at, commands, this.playedReference));
+    const recorded = draw.from === 'incident' ? this.fromIncident(scenario) : this.fromFork(scenario);
+    const redraw = (from: Draw['from']) => {
+      if (draw.from === from && draw.salt !== 0) recorded.run.world.reroll(draw.salt);
+    };
+    redraw('incident');
+    yield* this.playToFork(recorded);
+    redraw('fork');
+    const lastAt = commands.at(-1)?.at ?? this.at;
+    yield* recorded.playTo(
+      Math.min(until, lastAt + IDLE_ELECTIONS * recorded.run.watch.thresholds.electionUs),
+    );
+    if (isIdle(recorded)) return null;
+    yield* recorded.playTo(until);
+    const played = playedTryOf(recorded, this.at, commands, must(this.reference, 'a reference').played);
+    this.played.set(key, played);
+    return played;
   }
 
-  private *playReference(until: SimTime): Generator<SimTime, void> {
-    if (this.reference?.until === until) return;
+  *playReference(until: SimTime): Generator<SimTime, Reference> {
+    if (this.reference?.until === until) return this.reference.played;
     this.reference = null;
     const { scenario, toggled } = this.request;
     const document = referenceOf(scenarioOfTry({ ...this.request, until }, []), toggled);
-    const origin = must(this.beforeIncident, 'the run before its incident');
     // A rule that is switched off acts from time 0 on.
-    const recorded = scenario.rules.off.length === 0 ? origin.fork(document) : this.startAnew(document);
-    yield* this.playPastFork(recorded, until);
+    const recorded = scenario.rules.off.length === 0 ? this.fromIncident(document) : this.startAnew(document);
+    yield* this.playToFork(recorded);
+    yield* recorded.playTo(until);
     this.reference = { until, played: new Reference(recorded, this.at) };
+    return this.reference.played;
   }
 
-  private get playedReference(): Reference {
-    return must(this.reference, 'a reference that was played').played;
-  }
-
-  private *playPastFork(recorded: RecordedRun, until: SimTime): Generator<SimTime, void> {
+  private *playToFork(recorded: RecordedRun): Generator<SimTime, void> {
     if (recorded.run.world.now < this.at) yield* recorded.playTo(this.at);
     recorded.watchClosely();
-    yield* recorded.playTo(until);
+  }
+
+  private fromFork(scenario: ScenarioDoc): RecordedRun {
+    return this.sharesBeginning(scenario) ? this.start.fork(scenario) : this.startAnew(scenario);
+  }
+
+  private fromIncident(scenario: ScenarioDoc): RecordedRun {
+    return must(this.beforeIncident, 'the run before its incident').fork(scenario);
   }
 
   private startAnew(scenario: ScenarioDoc): RecordedRun {
     const run = startRun(scenario, false, this.start.run.watch.memory.budget);
     assert(run.ok, 'a cluster that was built before cannot be built again');
     return new RecordedRun(run.value);
-  }
-
-  private resultOf(commands: Commands, until: SimTime, draw: number): PlayedTry {
-    return must(this.played.get(keyOf(commands, until, draw)), 'a try that was played');
   }
 
   /** A run drains only after its last command. So if the beginning has been idle, a try's later command changes it, and it is played anew. */
@@ -199,16 +172,7 @@ export class Fork {
   }
 }
 
-function keyOf(commands: Commands, until: SimTime, draw: number): string {
-  return JSON.stringify([commands, until, draw]);
-}
-
-/** Plays and ranks tries without pausing. Fails if the cluster cannot be built. */
-export function compareTries(request: TriesRequest): Result<TriesReport> {
-  const fork = Fork.of(request);
-  return fork.ok ? ok(toEnd(fork.value.compare(request))) : fork;
-}
-
-export function toEnd<T>(work: Generator<unknown, T>): T {
-  for (let step = work.next(); ; step = work.next()) if (step.done === true) return step.value;
+function keyOf(commands: Commands, until: SimTime, { salt, from }: Draw): string {
+  const texts = commands.map((action) => formatTimedCommand({ at: action.at, action }));
+  return JSON.stringify([texts, until, salt, from]);
 }

@@ -1,34 +1,31 @@
 import { must } from '../../base/assert.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { currentWaitsOf, describeWait, haveSameRoot, waitNeedsUserAction } from '../../model/cause.ts';
-import type { Cause, WaiterWithCause } from '../../model/cause.ts';
+import { currentWaitsOf, describeWait, waitNeedsUserAction } from '../../model/cause.ts';
+import type { WaiterWithCause } from '../../model/cause.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
-import type { TriesReport, TryResult } from '../../model/tries.ts';
+import type { Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { cdcSystemOf, isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf, curveTimes } from './curves.ts';
+import type { Fork } from './fork.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
-import { isAhead, isMild, losesTo, rankTries, type Contender } from './rank.ts';
+import { forceOf, isAhead, isMild, losesTo, rankTries, type Contender } from './rank.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
+import type { Symptoms } from './suspects.ts';
 
 /** The curves begin this many election timeouts before the incident, so that they show what was usual. */
 const LEAD_ELECTIONS = 1.5;
 const LASTING_MAX = 3;
 
-type Commands = readonly ScenarioCommand[];
+const CAUSES_MAX = 2;
 
-interface ForkedRun {
-  readonly start: RecordedRun;
-  readonly at: SimTime;
-  readonly incidentAt: SimTime;
-  remedies(): TriesReport['remedies'];
-}
+export type JudgedTry = PlayedTry & Contender;
 
 /** Judges the tries of one fork by the run without the incident, and by the run in which nothing is done. */
 export class TriesJudge {
@@ -37,7 +34,7 @@ export class TriesJudge {
   private readonly violatedBefore: readonly string[];
 
   constructor(
-    private readonly fork: ForkedRun,
+    private readonly fork: Fork,
     private readonly until: SimTime,
     private readonly untouched: PlayedTry,
     private readonly reference: Reference,
@@ -47,43 +44,63 @@ export class TriesJudge {
     this.violatedBefore = fork.start.outcome().safety.violated;
   }
 
+  get symptoms(): Symptoms {
+    const { fork, untouched } = this;
+    return {
+      waits: [...fork.waits, ...untouched.waits].filter(({ what }) => what[0] !== 'waiter.command'),
+      lags: lastTroubleOf(untouched.samples, fork.at, this.criteria).lagAt !== null,
+      isShortOfReplicas: untouched.wholeAfterMs !== 0,
+    };
+  }
+
   /**
-   * Nothing counts as a recovery that breaks a further guarantee, loses data or sheds load, or whose run was cut short. Only what a disaster
-   * has taken is past saving.
+   * Nothing counts as a recovery that breaks a further guarantee, loses changes or sheds load, or whose run was cut short. Only what a
+   * disaster has taken is past saving, and only an unsafe recovery is meant to lose writes.
    */
-  recoveredAfterMs(played: PlayedTry): number | null {
+  judged(played: PlayedTry): JudgedTry {
     const { at, start } = this.fork;
-    const givesUp = pricesOf(played.end, this.untouched.end).some(
-      ({ is }) => is === 'less-load' || (is === 'lost' && !start.run.schedule.lost),
+    const { commands, end, samples, isAtRest } = played;
+    const prices = pricesOf(end, this.untouched.end);
+    const has = (kind: Price['is']) => prices.some(({ is }) => is === kind);
+    const isLastResort = has('given-up');
+    const givesUp = has('less-load') || (has('lost') && !isLastResort && !start.run.schedule.lost);
+    const violates = end.violated.some((id) => !this.violatedBefore.includes(id));
+    const counts = !givesUp && !violates && played.stoppedAtMs === null;
+    const recoveryAt = counts ? recoveredAt(samples, at, isAtRest, this.criteria) : null;
+    const missing = commands.some((command) => isMissingCommand(command, start.run.scenario))
+      ? 'no-command'
+      : null;
+    return {
+      ...{ ...played, prices },
+      recoveredAfterMs: recoveryAt === null ? null : (recoveryAt - at) / US_PER_MS,
+      worstLagMs: this.worstJudged(played.worstLagsMs),
+      force: commands.length === 0 ? null : forceOf(commands),
+      barred: isLastResort ? 'last-resort' : missing,
+    };
+  }
+
+  /** True if a try is in trouble, and its writes and lags so far are exactly those of the run in which nothing is done. */
+  repeatsWaiting({ health: { samples } }: RecordedRun): boolean {
+    const { at } = this.fork;
+    const signsOf = (sample?: HealthSample) =>
+      sample && [sample.answered, sample.slowestUs, sample.shortRegions, ...sample.lagsUs.values()].join();
+    const isSame = samples.every(
+      (each, i) => each.at <= at || signsOf(each) === signsOf(this.untouched.samples[i]),
     );
-    const violates = played.end.violated.some((id) => !this.violatedBefore.includes(id));
-    if (givesUp || violates || played.stoppedAtMs !== null) return null;
-    const recoveryAt = recoveredAt(played.samples, at, played.isAtRest, this.criteria);
-    return recoveryAt === null ? null : (recoveryAt - at) / US_PER_MS;
+    const { lagAt, serviceAt } = lastTroubleOf(samples, at, this.criteria);
+    return isSame && ((lagAt ?? serviceAt) !== null || (samples.at(-1)?.shortRegions ?? 0) > 0);
   }
 
-  contenders(played: readonly PlayedTry[], commands: readonly Commands[]): (Contender & PlayedTry)[] {
-    return played.map((each, index) => ({
-      ...{ ...each, index },
-      recoveredAfterMs: this.recoveredAfterMs(each),
-      prices: pricesOf(each.end, this.untouched.end),
-      worstLagMs: this.worstJudged(each.worstLagsMs),
-      stopsProcess:
-        commands[index]?.some((command) => ['kill', 'terminate', 'pause', 'killAz'].includes(command.do)) ===
-        true,
-    }));
-  }
-
-  /** Ranks the tries that have been played. Those in `tied` share the first place. */
+  /** Ranks the tries that have been played, of which the first is doing nothing. Those in `tied` share the first place. */
   report(
-    played: readonly PlayedTry[],
-    commands: readonly Commands[],
-    tied: ReadonlySet<number> = new Set(),
+    played: readonly JudgedTry[],
+    tied: ReadonlySet<JudgedTry>,
+    search: SearchCounts | null,
   ): TriesReport {
     const { fork, until, criteria, electionMs } = this;
-    const contenders = this.contenders(played, commands);
-    const { order, best } = rankTries(contenders, electionMs, ({ index }) => tied.has(index));
-    const [first, nothing] = [must(order[0], 'a first try'), must(contenders[0], 'doing nothing')];
+    const { order, best } = rankTries(played, electionMs, (each) => tied.has(each));
+    const nothing = must(played[0], 'doing nothing');
+    const first = order.find(({ barred }) => barred === null) ?? nothing;
     const isRepair =
       nothing.wholeAfterMs !== 0 &&
       nothing.recoveredAfterMs !== null &&
@@ -97,9 +114,11 @@ export class TriesJudge {
       return valueUs === null ? null : valueUs / US_PER_MS;
     };
     const helpsInPart = best === 0 && losesTo(nothing, first, electionMs);
-    const gentle = contenders.filter(({ prices }) => prices.every(isMild));
+    const gentle = played.filter(({ prices, barred }) => barred === null && prices.every(isMild));
     const tries = order.map((each): TryResult => ({
-      index: each.index,
+      index: played.indexOf(each),
+      commands: each.commands,
+      barred: each.barred,
       recoveredAfterMs: each.recoveredAfterMs,
       wholeAfterMs: each.wholeAfterMs,
       worstLagMs: each.worstLagMs,
@@ -124,7 +143,9 @@ export class TriesJudge {
       ...{ plotted, tries, best, helpsInPart },
       illWithoutIncident: this.reference.ill,
       leftOut: criteria.leftOut,
-      remedies: fork.remedies(),
+      ...{ search, broken: nothing.broken, repairObstacle: nothing.repairObstacle },
+      cdcSystem: cdcSystemOf(fork.start.run.scenario),
+      causes: nothing.recoveredAfterMs === 0 ? [] : causesOf(this.symptoms.waits),
       lasting: lastingWaitsOf(nothing, helpsInPart ? [first] : gentle),
     };
   }
@@ -162,10 +183,18 @@ function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]): WaitSt
       own === undefined || (waitNeedsUserAction(own.cause) && own.cause.says[0] !== wait.cause.says[0]);
     return wasHidden ? wait : own;
   };
-  const waits = tries.flatMap(waitsIn).map(asUntouched);
-  const isSame = (a: Cause, b: Cause) => haveSameRoot(a, b) || (a.fault !== null && a.fault === b.fault);
-  return waits
-    .filter((wait, i) => waits.findIndex(({ cause }) => isSame(cause, wait.cause)) === i)
-    .slice(0, LASTING_MAX)
-    .map(describeWait);
+  return distinct(tries.flatMap(waitsIn).map(asUntouched)).slice(0, LASTING_MAX).map(describeWait);
+}
+
+/** Returns the waits that explain a trouble best: those that need somebody to act, if there are any. */
+function causesOf(waits: readonly WaiterWithCause[]): WaitStatement[] {
+  const known = distinct(waits.filter(({ cause }) => cause.says[0] !== 'cause.unknown'));
+  const lasting = known.filter(({ cause }) => waitNeedsUserAction(cause));
+  return (lasting.length > 0 ? lasting.slice(0, CAUSES_MAX) : known.slice(0, 1)).map(describeWait);
+}
+
+/** Returns the first wait for each fault, and for each culprit of a kind. So one transaction is named once, however many keys it has locked. */
+function distinct(waits: readonly WaiterWithCause[]): WaiterWithCause[] {
+  const keyOf = ({ cause: { fault, says } }: WaiterWithCause) => fault ?? says.slice(0, 2).join();
+  return [...Map.groupBy(waits, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }

@@ -7,9 +7,11 @@ import {
   storeOptionText,
   type StoreOption,
 } from '../../model/settings/store-options.ts';
+import { parseSinkUri } from '../../model/sink-uri.ts';
 import type { Price, UnmodelledCost } from '../../model/tries.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, captureProcesses } from '../servers/captures.ts';
+import { sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 
@@ -65,6 +67,11 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
           ({ kind, state }) => kind === 'changefeed' && ['stopped', 'failed', 'removed'].includes(state),
         )
         .map(({ id }): Price => ({ is: 'stopped', changefeed: id })),
+      ...[...schedule.changefeeds].flatMap((id): Price[] => {
+        const sink = parseSinkUri(sinkOfChangefeed(id, world));
+        if (!sink.ok || sink.value.kind !== 'mysql') return [];
+        return [{ is: 'setting', name: 'worker-count', value: String(sink.value.workers), unmodelled: null }];
+      }),
       ...pd.evicted().map((store): Price => ({ is: 'evicted', store })),
       ...captureProcesses(world)
         .filter((process) => process.health === 'up' && captureActor(process).isDrained)

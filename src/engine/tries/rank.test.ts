@@ -1,22 +1,43 @@
 import { expect, test } from 'vitest';
-import { isWithinLuck, losesTo, rankTries, type Contender } from './rank.ts';
+import { canBeBeaten, isWithinLuck, losesTo, rankTries, type Contender } from './rank.ts';
 
 const ELECTION_MS = 1_000;
-const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Contender => ({
-  ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], stopsProcess: false },
+type Numbered = Contender & { index: number };
+const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Numbered => ({
+  ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], barred: null },
+  ...{ force: index === 0 ? null : 'none', needsAction: false },
   wholeAfterMs: 0,
   remaining: [],
   ...more,
 });
 
-test.each<[string, Contender[], number[], number]>([
+test.each<[string, Numbered[], number[], number]>([
   ['the sooner wins', [tried(0, null), tried(1, 3_000), tried(2, 1_000)], [2, 1, 0], 1],
   ['a small lead over waiting is a tie, which waiting wins', [tried(0, 1_700), tried(1, 1_500)], [0, 1], 2],
   [
-    'a tie goes to the gentler',
-    [tried(0, null), tried(1, 1_000, { stopsProcess: true }), tried(2, 1_400)],
-    [2, 1, 0],
-    2,
+    'a kill comes after a stop that is about as fast, and that after a move',
+    [tried(0, null), tried(1, 500, { force: 'kill' }), tried(2, 1_000, { force: 'stop' }), tried(3, 2_400)],
+    [3, 2, 1, 0],
+    1,
+  ],
+  ['a stop wins by more than two timeouts', [tried(0, 3_100), tried(1, 1_000, { force: 'stop' })], [1, 0], 1],
+  [
+    'a stop that only shortens an election does not beat waiting',
+    [tried(0, 1_800, { withoutServiceMs: 1_800 }), tried(1, 900, { force: 'kill', withoutServiceMs: 900 })],
+    [0, 1],
+    1,
+  ],
+  [
+    'a try that mends what needed somebody comes before waiting, though neither recovers',
+    [tried(0, null, { needsAction: true }), tried(1, null)],
+    [1, 0],
+    0,
+  ],
+  [
+    'a barred try is not best even if it alone recovers',
+    [tried(0, null), tried(1, 300, { barred: 'last-resort' })],
+    [1, 0],
+    0,
   ],
   [
     'an outage outweighs a lead',
@@ -57,14 +78,10 @@ test.each<[string, Contender[], number[], number]>([
     1,
   ],
   [
-    'an unsafe recovery comes after a cure that is as fast',
-    [
-      tried(0, null),
-      tried(1, 300, { prices: [{ is: 'given-up', store: 2 }] }),
-      tried(2, 600, { stopsProcess: true }),
-    ],
+    'a barred try comes after any cure',
+    [tried(0, null), tried(1, 300, { barred: 'no-command' }), tried(2, 6_000, { force: 'kill' })],
     [2, 1, 0],
-    2,
+    1,
   ],
   [
     'a repair does not outweigh a recovery',
@@ -88,6 +105,16 @@ test('a try with a gain and a price is not worse than doing nothing', () => {
   const [untouched, outage] = [tried(0, 5_000), { withoutServiceMs: 1_000 }];
   expect(losesTo(tried(1, 2_000, outage), untouched, ELECTION_MS)).toBe(false);
   expect(losesTo(tried(1, 5_000, outage), untouched, ELECTION_MS)).toBe(true);
+});
+
+test('nothing can beat a cure at once, and no stop a cure within two timeouts', () => {
+  const canBeat = (ms: number) =>
+    (['none', 'stop'] as const).map((force) => canBeBeaten(tried(1, ms), force, ELECTION_MS));
+  expect([400, 1_900, 2_100].map(canBeat)).toEqual([
+    [false, false],
+    [true, false],
+    [true, true],
+  ]);
 });
 
 test('only a lead of up to two election timeouts may be luck', () => {

@@ -1,3 +1,4 @@
+import type { Action } from '../../model/command.ts';
 import type { Price, TryResult } from '../../model/tries.ts';
 
 /** The order of tries. All limits are in election timeouts. */
@@ -12,6 +13,20 @@ const SAME_OUTAGE = 0.2;
 const LUCK = 2;
 /** Slowdowns that differ by no more than this are the same. It is a ratio, and no time. */
 const SAME_SLOWDOWN = 0.1;
+
+/** A stop or a restart comes after a gentler try that is at most this much slower, and a kill after such a stop. */
+const ABOUT_AS_FAST = 2;
+/** That does not hold if the gentler try leaves writes or reads this many times as slow. */
+const SLOWDOWN_WORTH_A_STOP = 2;
+
+/** How a try ends a process, if it does, the gentlest first. */
+const FORCES = ['none', 'stop', 'kill'] as const;
+type Force = (typeof FORCES)[number];
+
+export function forceOf(commands: readonly Action[]): Force {
+  if (commands.some((command) => ['kill', 'pause', 'killAz'].includes(command.do))) return 'kill';
+  return commands.some((command) => ['terminate', 'rollingRestart'].includes(command.do)) ? 'stop' : 'none';
+}
 
 /** How much a try asks of the cluster, the least first. */
 const HARSHNESS = { nothing: 0, move: 1, pause: 2, restart: 3, stop: 4, loss: 5 };
@@ -30,26 +45,55 @@ export function isMild({ is }: Price): boolean {
 
 export interface Contender extends Pick<
   TryResult,
-  'index' | 'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining'
+  'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining' | 'barred'
 > {
-  /** True if the try stops or freezes a process, even if that comes back. */
-  readonly stopsProcess: boolean;
+  /** True if something still waits for somebody to act at its end. */
+  readonly needsAction: boolean;
+  /** Null for doing nothing. */
+  readonly force: Force | null;
 }
 
-/** Orders tries, best first. `best` is how many share the first place: those close to the fastest, and those that `isTied` adds. */
+/**
+ * Orders tries, best first. The first of `tries` is doing nothing. `best` is how many share the first place: those close to the fastest, and
+ * those that `isTied` adds. A barred try follows the others that recover if it does so too, and otherwise all others.
+ */
 export function rankTries<T extends Contender>(
   tries: readonly T[],
   electionMs: number,
   isTied: (each: T) => boolean = () => false,
 ): { order: T[]; best: number } {
+  const { order, best } = orderOf(
+    tries.filter(({ barred }) => barred === null),
+    electionMs,
+    isTied,
+    tries[0],
+  );
+  const barred = orderOf(
+    tries.filter((each) => !order.includes(each)),
+    electionMs,
+    () => false,
+  ).order;
+  const recovers = ({ recoveredAfterMs }: T) => recoveredAfterMs !== null;
+  const end = order.findLastIndex(recovers) + 1;
+  const [early, late] = [barred.filter(recovers), barred.filter((each) => !recovers(each))];
+  return { order: [...order.toSpliced(end, 0, ...early), ...late], best };
+}
+
+function orderOf<T extends Contender>(
+  tries: readonly T[],
+  electionMs: number,
+  isTied: (each: T) => boolean,
+  nothing?: T,
+): { order: T[]; best: number } {
   const order: T[] = [];
   let best = 0;
-  const nothing = tries.find(({ index }) => index === 0);
   while (order.length < tries.length) {
+    const unplaced = tries.filter((each) => !order.includes(each));
     // A try that is worse than doing nothing gets no place before doing nothing has one.
-    const mustWait = (each: T) =>
-      nothing !== undefined && !order.includes(nothing) && losesTo(each, nothing, electionMs);
-    const rest = tries.filter((each) => !order.includes(each) && !mustWait(each));
+    const allowed = unplaced.filter(
+      (each) => nothing === undefined || order.includes(nothing) || !losesTo(each, nothing, electionMs),
+    );
+    const rest = allowed.filter((each) => !allowed.some((other) => givesWayTo(each, other, electionMs)));
     const leaders = leadersOf(rest, electionMs);
     const isFirstPlace = order.length === 0 && leaders[0]?.recoveredAfterMs !== null;
     const keepsUp = (each: T) =>
@@ -61,13 +105,13 @@ export function rankTries<T extends Contender>(
       Math.floor((each.withoutServiceMs - leastOutageMs) / (SAME_OUTAGE * electionMs)),
       harshnessOf(each),
       timeOf(each),
-      each.index,
+      tries.indexOf(each),
     ];
-    const orderOf = (a: T, b: T) =>
+    const compare = (a: T, b: T) =>
       keyOf(a)
         .map((key, i) => key - (keyOf(b)[i] ?? 0))
         .find(Boolean) ?? 0;
-    order.push(...tied.toSorted(orderOf));
+    order.push(...tied.toSorted(compare));
   }
   return { order, best };
 }
@@ -88,7 +132,12 @@ function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number)
           ({ prices }) => prices.filter((price) => !isMild(price) && price.is !== 'down').length,
           0,
         );
-  const served = near(harmless, ({ withoutServiceMs }) => withoutServiceMs, OUTAGE * electionMs);
+  const freed = near(
+    harmless,
+    ({ needsAction }) => Number(needsAction && recovering[0]?.recoveredAfterMs === null),
+    0,
+  );
+  const served = near(freed, ({ withoutServiceMs }) => withoutServiceMs, OUTAGE * electionMs);
   const soonest = near(served, timeOf, TIE * electionMs);
   const repaired = near(soonest, ({ wholeAfterMs }) => wholeAfterMs ?? Infinity, TIE * electionMs);
   return near(repaired, slowdownOf, SAME_SLOWDOWN);
@@ -104,10 +153,10 @@ function timeOf({ recoveredAfterMs, worstLagMs }: Contender): number {
   return recoveredAfterMs ?? worstLagMs ?? 0;
 }
 
-function harshnessOf({ index, prices, stopsProcess }: Contender): number {
-  if (index === 0) return HARSHNESS.nothing;
+function harshnessOf({ force, prices }: Contender): number {
+  if (force === null) return HARSHNESS.nothing;
   const ofPrices = prices.map(({ is }) => HARSHNESS_OF_PRICE[is]);
-  return Math.max(stopsProcess ? HARSHNESS.restart : HARSHNESS.move, ...ofPrices);
+  return Math.max(force === 'none' ? HARSHNESS.move : HARSHNESS.restart, ...ofPrices);
 }
 
 /** True if a try does worse than another in its time, its repair, its service, its lag, its speed or its safety, and better in none. A mixed result is no loss. */
@@ -115,6 +164,7 @@ export function losesTo(each: Contender, other: Contender, electionMs: number): 
   const beats = (a: Contender, b: Contender) =>
     isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs) ||
     isAhead(a.wholeAfterMs, b.wholeAfterMs, electionMs) ||
+    (b.recoveredAfterMs === null && b.needsAction && !a.needsAction) ||
     a.withoutServiceMs + SAME_OUTAGE * electionMs < b.withoutServiceMs ||
     (a.worstLagMs ?? 0) + TIE * electionMs < (b.worstLagMs ?? 0) ||
     (b.recoveredAfterMs !== null &&
@@ -122,6 +172,37 @@ export function losesTo(each: Contender, other: Contender, electionMs: number): 
       slowdownOf(a) + SAME_SLOWDOWN < slowdownOf(b)) ||
     (harshnessOf(a) < HARSHNESS.loss && harshnessOf(b) === HARSHNESS.loss);
   return beats(other, each) && !beats(each, other);
+}
+
+/** True if a try ends a process more roughly than another that recovers about as fast, and with no longer outage. */
+function givesWayTo(each: Contender, gentler: Contender, electionMs: number): boolean {
+  const keepsUp = (ownMs: number | null, otherMs: number | null) =>
+    (ownMs ?? Infinity) <= (otherMs ?? Infinity) + ABOUT_AS_FAST * electionMs;
+  // A stop can cut the wait for an election short, but that alone is no reason to stop a server.
+  const outageGain = gentler.force === null ? ABOUT_AS_FAST : ABOUT_AS_FAST / 2;
+  return (
+    FORCES.indexOf(gentler.force ?? 'none') < FORCES.indexOf(each.force ?? 'none') &&
+    gentler.recoveredAfterMs !== null &&
+    keepsUp(gentler.recoveredAfterMs, each.recoveredAfterMs) &&
+    keepsUp(gentler.wholeAfterMs, each.wholeAfterMs) &&
+    gentler.withoutServiceMs <= each.withoutServiceMs + outageGain * electionMs &&
+    slowdownOf(gentler) <= SLOWDOWN_WORTH_A_STOP * slowdownOf(each)
+  );
+}
+
+/** True if a try alone would take the first place from a rival, were neither of them barred. */
+export function gainsOver(each: Contender, rival: Contender, electionMs: number): boolean {
+  const { order, best } = orderOf([rival, each], electionMs, () => false, rival);
+  return best === 1 && order[0] === each;
+}
+
+/** False if not even a try that cures everything at once, with this force, would gain over `each`. */
+export function canBeBeaten(each: Contender, force: Force, electionMs: number): boolean {
+  const perfect: Contender = {
+    ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0 },
+    ...{ worstLagMs: each.worstLagMs, prices: [], remaining: [], barred: null, needsAction: false },
+  };
+  return gainsOver(perfect, each, electionMs);
 }
 
 /** True if `winner` recovers sooner than `other` by more than a tie. A try that never recovers is infinitely late. */
@@ -133,6 +214,8 @@ export function isAhead(winnerMs: number | null, otherMs: number | null, electio
 export function isWithinLuck(winner: Contender, other: Contender, electionMs: number): boolean {
   const leadMs = (other.recoveredAfterMs ?? Infinity) - (winner.recoveredAfterMs ?? Infinity);
   return (
+    other.barred === null &&
+    !givesWayTo(other, winner, electionMs) &&
     leadMs > 0 &&
     leadMs <= LUCK * electionMs &&
     other.withoutServiceMs <= winner.withoutServiceMs + OUTAGE * electionMs

@@ -1,3 +1,4 @@
+import { currentWaitsOf, haveSameRoot, type WaiterWithCause } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -19,6 +20,8 @@ export class RecordedRun {
   hasTimedOut = false;
   /** Measures the readers from the moment of `watchClosely` on; null before that, and without readers. */
   reads: ReadsMeter | null = null;
+  /** The first wait of each root cause since `watchClosely`. */
+  readonly waits: WaiterWithCause[] = [];
 
   constructor(
     readonly run: Run,
@@ -56,7 +59,14 @@ export class RecordedRun {
   watchClosely(): void {
     const { run } = this;
     if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);
-    run.onSampled = () => this.health.sample(run, () => this.outcome());
+    const outcomeNow = () => {
+      const outcome = this.outcome();
+      for (const wait of currentWaitsOf(outcome))
+        if (this.waits.length < WAITS_MAX && !this.waits.some(({ cause }) => haveSameRoot(cause, wait.cause)))
+          this.waits.push(wait);
+      return outcome;
+    };
+    run.onSampled = () => this.health.sample(run, outcomeNow);
   }
 
   outcome(): Outcome {
@@ -70,3 +80,4 @@ export class RecordedRun {
 }
 
 const SLICE_ITEMS = 256;
+const WAITS_MAX = 16;

@@ -24,8 +24,9 @@ export class Reference {
     private readonly recorded: RecordedRun,
     private readonly at: SimTime,
   ) {
-    const { run, health } = recorded;
-    this.usual = usualOf(health.samples, run.watch.thresholds, firstBankWorkload(run.scenario) !== undefined);
+    const { run, health, meter } = recorded;
+    const hasLocks = firstBankWorkload(run.scenario) !== undefined;
+    this.usual = usualOf(health.samples, run.watch.thresholds, hasLocks, [...meter.views.keys()]);
     const waiting = health.samples
       .filter((sample) => sample.at > at)
       .flatMap(({ waits }) => [...waits].flatMap(([subject, kind]) => (kind === 'lasting' ? subject : [])));

@@ -9,7 +9,6 @@ import {
   param,
   rangeParam,
 } from './declaration.ts';
-import type { Trouble } from './remedy.ts';
 
 /** Actions on changefeeds and captures, which an operator sends to TiCDC's owner through its console or API. */
 
@@ -34,10 +33,6 @@ const TARGET_TS_PARAM = alsoAcceptingTso(
     ),
   ),
 );
-
-function hasBacklog({ cause, changefeed }: Trouble): boolean {
-  return changefeed !== null && (cause === 'cause.backlog' || cause === 'cause.sink-too-slow');
-}
 
 export const CHANGEFEED_ACTIONS = {
   createChangefeed: declareAction({
@@ -73,11 +68,6 @@ export const CHANGEFEED_ACTIONS = {
     words: 'Stop a changefeed; its checkpoint stays where it is.',
     params: { changefeed: CHANGEFEED_PARAM },
     says: ({ changefeed }) => ['do.pause-changefeed', changefeed],
-    remedies: ({ cause, newerChangefeeds }) =>
-      ['cause.scan', 'cause.scan-queued', 'cause.congested'].includes(cause)
-        ? newerChangefeeds.map((id) => [`pauseChangefeed changefeed=${id}`])
-        : [],
-    realCommand: ({ changefeed }) => `cdc cli changefeed pause -c ${changefeed}`,
     example: 'pauseChangefeed changefeed=cf-1',
     source: REFERENCE_SOURCE,
   }),
@@ -95,12 +85,6 @@ export const CHANGEFEED_ACTIONS = {
       ),
     },
     says: ({ changefeed }) => ['do.resume-changefeed', changefeed],
-    remedies: ({ cause, changefeed }) =>
-      changefeed !== null && (cause === 'cause.changefeed-paused' || cause === 'cause.changefeed-failed')
-        ? [[`resumeChangefeed changefeed=${changefeed}`]]
-        : [],
-    realCommand: ({ changefeed, overwriteCheckpointTs }) =>
-      overwriteCheckpointTs === undefined ? `cdc cli changefeed resume -c ${changefeed}` : '',
     example: 'resumeChangefeed changefeed=cf-1',
     source: REFERENCE_SOURCE,
   }),
@@ -132,10 +116,6 @@ export const CHANGEFEED_ACTIONS = {
       workerCount === undefined
         ? ['do.update-changefeed', changefeed]
         : ['do.set-workers', changefeed, workerCount],
-    realCommand: ({ changefeed, sink, targetTs, filter, workerCount }) =>
-      workerCount === undefined || (sink ?? targetTs ?? filter) !== undefined
-        ? ''
-        : `cdc cli changefeed update -c ${changefeed} --sink-uri <its URI with worker-count=${workerCount}>`,
     example: 'updateChangefeed changefeed=cf-1 sink=blackhole://',
     source: 'tiflow: cdc/api/v2/changefeed.go',
   }),
@@ -153,11 +133,6 @@ export const CHANGEFEED_ACTIONS = {
       key: optional(param('key', 'divides at this key, and nowhere else anew')),
     },
     says: ({ changefeed }) => ['do.split-spans', changefeed],
-    remedies: (trouble) => (hasBacklog(trouble) ? [[`splitSpans changefeed=${trouble.changefeed}`]] : []),
-    realCommand: ({ changefeed }) =>
-      ['pause', 'update --config <file with enable-table-across-nodes = true>', 'resume']
-        .map((step) => `cdc cli changefeed ${step} -c ${changefeed}`)
-        .join('; '),
     example: 'splitSpans changefeed=cf-1 by=written-keys',
     source: 'tiflow: cdc/scheduler/internal/v3/keyspan/reconciler.go',
   }),
@@ -176,12 +151,6 @@ export const CHANGEFEED_ACTIONS = {
     words: 'Move every span away from a capture, as TiUP does before it stops one. SIGTERM alone moves none.',
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
-    remedies: ({ suspect }) =>
-      suspect?.kind === 'capture' && suspect.health === 'up'
-        ? [[...(suspect.leads ? ['resignOwner', 0.5] : []), `drainCapture process=${suspect.process}`]]
-        : [],
-    realCommand: ({ process }) =>
-      `curl -X PUT <owner>/api/v1/captures/drain -d '{"capture_id":"<id of ${process}>"}'`,
     example: 'drainCapture process=capture-a',
     source: REFERENCE_SOURCE,
   }),
@@ -190,9 +159,6 @@ export const CHANGEFEED_ACTIONS = {
       'Start another capture in a zone. It joins through etcd, and the owner moves spans to it when it next balances them.',
     params: { az: param('az', 'the zone, for example az-2') },
     says: ({ az: zone }) => ['do.add-capture', zone],
-    remedies: (trouble) =>
-      hasBacklog(trouble) && trouble.suspect ? [[`addCapture az=${trouble.suspect.zone}`]] : [],
-    realCommand: () => 'cdc server --pd <address of PD>',
     example: 'addCapture az=az-2',
     source: 'tiflow: cdc/capture/capture.go',
   }),

@@ -1,7 +1,6 @@
 import type { RealTsoText } from '../wire-time.ts';
 import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from './index.ts';
-import type { Remedy, Trouble } from './remedy.ts';
 
 /** Maps each kind of parameter to the type of its value in an action. `src/scenario/actions/shapes.ts` parses each kind. */
 export interface ParamValueTypes {
@@ -134,13 +133,6 @@ export interface ActionDeclaration<P extends Params = Params> {
   readonly params: P;
   /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
   readonly says: (action: ActionFields<P> & { readonly do: string }) => ActionStatement;
-  /**
-   * Returns the remedies for a trouble that this action is the point of. A remedy gives nothing up: it heals no fault, lowers no load, loses
-   * no data, and leaves the changefeed that waits running.
-   */
-  readonly remedies?: (trouble: Trouble) => readonly Remedy[];
-  /** Returns what an operator would type on a real cluster. Angle brackets stand for what differs there. '' if there is none. */
-  readonly realCommand?: (action: ActionFields<P>) => string;
   /** An example of the action, as a user would type it. */
   readonly example: string;
   /** The public source, usually code, that does the same as this action to a real system. */

@@ -1,8 +1,6 @@
-import { quoteForShell } from '../../base/shell.ts';
-import type { PdConfig } from '../config.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import type { TranslationsFor } from '../words/statement.ts';
-import { PD_OPTIONS, pdOptionText, readPdOption } from '../settings/pd-options.ts';
+import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
 import { declareAction, choiceParam, param } from './declaration.ts';
 
@@ -42,12 +40,6 @@ export const PD_ACTIONS = {
       where: choiceParam(['in', 'out', 'any'], 'in, out, or any to lift the zone’s rule'),
     },
     says: ({ az, where }) => ['do.place-leaders', az, where],
-    remedies: ({ cause, suspect }) =>
-      suspect?.store && cause === 'cause.link-slow' ? [[`placeLeaders az=${suspect.zone} where=out`]] : [],
-    realCommand: ({ az, where }) =>
-      where === 'any'
-        ? ''
-        : `pd-ctl config placement-rules rule-bundle save --in <rules that keep leaders ${where === 'in' ? 'in' : 'out of'} ${az}>`,
     example: 'placeLeaders az=az-3 where=out',
     source: 'pd: pkg/schedule/placement/rule_manager.go',
   }),
@@ -58,12 +50,6 @@ export const PD_ACTIONS = {
       value: param('text', 'a number, MiB for a size, or a time such as 10s'),
     },
     says: ({ name, value }) => ['do.set-pd-option', name, value],
-    realCommand: ({ name, value }) => {
-      const checked = readPdOption(name, value);
-      if (checked === null) return '';
-      const setting = name === 'store-limit' ? ['store', 'limit', 'all'] : ['config', 'set', name];
-      return quoteForShell(['pd-ctl', ...setting, pdOptionText(name, checked as PdConfig)]);
-    },
     example: 'pdConfig name=max-store-down-time value=10m',
     source: REFERENCE_SOURCE,
   }),

@@ -14,13 +14,6 @@ export const PROCESS_ACTIONS = {
     words: 'Crash a process: what was not on its disk is lost.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.kill', process],
-    remedies: ({ suspect }) => {
-      if (suspect === null || suspect.kind === 'other' || suspect.health === 'down') return [];
-      const kill = `kill process=${suspect.process}`;
-      // A restarted process can walk back into its fault, so a stop is tried too.
-      return [[kill, 0.3, `restart process=${suspect.process}`], [kill]];
-    },
-    realCommand: ({ process }) => `kill -9 <pid of ${process}>`,
     example: 'kill process=capture-a',
     source: REFERENCE_SOURCE,
   }),
@@ -29,11 +22,6 @@ export const PROCESS_ACTIONS = {
       'Stop a capture, a store or a member of PD gracefully (SIGTERM): it signs off first, so nobody waits for its lease or for an election timeout.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.terminate', process],
-    remedies: ({ suspect }) => {
-      if (suspect === null || suspect.kind === 'other' || suspect.health !== 'up') return [];
-      return [[`terminate process=${suspect.process}`]];
-    },
-    realCommand: ({ process }) => `kill -TERM <pid of ${process}>`,
     example: 'terminate process=capture-a',
     source: 'tiflow: cdc/capture/capture.go',
   }),
@@ -42,9 +30,6 @@ export const PROCESS_ACTIONS = {
       'Start a process that is down again from its disk. One that is shutting down starts once it has exited.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
-    remedies: ({ down }) => (down.length === 0 ? [] : [down.map((process) => `restart process=${process}`)]),
-    realCommand: ({ process }) =>
-      /^(store|pd|capture)-/.test(process) ? `tiup cluster start <cluster> -N <address of ${process}>` : '',
     example: 'restart process=capture-a',
     source: REFERENCE_SOURCE,
   }),

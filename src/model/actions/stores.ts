@@ -1,15 +1,8 @@
 import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
-import {
-  readStoreOption,
-  STORE_OPTIONS,
-  storeOptionSpec,
-  storeOptionText,
-  type StoreOption,
-} from '../settings/store-options.ts';
+import { STORE_OPTIONS } from '../settings/store-options.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
-import type { Trouble } from './remedy.ts';
 
 /** Actions that add, remove or restart whole stores, evict their leaders, or change their settings. */
 
@@ -18,27 +11,11 @@ const TIUP = 'tiup: components/cluster/command';
 
 const STORE = param('store', 'the store');
 
-/** The limits that can be behind a cause, each with the factor by which a remedy raises it. */
-const LIMITS_BEHIND: Partial<Record<Trouble['cause'], readonly (readonly [StoreOption, number])[]>> = {
-  'cause.scan': [['cdc.incremental-scan-speed-limit', 8]],
-  'cause.scan-queued': [
-    ['cdc.incremental-scan-speed-limit', 8],
-    ['cdc.incremental-scan-concurrency', 2],
-  ],
-  'cause.congested': [['cdc.sink-memory-quota', 4]],
-};
-
 export const STORE_ACTIONS = {
   deleteStore: declareAction({
     words: 'Take a store out of service (pd-ctl store delete): PD empties it, then it is gone for good.',
     params: { store: STORE },
     says: ({ store }) => ['do.delete-store', store],
-    // A deleted store is gone for good, so this is only for one that cannot start again.
-    remedies: ({ suspect, down }) =>
-      suspect?.store && suspect.health === 'down' && !down.includes(suspect.process)
-        ? [[`deleteStore store=${suspect.store}`]]
-        : [],
-    realCommand: ({ store }) => `pd-ctl store delete ${store}`,
     example: 'deleteStore store=2',
     source: `${PD_CTL}/store_command.go`,
   }),
@@ -74,10 +51,6 @@ export const STORE_ACTIONS = {
       state: optional(choiceParam(['on', 'off'], 'on, or off to let it lead again; on when omitted')),
     },
     says: ({ store, state }) => [state === 'off' ? 'do.let-lead' : 'do.evict-leaders', store],
-    remedies: ({ suspect }) =>
-      suspect?.store && suspect.health === 'up' ? [[`evictLeader store=${suspect.store}`]] : [],
-    realCommand: ({ store, state }) =>
-      `pd-ctl scheduler ${state === 'off' ? 'remove evict-leader-scheduler-' : 'add evict-leader-scheduler '}${store}`,
     example: 'evictLeader store=2',
     source: `${PD_CTL}/scheduler.go`,
   }),
@@ -90,24 +63,6 @@ export const STORE_ACTIONS = {
       store: optional(param('store', 'the store; all upstream stores when omitted')),
     },
     says: ({ name, value, store = null }) => ['do.set-store-option', name, value, store, []],
-    remedies: ({ cause, suspect }) =>
-      (LIMITS_BEHIND[cause] ?? []).flatMap(([name, times]) => {
-        if (!suspect?.store) return [];
-        const raised = times * suspect.settingOf(name);
-        // A limit that was set far too low needs more than one step, so TiKV's default is tried too.
-        const { real } = storeOptionSpec(name);
-        return (real > raised ? [raised, real] : [raised]).map((value) => [
-          `storeConfig name=${name} value=${storeOptionText(name, value)}`,
-        ]);
-      }),
-    realCommand: ({ name, value, store }) => {
-      const checked = readStoreOption(name, value);
-      if (checked === null) return '';
-      // The model reads a speed limit of 0 as its highest speed, but TiKV has no highest one.
-      const text = value === '0' ? value : storeOptionText(name, checked);
-      const target = store === undefined ? 'tikv' : `"<status address of store ${store}>"`;
-      return `SET CONFIG ${target} \`${name}\` = ${/^\d+$/.test(text) ? text : `'${text}'`}`;
-    },
     example: 'storeConfig name=cdc.incremental-scan-speed-limit value=256MiB',
     source: 'tikv: src/config/mod.rs',
   }),

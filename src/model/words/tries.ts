@@ -2,11 +2,13 @@ import {
   WHOLE_CLUSTER,
   type Price,
   type RemainingEffect,
+  type SearchCounts,
   type TriesReport,
   type TryResult,
 } from '../tries.ts';
 import { countWithNoun, formatRoundedMs, kilobytes } from './amounts.ts';
-import type { WaitStatement } from './causes.ts';
+import type { Statement } from './index.ts';
+import { runbookWordsEn } from './runbook.ts';
 
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -40,11 +42,14 @@ export const triesWordsEn = {
   heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
   lasts: (ms: number) => `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
   noneHelps: (ms: number) => `No try brings everything back to usual within ${formatRoundedMs(ms)}.`,
+  noneFit: (ms: number) =>
+    `No try that can be recommended brings everything back to usual within ${formatRoundedMs(ms)}.`,
   inPart: (name: string) => `${name} helps in part.`,
   waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} by itself.`,
   waitingTies: (ms: number) => `No try beats waiting: ${usualAfter(ms)} by itself.`,
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
-  tie: (names: readonly string[], ms: number) => `${listed(names)} tie. With the first, ${usualAfter(ms)}.`,
+  tie: (names: readonly string[], ms: number) =>
+    `${listed(names)} are about as fast. With the first, ${usualAfter(ms)}.`,
   waitingKeepsUp: (ms: number) => `For writes and lag, no try beats waiting: ${usualAfter(ms)} by itself.`,
   noWait: 'No write or changefeed is held up.',
   remains: (parts: readonly string[]) => `But ${listed(parts)}.`,
@@ -54,6 +59,24 @@ export const triesWordsEn = {
   wholeAlone: (ms: number) => `If nothing is done, all Regions are whole after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
     `If nothing is done, Regions are still short of a replica after ${formatRoundedMs(ms)}.`,
+  noCause: 'Raftide cannot name the cause.',
+  inForce: (parts: readonly string[]) => `Still in force: ${parts.join('; ')}.`,
+  broken: (parts: readonly string[]) => `To be repaired: ${parts.join('; ')}.`,
+  repairStuck: (why: string) => `PD cannot replace the replicas: ${why}.`,
+  lastResort: (name: string, price: string) => `The last resort is ${name}: ${price}.`,
+  wouldHelp: (name: string, system: string) => `${name} would help, but ${system} has no such command.`,
+  searched: ({ weaker, inVain, untried }: SearchCounts) => [
+    ...(weaker > 0 ? [`${weaker} more would help, but less.`] : []),
+    ...(inVain > 0 ? [`${inVain} more ${inVain === 1 ? 'was' : 'were'} tried in vain.`] : []),
+    ...(untried > 0 ? [`${untried} less likely ${untried === 1 ? 'one is' : 'ones are'} untried.`] : []),
+  ],
+  barred: {
+    'last-resort': (_system: string) => 'a last resort',
+    'no-command': (system: string) => `${system} has no such command`,
+    luck: (_system: string) => 'does not beat waiting in repeats',
+  },
+  onRealCluster: (name: string) => `“${name}” on a real cluster`,
+  runbook: runbookWordsEn,
   isFree: 'The model shows no price.',
   modelLeavesOut: (costs: readonly string[]) => `The model leaves out ${listed(costs)}.`,
   costs: (parts: readonly string[]) => `The price: ${parts.join('; ')}.`,
@@ -158,9 +181,9 @@ export function describeTries(
   report: TriesReport,
   nameOfTry: (index: number) => string,
   words: TriesWords,
-  tell: (wait: WaitStatement) => string,
+  tell: Tell,
 ): string {
-  const [winner] = report.tries;
+  const winner = report.tries.find(({ barred }) => barred === null);
   const untouched = report.tries.find(({ index }) => index === 0);
   if (untouched === undefined || winner === undefined) return '';
   const { stoppedAtMs } = untouched;
@@ -168,10 +191,48 @@ export function describeTries(
   const nameOf = ({ index }: TryResult) => words.quote(index === 0 ? words.nothing : nameOfTry(index));
   const verdict = { report, untouched, winner, words, nameOf };
   const caveats = caveatsOf(verdict);
-  const needed =
-    untouched.recoveredAfterMs === null && report.best === 0 ? report.lasting.map((wait) => tell(wait)) : [];
   const ranking = report.plotted === 'repair' ? repairOf(verdict) : recoveryOf(verdict, caveats.length > 0);
-  return words.sentences([...caveats, ...ranking, ...needed]);
+  return words.sentences([...caveats, ...ranking, ...barredOf(verdict), ...neededOf(report, words, tell)]);
+}
+
+type Tell = (statement: Statement) => string;
+
+/** Says why the run is in trouble, unless the verdict does so; '' if nothing is amiss. `tell` writes a statement, a wait as a sentence. */
+export function describeCause(report: TriesReport, words: TriesWords, tell: Tell): string {
+  const untouched = report.tries.find(({ index }) => index === 0);
+  if (untouched === undefined || untouched.stoppedAtMs !== null) return '';
+  const { causes, broken, repairObstacle } = report;
+  const needed = neededOf(report, words, tell);
+  const hint =
+    needed.length === 0 && broken.length > 0 ? [words.inForce(broken.map((each) => tell(each)))] : [];
+  const isSlower = untouched.recoveredAfterMs !== 0 || untouched.remaining.length > 0;
+  return words.sentences([
+    ...causes.map((wait) => tell(wait)).filter((sentence) => !needed.includes(sentence)),
+    ...(isSlower && causes.length === 0 ? [words.noCause, ...hint] : []),
+    ...(repairObstacle === null ? [] : [words.repairStuck(tell(repairObstacle))]),
+  ]);
+}
+
+/** Returns the sentences on what must be repaired, if no try brings everything back. */
+function neededOf({ tries, best, lasting, broken }: TriesReport, words: TriesWords, tell: Tell): string[] {
+  const [first] = tries;
+  const isCured =
+    best > 0 && first?.wholeAfterMs !== null && (first?.index !== 0 || first.remaining.length === 0);
+  if (isCured) return [];
+  if (best === 0 && lasting.length > 0) return lasting.map((wait) => tell(wait));
+  return broken.length === 0 ? [] : [words.broken(broken.map((each) => tell(each)))];
+}
+
+/** Returns the sentences on the tries that would be better than the winner, but must not win. */
+function barredOf({ report, winner, words, nameOf }: Verdict): string[] {
+  const isBetter = ({ recoveredAfterMs, wholeAfterMs }: TryResult) =>
+    recoveredAfterMs !== null &&
+    (winner.recoveredAfterMs === null || (winner.wholeAfterMs === null && wholeAfterMs !== null));
+  return report.tries.filter(isBetter).flatMap((each) => {
+    if (each.barred === 'no-command') return words.wouldHelp(nameOf(each), report.cdcSystem);
+    const price = words.shortList(each.prices.map((part) => describePrice(part, words)));
+    return each.barred === 'last-resort' ? words.lastResort(nameOf(each), price) : [];
+  });
 }
 
 /** Returns the sentences on violations, on runs that were cut short, and on a reference that is ill too. */
@@ -212,20 +273,14 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
   const remaining = remainingOf(untouched, words);
   const remains = remaining.length > 0 ? [words.remains(remaining)] : [];
   if (waitMs === 0) {
-    if (!hasCaveats && remains.length === 0) return [words.stays];
+    if (!hasCaveats && remains.length === 0 && report.repairObstacle === null) return [words.stays];
     const cure = leaders.includes(untouched) ? [] : [words.speedsUp(nameOf(winner)), ...costsOf(verdict)];
     return [words.noWait, ...remains, ...cure];
   }
-  // A run that was cut short says nothing about the rest of the time.
-  const isWhole = ({ stoppedAtMs }: TryResult) => stoppedAtMs === null;
   const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs)] : [];
   const waiting = waitMs === null ? lasts : [words.heals(waitMs), ...remains];
-  if (tries.length === 1) return waiting;
-  if (winner.recoveredAfterMs === null)
-    return [
-      ...(tries.every(isWhole) ? [words.noneHelps(untilMs - atMs)] : []),
-      ...(report.helpsInPart ? [words.inPart(nameOf(winner))] : []),
-    ];
+  if (tries.length === 1 && (report.search?.inVain ?? 0) === 0) return waiting;
+  if (winner.recoveredAfterMs === null) return noCureOf(verdict);
   if (waitMs !== null && leaders.includes(untouched))
     return [best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs), ...remains];
   const names = leaders.map(nameOf);
@@ -236,12 +291,35 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
   return [first, ...costsOf(verdict), ...waiting];
 }
 
+/** False for a run that was cut short, which says nothing about the rest of the time. */
+function isWhole({ stoppedAtMs }: TryResult): boolean {
+  return stoppedAtMs === null;
+}
+
+function noCureOf({
+  report: { tries, atMs, untilMs, helpsInPart },
+  winner,
+  words,
+  nameOf,
+}: Verdict): string[] {
+  const hasBarredCure = tries.some(({ recoveredAfterMs }) => recoveredAfterMs !== null);
+  return [
+    ...(tries.every(isWhole) ? [words[hasBarredCure ? 'noneFit' : 'noneHelps'](untilMs - atMs)] : []),
+    ...(helpsInPart ? [words.inPart(nameOf(winner))] : []),
+  ];
+}
+
+/** Two runs differ in their time without service by about this share through chance alone, such as when a client retries. */
+const OUTAGE_NOISE = 0.05;
+
 /** Returns the sentences on what the winner costs, in the model and outside it. */
 function costsOf({ winner, untouched, words }: Verdict): string[] {
   const outageMs = winner.withoutServiceMs - untouched.withoutServiceMs;
   const failures = winner.failedWrites - untouched.failedWrites;
   const costs = [
-    ...(outageMs >= 1 ? [words.withoutService(outageMs)] : []),
+    ...(outageMs >= Math.max(1, OUTAGE_NOISE * untouched.withoutServiceMs)
+      ? [words.withoutService(outageMs)]
+      : []),
     ...(failures > 0 ? [words.failedWrites(failures)] : []),
     ...winner.prices.map((price) => describePrice(price, words)),
     ...remainingOf(winner, words),
@@ -274,6 +352,7 @@ export function cellsOfTry(
   const { violated, stoppedAtMs } = result;
   const remarks = [
     ...(notCarriedOut === null ? [] : [words.notCarriedOut(tell(notCarriedOut))]),
+    ...(result.barred === null ? [] : [words.barred[result.barred](report.cdcSystem)]),
     ...(isWorse ? [words.worse] : []),
     ...(stoppedAtMs === null ? [] : [words.stoppedAt(stoppedAtMs)]),
     ...(violated.length > 0 ? [words.violated(violated)] : []),

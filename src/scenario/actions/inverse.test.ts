@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { inverseAction, isFaultOrRepair } from './inverse.ts';
+import { orThrow } from '../../model/arguments.ts';
+import { inverseAction, isBetweenFlaps, isFaultOrRepair } from './inverse.ts';
+import { parseTry } from './parse-try.ts';
 
 const evict = { do: 'evictLeader', store: 2 } as const;
 const letLead = { ...evict, state: 'off' } as const;
@@ -16,4 +18,12 @@ test('an eviction, its end and a restart count as faults or repairs, and a split
   expect([evict, letLead].map(isFaultOrRepair)).toEqual([true, true]);
   expect(isFaultOrRepair({ do: 'restart', process: 'store-1' })).toBe(true);
   expect(isFaultOrRepair({ do: 'splitRegion', region: 2 })).toBe(false);
+});
+
+test('a run is between flaps only after a fault has ended, and before the same one begins again', () => {
+  const cut = (id: string) => `fault id=${id} fault=cut-link from=store-1 to=store-2`;
+  const script = `at=1s ${cut('a')}; at=2s heal id=a; at=3s ${cut('b')}; at=4s heal id=b; at=5s pause process=pd-1`;
+  const { commands } = orThrow(parseTry(script, 0));
+  const flapping = [0.5, 1.5, 2.5, 3.5, 4.5].filter((s) => isBetweenFlaps(commands, s * 1_000_000));
+  expect(flapping).toEqual([2.5]);
 });

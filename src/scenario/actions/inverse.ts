@@ -1,4 +1,6 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
 
 /** Returns the action that ends a fault, stop, pause or leader eviction, such as `restart` for `kill`; null for any other action. */
 export function inverseAction(action: Action): Action | null {
@@ -16,6 +18,25 @@ export function inverseAction(action: Action): Action | null {
 export function isRestartOf(stop: Action, start: Action): boolean {
   const inverse = inverseAction(stop);
   return inverse?.do === 'restart' && start.do === 'restart' && inverse.process === start.process;
+}
+
+/** True if, at `now`, the next fault of some commands is one that they have begun and ended before. */
+export function isBetweenFlaps(
+  commands: readonly (Action & { readonly at: SimTime })[],
+  now: SimTime,
+): boolean {
+  // Each flap of a catalogue fault has an id of its own, so flaps are matched by what they do.
+  const isSameFault = (a: Action, b: Action) =>
+    a.do === 'fault' && b.do === 'fault'
+      ? a.fault === b.fault && isDeepEqual(a.with, b.with)
+      : a.do === b.do && isDeepEqual(inverseAction(a), inverseAction(b));
+  const next = commands.find((command) => command.at > now && inverseAction(command) !== null);
+  const past = commands.filter(({ at }) => at <= now);
+  const last = next && past.findLast((command) => isSameFault(command, next));
+  if (last === undefined) return false;
+  return past
+    .slice(past.indexOf(last))
+    .some(({ at: _at, ...later }) => isDeepEqual(inverseAction(last), later));
 }
 
 export const REPAIR_ACTIONS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];

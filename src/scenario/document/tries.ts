@@ -1,6 +1,6 @@
 import { formatTimeToMs, type SimTime } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
-import { TRIES_MAX } from '../../model/tries.ts';
+import { TRIES_MAX, type SearchScope } from '../../model/tries.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
@@ -38,6 +38,8 @@ export interface TriesRequest {
   readonly tries: readonly Commands[];
   /** The commands that belong to the incident although their kind is routine, or the other way round. */
   readonly toggled?: Commands | undefined;
+  /** Whether to look for more remedies, and how far. */
+  readonly search?: SearchScope | undefined;
 }
 
 /** A recovery counts only if it lasts for this many election timeouts. */
@@ -54,6 +56,11 @@ export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: reado
   const lastAt = Math.max(at, ...commands.map((command) => command.at));
   const delayUs = Math.floor((lastAt - at) / holdUs) * holdUs;
   return Math.min(LIMITS.untilUs, at + delayUs + recoveryHorizonUs(scenario, commands) + holdUs);
+}
+
+/** Returns the end that tries must name to be played up to `until`; nothing if that is their default. */
+export function explicitEnd({ scenario, at, until, tries }: TriesRequest): Pick<KeptTries, 'until'> {
+  return until === defaultTriesEnd(scenario, at, tries) ? {} : { until };
 }
 
 /** Returns the document of one try's run. At the same moment, its commands follow the scenario's. A violation does not end it. */

@@ -1,10 +1,10 @@
 import { US_PER_MS } from '../../model/time.ts';
 import type { ComparedTry, TriesComparison, TriesReport } from '../../model/tries.ts';
-import { english } from '../../model/words/index.ts';
+import { english, type Statement } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
-import { describeTries, triesWordsEn } from '../../model/words/tries.ts';
+import { describeCause, describeTries, triesWordsEn } from '../../model/words/tries.ts';
 import { formatAction, formatTimedCommand } from '../actions/index.ts';
-import { realCommandOf } from '../actions/real-command.ts';
+import { runbookOf } from '../actions/runbook.ts';
 import { authorshipAfter, type AuthoredDocument } from '../document/authorship.ts';
 import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
 import type { ScenarioCommand } from '../document/document.ts';
@@ -27,12 +27,13 @@ export async function comparisonOfTries(
   tries: KeptTries,
   baseUrl: string,
 ): Promise<TriesComparison> {
-  const { atMs, untilMs, best, illWithoutIncident } = report;
+  const { atMs, untilMs, best, illWithoutIncident, search } = report;
+  const tell = (statement: Statement) => formatStatement(statement, english);
   const nameOf = (index: number) => typedNameOfTry(tries, index);
   const request = { scenario: incident.document, until: Math.round(untilMs * US_PER_MS) };
   const compared = report.tries.map(
     async ({ index, curve: _curve, isRefused, notCarriedOut, ...figures }): Promise<ComparedTry> => {
-      const commands = tries.kept[index - 1]?.commands ?? [];
+      const { commands } = figures;
       const run = scenarioOfTry(request, commands);
       const authorship = authorshipAfter(incident, run.commands, 'click');
       const at = linkTimeToReplayWholeRun(run) ?? tries.at;
@@ -42,23 +43,23 @@ export async function comparisonOfTries(
       return {
         ...{
           name: nameOf(index),
-          commands,
-          realCommand: isRefused ? null : realCommandOf(commands, run),
           ...figures,
+          runbook: isRefused ? null : runbookOf(commands, run, triesWordsEn.runbook),
         },
-        notCarriedOut: notCarriedOut && formatStatement(notCarriedOut, english),
+        notCarriedOut: notCarriedOut && tell(notCarriedOut),
         link: link.ok ? baseUrl + link.value : null,
       };
     },
   );
   return {
     ok: report.tries.every(({ violated, stoppedAtMs }) => violated.length === 0 && stoppedAtMs === null),
-    ...{ atMs, untilMs, best, illWithoutIncident },
+    ...{ atMs, untilMs, best, illWithoutIncident, search },
     incident: {
       commands: incidentCommandsOf(incident.document, tries.toggled).filter(({ at }) => at <= request.until),
       rulesOff: incident.document.rules.off,
     },
-    verdict: describeTries(report, nameOf, triesWordsEn, (wait) => formatStatement(wait, english)),
+    cause: describeCause(report, triesWordsEn, tell),
+    verdict: describeTries(report, nameOf, triesWordsEn, tell),
     tries: await Promise.all(compared),
   };
 }

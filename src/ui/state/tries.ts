@@ -16,7 +16,7 @@ import {
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
-import type { KeptTries, Try } from '../../scenario/document/tries.ts';
+import { explicitEnd, type KeptTries, type Try } from '../../scenario/document/tries.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
@@ -110,15 +110,16 @@ export function setTries(
   });
 }
 
-/** Adds tries, as far as there is room for them. */
+/** Adds tries, as far as there is room for them. They end when the others do, since they were judged up to then. */
 export function addTries(controller: Controller, added: readonly Commands[]): Done {
-  return editTries(controller, ({ tries, all }, { document }) => {
+  return editTries(controller, ({ tries, all, request }, { document }) => {
     const isNew = (each: Try) => !all.some((other) => haveSameCommands(each, other));
     const kept = [...all, ...added.map((commands) => ({ name: '', commands })).filter(isNew)].slice(
       0,
       TRIES_MAX,
     );
-    return ok({ document, names: [], tries: { ...tries, kept } });
+    const end = explicitEnd({ ...request, tries: kept.map(({ commands }) => commands) });
+    return ok({ document, names: [], tries: { ...tries, ...end, kept } });
   });
 }
 

@@ -1,6 +1,9 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
+import type { Frame } from '../../model/frame.ts';
 import type { Outcome } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { isBetweenFlaps, isFaultOrRepair } from '../../scenario/actions/inverse.ts';
 import { isWhatIf } from '../base/tool-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showWhatIf } from '../state/tools.ts';
@@ -20,8 +23,14 @@ function hasWait(outcome: Outcome): boolean {
   );
 }
 
+/** True if something is in force that can make a run worse than its reference, even where no wait shows that. */
+function hasFault({ faults, processes, load }: Frame): boolean {
+  const isStopped = processes.some(({ health, kind }) => health !== 'up' && kind !== 'recovery-tool');
+  return faults.length > 0 || isStopped || load.times > 1;
+}
+
 /**
- * The stage's one way to What if?. While something waits it reads "What would help?", and asks that at once. It is not offered in a
+ * The stage's one way to What if?. While something waits or is broken, it reads "What would help?", and asks that at once. It is not offered in a
  * lesson, nor while it would only open what is open.
  */
 export function WhatIfButton() {
@@ -30,7 +39,7 @@ export function WhatIfButton() {
     const { shown, lesson, embed, tradeOff, tool, history, pendingSeek } = state;
     return {
       atMs: shown?.outcome.atMs ?? -1,
-      waits: shown !== null && hasWait(shown.outcome),
+      waits: shown !== null && (hasFault(shown) || hasWait(shown.outcome)),
       isOffered: lesson?.isOpen !== true && (embed === null || isTradeOffPlotAvailable(state)),
       isOpen: isWhatIf(tool),
       canHelp:
@@ -39,7 +48,10 @@ export function WhatIfButton() {
   });
   const [waitedAtMs, setWaitedAtMs] = useState(-Infinity);
   if (waits && waitedAtMs !== atMs) setWaitedAtMs(atMs);
-  const isWrong = canHelp && atMs >= waitedAtMs && atMs <= waitedAtMs + LINGER_MS;
+  const commands = useUi((state) => state.commands);
+  const flaps = useMemo(() => commands.filter(isFaultOrRepair), [commands]);
+  const lingers = atMs >= waitedAtMs && atMs <= waitedAtMs + LINGER_MS;
+  const isWrong = canHelp && (lingers || isBetweenFlaps(flaps, atMs * US_PER_MS));
   if (!isOffered || (isOpen && !isWrong)) return null;
   const ask = async () => {
     // A returned engine rests in the pool, so its worker starts while the page prepares the tries.

@@ -1,3 +1,5 @@
+import type { SearchScope } from '../../model/tries.ts';
+import { isBetweenFlaps } from '../../scenario/actions/inverse.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { keepsCommandsAhead, runExtensionModeOf } from '../state/continuation.ts';
@@ -13,7 +15,10 @@ export function openTriesOn({ store }: Pick<Page, 'store'>): OpenTries | null {
   return history?.tries === undefined ? null : openTriesOf(history.present, history.tries);
 }
 
-/** Fills the tries with the remedies for the moment shown. The run goes on as after a click, so that the script does not do the repair. */
+/**
+ * Fills the tries with the remedies for the moment shown. The run goes on as after a click, so that the script does not do the repair.
+ * Between two flaps of a fault the script goes on, since the next flap is the trouble.
+ */
 export async function askWhatWouldHelp(page: Page): Promise<void> {
   const { controller, store, engine } = page;
   controller.pause();
@@ -24,28 +29,32 @@ export async function askWhatWouldHelp(page: Page): Promise<void> {
     const [refusal] = await engine.impossible([{ do: 'continueRun' }]);
     if (refusal === null && runExtensionModeOf(state) === 'always')
       await controller.act({ do: 'continueRun' }, { keeps: 'everything', continues: 'always' });
-    const endsScript = !isImportedScenario(state.scenario) && !keepsCommandsAhead(state);
+    const endsScript =
+      !isImportedScenario(state.scenario) &&
+      !keepsCommandsAhead(state) &&
+      !isBetweenFlaps(state.commands, momentOf(state));
     if (!(await setTries(controller, { at: controller.run.moment, kept: [] }, endsScript)).ok) return;
     if (former !== null && former.all.length > 0) controller.toast('info', triesStrings().replaced);
   }
   showTool(controller, 'tries');
-  if ((await addRemedies(page)) === 0) controller.toast('info', triesStrings().noRemedy);
+  await addRemedies(page, 'likely');
 }
 
-/** Goes on after Cancel, with the search for remedies if that was cancelled too. */
-export async function playTheRest(page: Page, { request }: OpenTries): Promise<void> {
-  const runner = TriesRunner.of(page);
-  await (runner.wantsRemedies ? addRemedies(page) : runner.play(request));
+/** Searches for remedies at the tries' fork, and adds those that matter. */
+export function addRemedies(page: Page, scope: SearchScope): Promise<void> {
+  TriesRunner.of(page).search = scope;
+  return playTries(page);
 }
 
-/** Adds the remedies for the tries' fork, and returns how many there are; null if the tries were cancelled or changed meanwhile. */
-export async function addRemedies(page: Page): Promise<number | null> {
+/** Plays the page's tries, with any search that is pending, also one that was cancelled. */
+export async function playTries(page: Page): Promise<void> {
   const open = openTriesOn(page);
   const runner = TriesRunner.of(page);
-  runner.wantsRemedies = true;
   const report = open && (await runner.play(open.request));
-  if (report === null) return null;
-  runner.wantsRemedies = false;
-  await addTries(page.controller, report.remedies);
-  return report.remedies.length;
+  if (report === null || runner.search === undefined) return;
+  runner.search = undefined;
+  await addTries(
+    page.controller,
+    report.tries.flatMap(({ commands }) => (commands.length === 0 ? [] : [commands])),
+  );
 }

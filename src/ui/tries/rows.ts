@@ -1,10 +1,11 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import type { TriesReport, TryResult } from '../../model/tries.ts';
-import { cellsOfTry, describeTries } from '../../model/words/tries.ts';
+import type { Runbook, TriesReport, TryResult } from '../../model/tries.ts';
+import type { Statement } from '../../model/words/index.ts';
+import { cellsOfTry, describeCause, describeTries } from '../../model/words/tries.ts';
 import { isRestartOf } from '../../scenario/actions/inverse.ts';
-import { realCommandOf } from '../../scenario/actions/real-command.ts';
+import { runbookOf } from '../../scenario/actions/runbook.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { incidentCommandsOf } from '../../scenario/document/incident.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
@@ -29,8 +30,10 @@ export interface TryRow {
   /** Null for doing nothing. */
   readonly kept: Try | null;
   readonly name: string;
-  /** What an operator would type on a real cluster; null if that is not known, or until the run has accepted its commands. */
-  readonly realCommand: string | null;
+  /** False for doing nothing, and for a remedy of a search that is still going on. */
+  readonly isKept: boolean;
+  /** Null if Raftide knows no real command for it, or until the run has accepted its commands. */
+  readonly runbook: Runbook | null;
   readonly colour: keyof Palette;
   readonly dashes: readonly number[];
   readonly isOpen: boolean;
@@ -45,54 +48,65 @@ export interface ShownTries {
   /** Best first, and then those that have not been played. */
   readonly rows: readonly TryRow[];
   readonly report: TriesReport | null;
+  /** Why the run is in trouble; '' if nothing is amiss. */
+  readonly cause: string;
   /** Null until all tries have been played. */
   readonly verdict: string | null;
 }
 
-/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. `looks` numbers each try's colour and dashes. */
+/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. `looksOf` numbers each try's colour and dashes. */
 export function shownTriesOf(
   { all, open, request }: OpenTries,
   played: PlayedTries,
-  looks: readonly number[],
+  looksOf: (tries: TriesRequest['tries']) => readonly number[],
 ): ShownTries {
   const words = triesStrings();
   const { scenario } = request;
-  const report = isDeepEqual({ ...played.request, tries: request.tries }, request) ? played.report : null;
-  const isComplete = played.done === 1 && isDeepEqual(played.request, request);
+  const isAbout = (tries: TriesRequest['tries'] | undefined) =>
+    isDeepEqual({ ...played.request, tries, search: null }, { ...request, search: null });
+  const report = isAbout(request.tries) ? played.report : null;
+  const isComplete = played.done === 1 && isAbout(played.request?.tries);
   const results = report?.tries ?? [];
-  const names = namesOf(all, request);
-  const rows = [null, ...all].map((kept, index) => {
-    const place = results.findIndex((each) =>
-      haveSameCommands({ commands: played.request?.tries[each.index - 1] ?? [] }, kept ?? { commands: [] }),
-    );
+  // The remedies that a search has found so far become kept tries only at its end.
+  const found = results
+    .filter(
+      (each) =>
+        each.index > (played.request?.tries.length ?? 0) && !all.some((kept) => haveSameCommands(kept, each)),
+    )
+    .toSorted((a, b) => a.index - b.index)
+    .map(({ commands }) => ({ name: '', commands }));
+  const listed = [...all, ...found];
+  const names = namesOf(listed, request);
+  const looks = looksOf(listed.map(({ commands }) => commands));
+  const rows = [null, ...listed].map((kept, index) => {
+    const place = results.findIndex((each) => haveSameCommands(each, kept ?? { commands: [] }));
     const result = results[place] ?? null;
     const look = looks[index - 1] ?? 0;
     return {
       ...{ kept, result, place: place < 0 ? results.length : place, isOpen: index - 1 === open },
+      isKept: kept !== null && all.includes(kept),
       name: names[index - 1] ?? words.nothing,
-      realCommand: result?.isRefused === false ? realCommandOf(kept?.commands ?? [], scenario) : null,
+      runbook: result?.isRefused === false ? runbookOf(result.commands, scenario, words.runbook) : null,
       colour: kept === null ? 'ink3' : (COLOURS[look % COLOURS.length] ?? 's1'),
       dashes: look < COLOURS.length ? [] : DASHES,
-      isBest: isComplete && all.length > 0 && place < (report?.best ?? 0),
+      isBest: isComplete && listed.length > 0 && place < (report?.best ?? 0),
       cells:
         result === null || report === null
           ? []
           : cellsOfTry(result, report, words, tell).map((cell) => asOnStage(cell, scenario)),
     } as const;
   });
-  // The names of the tries are the visitor's own text, so only the sentence on prices gets the stage's names.
+  // The names of the tries are the visitor's own text, so only the sentences on prices and causes get the stage's names.
   const costs = (parts: readonly string[]) => asOnStage(words.costs(parts), scenario);
+  const tellOnStage = (statement: Statement) => {
+    const text = asOnStage(tell(statement), scenario);
+    return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
+  };
+  const nameAt = (index: number) => rows.find(({ result }) => result?.index === index)?.name ?? '';
   return {
     ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
-    verdict:
-      isComplete && report
-        ? describeTries(
-            report,
-            (index) => rows[index]?.name ?? '',
-            { ...words, costs },
-            (wait) => sentenceCase(asOnStage(tell(wait), scenario)),
-          )
-        : null,
+    cause: report ? describeCause(report, words, tellOnStage) : '',
+    verdict: isComplete && report ? describeTries(report, nameAt, { ...words, costs }, tellOnStage) : null,
   };
 }
 
@@ -130,9 +144,9 @@ function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
         (each) => each.do === kind && 'changefeed' in each && each.changefeed === command.changefeed,
       ),
     );
-  // To restart a running process, one kills it first.
+  // To restart a running process, one stops it first. A kill is rougher than that, so it is named.
   const isPartOfRestart = (command: ScenarioCommand, next?: ScenarioCommand) =>
-    command.do === 'kill' && next !== undefined && isRestartOf(command, next);
+    command.do === 'terminate' && next !== undefined && isRestartOf(command, next);
   const actions = commands.filter(
     (command, i) =>
       !isTestWrite(command, commands) && !isImplied(command) && !isPartOfRestart(command, commands[i + 1]),

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail } from '../../base/result.ts';
-import type { TriesProgress, TriesReport } from '../../model/tries.ts';
+import type { SearchCounts, SearchScope, TriesProgress, TriesReport } from '../../model/tries.ts';
 import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
@@ -27,8 +27,10 @@ const runners = new WeakMap<Page, TriesRunner>();
 export class TriesRunner {
   readonly store = createStore(() => NOTHING_PLAYED);
   private lent: { readonly engine: SpareEngine; readonly owner: AbortController } | null = null;
-  /** True from a request for remedies until they have been added, so that the request outlasts Cancel. */
-  wantsRemedies = false;
+  /** Set from a request for remedies until they have been added, so that the request outlasts Cancel. */
+  search: SearchScope | undefined;
+  /** The counts of the last search. They still hold once its remedies have become kept tries. */
+  private searched: { readonly fork: unknown; readonly counts: SearchCounts } | null = null;
   private readonly looks = new Map<string, number>();
   private current: { readonly request: TriesRequest; ended?: Promise<void> } | null = null;
 
@@ -41,14 +43,15 @@ export class TriesRunner {
   private constructor(private readonly page: Page) {
     page.store.subscribe(({ history }) => {
       if (history?.tries !== undefined || this.lent === null) return;
-      this.wantsRemedies = false;
+      [this.search, this.searched] = [undefined, null];
       this.giveBack();
       this.store.setState(NOTHING_PLAYED);
     });
   }
 
   /** Resolves with the report once the request has been played; with null if it has failed, or was cancelled or replaced. */
-  async play(request: TriesRequest): Promise<TriesReport | null> {
+  async play(tries: TriesRequest): Promise<TriesReport | null> {
+    const request = { ...tries, search: this.search };
     if (!isDeepEqual(this.current?.request, request)) {
       this.current = { request };
       this.current.ended = this.work(this.current);
@@ -90,8 +93,17 @@ export class TriesRunner {
         this.giveBack();
         return this.store.setState({ ...NOTHING_PLAYED, error: reply.error });
       }
-      this.store.setState({ request, ...reply.value });
+      const { done, report } = reply.value;
+      this.store.setState({ request, done, report: report && this.withCounts(report, request) });
     }
+  }
+
+  private withCounts(report: TriesReport, { scenario, at, toggled }: TriesRequest): TriesReport {
+    const fork = [scenario, at, toggled];
+    if (report.search !== null) this.searched = { fork, counts: report.search };
+    return this.searched && isDeepEqual(this.searched.fork, fork)
+      ? { ...report, search: this.searched.counts }
+      : report;
   }
 
   private giveBack(): void {

@@ -1,6 +1,7 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { formatTimeToMs } from '../../model/time.ts';
+import { runbookText } from '../../scenario/actions/runbook.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
 import { saveFile } from '../base/file.ts';
@@ -23,7 +24,7 @@ const BODY = {
   padding: '0 16px',
   overflowWrap: 'break-word',
 } as const;
-const CODE = { display: 'block', color: '#444', fontSize: 12, fontWeight: 400 };
+const CODE = { fontSize: 12, whiteSpace: 'pre-wrap' } as const;
 const CELL = { padding: '4px 10px', borderBottom: '1px solid #ccc', textAlign: 'left' } as const;
 
 /** Saves the tries as one HTML file without scripts. React writes it, so names stay text. */
@@ -73,7 +74,7 @@ function SavedPage({
   colours: Palette;
 }) {
   const { scenario, at, until } = open.request;
-  const { report, rows, verdict } = shown;
+  const { report, rows, cause, verdict } = shown;
   const words = triesStrings();
   const commands = scenario.commands.filter(
     (command) => command.at <= until && !isContinueRunCommand(command),
@@ -96,7 +97,7 @@ function SavedPage({
         ))}
       </ul>
       <h2>{words.page.tries}</h2>
-      <p>{words.sentences([verdict ?? '', words.span(formatTimeToMs(at), formatTimeToMs(until))])}</p>
+      <p>{words.sentences([cause, verdict ?? '', words.span(formatTimeToMs(at), formatTimeToMs(until))])}</p>
       <div style={{ fontSize: 12, overflowX: 'auto' }}>
         {report && <ShapesSvg size={FIGURE_SIZE} shapes={triesFigure(report, rows, FIGURE_SIZE, colours)} />}
       </div>
@@ -110,12 +111,9 @@ function SavedPage({
                 </th>
               ))}
             </tr>
-            {rows.map(({ name, realCommand, colour, cells }, i) => (
+            {rows.map(({ name, colour, cells }, i) => (
               <tr key={i}>
-                <th style={{ ...CELL, color: colours[colour] }}>
-                  {name}
-                  {realCommand !== null && <code style={CODE}>{realCommand}</code>}
-                </th>
+                <th style={{ ...CELL, color: colours[colour] }}>{name}</th>
                 {cells.map((cell, column) => (
                   <td key={column} style={CELL}>
                     {cell}
@@ -126,6 +124,15 @@ function SavedPage({
           </tbody>
         </table>
       </div>
+      {rows.map(
+        ({ name, runbook }, i) =>
+          runbook && (
+            <section key={i}>
+              <h3>{words.onRealCluster(name)}</h3>
+              <pre style={CODE}>{runbookText(runbook, words.runbook)}</pre>
+            </section>
+          ),
+      )}
       <h2>{words.page.limits}</h2>
       <ul>
         {words.page.limitTexts.map((limit) => (

@@ -32,7 +32,7 @@ export function TriesTable({ rows, report }: ShownTries) {
 }
 
 function Row({
-  row: { kept, name, realCommand, colour, dashes, isOpen, isBest, cells },
+  row: { kept, isKept, name, colour, dashes, isOpen, isBest, cells },
   columns,
 }: {
   row: TryRow;
@@ -57,7 +57,6 @@ function Row({
             <span>{name}</span>
           </button>
         )}
-        {realCommand !== null && <code title={realCommand}>{realCommand}</code>}
       </th>
       {columns.slice(1).map((title, i) => (
         <td key={title} data-title={title} data-price={title === words.columns.price || undefined}>
@@ -65,7 +64,7 @@ function Row({
         </td>
       ))}
       <td>
-        {kept !== null && (
+        {isKept && kept !== null && (
           <>
             <button
               type="button"

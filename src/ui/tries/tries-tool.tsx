@@ -1,8 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
-import { haveSameCommands, openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
-import type { Try } from '../../scenario/document/tries.ts';
+import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -11,9 +10,10 @@ import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
-import { addRemedies, playTheRest } from './help.ts';
+import { addRemedies, askWhatWouldHelp, playTries } from './help.ts';
 import { IncidentList } from './incident-list.tsx';
 import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
+import { Runbooks } from './runbooks.tsx';
 import { TriesRunner } from './runner.ts';
 import { saveTriesPage } from './saved-page.tsx';
 import { TriesTable } from './tries-table.tsx';
@@ -21,6 +21,7 @@ import './tries.css';
 
 /** The first choice of What if?: one curve and one row for each action that was tried, and which is best. */
 export function TriesTool() {
+  const page = usePage();
   const history = useUi((state) => state.history);
   const open = useMemo(() => history?.tries && openTriesOf(history.present, history.tries), [history]);
   if (open === undefined)
@@ -28,7 +29,10 @@ export function TriesTool() {
       <div className="flex h-full overflow-y-auto" data-view="tries">
         <div className="tool-empty grid justify-items-center gap-3">
           <p className="chart-voice what-if-answer text-ink-2">{triesStrings().empty}</p>
-          <TryAnotherButton className="btn btn-ink" />
+          <div className="flex flex-wrap justify-center gap-2">
+            <TryAnotherButton className="btn btn-ink" />
+            {button(triesStrings().search, () => askWhatWouldHelp(page))}
+          </div>
         </div>
       </div>
     );
@@ -52,31 +56,49 @@ function TryAnotherButton({ className = 'btn' }: { className?: string }) {
   );
 }
 
+const button = (label: string, act: () => unknown) => (
+  <button type="button" className="btn" onClick={() => void act()}>
+    {label}
+  </button>
+);
+
+/** Says what became of the candidates that the table leaves out, and offers to search, or to search further. */
+function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {
+  const page = usePage();
+  const words = triesStrings();
+  const search = report?.search ?? null;
+  const canGoOn = verdict !== null && search?.untried !== 0;
+  return (
+    <p className="tries-searched">
+      {search && words.sentences(words.searched(search))}
+      {canGoOn &&
+        button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
+    </p>
+  );
+}
+
 function Comparison({ open }: { open: OpenTries }) {
   const page = usePage();
   const runner = TriesRunner.of(page);
   const played = useStore(runner.store);
   const { request } = open;
-  useEffect(() => void runner.play(request), [runner, request]);
+  useEffect(() => void playTries(page), [page, request]);
   const words = triesStrings();
-  const shown = shownTriesOf(open, played, runner.looksOf(request.tries));
-  const { verdict } = shown;
-  const isUntried = (commands: Try['commands']) =>
-    !open.all.some((each) => haveSameCommands(each, { commands }));
-  const hasMoreRemedies = verdict !== null && shown.report?.remedies.some(isUntried) === true;
+  const shown = shownTriesOf(open, played, (tries) => runner.looksOf(tries));
+  const { cause, verdict } = shown;
+  const [leader] = shown.rows;
+  const isAhead = shown.report?.best === 1 && leader?.kept;
   const problem = played.error ?? (played.isCancelled ? words.cancelled : null);
-  const button = (label: string, act: () => unknown) => (
-    <button type="button" className="btn" onClick={() => void act()}>
-      {label}
-    </button>
-  );
   return (
     <div className="tries" data-view="tries" aria-busy={verdict === null && problem === null}>
       <div>
         <Figure shown={shown} />
         <section>
           <IncidentList open={open} />
-          <output className="chart-voice what-if-answer">{verdict ?? problem}</output>
+          {cause !== '' && <p className="tries-cause">{cause}</p>}
+          <output className="chart-voice what-if-answer">
+            {verdict ?? problem ?? (isAhead ? words.soFar(words.quote(leader.name)) : null)}
+          </output>
           {verdict === null && problem === null && (
             <Progress
               done={played.done % 1}
@@ -86,6 +108,8 @@ function Comparison({ open }: { open: OpenTries }) {
             />
           )}
           <TriesTable {...shown} />
+          <SearchCounts shown={shown} />
+          <Runbooks rows={shown.rows} />
           <footer>
             <span>
               {words.sentences([
@@ -95,8 +119,7 @@ function Comparison({ open }: { open: OpenTries }) {
               ])}
             </span>
             {open.open >= 0 && <TryAnotherButton />}
-            {verdict === null && problem !== null && button(words.resume, () => playTheRest(page, open))}
-            {hasMoreRemedies && button(say.timeline.help, () => addRemedies(page))}
+            {verdict === null && problem !== null && button(words.resume, () => playTries(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
             {verdict !== null && button(words.save, () => saveTriesPage(page, open, shown))}
             {button(words.link, () => page.copyLink())}

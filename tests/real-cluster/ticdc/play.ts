@@ -1,8 +1,9 @@
 import { assert, must } from '../../../src/base/assert.ts';
 import type { Frame } from '../../../src/model/frame.ts';
 import { processOfCapture } from '../../../src/model/ids.ts';
-import { US_PER_S } from '../../../src/model/time.ts';
+import { US_PER_S, type SimTime } from '../../../src/model/time.ts';
 import type { TraceEvent } from '../../../src/model/trace.ts';
+import type { ScenarioDoc } from '../../../src/scenario/document/document.ts';
 import { Rig, us, type Planned } from '../rig.ts';
 import { keyOf, TABLES, type TicdcExperiment } from './experiments.ts';
 
@@ -115,7 +116,14 @@ function observer(run: TicdcRun, rig: Rig): (at: number, event: TraceEvent) => v
   };
 }
 
-export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun {
+/** What it takes to play a run again: its document with all commands, the moment of its remedy, and the capture that was the worker. */
+interface Replay {
+  readonly scenario: ScenarioDoc;
+  readonly remedyAt: SimTime;
+  readonly worker: string;
+}
+
+export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun & { replay: Replay } {
   // Raftide's timers all start at 0, so the seeds spread moment 0 over a tick, a lease and the 10 s of a quorum check.
   const zero = 16.037 + 2.2 * (seed - 1);
   const rig = new Rig(documentOf(experiment, seed, zero), zero);
@@ -143,5 +151,6 @@ export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun {
     for (const capture of [primary, secondary])
       if (capture !== null)
         run.holders.push(processOfCapture(capture) === roles['owner'] ? 'owner' : 'worker');
-  return run;
+  const remedyAt = us(zero + (experiment.from ?? 0));
+  return { ...run, replay: { scenario: engine.doc, remedyAt, worker: String(roles['worker']) } };
 }

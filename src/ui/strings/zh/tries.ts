@@ -1,5 +1,6 @@
 import { formatRoundedMs, kilobytes } from '../../../model/words/amounts.ts';
 import type { TriesStrings } from '../en/tries.ts';
+import { runbookZh } from './runbook.ts';
 
 const usualAfter = (ms: number) => (ms === 0 ? '一切立即恢复正常' : `${formatRoundedMs(ms)} 后一切恢复正常`);
 
@@ -34,6 +35,25 @@ export const triesZh: TriesStrings = {
   wholeWith: (name, ms) => `采用${name}，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
   wholeAlone: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
   staysShort: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后仍有 Region 缺副本。`,
+  noneFit: (ms) => `没有哪次值得推荐的尝试能在 ${formatRoundedMs(ms)} 内让一切恢复正常。`,
+  noCause: 'Raftide 找不出原因。',
+  inForce: (parts) => `仍在生效：${parts.join('；')}。`,
+  broken: (parts) => `需要修复：${parts.join('；')}。`,
+  repairStuck: (why) => `PD 无法替换这些副本：${why}。`,
+  lastResort: (name, price) => `最后的手段是${name}：${price}。`,
+  wouldHelp: (name, system) => `${name}会有效，但 ${system} 没有这样的命令。`,
+  searched: ({ weaker, inVain, untried }) => [
+    ...(weaker > 0 ? [`另有 ${weaker} 种办法有效，但效果较差。`] : []),
+    ...(inVain > 0 ? [`另有 ${inVain} 种办法试过，没有效果。`] : []),
+    ...(untried > 0 ? [`还有 ${untried} 种可能性较小的办法未尝试。`] : []),
+  ],
+  barred: {
+    'last-resort': () => '最后的手段',
+    'no-command': (system) => `${system} 没有这样的命令`,
+    luck: () => '重复运行时并不胜过等待',
+  },
+  onRealCluster: (name) => `在真实集群上执行“${name}”`,
+  runbook: runbookZh,
   isFree: '模型中看不出代价。',
   modelLeavesOut: (costs) => `模型没有考虑${costs.join('、')}。`,
   costs: (parts) => `代价：${parts.join('；')}。`,
@@ -70,7 +90,11 @@ export const triesZh: TriesStrings = {
   worse: '比什么也不做更差',
   never: '尚未恢复',
   modelOnly: '这些是模型的数字，并非真实集群的。',
-  noRemedy: '此刻没有可建议的办法。',
+  search: '搜索办法',
+  searchAll: '也试试它们',
+  soFar: (name) => `目前${name}领先。`,
+  copy: '复制',
+  copied: '已复制操作步骤。',
   replaced: '之前的尝试已被替换，撤销可恢复。',
   columns: {
     name: '尝试',

@@ -1,0 +1,219 @@
+import type { Action, ActionKind } from '../../model/command.ts';
+import type { ZoneId } from '../../model/ids.ts';
+import { stopsGracefully } from '../../model/servers.ts';
+import { parseSinkUri } from '../../model/sink-uri.ts';
+import type { Process } from '../../sim/process.ts';
+import { whyActionIsImpossible, whyUserActionIsRefused } from '../actions/index.ts';
+import type { Run } from '../run/run.ts';
+import { captureActor, captureProcesses, cdcOwner } from '../servers/captures.ts';
+import { sinkOfChangefeed } from '../servers/changefeeds.ts';
+import { pdLeader, pdOf } from '../servers/pd.ts';
+import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
+import { pdSettingCandidates, storeSettingCandidates } from './setting-candidates.ts';
+import { BACKLOG, REPAIR } from './suspects.ts';
+
+/**
+ * What an operator could do with a cluster as it is now. No candidate mends the fault itself: none heals a link, wakes a frozen process,
+ * starts a server that has no power, or lowers the load.
+ */
+
+export interface Candidate {
+  /** A number between two actions is a wait, in election timeouts. */
+  readonly steps: readonly (Action | number)[];
+  /** The processes, changefeeds, zones and kinds of causes that it acts on. They decide only how early it is tried. */
+  readonly about: readonly string[];
+  /** True if it ends something that is in force, such as an eviction, a pause or a server that is down. */
+  readonly lifts?: true;
+  /** True if it shows only after a timer of PD or of the owner, so that its first seconds say nothing. */
+  readonly isSlow?: true;
+}
+
+/** How long an operator takes to type the next command, in election timeouts. */
+export const NEXT_COMMAND = 0.2;
+/** How long an operator waits for a server to exit, or for a new owner, in election timeouts. */
+const HANDOVER = 0.5;
+const WORKERS_FACTOR = 4;
+const DEFAULT_WORKERS = 16;
+
+interface Cluster {
+  readonly run: Run;
+  /** The processes that an operator runs: all but the application and the tools. */
+  readonly servers: readonly Process[];
+  readonly stores: readonly { readonly store: number; readonly process: Process }[];
+  readonly changefeeds: readonly string[];
+  readonly isPossible: (action: Action) => boolean;
+}
+
+const one = (action: Action, ...about: string[]): Candidate => ({ steps: [action], about });
+const lift = (...steps: Action[]): Candidate[] =>
+  steps.length === 0 ? [] : [{ steps, about: [], lifts: true }];
+
+/** The candidates of each kind of action. Of those with the same suspect, the earlier ones are tried first. */
+const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate[] } = {
+  restart: ({ run, servers, isPossible }) =>
+    lift(
+      ...servers
+        .filter((server) => canStart(server, run))
+        .map(({ id }): Action => ({ do: 'restart', process: id }))
+        .filter(isPossible),
+    ),
+  resumeChangefeed: ({ changefeeds }) =>
+    changefeeds.flatMap((changefeed) => lift({ do: 'resumeChangefeed', changefeed })),
+  txnRollback: ({ run }) => [...run.schedule.txns.keys()].flatMap((txn) => lift({ do: 'txnRollback', txn })),
+  cancelDeleteStore: ({ stores }) =>
+    stores.filter(isUp).flatMap(({ store }) => lift({ do: 'cancelDeleteStore', store })),
+  evictLeader: ({ stores, isPossible }) => [
+    ...lift(
+      ...stores.map(({ store }): Action => ({ do: 'evictLeader', store, state: 'off' })).filter(isPossible),
+    ),
+    ...stores
+      .filter(({ process }) => process.health !== 'down')
+      .map(({ store, process }) => one({ do: 'evictLeader', store }, process.id)),
+  ],
+  drainCapture: ({ run: { world } }) => {
+    const working = captureProcesses(world).filter(
+      (each) => each.health === 'up' && !captureActor(each).isDrained,
+    );
+    return (working.length < 2 ? [] : working).map(({ id }) => ({
+      steps: [
+        ...(id === cdcOwner(world) ? [{ do: 'resignOwner' } as const, HANDOVER] : []),
+        { do: 'drainCapture', process: id },
+      ],
+      about: [id],
+    }));
+  },
+  resignOwner: ({ run }) => [one({ do: 'resignOwner' }, cdcOwner(run.world) ?? '')],
+  resignPd: ({ run }) => [one({ do: 'resignPd' }, pdLeader(run.world))],
+  unregisterNode: ({ servers }) => servers.map(({ id }) => one({ do: 'unregisterNode', process: id }, id)),
+  pauseChangefeed: ({ changefeeds, isPossible }) =>
+    changefeeds
+      .filter((changefeed) => !isPossible({ do: 'resumeChangefeed', changefeed }))
+      .flatMap((changefeed, age) => [
+        { steps: whilePaused(changefeed), about: [changefeed, 'cause.error', 'cause.sink-backoff'] },
+        // A newer changefeed can make way for an older one, with which it competes for the stores' scans and memory.
+        ...(age === 0
+          ? []
+          : [
+              one(
+                { do: 'pauseChangefeed', changefeed },
+                'cause.scan',
+                'cause.scan-queued',
+                'cause.congested',
+              ),
+            ]),
+      ]),
+  updateChangefeed: ({ run, changefeeds }) =>
+    changefeeds.flatMap((changefeed) => {
+      const sink = parseSinkUri(sinkOfChangefeed(changefeed, run.world));
+      if (!sink.ok || sink.value.kind !== 'mysql') return [];
+      const { workers } = sink.value;
+      const withWorkers = (workerCount: number, about: readonly string[]): Candidate[] =>
+        workerCount === workers
+          ? []
+          : [{ steps: whilePaused(changefeed, { do: 'updateChangefeed', changefeed, workerCount }), about }];
+      return [
+        ...withWorkers(Math.min(1_024, Math.max(DEFAULT_WORKERS, WORKERS_FACTOR * workers)), BACKLOG),
+        ...withWorkers(Math.ceil(workers / WORKERS_FACTOR), []),
+      ];
+    }),
+  splitSpans: ({ changefeeds }) =>
+    changefeeds.map((changefeed) => one({ do: 'splitSpans', changefeed }, ...BACKLOG)),
+  placeLeaders: ({ run, stores }) => [
+    ...lift(
+      ...pdOf(run.world).state.patrol.picture.leaderZones.map(({ zone }): Action => ({
+        do: 'placeLeaders',
+        az: zone,
+        where: 'any',
+      })),
+    ),
+    ...zonesOf(stores.filter(isUp).map(({ process }) => process)).map((az) =>
+      one({ do: 'placeLeaders', az, where: 'out' }, `az:${az}`),
+    ),
+  ],
+  addStore: ({ stores }) =>
+    zonesOf(stores.map(({ process }) => process)).map((az) => ({
+      // PD keeps a Region's replicas in different zones, so a repair needs a store in the zone that has lost one.
+      ...one(
+        { do: 'addStore', az },
+        ...(stores.some((each) => each.process.zone === az && !isUp(each)) ? [REPAIR] : []),
+      ),
+      isSlow: true,
+    })),
+  addCapture: ({ run }) =>
+    zonesOf(captureProcesses(run.world)).map((az, i) => ({
+      ...one({ do: 'addCapture', az }, ...(i === 0 ? BACKLOG : [])),
+      isSlow: true,
+    })),
+  // A deleted store is gone for good, so this is only for one that can never start again.
+  deleteStore: (cluster) =>
+    cluster.stores
+      .filter(({ store }) => lostStoresOf(cluster).includes(store))
+      .map(({ store, process }) => {
+        const deletion = { do: 'deleteStore', store } as const;
+        // PD deletes no store that the Regions need for their count of replicas, so its successor must join first.
+        const before = cluster.isPossible(deletion)
+          ? []
+          : [{ do: 'addStore', az: process.zone } as const, HANDOVER];
+        return { steps: [...before, deletion], about: [REPAIR], isSlow: true };
+      }),
+  removeFailedStores: (cluster) => {
+    const lost = lostStoresOf(cluster);
+    return lost.length === 0 ? [] : [one({ do: 'removeFailedStores', stores: lost.join() }, 'cause.down')];
+  },
+  storeConfig: ({ run }) => storeSettingCandidates(run),
+  pdConfig: ({ run }) => pdSettingCandidates(run),
+  terminate: ({ run, servers }) => servers.flatMap((server) => stopsOf('terminate', server, run)),
+  kill: ({ run, servers }) => servers.flatMap((server) => stopsOf('kill', server, run)),
+};
+
+/** Returns all candidates whose first action the run accepts now. */
+export function candidatesOf(run: Run): Candidate[] {
+  const { world, schedule, scenario } = run;
+  const state = schedule.preconditionState(scenario, world);
+  const askedAt = (id: string) => schedule.askedAt.get(id) ?? 0;
+  const cluster: Cluster = {
+    run,
+    servers: [...world.allProcesses()].filter(({ kind }) => kind !== 'client' && kind !== 'recovery-tool'),
+    stores: storeIds(world).map((store) => ({ store, process: world.process(storeProcess(store, world)) })),
+    changefeeds: [...schedule.changefeeds].toSorted((a, b) => askedAt(a) - askedAt(b)),
+    isPossible: (action) =>
+      (whyActionIsImpossible(action, state) ?? whyUserActionIsRefused(action, state)) === null,
+  };
+  return Object.values(CANDIDATES)
+    .flatMap((list) => list(cluster))
+    .filter(({ steps: [first] }) => typeof first === 'object' && cluster.isPossible(first));
+}
+
+function isUp({ process }: Cluster['stores'][number]): boolean {
+  return process.health === 'up';
+}
+
+/** Returns the zones of some processes, but for those without power. */
+function zonesOf(processes: readonly Process[]): ZoneId[] {
+  return [...new Set(processes.filter(({ isPoweredOff }) => !isPoweredOff).map(({ zone }) => zone))];
+}
+
+function lostStoresOf({ run, stores }: Cluster): number[] {
+  return stores.flatMap(({ store }) => (storeOf(run.world, store).diskLost ? store : []));
+}
+
+function whilePaused(changefeed: string, ...actions: Action[]): Candidate['steps'] {
+  return [
+    ...[{ do: 'pauseChangefeed', changefeed } as const, NEXT_COMMAND],
+    ...[...actions, { do: 'resumeChangefeed', changefeed } as const],
+  ];
+}
+
+/** A real server needs power and its disk to start, although a simulated one starts on a disk that hangs. */
+function canStart({ id, isPoweredOff }: Process, { world }: Run): boolean {
+  return !isPoweredOff && world.conditions.disk(id) !== null;
+}
+
+/** A restarted server can walk back into its fault. So one whose work others take over is also tried as staying down. */
+function stopsOf(how: 'terminate' | 'kill', server: Process, run: Run): Candidate[] {
+  const { id, kind } = server;
+  const stop = { do: how, process: id };
+  if (!canStart(server, run)) return [one(stop, id)];
+  const restart: Candidate = { steps: [stop, HANDOVER, { do: 'restart', process: id }], about: [id] };
+  return stopsGracefully(kind) ? [restart, one(stop, id)] : [restart];
+}

@@ -1,0 +1,157 @@
+import { must } from '../../base/assert.ts';
+import { ok, type Result } from '../../base/result.ts';
+import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { SearchCounts, TriesProgress, TriesReport } from '../../model/tries.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { TriesRequest } from '../../scenario/document/tries.ts';
+import { Fork, SAME_DRAW, type Draw } from './fork.ts';
+import { TriesJudge, type JudgedTry } from './judge.ts';
+import { gainsOver, isAhead, isWithinLuck, rankTries } from './rank.ts';
+import { searchRemedies } from './search.ts';
+
+type Commands = readonly ScenarioCommand[];
+type Work<T> = Generator<SimTime, T>;
+
+const SALTS = Array.from({ length: RUN_PAIRS_TO_CONFIRM - 1 }, (_, i) => i + 1);
+
+/** Plays the tries of one fork up to one time, ranks them as they finish, and makes sure that the winner has not just been lucky. */
+export class Comparison {
+  /** How many runs are still to be played, as far as that is known. It moves the progress bar, and nothing else. */
+  runsAhead = 0;
+  private runsDone = 0;
+  private done = 0;
+  private report: TriesReport | null = null;
+  private readyJudge: TriesJudge | null = null;
+
+  constructor(
+    readonly fork: Fork,
+    readonly until: SimTime,
+  ) {}
+
+  get judge(): TriesJudge {
+    return must(this.readyJudge, 'a judge');
+  }
+
+  /** Plays the reference, doing nothing and each try. With `search`, it then looks for remedies, and adds those that matter. */
+  *run(request: Pick<TriesRequest, 'tries' | 'search'>): Generator<TriesProgress, TriesReport> {
+    const { at } = this.fork;
+    const work = this.compare(request);
+    for (let step = work.next(); ; step = work.next()) {
+      if (step.done === true) return step.value;
+      const runUs = this.until - at;
+      // The first run is the reference, and only the time before it is the common beginning.
+      const now = this.runsDone === 0 ? step.value : Math.max(at, step.value);
+      const totalUs = at + (this.runsDone + this.runsAhead + SALTS.length) * runUs;
+      this.done = Math.max(this.done, Math.min(0.99, (this.runsDone * runUs + now) / totalUs));
+      yield { done: this.done, report: this.report };
+    }
+  }
+
+  *play(commands: Commands, draw: Draw = SAME_DRAW): Work<JudgedTry> {
+    return this.judge.judged(yield* this.counted(this.fork.play(commands, this.until, draw)));
+  }
+
+  /** Like `play`, but gives up with null once the try has only repeated the run in which nothing is done. */
+  *playUnlessIdle(commands: Commands): Work<JudgedTry | null> {
+    const { fork, until, judge } = this;
+    const played = yield* this.counted(fork.playUnless(commands, until, (run) => judge.repeatsWaiting(run)));
+    return played && judge.judged(played);
+  }
+
+  /** Makes a ranking the answer so far. `tries` begins with doing nothing. */
+  show(tries: readonly JudgedTry[], search: SearchCounts | null = null): void {
+    this.report = this.judge.report(tries, new Set(), search);
+  }
+
+  /** True if a try also gains over each of its rivals when all later random numbers are drawn anew. */
+  *holdsInRepeats(each: JudgedTry, rivals: readonly JudgedTry[]): Work<boolean> {
+    for (const salt of SALTS) {
+      const draw: Draw = { salt, from: 'fork' };
+      const repeated = yield* this.play(each.commands, draw);
+      for (const rival of rivals) {
+        // No other draw ends a wait that needs somebody to act.
+        const isHopeless = rival.recoveredAfterMs === null && rival.needsAction;
+        const other = isHopeless ? rival : yield* this.play(rival.commands, draw);
+        if (!gainsOver(repeated, other, this.judge.electionMs)) return false;
+      }
+    }
+    return true;
+  }
+
+  private *compare({ tries, search }: Pick<TriesRequest, 'tries' | 'search'>): Work<TriesReport> {
+    const { fork, until } = this;
+    this.runsAhead = tries.length + 2 + (search === undefined ? 0 : RUNS_OF_A_SEARCH);
+    yield* fork.reach();
+    const reference = yield* this.counted(fork.playReference(until));
+    const untouched = yield* this.counted(fork.play([], until, SAME_DRAW));
+    this.readyJudge = new TriesJudge(fork, until, untouched, reference);
+    const played = [this.judge.judged(untouched)];
+    // If the memory budget has stopped the run before the fork, no try can begin.
+    if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), null);
+    this.show(played);
+    for (const commands of tries) {
+      played.push(yield* this.play(commands));
+      this.show(played);
+    }
+    const found = search === undefined ? null : yield* searchRemedies(this, played, search);
+    this.runsAhead = 0;
+    const all = yield* this.withLuckMarked([...played, ...(found?.remedies ?? [])]);
+    return this.judge.report(all, yield* this.tiesOf(all), found?.counts ?? null);
+  }
+
+  private *counted<T>(work: Work<T>): Work<T> {
+    const result = yield* work;
+    this.runsDone++;
+    this.runsAhead = Math.max(0, this.runsAhead - 1);
+    // A run that was played before yields nothing, and the caller must still get its turn.
+    yield this.fork.at;
+    return result;
+  }
+
+  /** Bars each winner that does not beat waiting in repeats too, until one does, or waiting is as good as any. */
+  private *withLuckMarked(tries: readonly JudgedTry[]): Work<readonly JudgedTry[]> {
+    const nothing = must(tries[0], 'doing nothing');
+    const { order, best } = rankTries(tries, this.judge.electionMs);
+    const [winner] = order;
+    if (winner === undefined || best === 0 || order.slice(0, best).includes(nothing)) return tries;
+    if (yield* this.holdsInRepeats(winner, [nothing])) return tries;
+    return yield* this.withLuckMarked(tries.with(tries.indexOf(winner), { ...winner, barred: 'luck' }));
+  }
+
+  /**
+   * Returns each try whose place behind the winner may rest on an election timeout, unless the lead recurs with other timeouts. Those that
+   * run at the fork were drawn before it, so these repeats begin with the incident.
+   */
+  private *tiesOf(tries: readonly JudgedTry[]): Work<Set<JudgedTry>> {
+    const { electionMs } = this.judge;
+    const { order, best } = rankTries(tries, electionMs);
+    const [winner] = order;
+    const tied = new Set<JudgedTry>();
+    if (winner === undefined || best === 0) return tied;
+    for (const other of order.slice(best)) {
+      if (!(winner.hasTimedOut || other.hasTimedOut) || !isWithinLuck(winner, other, electionMs)) continue;
+      for (const salt of SALTS) {
+        const draw: Draw = { salt, from: 'incident' };
+        const [a, b] = [yield* this.play(winner.commands, draw), yield* this.play(other.commands, draw)];
+        if (isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs)) continue;
+        tied.add(other);
+        break;
+      }
+    }
+    return tied;
+  }
+}
+
+/** About how many candidates a search plays. It stands in for their count until that is known. */
+const RUNS_OF_A_SEARCH = 6;
+
+/** Plays and ranks tries without pausing. Fails if the cluster cannot be built. */
+export function compareTries(request: TriesRequest): Result<TriesReport> {
+  const fork = Fork.of(request);
+  return fork.ok ? ok(toEnd(new Comparison(fork.value, request.until).run(request))) : fork;
+}
+
+export function toEnd<T>(work: Generator<unknown, T>): T {
+  for (let step = work.next(); ; step = work.next()) if (step.done === true) return step.value;
+}

@@ -1,0 +1,2 @@
+export { Comparison } from './comparison.ts';
+export { Fork } from './fork.ts';

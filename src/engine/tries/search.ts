@@ -1,0 +1,200 @@
+import { must } from '../../base/assert.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { SimTime } from '../../model/time.ts';
+import { TRIES_MAX, type SearchCounts, type SearchScope } from '../../model/tries.ts';
+import { isMissingCommand } from '../../scenario/actions/missing-command.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { candidatesOf, NEXT_COMMAND, type Candidate } from './candidates.ts';
+import type { Comparison } from './comparison.ts';
+import type { JudgedTry } from './judge.ts';
+import { canBeBeaten, forceOf, gainsOver, isMild, losesTo, rankTries } from './rank.ts';
+import { suspectsOf } from './suspects.ts';
+
+/** The search for remedies. It plays the candidates that concern a suspect, then pairs of them, and on request all the others. */
+
+const CURES_SHOWN = 4;
+const PARTIAL_CURES_SHOWN = 2;
+const PAIRS_MAX = 12;
+
+type Work<T> = Generator<SimTime, T>;
+
+interface Plan extends Candidate {
+  /** The two candidates that a pair consists of. */
+  readonly parts?: readonly Plan[];
+}
+
+/** Returns the remedies that matter, and what became of the others. `given` are the tries that are shown anyway, doing nothing first. */
+export function* searchRemedies(
+  comparison: Comparison,
+  given: readonly JudgedTry[],
+  scope: SearchScope,
+): Work<{ remedies: JudgedTry[]; counts: SearchCounts }> {
+  const search = new Search(comparison, given);
+  yield* search.run(scope);
+  return search.result();
+}
+
+class Search {
+  private readonly nothing: JudgedTry;
+  private readonly electionMs: number;
+  private readonly singles: readonly Plan[];
+  /** The result of each plan that was played; null if it changed nothing, was only lucky, or was no better than its parts. */
+  private readonly results = new Map<Plan, JudgedTry | null>();
+
+  constructor(
+    private readonly comparison: Comparison,
+    private readonly given: readonly JudgedTry[],
+  ) {
+    const { fork, judge, until } = comparison;
+    this.nothing = must(given[0], 'doing nothing');
+    this.electionMs = judge.electionMs;
+    const isWorthIt = fork.isReached && canBeBeaten(this.nothing, 'none', this.electionMs);
+    this.singles = (isWorthIt ? candidatesOf(fork.start.run) : []).filter((plan) =>
+      this.commandsOf(plan).every(({ at }) => at < until),
+    );
+  }
+
+  *run(scope: SearchScope): Work<void> {
+    const { fork, judge } = this.comparison;
+    const suspects = suspectsOf(judge.symptoms, fork.incident, fork.start.run.world);
+    const placeOf = ({ about, lifts }: Plan) =>
+      lifts ? -1 : Math.min(...about.map((each) => suspects.indexOf(each)).filter((place) => place >= 0));
+    const likely = this.singles
+      .filter((plan) => placeOf(plan) < Infinity)
+      .sort((a, b) => placeOf(a) - placeOf(b));
+    const withForce = (force: string) => likely.filter((plan) => forceOf(this.commandsOf(plan)) === force);
+    const [gentle, stops, kills] = [withForce('none'), withForce('stop'), withForce('kill')];
+    const lifts = gentle.filter((plan) => plan.lifts);
+    this.comparison.runsAhead = likely.length;
+    yield* this.playAll(gentle);
+    yield* this.playAll(this.pairsOf(lifts, gentle), 'if they can win');
+    yield* this.playAll([...stops, ...kills], 'if they can win');
+    const helpers = gentle.filter((plan) => !plan.lifts && this.helps(plan));
+    // Moving the work off a server first spares the writes the wait for an election when it is stopped.
+    const onSameServer = (a: Plan, b: Plan) => a.about[0] === b.about[0] && b.steps.length === 1;
+    yield* this.playAll(this.pairsOf(helpers, [...stops, ...kills], onSameServer), 'if they can win');
+    yield* this.playAll(this.pairsOf(helpers, gentle), 'if they can win');
+    if (scope === 'all') yield* this.playAll(this.singles);
+  }
+
+  result(): { remedies: JudgedTry[]; counts: SearchCounts } {
+    const isNew = (each: JudgedTry) =>
+      !this.given.some(({ commands }) => isDeepEqual(commands, each.commands));
+    const plans = [...this.results.keys()];
+    const useful = this.ranked(plans.filter((plan) => this.helps(plan)));
+    const cures = useful.filter(
+      (each) => gainsOver(each, this.nothing, this.electionMs) && each.barred === null,
+    );
+    const firstBarred = (why: JudgedTry['barred']) =>
+      useful.filter(({ barred }) => barred === why).slice(0, 1);
+    const winner = plans.find((plan) => this.results.get(plan) === cures[0]);
+    const shown = new Set([
+      ...cures.slice(0, CURES_SHOWN),
+      // The parts of a winning pair show why one step is not enough.
+      ...(winner?.parts ?? []).flatMap((part) => this.results.get(part) ?? []),
+      ...firstBarred('no-command'),
+      ...(cures.length > 0 ? [] : firstBarred('last-resort')),
+      ...(cures.length > 0
+        ? []
+        : useful.filter(({ barred }) => barred === null).slice(0, PARTIAL_CURES_SHOWN)),
+    ]);
+    const remedies = [...shown].filter(isNew).slice(0, TRIES_MAX + 1 - this.given.length);
+    const weaker = useful.filter((each) => isNew(each) && !remedies.includes(each)).length;
+    const listed = [...this.results.values()].filter(
+      (each) => each && (remedies.includes(each) || !isNew(each)),
+    );
+    const untried = this.singles.filter((plan) => !this.results.has(plan)).length;
+    return { remedies, counts: { weaker, inVain: plans.length - listed.length - weaker, untried } };
+  }
+
+  private *playAll(plans: readonly Plan[], only?: 'if they can win'): Work<void> {
+    const { comparison, results, electionMs } = this;
+    const left = plans.filter((plan) => !results.has(plan));
+    comparison.runsAhead = Math.max(comparison.runsAhead, left.length);
+    for (const plan of left) {
+      const commands = this.commandsOf(plan);
+      const isSettled = (each: JudgedTry | null) =>
+        each?.barred === null && !canBeBeaten(each, forceOf(commands), electionMs);
+      if (only !== undefined && [this.nothing, ...results.values()].some(isSettled)) continue;
+      const isPlayedWhole = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
+      const result = yield* isPlayedWhole ? comparison.play(commands) : comparison.playUnlessIdle(commands);
+      const beatsParts = (each: JudgedTry) =>
+        this.partsOf(plan).every((part) => gainsOver(each, part, electionMs));
+      results.set(plan, result !== null && !result.isRefused && beatsParts(result) ? result : null);
+      this.show();
+    }
+    yield* this.confirmLeader();
+  }
+
+  /** Repeats the leading plan, and the next if that was lucky. A pair must also beat its parts again. */
+  private *confirmLeader(): Work<void> {
+    const { comparison, results, nothing } = this;
+    const [leader] = this.ranked([...results.keys()]);
+    const plan = [...results.keys()].find((each) => results.get(each) === leader);
+    if (leader?.barred !== null || plan === undefined || !gainsOver(leader, nothing, this.electionMs)) return;
+    if (yield* comparison.holdsInRepeats(leader, [nothing, ...this.partsOf(plan)])) {
+      // A part that was stopped early has no row yet.
+      for (const part of plan.parts ?? [])
+        results.set(part, results.get(part) ?? (yield* comparison.play(this.commandsOf(part))));
+      return;
+    }
+    results.set(plan, null);
+    this.show();
+    yield* this.confirmLeader();
+  }
+
+  private show(): void {
+    const { remedies, counts } = this.result();
+    this.comparison.show([...this.given, ...remedies], counts);
+  }
+
+  private pairsOf(
+    firsts: readonly Plan[],
+    seconds: readonly Plan[],
+    fits = (a: Plan, b: Plan) => a !== b,
+  ): Plan[] {
+    const { scenario } = this.comparison.fork.start.run;
+    const isUsable = (plan: Plan) =>
+      !this.commandsOf(plan).some(
+        (each) => each.do === 'removeFailedStores' || isMissingCommand(each, scenario),
+      );
+    return firsts
+      .filter(isUsable)
+      .flatMap((a, i, usable) =>
+        seconds
+          .filter((b) => isUsable(b) && fits(a, b) && !usable.slice(0, i).includes(b))
+          .map((b) => ({ steps: [...a.steps, NEXT_COMMAND, ...b.steps], about: [], parts: [a, b] })),
+      )
+      .filter((plan) => this.commandsOf(plan).every(({ at }) => at < this.comparison.until))
+      .slice(0, PAIRS_MAX);
+  }
+
+  private partsOf({ parts = [] }: Plan): JudgedTry[] {
+    return parts.flatMap((part) => this.results.get(part) ?? []);
+  }
+
+  /** True if a plan is a cure, or eases the trouble and stops nothing for it. */
+  private helps(plan: Plan): boolean {
+    const { nothing, electionMs } = this;
+    const result = this.results.get(plan) ?? null;
+    if (result === null || gainsOver(result, nothing, electionMs)) return result !== null;
+    const isHarmless = result.force === 'none' && result.prices.every(isMild);
+    return isHarmless && nothing.recoveredAfterMs === null && losesTo(nothing, result, electionMs);
+  }
+
+  private ranked(plans: readonly Plan[]): JudgedTry[] {
+    const results = plans.flatMap((plan) => this.results.get(plan) ?? []);
+    return rankTries([this.nothing, ...results], this.electionMs).order.filter(
+      (each) => each !== this.nothing,
+    );
+  }
+
+  private commandsOf({ steps }: Plan): ScenarioCommand[] {
+    let { at } = this.comparison.fork;
+    return steps.flatMap((step) => {
+      if (typeof step !== 'number') return { at, ...step };
+      at += Math.round(step * this.comparison.fork.start.run.watch.thresholds.electionUs);
+      return [];
+    });
+  }
+}

@@ -1,0 +1,50 @@
+import { rootCausesOf, type WaiterWithCause } from '../../model/cause.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+
+/** The suspect that stands for Regions that are short of a replica. */
+export const REPAIR = 'repair';
+
+/** The causes for which a sink needs more capacity. */
+export const BACKLOG = ['cause.backlog', 'cause.sink-too-slow'];
+
+/** What goes wrong if nothing is done. */
+export interface Symptoms {
+  /** The waits just before the fork, newest first, and then those after it. */
+  readonly waits: readonly WaiterWithCause[];
+  readonly lags: boolean;
+  readonly isShortOfReplicas: boolean;
+}
+
+/** Returns what is likely to be behind a trouble, the likeliest first: the causes of its waits with their processes, then what the incident has touched. */
+export function suspectsOf(
+  { waits, lags, isShortOfReplicas }: Symptoms,
+  incident: readonly ScenarioCommand[],
+  world: World,
+): string[] {
+  const named = waits.flatMap(({ cause }) => [
+    ...rootCausesOf(cause).map(([kind]) => kind),
+    // A slow link is usually one between zones, and then no single server is to blame.
+    ...(cause.says[0] === 'cause.link-slow' ? cause.who.flatMap((id) => zoneOf(id, world)) : []),
+    ...cause.who,
+  ]);
+  const waiting = waits.flatMap(({ what }) => (what[0] === 'waiter.changefeed' ? what[1] : []));
+  const touched = incident.toReversed().flatMap(targetsOf);
+  // A backlog that grows slowly raises the lag long before it counts as a wait.
+  const unnamed = [...(lags && waiting.length === 0 ? BACKLOG : []), ...(isShortOfReplicas ? [REPAIR] : [])];
+  return [...new Set([...named, ...touched, ...waiting, ...unnamed])];
+}
+
+function zoneOf(process: string, world: World): string[] {
+  return world.hasProcess(process) ? [`az:${world.process(process).zone}`] : [];
+}
+
+function targetsOf(command: ScenarioCommand): string[] {
+  const fields: Readonly<Record<string, unknown>> = { ...command, ...('with' in command && command.with) };
+  return Object.entries(fields).flatMap(([name, value]) => {
+    if (typeof value === 'number') return name === 'store' || name === 'to' ? `store-${value}` : [];
+    if (typeof value !== 'string') return [];
+    if (name === 'az') return `az:${value}`;
+    return ['process', 'from', 'to', 'changefeed'].includes(name) ? value : [];
+  });
+}

@@ -1,0 +1,40 @@
+import type { RunbookWords } from '../../../model/words/runbook.ts';
+
+export const runbookZh: RunbookWords = {
+  headings: { steps: '执行：', check: '确认生效：', undo: '撤销：' },
+  wait: (time) => `等待 ${time}。`,
+  lacks: (system, action) => `${system} 没有与“${action}”对应的命令。`,
+  unknown: (action) => `Raftide 不知道与“${action}”对应的真实命令。`,
+  startByHand: (process) => `用 ${process} 自己的工具启动它。`,
+  killByHand: (process) => `用 ${process} 自己的工具强制结束它。`,
+  keepsDown: 'systemd 会在 15 s 后再次启动它，所以还要停止它。',
+  noteValue: '记下当前的值。',
+  eachStore: '对每个 store 重复此操作。',
+  editRules: (zone, where) =>
+    `编辑 rules.json：${where === 'any' ? `删除关于 ${zone} 中 leader 的规则` : `让 leader ${where === 'in' ? '留在' : '不进入'} ${zone}`}。保留其余所有规则，因为保存会整体替换。`,
+  editSpans:
+    '在其配置的 [scheduler] 一节中设置 enable-table-across-nodes = true，并让 region-threshold 小于该表的 Region 数。',
+  topology: (section, zone) => `该文件在 ${section} 下列出 ${zone} 中的一台新机器。`,
+  irreversible: '此操作无法撤销。',
+  nothingToUndo: '没有需要撤销的内容。',
+  expect: {
+    noLeaders: '它的 leader_count 降为 0。',
+    leadersReturn: 'evict-leader-scheduler 不再列出该 store。',
+    leadersMove: '各 store 的 leader_count 符合规则。',
+    emptied: '它的 region_count 降为 0，状态变为 Tombstone。',
+    storeUp: '它的状态为 Up。',
+    filled: '新 store 的状态为 Up，region_count 在增长。',
+    recovered: '最后一个阶段显示有损恢复已完成。',
+    newLeader: '另一个成员成为 leader。',
+    newOwner: '另一个 capture 成为 owner。',
+    drained: '该 capture 上不再有表。',
+    joined: '新的 capture 出现在列表中。',
+    advances: '它的状态为 normal，checkpoint 跟得上时钟。',
+    stopped: '它的状态为 stopped。',
+    up: '它的状态为 Up。',
+    down: '它的状态为 Down。',
+    value: '显示的是新值。',
+    gone: '它不再出现在列表中。',
+    overall: '同步延迟和写入延迟恢复正常。',
+  },
+};
