@@ -20,8 +20,8 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
   const html = (await save(page, 'Save as a page')).toString();
-  expect(html).toContain('&lt;b&gt;Evict&lt;/b&gt; &amp; wait');
-  expect(html).toMatch(/<svg.*<table.*The limits of the model.*href="[^"]*tries=/s);
+  expect(html).toContain('&lt;b>Evict&lt;/b> &amp; wait');
+  expect(html).toMatch(/Timeline.*<svg.*The limits of the model.*href="[^"]*tries=/s);
 
   await names.nth(1).click();
   await expect(tool.locator('[aria-current]')).toContainText('Kill capture B');

@@ -1,6 +1,11 @@
 /** Decodes a text file: UTF-8, or UTF-16 with a byte-order mark, as Windows PowerShell writes it. */
 export { legacyHookDecode as decodeText } from '@exodus/bytes/encoding-lite.js';
 
+/** Makes a text safe inside an HTML element, and inside an attribute in double quotes. */
+export function escapeHtml(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+}
+
 /** Matches characters that control a terminal, change the text direction, or are illegal in XML. Newlines and tabs do not match. */
 const CONTROL_CHARS = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
 

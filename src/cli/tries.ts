@@ -1,8 +1,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { escapeControlChars } from '../base/text.ts';
-import { triesComparison } from '../headless/tries.ts';
+import { triesComparison, type ComparedTries } from '../headless/tries.ts';
 import { formatTimeToMs, US_PER_MS } from '../model/time.ts';
-import type { TriesComparison } from '../model/tries.ts';
 import { triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
@@ -11,6 +10,7 @@ import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { openTriesOf, type OpenTries } from '../scenario/document/kept-tries.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
+import { WRITE_UP_FORMATS, writeUpOf, type WriteUpFormat } from '../scenario/write-up/write-up.ts';
 import { withoutFlag, type Args } from './args.ts';
 import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
 import type { CliDependencies } from './dependencies.ts';
@@ -47,6 +47,10 @@ export const TRIES_COMMAND: CliCommand = {
       value: 'TIME',
       about: 'Play each try up to this time (default: long enough to see a recovery last).',
     },
+    '--write-up': {
+      value: 'FORMAT',
+      about: 'Print the incident for a postmortem instead of the table, as html or markdown.',
+    },
     '--json': JSON_FLAG,
     '--base': BASE_URL_FLAG,
   },
@@ -55,6 +59,8 @@ export const TRIES_COMMAND: CliCommand = {
 };
 
 async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
+  const format = readFormat(args);
+  if (!format.ok) return format;
   const source = await loadScenario(args.positional[0] ?? '', withoutFlag(args, '--until'), io);
   if (!source.ok) return source;
   const { scenario: document, allowsRefusals } = source.value;
@@ -77,18 +83,31 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
   });
   if (!compared.ok) return compared;
   const { report } = compared.value;
-  await io.out(`${args.has('--json') ? JSON.stringify(report) : asText(document, compared.value)}\n`);
+  await io.out(printed(format.value, document, compared.value));
   return ok(report.ok ? EXIT_OK : EXIT_FAILED);
+}
+
+type Format = WriteUpFormat | 'json' | 'text';
+
+function readFormat(args: Args): Result<Format> {
+  const wanted = args.value('--write-up');
+  if (wanted === null) return ok(args.has('--json') ? 'json' : 'text');
+  if (args.has('--json')) return fail('tries: expected --write-up or --json, not both');
+  const format = WRITE_UP_FORMATS.find((each) => each === wanted);
+  return format ? ok(format) : fail(`--write-up: expected html or markdown, got ${JSON.stringify(wanted)}`);
+}
+
+function printed(format: Format, document: ScenarioDoc, compared: ComparedTries): string {
+  if (format === 'json') return `${JSON.stringify(compared.report)}\n`;
+  if (format === 'text') return `${asText(document, compared)}\n`;
+  return escapeControlChars(writeUpOf(compared.source, format));
 }
 
 function triesOfLink({ scenario: document, viewpoint }: LoadedScenario): OpenTries | null {
   return viewpoint.tries ? openTriesOf({ document, ...NO_CLICKS, ...viewpoint }, viewpoint.tries) : null;
 }
 
-function asText(
-  document: ScenarioDoc,
-  { report, columns, rows }: { report: TriesComparison; columns: string[]; rows: string[][] },
-): string {
+function asText(document: ScenarioDoc, { report, columns, rows }: ComparedTries): string {
   if (report.tries.every(({ stoppedAtMs }) => (stoppedAtMs ?? Infinity) <= report.atMs))
     return report.verdict;
   const { commands, rulesOff } = report.incident;

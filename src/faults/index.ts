@@ -1,5 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import type { ActionOf } from '../model/command.ts';
+import type { FaultStatement } from '../model/words/faults.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import { clockSkewFault } from './clock-skew.ts';
 import { cutLinkFault } from './cut-link.ts';
@@ -31,6 +33,14 @@ export const FAULTS: readonly FaultKind[] = [
   lyingDiskFault,
   targetErrorFault,
 ];
+
+/** Says what a fault does, where its action names only its kind and id; null if the kind or its parameters are wrong. */
+export function faultStatementOf(action: ActionOf['fault']): FaultStatement | null {
+  const kind = findFault(action.fault);
+  if (!kind.ok) return null;
+  const params = kind.value.check(action.with);
+  return params.ok ? kind.value.says(params.value) : null;
+}
 
 /** Returns the fault kind called `id`, or a refusal that lists the known kinds. */
 export function findFault(id: string): Result<FaultKind, RefusalStatement> {

@@ -1,9 +1,11 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { Comparison, toEnd } from '../engine/tries/comparison.ts';
 import { Fork } from '../engine/tries/fork.ts';
+import { faultStatementOf } from '../faults/index.ts';
+import { actionStatement } from '../model/actions/index.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
-import { english } from '../model/words/index.ts';
+import { english, type Statement } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { cellsOfTry, columnsOfTries, triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
@@ -18,6 +20,7 @@ import {
   type Try,
 } from '../scenario/document/tries.ts';
 import { comparisonOfTries, typedNameOfTry } from '../scenario/link/compared-tries.ts';
+import type { WriteUpSource } from '../scenario/write-up/write-up.ts';
 import { invalidFaultError, refusedCommandText, userCommandTexts } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
 
@@ -38,10 +41,15 @@ export interface TriesPlan {
   readonly memoryBytes?: number;
 }
 
-/** Plays and ranks tries. Returns the report, and the rows of its table. */
-export async function triesComparison(
-  plan: TriesPlan,
-): Promise<Result<{ report: TriesComparison; columns: string[]; rows: string[][] }>> {
+export interface ComparedTries {
+  readonly report: TriesComparison;
+  readonly columns: string[];
+  readonly rows: string[][];
+  readonly source: WriteUpSource;
+}
+
+/** Plays and ranks tries. Returns the report, its table, and what its write-up is made from. */
+export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedTries>> {
   const { scenario, at, until, toggled } = plan;
   const lists = plan.tries.map(({ commands }) => commands);
   const request = { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
@@ -72,17 +80,24 @@ export async function triesComparison(
       : { until }),
     ...(toggled && { toggled }),
   };
+  const incident = { document: scenario, ...NO_CLICKS };
+  const report = await comparisonOfTries(played, incident, kept, linkBaseUrl(plan.base));
+  const tell = (statement: Statement) => formatStatement(statement, english);
   return ok({
-    report: await comparisonOfTries(
-      played,
-      { document: scenario, ...NO_CLICKS },
-      kept,
-      linkBaseUrl(plan.base),
-    ),
+    report,
+    source: {
+      ...{ scenario, toggled, report: played, words: triesWordsEn, language: 'en', tell },
+      link: report.tries.find(({ commands }) => commands.length === 0)?.link ?? null,
+      nameOfTry: (index) => typedNameOfTry(kept, index),
+      nameOfCommand: (each) =>
+        tell((each.do === 'fault' ? faultStatementOf(each) : null) ?? actionStatement(each)),
+      nameOfZone: (id) => id,
+      withNames: (text) => text,
+    },
     columns: columnsOfTries(played, triesWordsEn),
     rows: played.tries.map((each) => [
       typedNameOfTry(kept, each.index),
-      ...cellsOfTry(each, played, triesWordsEn, (why) => formatStatement(why, english)),
+      ...cellsOfTry(each, played, triesWordsEn, tell),
     ]),
   });
 }

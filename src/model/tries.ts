@@ -106,7 +106,37 @@ export interface TryResult {
   readonly curve: readonly (number | null)[];
 }
 
+/** How the run goes from its incident on, if nothing is done. Times are those of the run, and null for what does not happen. */
+export interface IncidentHistory {
+  /** When the first fault strikes. */
+  readonly fromMs: number;
+  /** One is affected if it is down at the fork, or if a fault of its own or of its link makes something wait. */
+  readonly servers: readonly {
+    readonly id: ProcessId;
+    readonly zone: ZoneId;
+    readonly isAffected: boolean;
+  }[];
+  /** The first wait of each kind, with the time at which it was noticed. */
+  readonly causes: readonly { readonly atMs: number; readonly says: WaitStatement }[];
+  readonly servedAgainMs: number | null;
+  /** Equals `fromMs` if nothing is ever unusual. */
+  readonly usualAgainMs: number | null;
+  readonly wholeAgainMs: number | null;
+  readonly withoutServiceMs: number;
+  readonly failedWrites: number;
+  /** The moments of the curves. */
+  readonly timesMs: readonly number[];
+  readonly writes: WorstAndCurve;
+  readonly lags: readonly (WorstAndCurve & { readonly id: string })[];
+}
+
+interface WorstAndCurve {
+  readonly worstMs: number | null;
+  readonly curve: readonly (number | null)[];
+}
+
 export interface TriesReport {
+  readonly history: IncidentHistory;
   readonly atMs: number;
   readonly untilMs: number;
   /** What the curves show, and what ranks the tries. It is the `repair` of lost replicas if no try ends the other trouble sooner than waiting. */

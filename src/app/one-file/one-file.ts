@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../base/text.ts';
 import loader from './loader.js?raw';
 
 /** The list of the build's files, written by `scripts/offline.mjs`. */
@@ -9,14 +10,12 @@ type Build = Readonly<Record<'theme' | 'styles' | 'files', string>>;
 /** Bundles the page and a link's run into one HTML file that opens without a server. `folder` is the URL of the built files. */
 export async function bundleAsOneFile(link: string, title: string, folder: string): Promise<Blob> {
   const { theme, styles, files } = ownBuild() ?? (await fetchBuild(folder));
-  const asText = (text: string) =>
-    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
   const parts = [
     '<!doctype html><html lang="en"><head><meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${asText(title)}</title><script id="theme">${theme}</script>`,
+    `<title>${escapeHtml(title)}</title><script id="theme">${theme}</script>`,
     `<style id="styles">${styles}</style></head><body><div id="root"></div>`,
-    `<script type="text/plain" id="files" data-run="${asText(link.slice(link.indexOf('#')))}">${files}</script>`,
+    `<script type="text/plain" id="files" data-run="${escapeHtml(link.slice(link.indexOf('#')))}">${files}</script>`,
     `<script>${loader}</script></body></html>\n`,
   ];
   return new Blob(parts, { type: 'text/html' });

@@ -77,6 +77,7 @@ export class Fork {
     if (this.beforeIncident === null) {
       if (this.incidentAt > 0) yield* start.playTo(this.incidentAt - 1);
       this.beforeIncident = start.fork(start.run.scenario);
+      start.watchCauses();
     }
     const stepUs = Math.floor(start.run.watch.thresholds.electionUs / WAIT_SAMPLES);
     for (; this.samplesLeft >= 0; this.samplesLeft--) {

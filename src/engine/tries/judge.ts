@@ -4,7 +4,7 @@ import { currentWaitsOf, describeWait, waitNeedsUserAction } from '../../model/c
 import type { WaiterWithCause } from '../../model/cause.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
-import type { Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
+import type { IncidentHistory, Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
 import { cdcSystemOf, isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
@@ -12,6 +12,7 @@ import type { HealthSample } from '../outcome/health.ts';
 import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf, curveTimes } from './curves.ts';
 import type { Fork } from './fork.ts';
+import { historyOf } from './history.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
 import { forceOf, isAhead, isMild, losesTo, rankTries, type Contender } from './rank.ts';
@@ -32,6 +33,7 @@ export class TriesJudge {
   readonly electionMs: number;
   private readonly criteria: RecoveryCriteria;
   private readonly violatedBefore: readonly string[];
+  private readonly history: IncidentHistory;
 
   constructor(
     private readonly fork: Fork,
@@ -42,6 +44,8 @@ export class TriesJudge {
     this.electionMs = fork.start.run.watch.thresholds.electionUs / US_PER_MS;
     this.criteria = reference.criteriaFor(untouched.samples);
     this.violatedBefore = fork.start.outcome().safety.violated;
+    const from = fork.incidentAt - LEAD_ELECTIONS * this.criteria.electionUs;
+    this.history = historyOf(fork, untouched, this.criteria, curveTimes(from, until));
   }
 
   get symptoms(): Symptoms {
@@ -140,7 +144,7 @@ export class TriesJudge {
         untilMs: until / US_PER_MS,
         timesMs: times.map((at) => at / US_PER_MS),
       },
-      ...{ plotted, tries, best, helpsInPart },
+      ...{ plotted, tries, best, helpsInPart, history: this.history },
       illWithoutIncident: this.reference.ill,
       leftOut: criteria.leftOut,
       ...{ search, broken: nothing.broken, repairObstacle: nothing.repairObstacle },

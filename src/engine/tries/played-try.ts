@@ -1,4 +1,4 @@
-import { currentWaitsOf, waitNeedsUserAction, type WaiterWithCause } from '../../model/cause.ts';
+import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
@@ -7,7 +7,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { pdOf } from '../servers/pd.ts';
 import { endStateOf, type EndState } from './prices.ts';
-import type { RecordedRun } from './recorded-run.ts';
+import type { NoticedWait, RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
 
 /** What is kept of a try's run once it has ended, so that the run itself can be freed. */
@@ -26,7 +26,7 @@ export interface PlayedTry extends Pick<
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
   readonly outcome: Outcome;
   /** The first wait of each root cause after the fork. */
-  readonly waits: readonly WaiterWithCause[];
+  readonly waits: readonly NoticedWait[];
   /** True if something still waits for somebody to act at the end. */
   readonly needsAction: boolean;
   /** The faults that are in force at the end, and the servers that are down or frozen. */

@@ -11,6 +11,10 @@ import { outcomeOf } from '../outcome/outcome.ts';
 import { ReadsMeter } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 
+export interface NoticedWait extends WaiterWithCause {
+  readonly atMs: number;
+}
+
 /** A run with its checks, its meter and its health, which can be forked as a whole. */
 export class RecordedRun {
   readonly analysis: RunAnalysis;
@@ -20,8 +24,8 @@ export class RecordedRun {
   hasTimedOut = false;
   /** Measures the readers from the moment of `watchClosely` on; null before that, and without readers. */
   reads: ReadsMeter | null = null;
-  /** The first wait of each root cause since `watchClosely`. */
-  readonly waits: WaiterWithCause[] = [];
+  /** For each kind of waiter, the first wait of each root cause since `watchCauses` or `watchClosely`. */
+  readonly waits: NoticedWait[] = [];
 
   constructor(
     readonly run: Run,
@@ -59,14 +63,19 @@ export class RecordedRun {
   watchClosely(): void {
     const { run } = this;
     if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);
-    const outcomeNow = () => {
-      const outcome = this.outcome();
-      for (const wait of currentWaitsOf(outcome))
-        if (this.waits.length < WAITS_MAX && !this.waits.some(({ cause }) => haveSameRoot(cause, wait.cause)))
-          this.waits.push(wait);
-      return outcome;
+    run.onSampled = () => this.health.sample(run, () => this.outcomeWithWaitsNoted());
+  }
+
+  /** From now on, notes what waits twice in each election timeout. The samples stay as they are. */
+  watchCauses(): void {
+    const { run } = this;
+    let dueAt = 0;
+    run.onSampled = () => {
+      this.health.sample(run);
+      if (run.world.now < dueAt) return;
+      dueAt = run.world.now + run.watch.thresholds.electionUs / 2;
+      this.outcomeWithWaitsNoted();
     };
-    run.onSampled = () => this.health.sample(run, outcomeNow);
   }
 
   outcome(): Outcome {
@@ -77,7 +86,16 @@ export class RecordedRun {
   *playTo(until: SimTime): Generator<SimTime, void> {
     while (this.run.advance(until, SLICE_ITEMS) >= SLICE_ITEMS) yield this.run.world.now;
   }
+
+  private outcomeWithWaitsNoted(): Outcome {
+    const outcome = this.outcome();
+    const isKnown = ({ what, cause }: WaiterWithCause) =>
+      this.waits.some((each) => each.what[0] === what[0] && haveSameRoot(each.cause, cause));
+    for (const wait of currentWaitsOf(outcome))
+      if (this.waits.length < WAITS_MAX && !isKnown(wait)) this.waits.push({ ...wait, atMs: outcome.atMs });
+    return outcome;
+  }
 }
 
 const SLICE_ITEMS = 256;
-const WAITS_MAX = 16;
+const WAITS_MAX = 24;

@@ -9,6 +9,7 @@ import {
 import { countWithNoun, formatRoundedMs, kilobytes } from './amounts.ts';
 import type { Statement } from './index.ts';
 import { runbookWordsEn } from './runbook.ts';
+import { writeUpWordsEn } from './write-up.ts';
 
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -77,6 +78,7 @@ export const triesWordsEn = {
   },
   onRealCluster: (name: string) => `“${name}” on a real cluster`,
   runbook: runbookWordsEn,
+  writeUp: writeUpWordsEn,
   isFree: 'The model shows no price.',
   modelLeavesOut: (costs: readonly string[]) => `The model leaves out ${listed(costs)}.`,
   costs: (parts: readonly string[]) => `The price: ${parts.join('; ')}.`,

@@ -1,4 +1,4 @@
-import { findFault } from '../../faults/index.ts';
+import { faultStatementOf } from '../../faults/index.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
@@ -25,10 +25,7 @@ export function commandLabel(command: ScenarioCommand, all: Commands): string {
     if (fault !== undefined) return say.offers.healed(commandLabel(fault, all));
   }
   if (command.do !== 'fault') return renamed(command) ?? describeCommand(command);
-  const kind = findFault(command.fault);
-  if (!kind.ok) return describeCommand(command);
-  const params = kind.value.check(command.with);
-  return params.ok ? tell(kind.value.says(params.value)) : describeCommand(command);
+  return tell(faultStatementOf(command) ?? actionStatement(command));
 }
 
 /** Returns the page's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../base/text.ts';
 import type { EmbedView } from '../state/tools.ts';
 
 /** Returns the URL that embeds one pane of a run. The URL has a version, since other people's pages depend on it. */
@@ -12,6 +13,5 @@ export function embedAddress(link: string, pane: EmbedView): string {
  * column.
  */
 export function embedSnippet(link: string, pane: EmbedView, title: string): string {
-  const escapedTitle = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
-  return `<iframe src="${embedAddress(link, pane).replace(/&/g, '&amp;')}" title="${escapedTitle}" height="700" loading="lazy" style="width:100%;box-sizing:border-box;border:1px solid #ccc;border-radius:8px"></iframe>`;
+  return `<iframe src="${escapeHtml(embedAddress(link, pane))}" title="${escapeHtml(title)}" height="700" loading="lazy" style="width:100%;box-sizing:border-box;border:1px solid #ccc;border-radius:8px"></iframe>`;
 }

@@ -98,15 +98,12 @@ export function shownTriesOf(
   });
   // The names of the tries are the visitor's own text, so only the sentences on prices and causes get the stage's names.
   const costs = (parts: readonly string[]) => asOnStage(words.costs(parts), scenario);
-  const tellOnStage = (statement: Statement) => {
-    const text = asOnStage(tell(statement), scenario);
-    return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
-  };
+  const told = (statement: Statement) => tellOnStage(statement, scenario);
   const nameAt = (index: number) => rows.find(({ result }) => result?.index === index)?.name ?? '';
   return {
     ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
-    cause: report ? describeCause(report, words, tellOnStage) : '',
-    verdict: isComplete && report ? describeTries(report, nameAt, { ...words, costs }, tellOnStage) : null,
+    cause: report ? describeCause(report, words, told) : '',
+    verdict: isComplete && report ? describeTries(report, nameAt, { ...words, costs }, told) : null,
   };
 }
 
@@ -130,7 +127,7 @@ function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
 export function incidentPartsOf({ request: { scenario, toggled, until } }: OpenTries): string[] {
   const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= until);
   return [
-    ...scenario.rules.off.map(triesStrings().incident.ruleOff),
+    ...scenario.rules.off.map(triesStrings().writeUp.ruleOff),
     ...commands.map((command) => labelOf(command, scenario.commands, scenario)),
   ];
 }
@@ -163,7 +160,12 @@ export function labelOf(
   return asOnStage(commandLabel(command, all), scenario);
 }
 
+export function tellOnStage(statement: Statement, scenario: ScenarioDoc): string {
+  const text = asOnStage(tell(statement), scenario);
+  return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
+}
+
 /** Names servers, zones and Regions as the stage does. */
-function asOnStage(text: string, scenario: ScenarioDoc): string {
+export function asOnStage(text: string, scenario: ScenarioDoc): string {
   return withDisplayNames(withZoneNames(text, scenario.cluster));
 }

@@ -15,7 +15,7 @@ import { IncidentList } from './incident-list.tsx';
 import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
 import { Runbooks } from './runbooks.tsx';
 import { TriesRunner } from './runner.ts';
-import { saveTriesPage } from './saved-page.tsx';
+import { saveWriteUp } from './save-write-up.ts';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
@@ -121,7 +121,9 @@ function Comparison({ open }: { open: OpenTries }) {
             {open.open >= 0 && <TryAnotherButton />}
             {verdict === null && problem !== null && button(words.resume, () => playTries(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
-            {verdict !== null && button(words.save, () => saveTriesPage(page, open, shown))}
+            {verdict !== null && button(words.save.html, () => saveWriteUp(page, open, shown, 'html'))}
+            {verdict !== null &&
+              button(words.save.markdown, () => saveWriteUp(page, open, shown, 'markdown'))}
             {button(words.link, () => page.copyLink())}
           </footer>
         </section>

@@ -10,10 +10,7 @@ export const triesEn = {
   plotted: { lag: 'Lag', latency: 'Slowest write', repair: 'Regions short of a replica' },
   at: (action: string, time: string) => `${action} at ${time}`,
   incident: {
-    is: (parts: string) => `Incident: ${parts}`,
-    none: 'No incident',
     explained: 'Usual is what the same run does without the incident. Routine commands happen there too.',
-    ruleOff: (rule: string) => `switch off ${rule}`,
     roles: { incident: 'Incident', routine: 'Routine', remedy: 'Remedy' },
   },
   figure: (plotted: string) => `${plotted} over time, one curve for each try`,
@@ -28,26 +25,12 @@ export const triesEn = {
   resume: 'Play the rest',
   span: (from: string, to: string) => `From ${from} to ${to}.`,
   longer: 'Play longer',
-  save: 'Save as a page',
+  save: { html: 'Save as a page', markdown: 'Save as Markdown' },
   link: 'Copy link',
   open: (name: string) => `Play “${name}”`,
   rename: (name: string) => `Rename “${name}”`,
   remove: (name: string) => `Remove “${name}”`,
   name: 'Name of the try',
-  page: {
-    incident: 'The incident',
-    setting: (timers: string, seed: number) => `${timers}, seed ${seed}. This happens in every try:`,
-    noCommands: (timers: string, seed: number) => `${timers}, seed ${seed}. The scenario has no commands.`,
-    tries: 'The tries',
-    limits: 'The limits of the model',
-    limitTexts: [
-      'These figures come from Raftide, a simulator of a TiKV-like system. They were not measured on a cluster.',
-      'The simulated cluster holds little data, so a time mostly reflects timers and limits. A real scan or snapshot takes longer.',
-      'Each try is one run with one seed. A lead that may rest on a random election timeout counts only if it recurs.',
-      'All is usual again when the lag, the latency and the rate of writes are close to those of the same run without the incident, and stay so for three election timeouts.',
-    ],
-    link: 'Open these tries in Raftide',
-  },
 };
 
 export type TriesStrings = typeof triesEn;

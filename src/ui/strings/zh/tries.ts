@@ -1,6 +1,7 @@
 import { formatRoundedMs, kilobytes } from '../../../model/words/amounts.ts';
 import type { TriesStrings } from '../en/tries.ts';
 import { runbookZh } from './runbook.ts';
+import { writeUpZh } from './write-up.ts';
 
 const usualAfter = (ms: number) => (ms === 0 ? '一切立即恢复正常' : `${formatRoundedMs(ms)} 后一切恢复正常`);
 
@@ -54,6 +55,7 @@ export const triesZh: TriesStrings = {
   },
   onRealCluster: (name) => `在真实集群上执行“${name}”`,
   runbook: runbookZh,
+  writeUp: writeUpZh,
   isFree: '模型中看不出代价。',
   modelLeavesOut: (costs) => `模型没有考虑${costs.join('、')}。`,
   costs: (parts) => `代价：${parts.join('；')}。`,
@@ -111,10 +113,7 @@ export const triesZh: TriesStrings = {
   plotted: { lag: '同步延迟', latency: '最慢的写入', repair: '缺副本的 Region' },
   at: (action, time) => `在 ${time} ${action}`,
   incident: {
-    is: (parts) => `事故：${parts}`,
-    none: '没有事故',
     explained: '“正常”指同一次运行在没有事故时的表现。常规命令在那里同样执行。',
-    ruleOff: (rule) => `关闭 ${rule}`,
     roles: { incident: '事故', routine: '常规', remedy: '办法' },
   },
   figure: (plotted) => `${plotted}随时间的变化，每次尝试一条曲线`,
@@ -123,24 +122,10 @@ export const triesZh: TriesStrings = {
   resume: '运行其余尝试',
   span: (from, to) => `从 ${from} 到 ${to}。`,
   longer: '运行更久',
-  save: '另存为网页',
+  save: { html: '另存为网页', markdown: '存为 Markdown' },
   link: '复制链接',
   open: (name) => `播放“${name}”`,
   rename: (name) => `重命名“${name}”`,
   remove: (name) => `移除“${name}”`,
   name: '尝试的名称',
-  page: {
-    incident: '事故经过',
-    setting: (timers, seed) => `${timers}，种子 ${seed}。每次尝试中都会发生：`,
-    noCommands: (timers, seed) => `${timers}，种子 ${seed}。此场景没有命令。`,
-    tries: '各次尝试',
-    limits: '模型的局限',
-    limitTexts: [
-      '这些数字来自 Raftide，一个类 TiKV 系统的模拟器，并非在真实集群上测得。',
-      '模拟的集群数据量很小，因此时间主要反映定时器和限额。真实的扫描或快照耗时更长。',
-      '每次尝试是一个种子下的一次运行。可能源于随机选举超时的领先，只有再次出现才算数。',
-      '同步延迟、写入延迟和写入速率都接近没有事故时的同一次运行，并保持三个选举超时，才算一切恢复正常。',
-    ],
-    link: '在 Raftide 中打开这些尝试',
-  },
 };
