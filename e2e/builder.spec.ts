@@ -235,6 +235,27 @@ test('an edit says what else it removed, and which command it made impossible', 
   await expect(page.locator('[data-toast]')).toContainText('That also removed the downstream cluster.');
 });
 
+test('a long preview is drawn as it comes, can be stopped, and does not hold up Watch it @full', async ({
+  page,
+}) => {
+  await open(page, '#/new');
+  await ran(page);
+  const runForAnHour = async () => {
+    while ((await button(page, 'Run further').getAttribute('aria-disabled')) !== 'true')
+      await click(page, 'Run further');
+    await expect(page.locator('.builder-change')).toContainText(/of 3,?600.s · \d+ (s|min) left/);
+  };
+  await runForAnHour();
+  await expect(page.locator('[data-view=builder]')).toHaveAttribute('data-stale', 'false');
+  await expect(page.locator('[data-figure=write] b')).toBeVisible();
+  await click(page, 'Stop here');
+  await ran(page);
+  expect((await momentOf(page)).at).toBeLessThan(3_600_000_000);
+  await runForAnHour();
+  await click(page, 'Watch it');
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+});
+
 test('in a low window no zone lies on the next', async ({ page }) => {
   await open(page, '#/new');
   const zones = page.locator('.builder-zone');

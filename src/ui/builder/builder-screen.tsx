@@ -148,7 +148,7 @@ function Header() {
 }
 
 function Body() {
-  const { scenario, isRunning } = useBuilder();
+  const { scenario, isRunning, isStale } = useBuilder();
   const sentence = scenarioSummarySentence(scenario);
   const pieces = parseMarkup(sentence);
   return (
@@ -157,6 +157,7 @@ function Body() {
       style={cssScaleUnitStyle(useDisplayMode())}
       data-view="builder"
       data-running={isRunning}
+      data-stale={isStale}
       aria-label={say.header.builder}
     >
       <p
@@ -197,7 +198,8 @@ function Footer() {
   const page = usePage();
   const { scenario, moment, session } = useBuilder();
   const strings = say.builder;
-  const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
+  // These need the edits, but not the end of the preview.
+  const whenEdited = (act: () => Promise<void> | void) => () => void page.controller.recorded.then(act);
   const watch = async () => {
     page.store.setState({ screen: RUN_SCREEN });
     await page.controller.playFrom((scenario.commands[0]?.at ?? 0) - US_PER_S);
@@ -228,20 +230,26 @@ function Footer() {
           {renderLengthButton(1)}
         </span>
       </span>
-      <RunBadge />
+      <span className="builder-verdict">
+        <RunBadge />
+      </span>
       <span className="story-offers">
-        <button type="button" className="btn" onClick={whenRun(() => huntFailuresInOpenScenario(page.store))}>
+        <button
+          type="button"
+          className="btn"
+          onClick={whenEdited(() => huntFailuresInOpenScenario(page.store))}
+        >
           {say.header.hunt}
         </button>
         <button
           type="button"
           className="btn"
           aria-haspopup="dialog"
-          onClick={whenRun(() => page.store.setState({ dialog: 'author' }))}
+          onClick={whenEdited(() => page.store.setState({ dialog: 'author' }))}
         >
           {strings.addCaption}
         </button>
-        <button type="button" className="btn btn-ink" onClick={whenRun(watch)}>
+        <button type="button" className="btn btn-ink" onClick={whenEdited(watch)}>
           {strings.watch}
         </button>
       </span>

@@ -34,12 +34,12 @@ export function timeAxisFor({ w, h }: Size, until: SimTime): TimeAxis {
 
 /** Plots the latency of the writes and each changefeed's lag. The run before the last edit is dashed. */
 export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
-  const { drawn, former, moment } = useBuilder();
+  const { drawn, former, moment, isRunning } = useBuilder();
   const colours = useColours();
   const box = { ...axis.box, y: 0, h: Math.max(0, axis.box.y) };
   const textStyle = { colour: colours.ink2, size: 12 };
   const annotations = [];
-  if (drawn?.outcome.service.offered === 0)
+  if (drawn?.outcome.service.offered === 0 && !isRunning)
     annotations.push(
       text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...textStyle, align: 'center' }),
     );

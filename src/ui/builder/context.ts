@@ -7,12 +7,15 @@ import type { BuilderSession } from './session.ts';
 
 export const BuilderContext = createContext<BuilderSession | null>(null);
 
-/** Returns the user's document, the moment that it is run to, and the figures of that run. */
+/** Returns the user's document, the moment that it is run to, and the figures of that run as far as it has got. */
 export function useBuilder() {
   const session = must(useContext(BuilderContext), 'the builder');
   const { scenario, moment } = useUi(({ history, screen }) => {
     const { document } = must(history, 'an open run').present;
     return { scenario: document, moment: builderMomentOf(screen, document) };
   });
-  return { ...useStore(session.store), scenario, moment, session };
+  const { partial, ...state } = useStore(session.store);
+  const runs = partial === null ? state : { ...state, drawn: partial, former: null };
+  const isStale = state.isRunning && (partial?.scenario !== scenario || partial.moment !== moment);
+  return { ...runs, isStale, scenario, moment, session };
 }

@@ -2,13 +2,15 @@ import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.t
 import { describeRunDifference } from '../narration/describe-difference.ts';
 import { commandAt } from '../narration/side-effects.ts';
 import { useUi } from '../state/context.ts';
+import { seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { Progress, useLasting } from '../widgets/progress.tsx';
 import { useBuilder } from './context.ts';
 import { METRIC_FORMATTERS, hasCommandsOrOutages } from './metrics.ts';
 
 /** The legend of the builder's chart, with each metric's value now and before the last edit. */
 export function Legend() {
-  const { drawn, former } = useBuilder();
+  const { drawn, former, isRunning } = useBuilder();
   const strings = say.builder;
   const valuesOf = (id: keyof typeof METRIC_FORMATTERS) =>
     [drawn, former].map((run) => (run === null ? null : METRIC_FORMATTERS[id](run)));
@@ -23,7 +25,7 @@ export function Legend() {
     );
   };
   return (
-    <p className="builder-legend" aria-live="polite">
+    <p className="builder-legend" aria-live="polite" aria-busy={isRunning}>
       {figure('write', strings.medianWrite)}
       {figure('slowest', strings.slowestWrite)}
       {showsFaults && figure('gap', strings.withoutService)}
@@ -35,8 +37,31 @@ export function Legend() {
   );
 }
 
-/** The line that says what the last edit changed, with the legend of the dashed previous run. It keeps its space while empty. */
-export function LastEditSummary() {
+/** The line under the chart: the progress of a long preview, or else what the last edit changed. It keeps its space while empty. */
+export function PreviewStatus() {
+  const isWaiting = useLasting(useUi(({ pendingSeek }) => pendingSeek !== null));
+  return isWaiting ? <PreviewProgress /> : <LastEditSummary />;
+}
+
+function PreviewProgress() {
+  const { session } = useBuilder();
+  const { at, to } = useUi(({ pendingSeek }) => ({ at: pendingSeek?.at ?? 0, to: pendingSeek?.to ?? 0 }));
+  return (
+    <div className="builder-change flex">
+      <Progress
+        done={at}
+        total={to}
+        label={say.waiting.progress(seconds(to))}
+        cancelLabel={say.waiting.stop}
+        onCancel={() => session.stopHere()}
+      >
+        {say.builder.soFar(secondsWithTenths(at), seconds(to))}
+      </Progress>
+    </div>
+  );
+}
+
+function LastEditSummary() {
   const { effects, isRunning, drawn, former, scenario } = useBuilder();
   const refused = useUi((state) => state.marks).flatMap(({ kind, command }) =>
     kind === 'refused' && !isRunning ? (scenario.commands[command ?? -1] ?? []) : [],

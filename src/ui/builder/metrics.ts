@@ -54,7 +54,7 @@ function spanOf(ms: number | null | undefined): string | null {
 
 /** Formats the mean traffic between groups of zones over the whole run, counting messages of every kind. */
 function trafficBetween({ links, outcome }: Run, places: readonly (readonly string[])[]): string | null {
-  if (places.length < 2 || outcome.atMs === 0) return null;
+  if (links === null || places.length < 2 || outcome.atMs === 0) return null;
   const bytes = links
     .filter(({ from, to }) => !places.some((zones) => zones.includes(from) && zones.includes(to)))
     .reduce((sum, link) => sum + link.bytes, 0);

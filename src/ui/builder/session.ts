@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { must } from '../../base/assert.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { WriteAndLagWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
@@ -28,12 +29,16 @@ import { describeNewlyRefused } from './refused-commands.ts';
 /** How long after a command its effects have mostly reached the frame, on fast timers. */
 const AFTERMATH_US = 2 * US_PER_S;
 
-/** A finished run of the edited scenario, with the data that the builder draws. */
+/** A run that is being computed is drawn at most this often, and less often if drawing it is slow. */
+const PARTIAL_EVERY_MS = 400;
+
+/** A run of the edited scenario, with the data that the builder draws. */
 export interface FinishedRun extends ComparedRun {
   readonly outcome: Outcome;
   readonly journal: WriteAndLagWindow;
   readonly readers: readonly ReaderReport[];
-  readonly links: Report['traffic']['byLink'];
+  /** Null while the run is being computed. */
+  readonly links: Report['traffic']['byLink'] | null;
   /** The simulated time up to which the run was asked to go. The run may have ended earlier. */
   readonly moment: SimTime;
 }
@@ -42,6 +47,8 @@ export interface BuilderState {
   /** `drawn` is the newest finished run. `former` is the run before the last edit, or null if that ran to a different moment. */
   readonly drawn: FinishedRun | null;
   readonly former: FinishedRun | null;
+  /** A long run as far as it has been computed; null once it is finished. */
+  readonly partial: FinishedRun | null;
   /** The effects of the last edit that exceed random variation; null if there is no earlier run to compare with. */
   readonly effects: readonly Effect[] | 'pending' | null;
   readonly isRunning: boolean;
@@ -52,11 +59,14 @@ export class BuilderSession {
   readonly store = createStore<BuilderState>(() => ({
     drawn: null,
     former: null,
+    partial: null,
     effects: null,
     isRunning: false,
   }));
   /** The newest collection of a run's figures. An older one is dropped when it ends. */
   private running: Promise<void> | null = null;
+  /** The time of the page's clock before which no further part of a run is drawn. */
+  private nextPartialMs = 0;
   /** The search for commands that have become impossible between two documents, while it lasts. */
   private search: {
     readonly before: ScenarioDoc;
@@ -72,9 +82,10 @@ export class BuilderSession {
   start(): () => void {
     this.page.controller.pause();
     this.run();
-    const unsubscribe = this.page.store.subscribe(({ history, screen }, before) => {
+    const unsubscribe = this.page.store.subscribe(({ history, screen, pendingSeek }, before) => {
       const hasChanged = history !== before.history || screen !== before.screen;
       if (screen.kind === 'builder' && history !== null && hasChanged) this.run();
+      else if (pendingSeek !== before.pendingSeek) this.showPartial().catch(this.page.crashed);
     });
     return () => {
       this.running = null;
@@ -147,6 +158,13 @@ export class BuilderSession {
     openBuilder(store, 'open-run', moment);
   }
 
+  /** Ends the preview at the next whole second after what has been computed. Later edits run to that moment too. */
+  stopHere(): void {
+    const { pendingSeek, cursor } = this.page.store.getState();
+    const at = pendingSeek?.at ?? cursor;
+    this.runTo((Math.floor(at / US_PER_S) + 1) * US_PER_S);
+  }
+
   /**
    * Brings the run to `at`, where a menu of actions is to open. If the preview is still being computed, that is put off, and the run goes
    * only a little past the last command before `at`, so that the menu opens at once.
@@ -201,6 +219,7 @@ export class BuilderSession {
       },
     );
     this.running = runPromise;
+    this.nextPartialMs = performance.now() + PARTIAL_EVERY_MS;
     this.store.setState({ isRunning: true });
   }
 
@@ -213,12 +232,43 @@ export class BuilderSession {
     await controller.seek(moment);
     const { frame, cursor } = store.getState();
     if (frame === null || !isWanted()) return null;
+    // A pause has stopped the run, as when a dialog opens. Its figures must not pass for those of the whole length.
+    if (frame.run === 'running' && cursor < moment) {
+      this.stopHere();
+      return null;
+    }
     const [journal, { reads, traffic }] = await Promise.all([
       engine.journal(0, Math.floor(cursor)),
       engine.report(),
     ]);
     const { checks, outcome } = frame;
     return { scenario, moment, journal, readers: reads ?? [], links: traffic.byLink, checks, outcome };
+  }
+
+  private async showPartial(): Promise<void> {
+    const { controller, engine, store } = this.page;
+    const { running } = this;
+    const { run } = controller;
+    const { history, pendingSeek, scenario: computed, commands } = store.getState();
+    const startMs = performance.now();
+    if (running === null || pendingSeek === null || run.passing === null || startMs < this.nextPartialMs)
+      return;
+    const scenario = history?.present.document;
+    // The engine may still be finishing a chunk of the document before the edit.
+    if (scenario === undefined || !isDeepEqual({ ...computed, commands }, scenario)) return;
+    const { at, checks, outcome } = run.passing;
+    this.nextPartialMs = Infinity;
+    const journal = await engine.journal(0, at);
+    if (this.running !== running) return;
+    const { to: moment } = pendingSeek;
+    this.store.setState({
+      partial: { scenario, moment, journal, readers: [], links: null, checks, outcome },
+    });
+    // The timer fires once the page has drawn.
+    setTimeout(() => {
+      const tookMs = performance.now() - startMs;
+      this.nextPartialMs = startMs + Math.max(PARTIAL_EVERY_MS, 4 * tookMs);
+    });
   }
 
   private show(drawn: FinishedRun | null): void {
@@ -230,6 +280,7 @@ export class BuilderSession {
     this.store.setState({
       drawn,
       former: comparableRun,
+      partial: null,
       effects: comparableRun === null ? null : 'pending',
       isRunning: false,
     });

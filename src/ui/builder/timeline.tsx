@@ -25,7 +25,7 @@ import { timeAxisFor, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
 import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
-import { LastEditSummary, Legend } from './legend.tsx';
+import { Legend, PreviewStatus } from './legend.tsx';
 import { AddActionSearch } from './add-action-search.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
@@ -134,7 +134,7 @@ export function Timeline() {
           </Menu>
         )}
       </div>
-      <LastEditSummary />
+      <PreviewStatus />
     </section>
   );
 }

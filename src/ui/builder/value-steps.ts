@@ -9,7 +9,9 @@ export const STALENESS_STEPS_US = [0, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60].map((se
 export const THREAD_STEPS = [1, 2, 4, 8, 16, 32, 64, 128];
 export const PERCENT_STEPS = [0, 5, 10, 25, 50, 75, 90, 100];
 export const REGION_COUNT_STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 16, 24, 50, 100, 200, 500, 1_000];
-export const RUN_LENGTHS_US = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].map((seconds) => seconds * US_PER_S);
+export const RUN_LENGTHS_US = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 2_400, 3_600].map(
+  (seconds) => seconds * US_PER_S,
+);
 
 /** Returns the index of the element of `steps` that is nearest to `value`. */
 export function nearestStepIndex(steps: readonly number[], value: number): number {

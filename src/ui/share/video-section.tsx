@@ -28,7 +28,6 @@ export function VideoSection() {
   const [from, setFrom] = useState(() => `${(Math.max(0, shownAt - 2_000_000) / 1e6).toFixed(1)}s`);
   const [to, setTo] = useState(() => formatSeconds(Math.min(state.untilUs, Math.max(2_000_000, shownAt))));
   const [share, setShare] = useState<number | null>(null);
-  const [left, setLeft] = useState<number | null>(null);
   const abortRef = useRef<AbortController | null>(null);
   useEffect(() => () => abortRef.current?.abort(), []);
   const fromUs = parseDuration(from);
@@ -62,10 +61,7 @@ export function VideoSection() {
           await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
           return { line: imageAttributionFor(store.getState(), pane), pace: store.getState().pace };
         },
-        (done, leftS) => {
-          setShare(done);
-          setLeft(leftS);
-        },
+        setShare,
         abort.signal,
       );
       if (videoBlob !== null) saveFile('raftide-story.webm', videoBlob);
@@ -98,9 +94,7 @@ export function VideoSection() {
             total={1}
             label={say.sharing.film}
             onCancel={() => abortRef.current?.abort()}
-          >
-            {left === null ? '' : say.sharing.left(left)}
-          </Progress>
+          />
         )}
       </div>
       <p className="mt-1 text-2xs text-ink-3">{problem === '' ? say.sharing.filmFrames(frames) : problem}</p>

@@ -41,13 +41,13 @@ export function laterFrameTimes({ from, to, rate }: VideoPlan, pace: readonly Sp
 
 /**
  * Renders a pane as a WebM video, or returns null if cancelled. The run seeks to each frame's exact time, so a slow machine gives the same
- * video. `show` seeks, and resolves once the frame is drawn, with its source line and the page's speed ranges there. `progress` gets the fraction done and the seconds left.
+ * video. `show` seeks, and resolves once the frame is drawn, with its source line and the page's speed ranges there. `progress` gets the fraction done.
  */
 export async function renderVideo(
   pane: HTMLElement,
   plan: VideoPlan,
   show: (at: SimTime) => Promise<{ line: Attribution; pace: readonly SpeedRange[] }>,
-  progress: (share: number, leftS: number) => void,
+  progress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
   const [fonts, media] = await Promise.all([embeddedFonts(), import('mediabunny')]);
@@ -61,7 +61,6 @@ export async function renderVideo(
   const source = new media.VideoSampleSource({ codec: 'vp8', bitrate: media.QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
   await output.start();
-  const startedAtMs = performance.now();
   let at: SimTime | undefined = plan.from;
   for (let i = 0; at !== undefined; i++) {
     if (signal.aborted) {
@@ -77,13 +76,12 @@ export async function renderVideo(
     });
     await source.add(sample);
     sample.close();
-    const msPerFrame = (performance.now() - startedAtMs) / (i + 1);
     // The page knows a slow motion only once it gets there. One for which the video has no room is left out.
     const rest: VideoPlan = { ...plan, from: at };
     const pacedTimes = laterFrameTimes(rest, pace);
     const times: SimTime[] =
       i + pacedTimes.length < VIDEO_FRAMES_MAX ? pacedTimes : laterFrameTimes(rest, []);
-    progress((i + 1) / (i + 1 + times.length), Math.ceil((msPerFrame * times.length) / 1_000));
+    progress((i + 1) / (i + 1 + times.length));
     [at] = times;
   }
   await output.finalize();

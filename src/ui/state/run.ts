@@ -1,3 +1,4 @@
+import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply, SpareEngine } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
@@ -46,6 +47,8 @@ export class Run {
   readonly playback: Playback;
   /** The spare engine with the next run's precomputed baseline. The next run takes the engine over, and closes it. */
   nextSpare: SpareEngine | null = null;
+  /** The frame that a long seek has last passed. Its time is `pendingSeek.at`. */
+  passing: Frame | null = null;
   private readonly lifetime = new AbortController();
   private readonly questions: PaneQueries;
   private readonly story: StoryTracker;
@@ -110,6 +113,7 @@ export class Run {
       if (request.isStopped) break;
       // Request the next chunk first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_SEEK_CHUNK_MS);
+      this.passing = seekReply.frame;
       this.store.setState({ pendingSeek: { from, to, at: seekReply.frame.at } });
       seekReply = await next;
     }

@@ -1,13 +1,9 @@
-import { useEffect, useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
-import { Progress } from '../widgets/progress.tsx';
-
-/** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
-const MESSAGE_DELAY_MS = 300;
+import { Progress, useLasting } from '../widgets/progress.tsx';
 
 /** A loading message that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
 export interface LoadingState {
@@ -38,19 +34,6 @@ export function useLoadingState(): LoadingState | null {
   if (isSlowSeek && seekTo !== null)
     return { kind: 'seeking', words: say.waiting.seeking(secondsWithTenths(seekTo)), to: seekTo };
   return working ? { kind: 'seeking', words: say.app.working, to: null } : null;
-}
-
-function useLasting(holds: boolean): boolean {
-  const [hasLasted, setLasted] = useState(false);
-  useEffect(() => {
-    if (!holds) return undefined;
-    const timer = setTimeout(() => setLasted(true), MESSAGE_DELAY_MS);
-    return () => {
-      clearTimeout(timer);
-      setLasted(false);
-    };
-  }, [holds]);
-  return holds && hasLasted;
 }
 
 /** The progress bar shown while a run is opened or a seek is computed. It replaces the steps under the sentence, so it covers nothing. */

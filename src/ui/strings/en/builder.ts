@@ -129,6 +129,7 @@ export const builderStringsEn = {
     acrossCities: 'Across cities',
     was: (figure: string) => `was ${figure}`,
     former: 'before your edit',
+    soFar: (at: string, end: string) => `Figures so far: ${at} of ${end}`,
     noWrites: 'Nothing is written. Choose a load to see its latency.',
     drop: 'Drag onto the run:',
     chips: {

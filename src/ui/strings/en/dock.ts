@@ -71,6 +71,7 @@ export const dockStringsEn = {
     seeking: (moment: string) => `Running on to ${moment}.`,
     of: (moment: string) => `of ${moment}`,
     progress: (moment: string) => `On the way to ${moment}`,
+    left: (seconds: number) => (seconds < 60 ? `${seconds} s left` : `${Math.ceil(seconds / 60)} min left`),
     fromStart: 'Watch from the start',
     stop: 'Stop here',
     tool: 'This tool fills when the run has reached its moment.',

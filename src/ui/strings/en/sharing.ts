@@ -28,7 +28,6 @@ export const shareDialogStringsEn = {
       'An HTML file holds its run as a link, and this run is too large for one. “Save as file” keeps all of it.',
     saveOneFile: 'Save as one HTML file',
     making: 'One moment …',
-    left: (seconds: number) => (seconds < 60 ? `${seconds} s left` : `${Math.ceil(seconds / 60)} min left`),
     embed: 'In another page',
     embedWords: 'The chosen view, with its timeline. The page around it can steer it by messages.',
     copySnippet: 'Copy the snippet',

@@ -113,6 +113,7 @@ export const builderStringsZh: TranslationOf<typeof english> = {
     acrossCities: '跨城市',
     was: (figure) => `原为 ${figure}`,
     former: '修改之前',
+    soFar: (at, end) => `目前的数据：${at} / ${end}`,
     noWrites: '没有写入。选择一种负载即可看到延迟。',
     drop: '拖到时间线上：',
     chips: {

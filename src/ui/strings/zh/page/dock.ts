@@ -70,6 +70,7 @@ export const dockStringsZh: TranslationOf<typeof english> = {
     seeking: (moment) => `正在运行到 ${moment}。`,
     of: (moment) => `/ ${moment}`,
     progress: (moment) => `正在前往 ${moment}`,
+    left: (seconds) => (seconds < 60 ? `还剩 ${seconds} 秒` : `还剩 ${Math.ceil(seconds / 60)} 分钟`),
     fromStart: '从头观看',
     stop: '停在这里',
     tool: '运行到指定时刻后，这里才会显示内容。',

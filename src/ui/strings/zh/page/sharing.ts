@@ -22,7 +22,6 @@ export const shareDialogStringsZh: TranslationOf<typeof english> = {
     oneFileNeedsLink: 'HTML 文件以链接的形式保存运行，而这次运行太大，放不进链接。请改用“存为文件”。',
     saveOneFile: '保存为一个 HTML 文件',
     making: '请稍候……',
-    left: (seconds) => (seconds < 60 ? `还剩 ${seconds} 秒` : `还剩 ${Math.ceil(seconds / 60)} 分钟`),
     embed: '嵌入别的页面',
     embedWords: '嵌入所选视图和时间轴，宿主页面可以通过消息控制。',
     copySnippet: '复制代码片段',

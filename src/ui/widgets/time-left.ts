@@ -1,0 +1,27 @@
+/** How much of a computation was done at a time of the page's clock. */
+export interface ProgressSample {
+  readonly ms: number;
+  readonly share: number;
+}
+
+/** The pace is taken from about this much of the recent past, since a run's cost changes with its load. */
+const RECENT_MS = 8_000;
+/** A pace that was measured for less time says little. A long wait needs more, since a large run starts slowly. */
+const MEASURED_MIN_MS = 700;
+const LONG_WAIT = { fromS: 60, measuredMinMs: 3_000 };
+
+/** Adds a sample, and drops those that are too old. A share that falls means that another computation has begun. */
+export function withSample(samples: readonly ProgressSample[], next: ProgressSample): ProgressSample[] {
+  if (next.share < (samples.at(-1)?.share ?? 0)) return [next];
+  const lastOld = samples.findLastIndex(({ ms }) => ms <= next.ms - RECENT_MS);
+  return [...samples.slice(Math.max(0, lastOld)), next];
+}
+
+/** Estimates the whole seconds that a computation still takes; null until it has a pace. */
+export function secondsLeft(samples: readonly ProgressSample[]): number | null {
+  const [first, last] = [samples[0], samples.at(-1)];
+  if (!first || !last || last.share <= first.share) return null;
+  const measuredMs = last.ms - first.ms;
+  const left = Math.ceil(((1 - last.share) * measuredMs) / (last.share - first.share) / 1_000);
+  return measuredMs < (left < LONG_WAIT.fromS ? MEASURED_MIN_MS : LONG_WAIT.measuredMinMs) ? null : left;
+}
