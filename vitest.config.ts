@@ -37,7 +37,7 @@ const SLOW = [
   'src/systems/tikv/{hibernate,members,nemesis,quiet-regions,rules,store,unpersisted}.test.ts',
   'src/ui/state/overlap.test.ts',
   'src/worker/worker.test.ts',
-  'tests/page/{any-size,authoring,course,keeping,opening,palette,tries,walk}.test.ts',
+  'tests/page/{any-size,authoring,course,keeping,opening,palette,run-to-time,tries,walk}.test.ts',
 ];
 
 /** Tests that replace a module, patch a class, or need a module's state to themselves. */

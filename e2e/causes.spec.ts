@@ -7,6 +7,24 @@ const marks = (page: Page) => page.locator('.stage [data-mark]');
 const entries = (page: Page, store: number) =>
   page.getByRole('list', { name: new RegExp(`on store ${store}$`) });
 
+test('a countdown leads to its end, and Run until takes a time @full', async ({ page }) => {
+  await openAt(page, 'store-lost', '4.5s');
+  const countdown = page.locator('.cause-note[data-mark=timer]').filter({ hasText: 'declares' });
+  const card = page.getByRole('dialog', { name: 'Run until' });
+  await countdown.last().click();
+  await card.getByRole('button', { name: 'Go' }).click();
+  await expect(countdown).toHaveCount(0);
+
+  await page.keyboard.press('u');
+  await card.getByRole('radio', { name: 'the time is' }).check();
+  await card.getByRole('textbox').fill('2h');
+  await page.keyboard.press('Enter');
+  await expect(card.getByRole('alert')).toContainText('at most 1h');
+  await card.getByRole('textbox').fill('1 min');
+  await card.getByRole('button', { name: 'Skip, with the load paused' }).click();
+  await expect.poll(async () => (await frameOf(page)).at, { timeout: 60_000 }).toBe(60_000_000);
+});
+
 test('an election shows its timers, then its count, and the stage is calm again', async ({ page }) => {
   await openAt(page, 'a-store-dies', '3.7s');
   await painted(page);

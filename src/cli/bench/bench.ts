@@ -18,6 +18,7 @@ import { benchRecovery } from './recovery.ts';
 import { benchReplication } from './replication.ts';
 import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchTries } from './tries.ts';
+import { benchWait } from './wait.ts';
 import { benchZones } from './zones.ts';
 import { systemTourBenchScenario, largeBenchScenario, writesBenchScenario } from './scenarios.ts';
 import { runScenario } from '../run-scenario.ts';
@@ -67,6 +68,7 @@ const STUDIES: Readonly<Record<string, Study>> = {
   keys: benchKeys,
   transactions: benchTransactions,
   tries: benchTries,
+  wait: benchWait,
 };
 
 /** The name of the benchmark of importing a large cluster. It reports the memory of the whole process, so it runs only when named. */
@@ -97,6 +99,7 @@ const BENCH_DESCRIPTIONS: Readonly<Record<string, HelpText>> = {
   keys: 'What the keys written so far cost a quiet second, in CPU time.',
   transactions: 'What the size of a transaction costs in CPU time.',
   tries: 'What five tries from their fork cost against five replays, in CPU time.',
+  wait: 'What it costs to reach the end of PD’s wait for a lost zone, in CPU time.',
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
   [PLANS]: 'How well the figures of `inspect --plan` agree with their rehearsals.',

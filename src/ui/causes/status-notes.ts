@@ -11,7 +11,7 @@ import { say, tell } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
 import { storeWarningStates, timersOfProcesses } from './process-states.ts';
 import type { StoreWarningState } from './process-states.ts';
-import { fractionLeft, formatTimeLeft } from './timer.ts';
+import { formatTimeLeft } from './timer.ts';
 
 /** A short label in the drawing of the cluster, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
 export interface StatusNote {
@@ -29,8 +29,7 @@ export interface StatusNote {
   readonly sentence: string;
   /** The id of the note's fault; the newest if several faults add up. */
   readonly fault?: string | undefined;
-  /** The remaining fraction of a timer, from 0 to 1. */
-  readonly share?: number;
+  readonly timer?: TimerRow;
 }
 
 export function statusNotesInFrame(frame: Frame): StatusNote[] {
@@ -94,7 +93,7 @@ function timerNote(timer: TimerRow, frame: Frame): StatusNote {
   const holder = timer.of.split('#')[0] ?? '';
   const { session, storeDown } = say.causes.timers;
   const left = formatTimeLeft(timer);
-  const timerFields = { icon: 'timer', share: fractionLeft(timer) } as const;
+  const timerFields = { icon: 'timer', timer } as const;
   if (timer.what === 'store-down')
     return { ...noteAt(holder, storeDown(left), frame), ...timerFields, id: `${holder}/down` };
   const label = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));

@@ -13,13 +13,16 @@ function isAboutRepair(action: Action): boolean {
 }
 
 /**
- * Says how long PD's repair took, if it ended after the commands from `from` on. After a lost disk, or a command that is meant to speed a repair up, it says
+ * Says how long PD's repair took, if it ended after the commands from `from` on. After a lost disk, a change of the load, as for a skipped wait, or a command that is meant to speed a repair up, it says
  * until then how many Regions are short. Otherwise returns ''.
  */
 export function shortageText(last: Action, from: SimTime, shortage: ReplicaShortage | null): string {
   if (shortage === null) return '';
   const { since, until, regions, isRepaired } = shortage;
-  if (until === null) return last.do === 'loseDisk' || isAboutRepair(last) ? say.shortage.lasts(regions) : '';
+  if (until === null)
+    return last.do === 'loseDisk' || last.do === 'setLoad' || isAboutRepair(last)
+      ? say.shortage.lasts(regions)
+      : '';
   if (!isRepaired || until <= from) return '';
   const isStoreLimit = last.do === 'pdConfig' && last.name === 'store-limit';
   return say.shortage.ended(secondsWithTenths(until - since), isStoreLimit);

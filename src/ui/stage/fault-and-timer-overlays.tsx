@@ -1,5 +1,5 @@
 import { Clock, HardDrive, Hourglass, LogOut, Pause, Snail, Unplug } from 'lucide-react';
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
 import type { ProcessId } from '../../model/ids.ts';
 import { TimerBar } from '../causes/cell-mark.tsx';
 import { LogLegend } from '../causes/log-entries.tsx';
@@ -14,6 +14,9 @@ import type { StageRowProps } from './stage-button.tsx';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { usePage } from '../state/context.ts';
 import { editFault } from '../state/edit-fault.ts';
+import { fractionLeft } from '../causes/timer.ts';
+import { UntilCard } from '../transport/run-until.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 
 const ICONS = {
   stall: Pause,
@@ -94,27 +97,38 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
 function Pill({ note, box, words, sentence }: PlacedStatusNote & { sentence: string }) {
   const Icon = ICONS[note.icon];
   const { controller } = usePage();
-  const { fault } = note;
-  const Tag = fault === undefined ? 'span' : 'button';
+  const [isOpen, setOpen] = useState(false);
+  const { fault, timer } = note;
+  const pill = {
+    className: 'cause-note',
+    'data-mark': timer === undefined ? 'fault' : 'timer',
+    title: sentence,
+    style: rectStyle(box),
+    children: (
+      <>
+        <Icon size={words === '' ? 9 : 12} strokeWidth={2.6} />
+        {words !== '' && <span aria-hidden="true">{words}</span>}
+        <span className="sr-only">{sentence}</span>
+        {timer !== undefined && <TimerBar share={fractionLeft(timer)} />}
+      </>
+    ),
+  };
+  const button = { ...pill, tabIndex: -1, 'data-spot': '' };
+  if (timer !== undefined)
+    return (
+      <PopoverButton
+        {...button}
+        open={isOpen}
+        setOpen={(open) => {
+          if (open) controller.pause();
+          setOpen(open);
+        }}
+        card={(place) => <UntilCard {...place} countdown={note.id} />}
+      />
+    );
+  if (fault === undefined) return <span {...pill} />;
   return (
-    <Tag
-      {...(fault !== undefined && {
-        type: 'button',
-        tabIndex: -1,
-        'data-spot': '',
-        'aria-haspopup': 'dialog',
-        onClick: () => editFault(controller, fault),
-      })}
-      className="cause-note"
-      data-mark={note.share === undefined ? 'fault' : 'timer'}
-      title={sentence}
-      style={rectStyle(box)}
-    >
-      <Icon size={words === '' ? 9 : 12} strokeWidth={2.6} />
-      {words !== '' && <span aria-hidden="true">{words}</span>}
-      <span className="sr-only">{sentence}</span>
-      {note.share !== undefined && <TimerBar share={note.share} />}
-    </Tag>
+    <button type="button" aria-haspopup="dialog" {...button} onClick={() => editFault(controller, fault)} />
   );
 }
 

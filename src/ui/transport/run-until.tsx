@@ -1,21 +1,15 @@
 import { Square } from 'lucide-react';
-import type { RunCondition } from '../../model/condition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
-const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);
+export const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);
 
 /** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {
   const { store, controller } = usePage();
   const { open, waiting } = useUi((state) => ({ open: state.untilOpen, waiting: state.waiting !== null }));
-  const runToCondition = async (condition: RunCondition) => {
-    store.setState({ untilOpen: false });
-    const runResult = await controller.runUntil(condition);
-    controller.toast('info', runResult.ok ? say.until.met(runResult.value) : runResult.error);
-  };
   if (waiting) {
     return (
       <button
@@ -33,7 +27,7 @@ export function RunUntil({ disabled }: { disabled: boolean }) {
     <PopoverButton
       open={open}
       setOpen={(untilOpen) => store.setState({ untilOpen })}
-      card={(place) => <UntilCard {...place} go={(condition) => void runToCondition(condition)} />}
+      card={(place) => <UntilCard {...place} />}
       className="btn"
       title={`${say.until.open} (U)`}
       disabled={disabled}
