@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { act, expect, open, openAt, openMenu, painted, seek, test, thing } from './helpers.ts';
+import { act, expect, frameOf, open, openAt, openMenu, painted, seek, test, thing } from './helpers.ts';
 
 const cell = (page: Page, region: number, store: number) =>
   page.locator(`.stage [data-ref="peer:${region}@${store}"]`);

@@ -1,5 +1,6 @@
 import { assert, must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
+import { createEngine } from '../../engine/index.ts';
 import { orThrow } from '../../model/arguments.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -7,7 +8,6 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { loadPauseBetween } from '../../scenario/document/load-pause.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { cpuMs } from '../cpu-time.ts';
-import type { CliDependencies } from '../dependencies.ts';
 import type { Io } from '../io.ts';
 
 const FAULT_AT = 26 * US_PER_S;
@@ -15,17 +15,17 @@ const FAULT_AT = 26 * US_PER_S;
 const PAUSE_AT = 70 * US_PER_S;
 
 /** `bench wait`: the CPU time from the start of an operator's run until PD declares a lost zone's stores down, with the load paused for the wait. */
-export async function benchWait(json: boolean, io: Io, deps: CliDependencies): Promise<Result<number>> {
+export async function benchWait(json: boolean, io: Io): Promise<Result<number>> {
   const startMs = cpuMs();
-  // The page keeps the run's history, which is part of the cost.
-  const engine = orThrow(deps.createEngine(lostZoneScenario(), { history: true }));
+  // The run keeps its history, with the sparse keyframes of a long seek, since that is part of the page's cost.
+  const engine = orThrow(createEngine(lostZoneScenario(), { history: true }));
   const downTimers = () => engine.frame().timers.filter(({ what }) => what === 'store-down');
-  engine.advance(PAUSE_AT);
+  engine.advance(PAUSE_AT, Infinity, true);
   const stores = downTimers().length;
   const endsAt = PAUSE_AT + Math.max(...downTimers().map(({ leftUs }) => leftUs)) + 1;
   const pause = must(loadPauseBetween(engine.doc, PAUSE_AT, endsAt), 'a long wait');
   assert(engine.rewrite([...engine.doc.commands, ...pause]).ok, 'the pause of the load is refused');
-  engine.advance(endsAt);
+  engine.advance(endsAt, Infinity, true);
   const figures = {
     stores: stores - downTimers().length,
     simulatedS: engine.at / US_PER_S,

@@ -77,7 +77,7 @@ function refusingRegions(ctx: CauseSearchContext): Waiting[] {
 
 function stoppedRegions(ctx: CauseSearchContext): Waiting[] {
   const { service } = ctx.run.watch;
-  if (!service.isServedUpstream || (!ctx.isDisturbed && service.outages.gaps.length === 0)) return [];
+  if (!service.isServedUpstream || (!ctx.expectsWaits && service.outages.gaps.length === 0)) return [];
   const stoppedAt = new Map(
     service.outages.gaps.flatMap(({ regions, from }) => regions.map((id) => [id, from] as const)),
   );

@@ -12,6 +12,8 @@ export class CauseSearchContext {
   readonly world: World;
   /** True if a process is stopped or a fault is active. If false, the search for causes can skip whatever is on time. */
   readonly isDisturbed: boolean;
+  /** True if what is still on time is worth searching too. A caller clears it if the disturbance has long had no effect. */
+  expectsWaits: boolean;
   private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
   private readonly cache = new Map<string, unknown>();
 
@@ -19,6 +21,7 @@ export class CauseSearchContext {
     this.world = run.world;
     this.isDisturbed =
       run.schedule.faults.length > 0 || [...run.world.allProcesses()].some(({ health }) => health !== 'up');
+    this.expectsWaits = this.isDisturbed;
   }
 
   /** Returns a cluster's Regions according to the replicas with the newest epochs, whatever PD has heard. */

@@ -4,7 +4,7 @@ import { haveSameRoot, blocksUntilUserActs, waitNeedsUserAction, rootCausesOf } 
 import type { Cause } from '../../model/cause.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { changefeedLagLimitUs, changefeedObstacle } from '../causes/changefeed.ts';
@@ -23,6 +23,11 @@ import { minTsIntervalInForceUs } from '../servers/stores.ts';
 const USUAL_PEAKS = { least: 2, most: 9 };
 /** Healthy lag peaks differ by about this much. */
 const JITTER_US = 50_000;
+/**
+ * A cluster has got over its faults once they have neither changed nor held anything up for this long. Searching every Region at each sample
+ * would then be most of the cost of a long wait, so only what is late is searched, as in a healthy cluster.
+ */
+const SETTLED_US = 20 * US_PER_S;
 
 /** A period in which every sample found the same cause of a wait. */
 export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
@@ -139,6 +144,8 @@ function isUnusual({ isFailure, says }: WaitCausePeriod): boolean {
 export class WaitCauseLog {
   private readonly all = new Map<string, WaitCauseTrack>();
   private sampledAt: SimTime = 0;
+  /** Each change of the active faults and the stopped processes. */
+  private disturbances: { readonly at: SimTime; readonly names: string }[] = [];
 
   get tracks(): WaitCauseTrack[] {
     return [...this.all.values()];
@@ -150,6 +157,7 @@ export class WaitCauseLog {
     if (now <= previous) return;
     this.sampledAt = now;
     const ctx = new CauseSearchContext(run);
+    if (this.hasSettled(ctx)) ctx.expectsWaits = false;
     // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
     const noteOutage = (track: WaitCauseTrack, cause: Cause) =>
       track.note(cause, previous, now, Math.min(previous, track.endedAt));
@@ -167,7 +175,7 @@ export class WaitCauseLog {
       const isLagElevated = excessUs > JITTER_US;
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
-      const obstacle = isLagElevated || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
+      const obstacle = isLagElevated || ctx.expectsWaits ? changefeedObstacle(id, ctx) : null;
       if (obstacle !== null && (isLagElevated || blocksAllProgress(obstacle)))
         noteLag(track, causeOfObstacle(obstacle, 0), excessUs);
       if (log !== undefined)
@@ -190,7 +198,25 @@ export class WaitCauseLog {
   /** Discards the samples after `at`. */
   truncate(at: SimTime): void {
     this.sampledAt = at;
+    this.disturbances = this.disturbances.filter((each) => each.at <= at);
     for (const track of this.all.values()) track.truncate(at);
+  }
+
+  /** Notes what disturbs the cluster now, and returns true if the cluster has got over that. */
+  private hasSettled({ run, world, isDisturbed }: CauseSearchContext): boolean {
+    const stopped = isDisturbed ? [...world.allProcesses()].filter(({ health }) => health !== 'up') : [];
+    const names = [...run.schedule.faults, ...stopped].map(({ id }) => id).join();
+    const last = this.disturbances.at(-1);
+    if (last?.names !== names) {
+      this.disturbances.push({ at: world.now, names });
+      return false;
+    }
+    const from = world.now - SETTLED_US;
+    return (
+      isDisturbed &&
+      last.at < from &&
+      this.tracks.every((track) => !track.between(from, world.now).some(({ isFailure }) => isFailure))
+    );
   }
 
   private track(of: Disruption['of'], id: string): WaitCauseTrack {

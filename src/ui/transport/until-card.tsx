@@ -3,9 +3,9 @@ import type { SubmitEvent } from 'react';
 import type { RunCondition, StopConditionMetric } from '../../model/condition.ts';
 import { regionOfRef } from '../base/refs.ts';
 import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
-import { parseDuration } from '../../model/time.ts';
+import { parseDuration, type SimTime } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { countdownsIn } from '../causes/countdowns.ts';
+import { type Countdown, countdownsIn } from '../causes/countdowns.ts';
 import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { loadPauseUntil, runToTime, skipToTime } from '../state/run-to-time.ts';
@@ -13,7 +13,17 @@ import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
-type Kind = 'time' | 'countdown' | 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
+/** What the card's fields hold. */
+interface Choice {
+  readonly kind: 'time' | 'countdown' | 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
+  readonly time: string;
+  readonly countdown: string | undefined;
+  readonly lag: StopConditionMetric;
+  readonly ms: string;
+  readonly words: string;
+}
+
+type Change = (change: Partial<Choice>) => void;
 
 /** A popup card that asks up to which time or condition the run should go. `countdown` is the id of the one to offer first. */
 export function RunUntilCard({ countdown, ...place }: PopoverAnchorProps & { countdown?: string }) {
@@ -29,146 +39,104 @@ export function RunUntilCard({ countdown, ...place }: PopoverAnchorProps & { cou
   );
 }
 
+/** Returns the time or the condition that a choice means, or else the sentence that says what is wrong with it. */
+function goalOf(
+  choice: Choice,
+  region: number | null,
+  countdown?: Countdown,
+): SimTime | RunCondition | string {
+  const { kind } = choice;
+  const withinRun = (at: SimTime | null | undefined) => ((at ?? Infinity) <= LIMITS.untilUs ? at : null);
+  const [aboveMs, words] = [Number(choice.ms), choice.words.trim()];
+  if (kind === 'time') return withinRun(parseDuration(choice.time)) ?? say.until.badTime;
+  if (kind === 'countdown') return withinRun(countdown?.endsAt) ?? say.until.beyondHour;
+  if (kind === 'lag') return aboveMs >= 1 ? { on: kind, of: choice.lag, aboveMs } : say.until.badLag;
+  if (kind === 'log') return words === '' ? say.until.badWords : { on: kind, words };
+  if (kind === 'violation' || kind === 'caption') return { on: kind };
+  return { on: 'leader', region: kind === 'region' ? region : null };
+}
+
 function Ask({ offered, onClose }: { offered: string | undefined; onClose: () => void }) {
   const { controller, crashed } = usePage();
   const { region, shown } = useUi((state) => ({ region: regionOfRef(state.selection), shown: state.shown }));
   const firstKind = region === null ? 'leader' : 'region';
-  const [kind, setKind] = useState<Kind>(offered === undefined ? firstKind : 'countdown');
-  const [time, setTime] = useState('');
-  const [countdownId, setCountdownId] = useState(offered);
+  const [choice, setChoice] = useState<Choice>({
+    kind: offered === undefined ? firstKind : 'countdown',
+    ...{ time: '', countdown: offered, lag: 'checkpoint', ms: '1000', words: '' },
+  });
+  const [problem, setProblem] = useState('');
+  const change: Change = (fields) => {
+    setChoice({ ...choice, ...fields });
+    setProblem('');
+  };
+  const { kind } = choice;
   const countdowns = shown === null ? [] : countdownsIn(shown);
-  const countdown = countdowns.find(({ id }) => id === countdownId) ?? countdowns[0];
-  const isTimed = kind === 'time' || kind === 'countdown';
-  const wantedAt = kind === 'time' ? parseDuration(time) : (countdown?.endsAt ?? null);
-  const at = isTimed && wantedAt !== null && wantedAt <= LIMITS.untilUs ? wantedAt : null;
-  const canSkip = useUi((state) => at !== null && loadPauseUntil(state, at) !== null);
-  const shortening = kind === 'countdown' ? (countdown?.shortening ?? null) : null;
+  const countdown = countdowns.find(({ id }) => id === choice.countdown) ?? countdowns[0];
+  const goal = goalOf(choice, region, countdown);
+  const skipTo = useUi((state) =>
+    typeof goal === 'number' && loadPauseUntil(state, goal) !== null ? goal : null,
+  );
   const start = (work: Promise<unknown>) => {
     onClose();
     work.catch(crashed);
   };
-  const go = (condition: RunCondition) =>
-    start(
-      controller
-        .runUntil(condition)
-        .then((met) => controller.toast('info', met.ok ? say.until.met(met.value) : met.error)),
-    );
-  const [lag, setLag] = useState<StopConditionMetric>('checkpoint');
-  const [ms, setMs] = useState('1000');
-  const [words, setWords] = useState('');
-  const [problem, setProblem] = useState('');
+  const runToCondition = async (condition: RunCondition) => {
+    const met = await controller.runUntil(condition);
+    controller.toast('info', met.ok ? say.until.met(met.value) : met.error);
+  };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    const aboveMs = Number(ms);
-    if (at !== null) start(runToTime(controller, at));
-    else if (isTimed) setProblem(say.until[kind === 'time' ? 'badTime' : 'beyondHour']);
-    else if (kind === 'lag' && !(aboveMs >= 1)) setProblem(say.until.badLag);
-    else if (kind === 'log' && words.trim() === '') setProblem(say.until.badWords);
-    else if (kind === 'lag') go({ on: 'lag', of: lag, aboveMs });
-    else if (kind === 'log') go({ on: 'log', words: words.trim() });
-    else if (kind === 'violation' || kind === 'caption') go({ on: kind });
-    else go({ on: 'leader', region: kind === 'region' ? region : null });
+    if (typeof goal === 'string') setProblem(goal);
+    else start(typeof goal === 'number' ? runToTime(controller, goal) : runToCondition(goal));
   };
-  const conditionOption = (id: Kind, label: string) => (
+  const option = (id: Choice['kind'], label: string) => (
     <label className="flex min-h-[26px] items-center gap-2 text-xs">
       <input
         type="radio"
         name="until"
         checked={kind === id}
-        onChange={() => setKind(id)}
+        onChange={() => change({ kind: id })}
         className="accent-[var(--accent)]"
       />
       {label}
     </label>
   );
+  const textField = (field: 'time' | 'words', label: string, placeholder: string) => (
+    <input
+      aria-label={label}
+      placeholder={placeholder}
+      value={choice[field]}
+      onChange={(event) => change({ [field]: event.target.value })}
+      className="field mb-1 ml-[21px]"
+    />
+  );
   return (
     <form onSubmit={submit} className="flex flex-col" noValidate>
       <p className="chart-voice mb-1 text-[17px]">{say.until.title}</p>
-      {conditionOption('time', say.until.time)}
-      {kind === 'time' && (
-        <input
-          aria-label={say.until.whichTime}
-          placeholder="90s, 30m, 1h"
-          value={time}
-          onChange={(event) => setTime(event.target.value)}
-          className="field num mb-1 ml-[21px]"
-        />
-      )}
-      {countdown !== undefined && conditionOption('countdown', say.until.countdown)}
+      {option('time', say.until.time)}
+      {kind === 'time' && textField('time', say.until.whichTime, '90s, 30m, 1h')}
+      {countdown !== undefined && option('countdown', say.until.countdown)}
       {countdown !== undefined && kind === 'countdown' && (
-        <select
-          aria-label={say.until.whichCountdown}
-          value={countdown.id}
-          onChange={(event) => setCountdownId(event.target.value)}
-          className="field mb-1 ml-[21px] min-w-0"
-        >
-          {countdowns.map(({ id, words: name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
+        <CountdownFields all={countdowns} chosen={countdown} change={change} />
       )}
-      {shortening !== null && (
-        <button
-          type="button"
-          className="btn mb-1 ml-[21px]"
-          onClick={() => void applyActionKeepingScript(controller, shortening)}
-        >
-          {say.until.shorten(shortening.name, shortening.value)}
-        </button>
-      )}
-      {conditionOption('leader', say.until.leader)}
-      {region !== null && conditionOption('region', say.until.leaderOf(region))}
-      {conditionOption('caption', say.until.caption)}
-      {conditionOption('violation', say.until.violation)}
-      {conditionOption('lag', say.until.lag)}
-      {kind === 'lag' && (
-        <div className="mb-1 ml-[21px] flex items-center gap-2">
-          <select
-            aria-label={say.until.which}
-            value={lag}
-            onChange={(event) =>
-              setLag(STOP_CONDITION_METRICS.find((each) => each === event.target.value) ?? lag)
-            }
-            className="field min-w-0 flex-1"
-          >
-            {STOP_CONDITION_METRICS.map((id) => (
-              <option key={id} value={id}>
-                {say.until.lags[id]}
-              </option>
-            ))}
-          </select>
-          <input
-            aria-label={say.until.ms}
-            inputMode="numeric"
-            value={ms}
-            onChange={(event) => setMs(event.target.value)}
-            className="field num w-[68px] text-right"
-          />
-          <span className="text-2xs text-ink-3">{say.until.ms}</span>
-        </div>
-      )}
-      {conditionOption('log', say.until.log)}
-      {kind === 'log' && (
-        <input
-          aria-label={say.until.words}
-          placeholder={say.until.words}
-          value={words}
-          onChange={(event) => setWords(event.target.value)}
-          className="field mb-1 ml-[21px]"
-        />
-      )}
+      {option('leader', say.until.leader)}
+      {region !== null && option('region', say.until.leaderOf(region))}
+      {option('caption', say.until.caption)}
+      {option('violation', say.until.violation)}
+      {option('lag', say.until.lag)}
+      {kind === 'lag' && <LagFields choice={choice} change={change} />}
+      {option('log', say.until.log)}
+      {kind === 'log' && textField('words', say.until.words, say.until.words)}
       <div className="mt-2 flex items-center justify-end gap-3">
         <span className="text-2xs text-warn" role="alert">
           {problem}
         </span>
-        {canSkip && at !== null && (
+        {skipTo !== null && (
           <button
             type="button"
             className="btn"
             title={say.until.skipHint}
-            onClick={() => start(skipToTime(controller, at))}
+            onClick={() => start(skipToTime(controller, skipTo))}
           >
             {say.until.skip}
           </button>
@@ -178,5 +146,72 @@ function Ask({ offered, onClose }: { offered: string | undefined; onClose: () =>
         </button>
       </div>
     </form>
+  );
+}
+
+function CountdownFields({
+  all,
+  chosen,
+  change,
+}: {
+  all: readonly Countdown[];
+  chosen: Countdown;
+  change: Change;
+}) {
+  const { controller } = usePage();
+  const { shortening } = chosen;
+  return (
+    <>
+      <select
+        aria-label={say.until.whichCountdown}
+        value={chosen.id}
+        onChange={(event) => change({ countdown: event.target.value })}
+        className="field mb-1 ml-[21px] min-w-0"
+      >
+        {all.map(({ id, words }) => (
+          <option key={id} value={id}>
+            {words}
+          </option>
+        ))}
+      </select>
+      {shortening !== null && (
+        <button
+          type="button"
+          className="btn mb-1 ml-[21px]"
+          onClick={() => void applyActionKeepingScript(controller, shortening)}
+        >
+          {say.until.shorten(shortening.name, shortening.value)}
+        </button>
+      )}
+    </>
+  );
+}
+
+function LagFields({ choice: { lag, ms }, change }: { choice: Choice; change: Change }) {
+  return (
+    <div className="mb-1 ml-[21px] flex items-center gap-2">
+      <select
+        aria-label={say.until.which}
+        value={lag}
+        onChange={(event) =>
+          change({ lag: STOP_CONDITION_METRICS.find((each) => each === event.target.value) ?? lag })
+        }
+        className="field min-w-0 flex-1"
+      >
+        {STOP_CONDITION_METRICS.map((id) => (
+          <option key={id} value={id}>
+            {say.until.lags[id]}
+          </option>
+        ))}
+      </select>
+      <input
+        aria-label={say.until.ms}
+        inputMode="numeric"
+        value={ms}
+        onChange={(event) => change({ ms: event.target.value })}
+        className="field num w-[68px] text-right"
+      />
+      <span className="text-2xs text-ink-3">{say.until.ms}</span>
+    </div>
   );
 }
