@@ -222,3 +222,20 @@ test('Trade-off varies a typed distance', () => {
   });
   expect(roundTrips).toEqual([10, 20, 40, 50, 100, 200]);
 });
+
+test.each([2, 6, 200, 1_000])('three tables share %i Regions and their threads', (count) => {
+  const { cluster, workload } = edited(
+    newScenario(''),
+    { do: 'load', load: 'tables' },
+    { do: 'regions', value: count },
+    { do: 'threads', value: 16 },
+  );
+  const tableOfEach = ['t1', ...cluster.splitKeys.map((key) => key.split('_')[0])];
+  const counts = Map.groupBy(tableOfEach, (table) => table)
+    .values()
+    .map(({ length }) => length)
+    .toArray();
+  expect([tableOfEach.length, counts.length]).toEqual([count, Math.min(3, count)]);
+  expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1);
+  expect(workload.map(({ threads }) => threads)).toEqual([6, 5, 5]);
+});

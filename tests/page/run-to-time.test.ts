@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { countdownsIn } from '../../src/ui/causes/countdowns.ts';
+import { waitsForRuleChecker } from '../../src/ui/narration/shortage.ts';
 import { loadPauseUntil, runToTime, skipToTime } from '../../src/ui/state/run-to-time.ts';
 import { openTab, type TestTab } from './tab.ts';
 
@@ -40,6 +41,14 @@ test('a skip pauses the load, brings the same load back in time, and is one step
   await tab.controller.seek(4.6 * US_PER_S);
   await tab.controller.act(must(storeCountdown(tab).shortening, 'a shorter wait'));
   await tab.controller.seek(5 * US_PER_S);
+  await tab.controller.act({ do: 'pdScheduler', name: 'rule-checker', state: 'off' });
+  const isUnreplaced = () =>
+    waitsForRuleChecker(frameOf(tab), {
+      ...must(tab.state.scenario, 'a run').config.pd,
+      maxStoreDownUs: 60 * US_PER_S,
+    });
+  await tab.controller.seek(5.5 * US_PER_S);
+  expect(isUnreplaced()).toBe(false);
   const before = tab.state.commands;
   const { endsAt } = storeCountdown(tab);
   expect(endsAt).toBeLessThan(65 * US_PER_S);
@@ -48,6 +57,7 @@ test('a skip pauses the load, brings the same load back in time, and is one step
   await skipToTime(tab.controller, endsAt);
   expect([tab.state.cursor, downTimers(tab)]).toEqual([endsAt, []]);
   expect(tab.state.commands.slice(before.length)).toMatchObject([{ times: 0 }, { times: 2 }]);
+  expect(isUnreplaced()).toBe(true);
   const writesBetween = async (from: number, to: number) =>
     (await tab.controller.ask((engine) => engine.journal(from, to)))?.writes.length;
   expect(await writesBetween(10 * US_PER_S, 50 * US_PER_S)).toBe(0);

@@ -6,6 +6,8 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
  * Regions elect at once.
  */
 const RECORDS_PER_KIND = 120;
+/** Won elections are counted, so they have room of their own: enough for a third of the largest cluster of the builder. */
+const WINS_MAX = 400;
 const RECORDS_MAX = 2_000;
 
 /** The kinds of record that the page may present as steps of a protocol. */
@@ -64,7 +66,7 @@ const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
 /** Records the protocol events of the run with the measured commands, and tracks the PD operators and DDL jobs that those commands started. */
 export class ProtocolStepLog {
   readonly records: TraceRecord[] = [];
-  private readonly counts = new Map<TraceKind, number>();
+  private readonly counts = new Map<TraceKind | 'win', number>();
   /** PD's operators that the commands created, and that have not ended. */
   private readonly operators = new Set<number>();
   /** The schema versions of the DDL jobs that the measured commands submitted, and that no changefeed has finished yet. */
@@ -88,9 +90,10 @@ export class ProtocolStepLog {
       return;
     this.trackWork(record, hasChangefeeds);
     if (event.kind === 'command.applied') this.counts.clear();
-    const count = this.counts.get(event.kind) ?? 0;
-    if (count >= RECORDS_PER_KIND || this.records.length >= RECORDS_MAX) return;
-    this.counts.set(event.kind, count + 1);
+    const kind = event.kind === 'raft.role-changed' && event.role === 'leader' ? 'win' : event.kind;
+    const count = this.counts.get(kind) ?? 0;
+    if (count >= (kind === 'win' ? WINS_MAX : RECORDS_PER_KIND) || this.records.length >= RECORDS_MAX) return;
+    this.counts.set(kind, count + 1);
     this.records.push(record);
   }
 

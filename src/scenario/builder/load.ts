@@ -1,4 +1,4 @@
-import { qualifiedTableName } from '../../model/catalogue.ts';
+import { initialTables, qualifiedTableName } from '../../model/catalogue.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -24,7 +24,7 @@ const USUAL_READ_PERCENT = { mixed: 0, bank: 5 } as const;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNT_COUNT = 60;
 /**
- * The tables that the `tables` workload has besides the accounts. Each table has its own thread, and the number is that thread's pause as a
+ * The tables that the `tables` workload has besides the accounts. Each table has threads of its own, and the number is their pause as a
  * multiple of `THINK_US`.
  */
 const TABLES = { journal: 1, audit: 3 } as const;
@@ -38,6 +38,19 @@ export function workloadPresetOf(scenario: ScenarioDoc): WorkloadPreset | null {
   return workload.length > 1
     ? null
     : (WORKLOAD_PRESETS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
+}
+
+/** Returns the threads that the builder's control stands for: those of all tables, or else those of the first workload. */
+export function threadCountOf(scenario: ScenarioDoc): number | undefined {
+  const workload = nonReadWorkloadsOf(scenario);
+  return workloadPresetOf(scenario) === 'tables'
+    ? workload.reduce((sum, { threads }) => sum + threads, 0)
+    : workload[0]?.threads;
+}
+
+/** Returns the share of `count` things that the table at `index` gets. The first tables get what remains. */
+function shareOfTable(count: number, index: number): number {
+  return Math.ceil((count - index) / (1 + Object.keys(TABLES).length));
 }
 
 /** Returns the percentage of reads in the first workload; null if its kind fixes that. */
@@ -66,7 +79,7 @@ export function bankLoad(threads: number): BankWorkload {
  * changes are removed.
  */
 export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): EditResult {
-  const threads = nonReadWorkloadsOf(scenario)[0]?.threads ?? 8;
+  const threads = threadCountOf(scenario) ?? 8;
   const chosenReads = chosenReadPercentOf(scenario);
   const sharedFields = { id: 'load', threads, startAtUs: WORKLOAD_START_US };
   const bank = { ...bankLoad(threads), sumPercent: chosenReads ?? USUAL_READ_PERCENT.bank };
@@ -85,9 +98,15 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
     ],
     bank: [bank],
     tables: [
-      bank,
-      ...Object.entries(TABLES).map(([id, pauses]): WorkloadSpec => ({
-        ...{ ...DEFAULT_JOURNAL, kind: 'journal', id, threads: 1, startAtUs: WORKLOAD_START_US },
+      { ...bank, threads: shareOfTable(threads, 0) },
+      ...Object.entries(TABLES).map(([id, pauses], i): WorkloadSpec => ({
+        ...{
+          ...DEFAULT_JOURNAL,
+          kind: 'journal',
+          id,
+          threads: Math.max(1, shareOfTable(threads, i + 1)),
+          startAtUs: WORKLOAD_START_US,
+        },
         ...{ tables: [qualifiedTableName(id)], thinkUs: pauses * THINK_US },
       })),
     ],
@@ -164,11 +183,24 @@ function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
   return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
 }
 
+function withEachTable(
+  scenario: ScenarioDoc,
+  change: (spec: WorkloadSpec, index: number) => WorkloadSpec,
+): ScenarioDoc {
+  const tables = nonReadWorkloadsOf(scenario);
+  const workload = scenario.workload.map((spec) => {
+    const index = tables.findIndex((each) => each === spec);
+    return index < 0 ? spec : change(spec, index);
+  });
+  return { ...scenario, workload };
+}
+
 export function setThreads(scenario: ScenarioDoc, threads: number): EditResult {
   const [spec] = nonReadWorkloadsOf(scenario);
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
-  return withFirst(scenario, withThreads(spec, threads));
+  if (workloadPresetOf(scenario) !== 'tables') return withFirst(scenario, withThreads(spec, threads));
+  return withEachTable(scenario, (each, i) => ({ ...each, threads: Math.max(1, shareOfTable(threads, i)) }));
 }
 
 function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
@@ -189,19 +221,39 @@ export function setReadPercent(scenario: ScenarioDoc, percent: number): EditResu
   return withFirst(scenario, { ...spec, readPercent: percent, deletePercent });
 }
 
-/** Divides the load of the first workload among `count` Regions. A bank gets at least one account for each Region. */
+/** Divides the load of the first workload, or that of all three tables, among `count` Regions. */
 export function setRegionCount(scenario: ScenarioDoc, count: number): EditResult {
   if (count < 1 || count > LIMITS.regions) return 'limit';
   const [first] = nonReadWorkloadsOf(scenario);
   if (first?.kind === 'ranges') return divideRanges(scenario, first, count);
-  const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
-  const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
   const { regions } = scenario.cluster;
-  const next = withClusterChanges(scenario, {
-    splitKeys,
-    regions: regions && resampleRegions(regions, count),
+  const next = withClusterChanges(scenario, { regions: regions && resampleRegions(regions, count) });
+  if (workloadPresetOf(scenario) === 'tables') return divideTables(next, count);
+  const spec = first && withKeysFor(first, count);
+  const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
+  return withClusterChanges(spec === undefined ? next : withFirst(next, spec), { splitKeys });
+}
+
+/** Gives each table of the `tables` workload an equal share of `count` Regions. */
+function divideTables(scenario: ScenarioDoc, count: number): ScenarioDoc {
+  const next = withEachTable(scenario, (spec, i) => withKeysFor(spec, shareOfTable(count, i)));
+  const tables = initialTables(scenario.cluster.tables);
+  const startKeys = nonReadWorkloadsOf(next).flatMap((spec, i) => {
+    const own = shareOfTable(count, i);
+    const table = tables.find(({ name }) => name === qualifiedTableName(spec.id));
+    return Array.from({ length: own }, (_, part) =>
+      spec.kind === 'journal' && table !== undefined
+        ? `t${table.id}_r${Math.floor((part * spec.rows) / own)}`
+        : boundaryOf(spec, part, own),
+    );
   });
-  return spec === undefined ? next : withFirst(next, spec);
+  return withClusterChanges(next, { splitKeys: startKeys.slice(1) });
+}
+
+/** Gives a bank or a journal at least one row for each of `count` Regions. */
+function withKeysFor(spec: WorkloadSpec, count: number): WorkloadSpec {
+  if (spec.kind === 'journal') return { ...spec, rows: Math.max(spec.rows, count) };
+  return spec.kind === 'bank' ? { ...spec, accounts: Math.max(spec.accounts, count) } : spec;
 }
 
 function boundaryOf(spec: WorkloadSpec | undefined, index: number, count: number): string {

@@ -10,7 +10,7 @@ import { citiesOfZones, cityOfZone, withCityNames } from './cities.ts';
 import { cityPlacementOf, deputyOf, prioritiesOf } from './city-rules.ts';
 import { distanceTo, followsClients, hasTargetWithoutSite, isTypedRoundTrip } from './distances.ts';
 import type { ScenarioEdit } from './edits.ts';
-import { chosenReadPercentOf, readPercentOf } from './load.ts';
+import { chosenReadPercentOf, readPercentOf, threadCountOf } from './load.ts';
 import { pdZones } from './servers.ts';
 
 /** A copy of a story gets an id of its own, and goes on when its workload ends. Neither is the user's work. */
@@ -56,7 +56,7 @@ function settingsOf(scenario: ScenarioDoc): object {
   return {
     ...scenario,
     commands: [],
-    load: { threads: nonReadWorkloadsOf(scenario)[0]?.threads, reads: chosenReadPercentOf(scenario) },
+    load: { threads: threadCountOf(scenario), reads: chosenReadPercentOf(scenario) },
     cluster: {
       ...cluster,
       stores: byZone(stores, ({ az }) => az),
@@ -204,7 +204,11 @@ function askedPathsOfWork(edit: ScenarioEdit, before: ScenarioDoc, after: Scenar
         ...(chosenReadPercentOf(before) === readPercentOf(after) ? ['load.reads'] : []),
       ];
     case 'threads':
-      return ['load.threads', loadPath('threads'), loadPath('targetOpsPerS')];
+      return [
+        'load.threads',
+        ...nonReadWorkloadsOf(before).map(({ id }) => `workload.${id}.threads`),
+        loadPath('targetOpsPerS'),
+      ];
     case 'reads':
       return ['load.reads', loadPath('readPercent'), loadPath('sumPercent')];
     case 'addReader':

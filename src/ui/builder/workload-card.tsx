@@ -1,7 +1,12 @@
 import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { type ScenarioEdit, editRefusalOf } from '../../scenario/builder/edits.ts';
-import { workloadPresetOf, WORKLOAD_PRESETS, readPercentOf } from '../../scenario/builder/load.ts';
+import {
+  workloadPresetOf,
+  WORKLOAD_PRESETS,
+  readPercentOf,
+  threadCountOf,
+} from '../../scenario/builder/load.ts';
 import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
 import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './value-steps.ts';
@@ -17,7 +22,7 @@ export function WorkloadCard() {
   const workload = nonReadWorkloadsOf(scenario);
   const strings = say.builder;
   const zones = upstreamZones(cluster);
-  const threads = workload[0]?.threads;
+  const threads = threadCountOf(scenario);
   const reads = readPercentOf(scenario);
   return (
     <div className="builder-card">

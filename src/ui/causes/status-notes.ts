@@ -44,7 +44,16 @@ export function statusNotesInFrame(frame: Frame): StatusNote[] {
     const sentence = noteTextWithLocation({ ends, words: label }, (end) => endpointName(end, frame));
     return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words: label, sentence };
   });
-  const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
+  // PD's waits for the stores of one zone share a note.
+  const zoneOf = ({ what, of }: TimerRow) =>
+    what === 'store-down' && frame.stores.find(({ process }) => process === of)?.az;
+  const timers = Map.groupBy(timersOfProcesses(frame), (timer) => zoneOf(timer) || timer)
+    .entries()
+    .flatMap(([zone, own]) =>
+      typeof zone === 'string' && own.length > 1
+        ? [zoneTimerNote(zone, own, frame)]
+        : own.map((timer) => timerNote(timer, frame)),
+    );
   const storeNotes = frame.stores.flatMap((store) =>
     storeWarningStates(store).map((state) => stateNote(store, state, frame)),
   );
@@ -98,6 +107,13 @@ function timerNote(timer: TimerRow, frame: Frame): StatusNote {
     return { ...noteAt(holder, storeDown(left), frame), ...timerFields, id: `${holder}/down` };
   const label = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));
   return { ...noteAt(timer.owner, label, frame), ...timerFields, id: `${timer.owner}/${timer.of}`, holder };
+}
+
+/** Returns the note that counts down until PD has declared the last of a zone's silent stores down. */
+function zoneTimerNote(zone: string, timers: readonly TimerRow[], frame: Frame): StatusNote {
+  const timer = timers.reduce((last, each) => (each.leftUs > last.leftUs ? each : last));
+  const words = say.causes.timers.storesDown(timers.length, formatTimeLeft(timer));
+  return { ...noteAt(`az:${zone}`, words, frame), icon: 'timer', timer, id: `${zone}/down` };
 }
 
 function stateNote(

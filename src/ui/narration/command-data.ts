@@ -35,6 +35,8 @@ export interface ProtocolStep {
   readonly beganAt?: SimTime;
   /** True if this entry is not a protocol step, but names what is blocking the next step. */
   readonly isObstacle?: boolean;
+  /** Set if the step counts elections: how many Regions have lost their leader, and how many of them have one again. */
+  readonly leaders?: { readonly again: number; readonly lost: number };
 }
 
 /** Returns the trace events of one kind since the command, in order. */

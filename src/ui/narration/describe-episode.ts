@@ -135,7 +135,7 @@ export function describeCommandEpisode(
   const sentence = sentenceOf(episode, describedCommands, leadSentence, moment, isEpisodeClosed);
   const draft = {
     ...sentence,
-    words: joined(sentence.words, shortageText(last.command, episode.from, moment.frame.shortage)),
+    words: joined(sentence.words, shortageText(last.command, episode.from, moment.frame)),
   };
   const words = withTrouble(
     draft,
@@ -433,28 +433,44 @@ function testWriteResult({ command, data }: DescribedCommand): TimedSentence | u
 /** Describes what is happening after a command, while its effects are still being measured. */
 function meanwhile(last: DescribedCommand, isRecovering: boolean): Draft {
   const { command, data } = last;
-  const { frame, now } = data;
-  const election = 'region' in command || 'message' in command ? null : firstElectionWon(data);
-  // The Region that held the election may have been merged away since.
-  const voters = election && voterCountOf(frame, election.won.region);
-  // Report an election only if this command caused it, that is if the election is one of the command's protocol steps.
-  const isCausedByCommand = election !== null && last.steps.some(({ at }) => at === election.won.at);
-  if (isCausedByCommand && election.from <= now && typeof voters === 'number') {
-    const { region, store, at } = election.won;
-    return {
-      at: election.from,
-      words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
-      tells: ['service'],
-      isElection:
-        now < at + ELECTION_HOLD_US ||
-        frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
-    };
-  }
+  const { frame } = data;
+  const counted = last.steps.find(({ leaders }) => leaders !== undefined);
+  const elections = counted === undefined ? oneElection(last) : manyElections(counted, data);
+  if (elections !== null) return elections;
   const problem = isRecovering ? null : describeCurrentWait(frame, command);
   const progress = ledNothing(last) ?? viewRestartsText(command, data.experiment?.pair, frame);
   if (problem !== null) return { at: data.at, words: problem, tells: WAIT_PROBLEM_TOPICS };
   if (progress !== null) return { at: data.at, words: progress, tells: [] };
   return { at: data.at, words: '', ...testWriteResult(last), tells: [] };
+}
+
+function oneElection({ command, data, steps }: DescribedCommand): Draft | null {
+  const { frame, now } = data;
+  const election = 'region' in command || 'message' in command ? null : firstElectionWon(data);
+  // The Region that held the election may have been merged away since.
+  const voters = election && voterCountOf(frame, election.won.region);
+  // Report an election only if this command caused it, that is if the election is one of the command's protocol steps.
+  const isCausedByCommand = election !== null && steps.some(({ at }) => at === election.won.at);
+  if (!isCausedByCommand || election.from > now || typeof voters !== 'number') return null;
+  const { region, store, at } = election.won;
+  return {
+    at: election.from,
+    words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
+    tells: ['service'],
+    isElection:
+      now < at + ELECTION_HOLD_US ||
+      frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
+  };
+}
+
+function manyElections({ leaders, at }: ProtocolStep, data: CommandNarrationData): Draft | null {
+  if (leaders === undefined || leaders.again === 0) return null;
+  return {
+    at: Math.min(data.now, firstElectionWon(data)?.won.at ?? data.at),
+    words: say.story.leadersAgain(leaders.again, leaders.lost),
+    tells: ['service'],
+    isElection: leaders.again < leaders.lost || data.now < (at ?? 0) + ELECTION_HOLD_US,
+  };
 }
 
 function recoveredAt({ recovery }: Frame): SimTime {

@@ -15,5 +15,11 @@ test.each([
   ['a later command does not claim it', LIMIT, 6, REPAIRED, /^$/],
   ['a store’s return is no repair', KILL, 1, { ...REPAIRED, isRepaired: false }, /^$/],
 ])('%s', (_, action, fromS, shortage, expected) => {
-  expect(shortageText(action, fromS * S, shortage)).toMatch(expected);
+  expect(shortageText(action, fromS * S, { shortage, regions: [{ bytes: 900 }] })).toMatch(expected);
+});
+
+test('the data of a large Region is not called little', () => {
+  expect(shortageText(LIMIT, 2 * S, { shortage: REPAIRED, regions: [{ bytes: 1e9 }] })).toMatch(
+    /after the loss\.$/,
+  );
 });

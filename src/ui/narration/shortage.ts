@@ -1,8 +1,19 @@
 import type { Action } from '../../model/command.ts';
+import type { PdConfig } from '../../model/config.ts';
+import type { Frame } from '../../model/frame.ts';
+import { MIB } from '../../model/settings/setting.ts';
 import type { ReplicaShortage } from '../../model/shortage.ts';
-import type { SimTime } from '../../model/time.ts';
+import { type SimTime, US_PER_S } from '../../model/time.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+
+interface Known {
+  readonly shortage: ReplicaShortage | null;
+  readonly regions: readonly { readonly bytes: number }[];
+}
+
+/** On fast timers, PD gives up on a store within seconds, which nobody has waited for. */
+const LONG_DOWN_TIME_US = 60 * US_PER_S;
 
 /** The settings that decide when lost replicas are replaced, and how fast. */
 const REPAIR_SETTINGS = /^(max-store-down-time|store-limit|replica-schedule-limit|server\.snap-)/;
@@ -16,7 +27,7 @@ function isAboutRepair(action: Action): boolean {
  * Says how long PD's repair took, if it ended after the commands from `from` on. After a lost disk, a change of the load, as for a skipped wait, or a command that is meant to speed a repair up, it says
  * until then how many Regions are short. Otherwise returns ''.
  */
-export function shortageText(last: Action, from: SimTime, shortage: ReplicaShortage | null): string {
+export function shortageText(last: Action, from: SimTime, { shortage, regions: all }: Known): string {
   if (shortage === null) return '';
   const { since, until, regions, isRepaired } = shortage;
   if (until === null)
@@ -24,6 +35,24 @@ export function shortageText(last: Action, from: SimTime, shortage: ReplicaShort
       ? say.shortage.lasts(regions)
       : '';
   if (!isRepaired || until <= from) return '';
+  const time = secondsWithTenths(until - since);
+  if (all.some(({ bytes }) => bytes > MIB)) return say.shortage.ended(time);
   const isStoreLimit = last.do === 'pdConfig' && last.name === 'store-limit';
-  return say.shortage.ended(secondsWithTenths(until - since), isStoreLimit);
+  return say.shortage.endedWithLittleData(time, isStoreLimit);
+}
+
+/** True if PD's long wait for lost stores is over, but nothing replaces their replicas, since its checkers are off. */
+export function waitsForRuleChecker(
+  { at, shortage, timers, pd }: Pick<Frame, 'at' | 'shortage' | 'timers' | 'pd'>,
+  { maxStoreDownUs, storeDisconnectedUs }: PdConfig,
+): boolean {
+  const schedulers = pd.find((member) => member.schedulers !== undefined)?.schedulers;
+  return (
+    shortage?.until === null &&
+    maxStoreDownUs >= LONG_DOWN_TIME_US &&
+    // PD's countdown is listed only once it counts a store as disconnected.
+    at - shortage.since > storeDisconnectedUs &&
+    timers.every(({ what }) => what !== 'store-down') &&
+    schedulers?.some((name) => /^(rule|replica)-/.test(name)) === false
+  );
 }

@@ -2,7 +2,7 @@ import { Fragment, useId } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import { changefeedDeliveryOf } from '../base/lookup.ts';
+import { changefeedDeliveryOf, changefeedLagUs } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -14,6 +14,7 @@ import { idleCaptureLabels } from './idle-capture.ts';
 import { subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
 import { spanExtentOf } from './render-state.ts';
 import { usePage } from '../state/context.ts';
+import { formatAge } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
@@ -241,10 +242,13 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const texts = targetBarWords(props, props.txns);
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
-  const tabsW = Math.min(
-    (layout.isCompact ? box.x + box.w : box.w) / 2,
-    tabs.reduce((sum, { id }) => sum + 26 + textWidth(id, labelFont(12.5, layout.unit, 600, 12)), 0),
-  );
+  const font = labelFont(12.5, layout.unit, 600, 12);
+  const roomW = (layout.isCompact ? box.x + box.w : box.w) / 2;
+  const namesW = tabs.reduce((sum, { id }) => sum + 26 + textWidth(id, font), 0);
+  // The tabs keep one width, or they would move under the pointer as the lags change.
+  const withLagsW = namesW + tabs.length * textWidth('00.0 s', font);
+  const showsLags = withLagsW <= roomW;
+  const tabsW = showsLags ? withLagsW : Math.min(roomW, namesW);
   const barId = useId();
   return (
     <>
@@ -279,18 +283,27 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
           aria-label={words.changefeeds}
           style={rectStyle({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
         >
-          {tabs.map(({ id }) => (
-            <button
-              key={id}
-              type="button"
-              className="truncate"
-              title={id}
-              aria-pressed={id === changefeed}
-              onClick={() => store.setState({ changefeed: id })}
-            >
-              {id}
-            </button>
-          ))}
+          {tabs.map(({ id }) => {
+            const lagUs = changefeedLagUs(frame, id);
+            return (
+              <button
+                key={id}
+                type="button"
+                className="truncate"
+                title={lagUs === null ? id : `${id}: ${words.behind(lagUs)}`}
+                aria-pressed={id === changefeed}
+                style={showsLags ? { flexBasis: textWidth(id, font) } : undefined}
+                onClick={() => store.setState({ changefeed: id })}
+              >
+                {id}
+                {showsLags && lagUs !== null && (
+                  <span className="ml-[0.4em] font-normal tabular-nums" aria-hidden="true">
+                    {formatAge(lagUs / 1_000)}
+                  </span>
+                )}
+              </button>
+            );
+          })}
         </fieldset>
       )}
     </>

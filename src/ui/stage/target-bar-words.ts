@@ -14,12 +14,23 @@ import {
   missingOrLostLabel,
 } from '../base/lookup.ts';
 import { lateBacklogOf, waitsForTargetFault } from '../base/sink-trouble.ts';
+import { asZoneOutage } from '../base/zone-outage.ts';
 import { say } from '../strings/index.ts';
 import type { StageRowProps } from './stage-button.tsx';
 
 /** Returns the target bar's text: the lag, or what a disaster has lost, an explanation of that value, and more if there is room. */
 export function targetBarWords(
-  { frame, scenario, changefeed }: { frame: Frame; scenario: ScenarioDoc; changefeed: string | null },
+  {
+    frame,
+    scenario,
+    changefeed,
+    state,
+  }: {
+    frame: Frame;
+    scenario: ScenarioDoc;
+    changefeed: string | null;
+    state?: Pick<ScenarioDoc, 'commands'>;
+  },
   txns: StageRowProps['txns'],
 ): readonly [figure: string, meaning: string, more?: string] {
   const words = say.story.stage;
@@ -38,7 +49,7 @@ export function targetBarWords(
   if (delivery.cause !== null) {
     const backlog = lateBacklogOf(frame, changefeed);
     const waits = backlog === undefined ? '' : say.backlog.waits(backlog.changes, backlog.trend);
-    const cause = words.waitsFor(causeWords(delivery.cause, frame));
+    const cause = words.waitsFor(causeWords(delivery.cause, frame, state));
     if (waits !== '' && waitsForTargetFault(frame, changefeed))
       return [words.behind(lagUs), overtakenText + waits];
     return [words.behind(lagUs), overtakenText + cause, waits];
@@ -64,9 +75,9 @@ function lossWords(frame: Frame, recovery: RecoveryReport): [string, string] {
 }
 
 /** A cause names the one Region that holds the checkpoint back most, but the changefeed waits for every Region without a leader. */
-function causeWords({ says }: Cause, frame: Frame): string {
+function causeWords({ says }: Cause, frame: Frame, state?: Pick<ScenarioDoc, 'commands'>): string {
   const leaderlessCount = frame.regions.filter(({ leader }) => leader === 0).length;
   return says[0] === 'cause.no-leader' && leaderlessCount > 1
     ? say.story.stage.noLeaders(leaderlessCount)
-    : describeCause(says, frame);
+    : describeCause(asZoneOutage(says, frame.at, frame, state?.commands ?? []), frame);
 }

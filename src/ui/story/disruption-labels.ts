@@ -9,6 +9,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TimeInterval } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { describeCause } from '../base/cause-text.ts';
+import { asZoneOutage } from '../base/zone-outage.ts';
 import { mergeGaps } from '../chart/service-gaps.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { seriesSamples } from './design-curves.ts';
@@ -78,14 +79,18 @@ export function disruptionsOnPlot(
  */
 export function disruptionCauseLabels(
   costs: readonly Disruption[],
-  names: Pick<Frame, 'azs' | 'tables'>,
+  names: Pick<Frame, 'azs' | 'tables' | 'processes'>,
+  commands: ScenarioDoc['commands'] = [],
 ): DisruptionCauseLabel[] {
   const costCausePairs = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
       rootCausesOf(cause).map((statement) => ({
         cost,
         cause,
-        words: describeCause(statement, names),
+        words: describeCause(
+          asZoneOutage(statement, Math.max(cause.from, cost.from), names, commands),
+          names,
+        ),
         from: Math.max(cause.from, cost.from),
       })),
     ),

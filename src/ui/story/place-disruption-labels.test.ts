@@ -22,7 +22,7 @@ import { say } from '../strings/index.ts';
 import { appliesInWindow, disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
 import { placeDisruptionLabels } from './place-disruption-labels.ts';
 
-const FRAME = { azs: [] } as Partial<Frame> as Frame;
+const FRAME = { azs: [], processes: [] } as Partial<Frame> as Frame;
 const down = (process: string) => ['cause.down', process] as const;
 
 function spike(from: number, to: number, says: CauseStatement, isFailure = true): Disruption {

@@ -47,7 +47,7 @@ export function placeDisruptionLabels(
     const disruptions = (
       quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)
     ).filter(({ from, to }) => to > axis.window.from && from < axis.window.to);
-    const labels = disruptionCauseLabels(disruptions, frame);
+    const labels = disruptionCauseLabels(disruptions, frame, state.commands);
     const curvePoints =
       labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
         ? requestPointsOf(plot, axis)

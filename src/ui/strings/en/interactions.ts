@@ -98,7 +98,8 @@ export const interactionStringsEn = {
   shortage: {
     lasts: (count: number) =>
       `${count === 1 ? '1 Region is' : `${count} Regions are`} still short of a replica.`,
-    ended: (time: string, isStoreLimit: boolean) =>
+    ended: (time: string) => `All Regions were whole ${time} after the loss.`,
+    endedWithLittleData: (time: string, isStoreLimit: boolean) =>
       `All Regions were whole ${time} after the loss; ${isStoreLimit ? 'data here is small, and Regions of up to 1 MiB use no store limit' : 'with so little data, that is mostly PD’s timers and limits'}.`,
   },
   balance: {
@@ -107,6 +108,8 @@ export const interactionStringsEn = {
     added: (zone: string) => `added a store in ${zone}`,
     isOff: 'It stays empty, since PD’s scheduling is off.',
     note: (store: number) => `A real PD would move replicas to store ${store}.`,
+    unreplaced:
+      'PD has declared the lost stores down. A real PD would now replace their replicas, but here its scheduling is off.',
     did: 'let PD balance',
     replicas: (store: number, count: number) =>
       marked`[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replica yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,

@@ -93,7 +93,8 @@ export const interactionStringsZh: TranslationOf<typeof english> = {
   },
   shortage: {
     lasts: (count) => `仍有 ${count} 个 Region 缺副本。`,
-    ended: (time, isStoreLimit) =>
+    ended: (time) => `副本丢失 ${time} 后，所有 Region 补齐了副本。`,
+    endedWithLittleData: (time, isStoreLimit) =>
       `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的计时器和限速'}。`,
   },
   balance: {
@@ -102,6 +103,7 @@ export const interactionStringsZh: TranslationOf<typeof english> = {
     added: (zone) => `在${zone}增加了一个 store`,
     isOff: 'PD 调度未开启，新 store 上不会有副本。',
     note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
+    unreplaced: 'PD 已判定失联的 store 宕机。真实的 PD 现在会补副本，但这里没有开启调度。',
     did: '开启了 PD 调度',
     replicas: (store, count) =>
       marked`[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,
