@@ -35,6 +35,9 @@ const PUNCTUATION = /^[,;.；。]/;
 /** How far a layout preset is run at first. On production timers, a failure and the elections after it take this long. */
 const LAYOUT_MOMENT_US = 60 * US_PER_S;
 
+/** How long Copy link waits for the preview. A link that is made before its end lacks only the run's fingerprint. */
+const LINK_WAIT_MS = 1_000;
+
 /** The screen that edits a scenario with form controls, starting from a new scenario or from the open run. */
 export function BuilderScreen({ from }: { from: BuilderStartingPoint }) {
   const page = usePage();
@@ -82,6 +85,10 @@ function Header() {
     const scenario = preset === undefined ? libraryDoc(id) : presetScenario(preset, strings.ownTitle);
     if (scenario !== null) session.startFrom(scenario, isPreset(id) ? LAYOUT_MOMENT_US : undefined);
   };
+  const linkSoon = async () => {
+    await Promise.race([session.settled(), new Promise((resolve) => setTimeout(resolve, LINK_WAIT_MS))]);
+    return page.link();
+  };
   const tools = (
     <>
       <select
@@ -128,11 +135,7 @@ function Header() {
       <HeaderBar
         hasLink={false}
         link={
-          <button
-            type="button"
-            className="btn btn-ink"
-            onClick={() => void page.copyLink(session.settled().then(() => page.link()))}
-          >
+          <button type="button" className="btn btn-ink" onClick={() => void page.copyLink(linkSoon())}>
             {say.header.copyLink}
           </button>
         }
