@@ -15,7 +15,7 @@ import { zoneCutFault } from '../base/cut-zones.ts';
 import { usePage } from '../state/context.ts';
 import { editFault } from '../state/edit-fault.ts';
 import { fractionLeft } from '../causes/timer.ts';
-import { UntilCard } from '../transport/run-until.tsx';
+import { UntilCard } from '../causes/lazy-until-card.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 
 const ICONS = {

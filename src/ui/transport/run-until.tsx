@@ -2,9 +2,7 @@ import { Square } from 'lucide-react';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
-import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-
-export const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);
+import { UntilCard } from '../causes/lazy-until-card.ts';
 
 /** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {

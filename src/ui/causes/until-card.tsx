@@ -5,7 +5,7 @@ import { regionOfRef } from '../base/refs.ts';
 import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { type Countdown, countdownsIn } from '../causes/countdowns.ts';
+import { type Countdown, countdownsIn } from './countdowns.ts';
 import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { loadPauseUntil, runToTime, skipToTime } from '../state/run-to-time.ts';
