@@ -11,6 +11,8 @@ import { sideEffectsOf } from './side-effects.ts';
 
 /** A plain reading of a document, which shares no code with the builder's own comparison: each fact's name, and its value. */
 function factsOf({ cluster, config, workload, commands, ...rest }: ScenarioDoc): Map<string, unknown> {
+  const writers = workload.filter(({ kind }) => kind !== 'reads');
+  const isOfThreeTables = writers.map(({ id }) => id).join() === 'load,journal,audit';
   const { azs, stores, captures, pd, placement, recovery, changefeeds, distances, splitKeys } = cluster;
   const rules = placement?.rules ?? [];
   const cityOf = (rule: (typeof rules)[number] | undefined) => rule?.constraints?.[0]?.values?.[0];
@@ -58,7 +60,10 @@ function factsOf({ cluster, config, workload, commands, ...rest }: ScenarioDoc):
     ['clients', cluster.clientAz],
     ['etcd', cluster.etcd],
     ['the load', load?.kind],
-    ['number of threads', load?.threads],
+    [
+      'number of threads',
+      isOfThreeTables ? writers.reduce((sum, { threads }) => sum + threads, 0) : load?.threads,
+    ],
     ['share of reads', reads > 5 ? reads : 0],
     ['command| at \\d', commands],
     ['timers', { ...config, net: null, pd: { ...config.pd, maxReplicas: 0 } }],

@@ -85,7 +85,8 @@ test('readers stay through a load with a bank, and refuse one without', () => {
   const before = story('reads-three-ways');
   for (const load of ['none', 'mixed', 'ycsb'] as const)
     expect(editRefusalOf(before, { do: 'load', load })).toBe('readers-need-bank');
-  const { after, also } = made(before, { do: 'load', load: 'tables' });
+  // Three tables need a thread each.
+  const { after, also } = made(edited(before, { do: 'threads', value: 4 }), { do: 'load', load: 'tables' });
   expect([readWorkloadsOf(after), also]).toEqual([readWorkloadsOf(before), null]);
 });
 
