@@ -58,6 +58,9 @@ const WINDOWS = [
 const pick = <T>(rng: Rng, items: readonly T[]): T => must(items[rng.below(items.length)], 'an item');
 
 const LAPTOP = 3;
+const AS_OPENED = 'as opened';
+/** At a random moment, a message in flight may cross a word. Text that is painted on other text is a fault of another name. */
+const UNDER_ARROW = /under canvas\.stage-canvas$/;
 
 /** Judges the page in windows of `count` different kinds, from the kind `first` on. */
 async function expectReadable(
@@ -74,7 +77,10 @@ async function expectReadable(
     const [width, height] = [rng.between(w0, w1), rng.between(h0, h1)];
     await page.setViewportSize({ width, height });
     // The tools' tables shorten their cells.
-    await expectWholeLabels(page, `${what}, at ${width} × ${height}`, '.dock');
+    await expectWholeLabels(page, `${what}, at ${width} × ${height}`, {
+      shortened: '.dock',
+      ...(what !== AS_OPENED && { allowed: UNDER_ARROW }),
+    });
   }
 }
 
@@ -120,7 +126,7 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
         await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
         await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
       }
-      await expectReadable(page, rng, 'as opened', kind in STORIES ? 1 : 5);
+      await expectReadable(page, rng, AS_OPENED, kind in STORIES ? 1 : 5);
       if (!(kind in STORIES)) return;
       const clicked = await click(page, rng);
       await expectReadable(page, rng, clicked, 2, LAPTOP);
