@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { isDeepEqual } from '../../src/base/deep-equal.ts';
@@ -206,6 +207,8 @@ class Walk {
       tab.controller.pause();
       const left = await leftIn(tab);
       tab.worker.crash(WORKER_ENDED_ERROR);
+      // Nobody presses Restart before the questions that were under way have failed.
+      await setImmediate();
       await tab.opener.restart();
       await tab.settled();
       expect(await leftIn(tab), why).toEqual(left);
