@@ -67,7 +67,7 @@ test('an outage and a spike have their own causes', () => {
 });
 
 test('a lost majority names both failures, in the sentence, the bar and the waterfall', () => {
-  const core = played('a-store-dies', 6.4, [
+  const core = played('a-store-dies', 7, [
     '2.3s fault id=f fault=partition-az az=az-2',
     '3.75s kill process=store-3',
   ]);
