@@ -24,10 +24,10 @@ freshTest(
 
 for (const design of PUBLISHED_DESIGN_IDS)
   freshTest(`in a narrow embed, each claim of ${design} opens its run @full`, async ({ context }) => {
-    await context.addInitScript(() => localStorage.setItem('raftide.language', 'zh'));
     for (const [id] of claimLinksOf(design)) {
       // An embed has no Back, and a reload keeps its run.
       const page = await context.newPage();
+      await page.addInitScript(() => localStorage.setItem('raftide.language', 'zh'));
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto(`./?embed=v1&view=story${claimsHref(design)}`);
       await expect(page.locator('[data-claim]')).toHaveCount(claimLinksOf(design).length);
