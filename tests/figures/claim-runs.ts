@@ -38,8 +38,9 @@ function valueOf<T>(result: Result<T>): T {
   return result.value;
 }
 
+/** Rounds a figure. Adding 0 turns -0, which JSON cannot hold, into 0. */
 const rounded = (value: number | null | undefined, digits: number) =>
-  Number(must(value, 'a figure').toFixed(digits));
+  Number(must(value, 'a figure').toFixed(digits)) + 0;
 const seconds = (ms: number | null | undefined) => rounded(must(ms, 'a time') / 1_000, 1);
 const percentMore = (own: number | null, other: number | null) =>
   rounded(100 * (must(own, 'a figure') / must(other, 'a figure') - 1), 1);
