@@ -116,11 +116,14 @@ function asText(document: ScenarioDoc, { report, columns, rows }: ComparedTries)
     ...commands.map((action) => formatTimedCommand({ at: action.at, action })),
   ];
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
-  const runbooks = report.tries.flatMap(({ name, runbook }) =>
-    runbook === null
-      ? []
-      : `${escapeControlChars(triesWordsEn.onRealCluster(name))}\n${runbookText(runbook, triesWordsEn.runbook)}`,
-  );
+  const linesOf = (text: string | null) => text?.split('\n') ?? [];
+  const runbooks = report.tries.flatMap(({ name, realCommand, realCheck, realUndo }) => {
+    if (realCommand === null) return [];
+    const runbook = { steps: linesOf(realCommand), check: linesOf(realCheck), undo: linesOf(realUndo) };
+    return escapeControlChars(
+      `${triesWordsEn.onRealCluster(name)}\n${runbookText(runbook, triesWordsEn.runbook)}`,
+    );
+  });
   const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
   const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to try them.'] : [];
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));

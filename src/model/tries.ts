@@ -190,8 +190,11 @@ export interface TriesComparison extends Pick<
 
 export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefused' | 'notCarriedOut'> {
   readonly name: string;
-  /** Null if Raftide knows no real command for the try, or a command was refused. */
-  readonly runbook: Runbook | null;
+  /** The lines of its runbook's steps; null if Raftide knows no real command for the try, or a command was refused. */
+  readonly realCommand: string | null;
+  /** The lines that show whether it has worked, and those that take it back. */
+  readonly realCheck: string | null;
+  readonly realUndo: string | null;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: string | null;
   /** The link that opens its run, beside the other tries; null if that is too large for a link. */

@@ -91,14 +91,14 @@ test('a price is what stays at the end, whatever the commands were', async () =>
   } = await tries('a-store-dies', ...QUIET, '--at', '1s', '--until', '4s', ...flags('--try', texts));
   expect(named('evictLeader store=1')).toMatchObject({
     prices: [{ is: 'evicted', store: 1 }],
-    runbook: null,
+    realCommand: null,
   });
   expect(named('evictLeader store=2').prices).toEqual([]);
   expect(named('drainCapture').prices).toEqual([{ is: 'drained', process: 'capture-b' }]);
   expect(named('storeConfig')).toMatchObject({
     prices: [{ is: 'setting', value: '1GiB', unmodelled: 'scans' }],
   });
-  expect(named('pdConfig')).toMatchObject({ prices: [], runbook: null });
+  expect(named('pdConfig')).toMatchObject({ prices: [], realCommand: null });
   expect(all.slice(0, best).filter(({ isWorse }) => isWorse)).toEqual([]);
 });
 

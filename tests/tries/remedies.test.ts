@@ -40,7 +40,7 @@ test.each(CASES)(
     expect(tries.length).toBeLessThanOrEqual(9);
     for (const each of tries.filter(({ commands }) => commands.length > 0)) {
       expect(each.name).not.toMatch(/heal|setLoad|removeChangefeed|pauseChangefeed changefeed=cf-1$/);
-      expect(each.runbook, each.name).not.toBeNull();
+      expect(each.realCommand, each.name).not.toBeNull();
     }
     const { doc } = orThrow(await decodeLink(must(winner.link, 'a link').replace(/^[^#]*/, '')));
     const engine = engineOf(doc, false);

@@ -40,12 +40,13 @@ export async function comparisonOfTries(
       const link = await writeAddress(
         runAddress(run, { at, selection: null, tool: 'tries', ...authorship, tries }),
       );
+      const runbook = isRefused ? null : runbookOf(commands, run, triesWordsEn.runbook);
       return {
-        ...{
-          name: nameOf(index),
-          ...figures,
-          runbook: isRefused ? null : runbookOf(commands, run, triesWordsEn.runbook),
-        },
+        name: nameOf(index),
+        ...figures,
+        realCommand: runbook?.steps.join('\n') || null,
+        realCheck: runbook?.check.join('\n') || null,
+        realUndo: runbook?.undo.join('\n') || null,
         notCarriedOut: notCarriedOut && tell(notCarriedOut),
         link: link.ok ? baseUrl + link.value : null,
       };
