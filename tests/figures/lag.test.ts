@@ -35,8 +35,8 @@ test.each([
 });
 
 test('keys that a scan has overtaken are told as that, and not as lag', () => {
-  const engine = engineOf(changedScenario(PRODUCTION, CUT), false);
-  engine.advance(22 * US_PER_S);
+  const engine = engineOf(changedScenario(PRODUCTION, ['5s kill process=capture-b']), false);
+  engine.advance(16 * US_PER_S);
   const { outcome } = engine.frame();
   const delivery = deliveryStateById(outcome, 'cf-1');
   expect(delivery.lagMs).toBeLessThan(7_500);
@@ -47,7 +47,7 @@ test('keys that a scan has overtaken are told as that, and not as lag', () => {
   );
   expect(outcomeText(outcome)).toMatch(new RegExp(`${delivery.overtaken} keys? behind the checkpoint`));
 
-  engine.advance(26 * US_PER_S);
+  engine.advance(20 * US_PER_S);
   const later = engine.frame().outcome;
   expect(isCompleteToCheckpoint(later, deliveryStateById(later, 'cf-1'))).toBe(true);
 });
