@@ -154,7 +154,7 @@ test('a comparison’s link keeps its end, and Share’s link follows the run', 
   await expect(page.getByLabel('Up to')).toHaveValue('4s');
   await page.evaluate(() => window.raftide.play());
   await chooseInMenu(page, 'Find an action');
-  await page.locator('[cmdk-input]').fill('Share and save');
+  await page.locator('[cmdk-dialog] [cmdk-input]').fill('Share and save');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: /Share/ })).toBeVisible();
   await seek(page, '2.5s');
