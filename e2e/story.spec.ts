@@ -163,7 +163,8 @@ test('the clocks can be switched to HLC, and a new leader then compares its own 
   page,
 }) => {
   await openFirst(page, '10s');
-  await button(page, /^HLC/).click();
+  await (await openMenu(page)).getByRole('button', { name: /^HLC/ }).click();
+  await page.keyboard.press('Escape');
   await expect(page.getByText('HLC: physical · logical')).toBeVisible();
   await expect(page.getByText('Each store counts on from PD’s time.')).toBeVisible();
   await expect(caption(page)).toContainText('Your turn');
