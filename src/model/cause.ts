@@ -43,7 +43,7 @@ export const WAIT_END_KINDS = {
   heal: 'action',
   /** The wait ends when the user heals a fault that only delays work and blocks nothing. */
   'heal-delay': 'action',
-  /** The wait grows until somebody adds capacity or lowers the load. */
+  /** The wait grows until an operator adds capacity or lowers the load. */
   capacity: 'action',
   recovery: 'action',
   change: 'action',

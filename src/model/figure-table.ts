@@ -26,7 +26,7 @@ export interface RangeMeasurements {
   readonly reads: QuantileSketch | null;
   /** The number of etcd sessions that captures lost; null without captures. */
   readonly sessionsLost: number | null;
-  /** The time until no Region is short of a replica; null if none was short, or if some still are. */
+  /** The time until every Region has all its replicas again; null if none lacked one, or if some still do. */
   readonly wholeAfterUs: number | null;
   /** Metrics of materialized views; null without a streaming cluster. `othersWorstUs` covers the views that no command has slowed or failed. */
   readonly views: { readonly othersWorstUs: number | null; readonly logBytes: number } | null;

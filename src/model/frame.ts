@@ -65,7 +65,7 @@ export interface Frame {
   readonly pd: readonly PdRow[];
   /** Why the upstream PD is unavailable; null while it serves. */
   readonly pdCause: Cause | null;
-  /** The latest period in which Regions were short of a replica; null if there was none, or after a disaster. */
+  /** The latest period in which some Region lacked a replica; null if there was none, or after a disaster. */
   readonly shortage: ReplicaShortage | null;
   readonly etcd: EtcdRow | null;
   readonly captures: readonly CaptureRow[];
@@ -326,9 +326,9 @@ export interface PdRow {
   readonly unheard?: readonly RegionId[];
   /** PD's schedulers and checkers that are on. Present only on the upstream PD member that serves requests. */
   readonly schedulers?: readonly PdSchedulerName[];
-  /** The zones that `placeLeaders` keeps leaders in or out of. Present only if there are any, beside `schedulers`. */
+  /** The zones that `placeLeaders` keeps leaders in or out of. Set only on the PD member that has `schedulers`, and absent if empty. */
   readonly leaderZones?: readonly LeaderZone[];
-  /** The settings that `pdConfig` has changed. Present only if there are any, on the same member as `schedulers`. */
+  /** PD's settings that `pdConfig` has changed. Set only on the PD member that has `schedulers`, and absent if empty. */
   readonly changedSettings?: Partial<PdConfig>;
 }
 
@@ -468,7 +468,7 @@ export interface TargetRow {
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly SinkPartitionProgress[];
-  /** The sink's `worker-count`. Only for a SQL database. */
+  /** The sink's `worker-count`; absent unless the sink writes to a SQL database. */
   readonly workers?: number;
   /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
@@ -524,7 +524,10 @@ export interface WriteRate {
   readonly abortedShare: number;
 }
 
-/** The factor on the clients' load, and the rate of the last three seconds, as far as they had this factor. It is 0 once the writes have stopped. */
+/**
+ * The clients' load: its multiplier, and the write rate over the last three seconds or since the multiplier changed. The rate is 0 once the
+ * writes have stopped.
+ */
 export interface LoadRow extends WriteRate {
   readonly times: number;
   /** An estimate of the load at × 1, in raw writes a second. A transaction counts as two. */

@@ -4,9 +4,9 @@ import type { TraceRecord } from './trace.ts';
 export interface LogLine {
   readonly record: TraceRecord;
   readonly count: number;
-  /** How many other requests, or senders, the similar records are about. */
+  /** How many further requests or senders, besides that of `record`, the merged records concern. */
   readonly others?: number;
-  /** For a deadlock: the names of its transactions, in the order of the cycle. One of a workload has none. */
+  /** For a deadlock, the names of its transactions in the order of the cycle; null for a workload's transaction, which has no name. */
   readonly txnNames?: readonly (string | null)[];
 }
 

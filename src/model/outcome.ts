@@ -73,7 +73,7 @@ export interface Safety {
   readonly violated: readonly string[];
   /** The violated checks that a client, or a consumer of a changefeed's target, can notice. */
   readonly noticed: readonly string[];
-  /** The commands that gave up a guarantee before a check was first violated. They excuse nothing. Absent when there are none. */
+  /** The commands that gave up a guarantee before the first violation. The violation still fails the run. Absent if there are none. */
   readonly possibleCauses?: readonly CausingCommand[];
 }
 
@@ -82,7 +82,7 @@ export function isInconclusive({ notJudged }: Outcome): boolean {
   return notJudged.some(({ why }) => why === 'idle' || why === 'memory');
 }
 
-/** True if a run passes: no check was violated, and it proves something. With `isStrict`, its result must also be `ok`. */
+/** True if a run passes: no check was violated, and the run is conclusive. With `isStrict`, its result must also be `ok`. */
 export function hasRunPassed(outcome: Outcome, isStrict = false): boolean {
   return isStrict ? outcome.result === 'ok' : !hasBrokenGuarantee(outcome) && !isInconclusive(outcome);
 }

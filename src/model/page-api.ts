@@ -8,10 +8,10 @@ import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 import type { TriesComparison } from './tries.ts';
 
-/** The times are as for `seek`. */
+/** The argument of `raftide.tries`. Its times take the same forms as that of `seek`. */
 export interface WantedTries {
   readonly at: string | number;
-  /** By default, the remedies that fit what waits at `at`. */
+  /** The remedies to compare, each written as for `--try`. Without it, Raftide searches for remedies. */
   readonly tries?: readonly string[];
   readonly until?: string | number | null;
 }

@@ -41,7 +41,7 @@ export interface RangeFigures extends TimeRange {
   /** The median and the worst lag of whichever changefeed is furthest behind at each moment, with the wait for its first checkpoint. */
   readonly medianLagMs: number | null;
   readonly worstLagMs: number | null;
-  /** The worst lag as trade-offs and comparisons have it, without a changefeed's usual start. Absent if that makes no difference. */
+  /** The worst lag excluding each changefeed's start-up, as trade-offs and comparisons report it. Absent if equal to `worstLagMs`. */
   readonly worstLagOnceStartedMs?: number;
   /** The median and the worst time span of data that a disaster would have lost. */
   readonly medianAtRiskMs: number | null;

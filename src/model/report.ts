@@ -22,7 +22,7 @@ export interface Report {
   /** The real time that the run took. The caller sets it; the engine has no clock, and gives null. */
   readonly wallMs: number | null;
   readonly fingerprint: string;
-  /** False wherever `run` exits with 1: a check was violated, no check judged the run, or the memory budget stopped it. */
+  /** False whenever `raftide run` exits with 1: a check was violated, no check judged the run, or the memory budget stopped it. */
   readonly ok: boolean;
   /**
    * How the run went: safety, service and delivery. Its `result` also reflects requests that were not served and changes that were not

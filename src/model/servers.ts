@@ -57,7 +57,7 @@ export const SERVER_TRAITS = {
 
 export type ProcessKind = keyof typeof SERVER_TRAITS;
 
-/** True for the servers whose graceful shutdown is modelled, and which therefore take SIGTERM. */
+/** True for the kinds of server whose graceful shutdown on SIGTERM is modelled. */
 export function stopsGracefully(kind: ProcessKind): boolean {
   return kind === 'store' || kind === 'pd' || kind === 'capture';
 }

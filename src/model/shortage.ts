@@ -4,17 +4,20 @@ import type { SimTime } from './time.ts';
 /** A period after the loss of a store in which some upstream Region had fewer voters on running stores than its placement rules ask for. */
 export interface ReplicaShortage {
   readonly since: SimTime;
-  /** When every Region was whole again; null while some are short. */
+  /** When every Region had all its voters again; null while some still lack one. */
   readonly until: SimTime | null;
-  /** How many Regions are short now. */
+  /** How many Regions lack a voter now. */
   readonly regions: number;
-  /** The stores that were stopped when it began. */
+  /** The stores that were stopped when the shortage began. */
   readonly stores: readonly StoreId[];
-  /** True if it ended with those stores still stopped, so that PD's repair ended it. */
+  /** True if the shortage ended while its stores were still stopped, which means that PD replaced their replicas. */
   readonly isRepaired: boolean;
 }
 
-/** Returns the time from the first shortage between `from` and `to` until the last has ended: 0 without one, and null if one lasts at `to`. */
+/**
+ * Returns the time from the start of the first replica shortage between `from` and `to` to the end of the last: 0 if there is none, and
+ * null if one still lasts at `to`.
+ */
 export function timeUntilWholeUs(
   shortages: readonly ReplicaShortage[],
   from: SimTime,

@@ -8,25 +8,25 @@ import type { CancelStatement } from './words/operators.ts';
 import type { PdIdleReason } from './words/pd-idle.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
-/** Several continuations of one run from the same moment, the fork. Each adds some commands, and is called a try. */
+/** The commands of a try. A try is one of several continuations of a run from the same moment, which is called the fork. */
 
 type TimedActions = readonly (Action & { readonly at: SimTime })[];
 
-/** The most tries beside doing nothing. More curves cannot be told apart. */
+/** The most tries that can be compared, besides doing nothing. A chart with more curves would be unreadable. */
 export const TRIES_MAX = 12;
 
-/** Stands for the cluster's writes and reads, where changefeeds and views are named by their ids. No id is empty. */
+/** The id for the cluster's own writes and reads in lists of changefeed and view ids. It cannot collide, since no real id is empty. */
 export const WHOLE_CLUSTER = '';
 
-/** The figures in which a run can stay worse than its reference although nothing is held up. */
+/** The figures in which a recovered run can stay worse than the run without the incident. */
 export const REMAINING_FIGURES = ['latency', 'readLatency', 'crossZoneBytes', 'readBytes'] as const;
-/** A difference from the reference: `a` is the reference's figure, and `b` the try's. */
+/** A figure that stays worse after a recovery: `a` is its value without the incident, and `b` its value in the try. */
 export type RemainingEffect = Effect & { readonly figure: (typeof REMAINING_FIGURES)[number] };
 
-/** What a real cluster pays for a higher limit, and the model does not: the load of scans or of snapshots, or memory. */
+/** A cost of raising a limit that a real cluster pays but the model omits: the load of scans or snapshots, or memory. */
 export type UnmodelledCost = 'scans' | 'snapshots' | 'memory';
 
-/** What a try costs beyond its figures, compared with doing nothing. */
+/** A side effect of a try that doing nothing does not have, such as lost data or a server that stays down. */
 export type Price =
   | { readonly is: 'violated'; readonly checks: readonly string[] }
   | { readonly is: 'lost'; readonly count: number }
@@ -41,7 +41,7 @@ export type Price =
   | { readonly is: 'evicted'; readonly store: StoreId }
   | { readonly is: 'drained'; readonly process: ProcessId }
   | { readonly is: 'leader-rule'; readonly zone: ZoneId; readonly where: 'in' | 'out' }
-  /** The store or capture is a further machine. */
+  /** The try added this store or capture, which takes another machine. */
   | { readonly is: 'added'; readonly process: ProcessId }
   | {
       readonly is: 'setting';
@@ -52,65 +52,65 @@ export type Price =
 
 /** What an operator would do on a real cluster, as lines for a terminal. A line that begins with `#` is a note. */
 export interface Runbook {
-  /** The commands in order, with the waits between them. */
+  /** The remedy's shell commands in order, with the waits between them. */
   readonly steps: readonly string[];
-  /** How to see that they have worked. */
+  /** The commands that show whether the remedy has worked. */
   readonly check: readonly string[];
-  /** How to take them back. */
+  /** The commands that revert the remedy. */
   readonly undo: readonly string[];
 }
 
-/** How far a search for remedies goes: to those that concern a suspect and their pairs, or to all that an operator could do. */
+/** How far a search for remedies goes: only the candidates for a suspected cause and their pairs, or all candidates. */
 export type SearchScope = 'likely' | 'all';
 
-/** What has become of the candidates of a search that are not among its tries. */
+/** Counts the candidates of a search for remedies that its table does not list. */
 export interface SearchCounts {
-  /** Those that help too, but less. */
+  /** How many unlisted candidates help too, but less than the listed ones. */
   readonly weaker: number;
   readonly inVain: number;
   readonly untried: number;
 }
 
-/** How one try went, from the fork on. */
+/** The result of one try (a remedy that was simulated), measured from the fork on. */
 export interface TryResult {
-  /** The try's place in the request, where doing nothing is 0. The remedies that a search has found follow. */
+  /** The try's index in the request, where 0 is doing nothing. Remedies that a search found come after the requested ones. */
   readonly index: number;
   /** The commands that the try adds; none for doing nothing. */
   readonly commands: TimedActions;
-  /** Why it cannot win: it may lose data, the real system has no such command, or it has not beaten waiting in repeats. */
+  /** Why the try may not win: it is an unsafe recovery, the real system has no such command, or its gain vanished in repeats. */
   readonly barred: 'last-resort' | 'no-command' | 'luck' | null;
-  /** The time from the fork until all is usual again and stays so; null if that is not reached. */
+  /** The time from the fork until lag, latency and throughput are normal and stay so; null if that never happens. */
   readonly recoveredAfterMs: number | null;
-  /** The time from the fork until no Region is short of a replica: 0 if none is short from then on, and null if that is not reached. */
+  /** The time from the fork until every Region has all its replicas: 0 if none lacks one, and null if that never happens. */
   readonly wholeAfterMs: number | null;
-  /** The worst lag of the changefeeds and views that are judged; null without one. */
+  /** The worst lag of any changefeed or view that is judged; null if there is none. */
   readonly worstLagMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;
-  /** How it stays worse than the reference after its recovery. */
+  /** The figures in which the try, once recovered, stays worse than the run without the incident. */
   readonly remaining: readonly RemainingEffect[];
-  /** The checks that its run violates, from time 0 on. */
+  /** The ids of the checks that the try's run violates, including before the fork. */
   readonly violated: readonly string[];
-  /** When the memory budget stopped its run; null if it did not. Its figures end there. */
+  /** When the memory budget stopped the try's run, whose figures end there; null if it did not. */
   readonly stoppedAtMs: number | null;
   /** True if the try gains nothing over doing nothing, and does worse in some figure. */
   readonly isWorse: boolean;
   readonly prices: readonly Price[];
-  /** True if one of its commands was refused. Such a try has no command for a real cluster. */
+  /** True if one of the try's commands was refused. Such a try gets no runbook. */
   readonly isRefused: boolean;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: RefusalStatement | CancelStatement | PdIdleReason | null;
-  /** The fingerprint of its run at the end. */
+  /** The fingerprint of the try's run at its end. */
   readonly fingerprint: string;
-  /** What the report plots, in ms or in Regions, at each of its `timesMs`; null where there is none. */
+  /** The try's values of the report's `plotted` figure, in ms or in Regions, at each of `timesMs`; null for a gap. */
   readonly curve: readonly (number | null)[];
 }
 
-/** How the run goes from its incident on, if nothing is done. Times are those of the run, and null for what does not happen. */
+/** The course of an incident in the run without a remedy. Times count from the run's start; null means that it never happened. */
 export interface IncidentHistory {
   /** When the first fault strikes. */
   readonly fromMs: number;
-  /** One is affected if it is down at the fork, or if a fault of its own or of its link makes something wait. */
+  /** All processes. One is affected if it is down at the fork, or if a fault of it or of its link has caused a wait. */
   readonly servers: readonly {
     readonly id: ProcessId;
     readonly zone: ZoneId;
@@ -119,12 +119,12 @@ export interface IncidentHistory {
   /** The first wait of each kind, with the time at which it was noticed. */
   readonly causes: readonly { readonly atMs: number; readonly says: WaitStatement }[];
   readonly servedAgainMs: number | null;
-  /** Equals `fromMs` if nothing is ever unusual. */
+  /** When lag, latency and throughput were back to normal. Equals `fromMs` if they were never abnormal. */
   readonly usualAgainMs: number | null;
   readonly wholeAgainMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;
-  /** The moments of the curves. */
+  /** The times of the points of the curves in `writes` and `lags`. */
   readonly timesMs: readonly number[];
   readonly writes: WorstAndCurve;
   readonly lags: readonly (WorstAndCurve & { readonly id: string })[];
@@ -139,33 +139,33 @@ export interface TriesReport {
   readonly history: IncidentHistory;
   readonly atMs: number;
   readonly untilMs: number;
-  /** What the curves show, and what ranks the tries. It is the `repair` of lost replicas if no try ends the other trouble sooner than waiting. */
+  /** The figure that the tries' curves show. It is `repair`, the Regions that lack a replica, if no try speeds up the recovery itself. */
   readonly plotted: 'lag' | 'latency' | 'repair';
   readonly timesMs: readonly number[];
   /** The tries that have finished, best first. */
   readonly tries: readonly TryResult[];
   /** How many of the first tries share the first place; 0 if none recovers. */
   readonly best: number;
-  /** The changefeeds and views, or `WHOLE_CLUSTER`, that are in trouble in the reference too. What is usual for them is not known. */
+  /** The changefeeds and views, or `WHOLE_CLUSTER`, that are unhealthy even without the incident, and so have no baseline. */
   readonly illWithoutIncident: readonly string[];
-  /** Those of them that are not judged. The others count as usual once nothing holds them up. */
+  /** The ids in `illWithoutIncident` that the ranking ignores. The others count as recovered once nothing blocks them. */
   readonly leftOut: readonly string[];
-  /** True if none recovers, but the first has a gain over doing nothing, and no loss. */
+  /** True if no try recovers, but the best one beats doing nothing in some figure and is worse in none. */
   readonly helpsInPart: boolean;
   /** Null if no remedies were searched for. */
   readonly search: SearchCounts | null;
-  /** The waits that explain the trouble; none if nothing is amiss, or no cause is known. */
+  /** The waits that explain the incident; empty if the run is healthy or no cause is known. */
   readonly causes: readonly WaitStatement[];
   /** What is broken at the end if nothing is done. */
   readonly broken: readonly (FaultStatement | RootCauseStatement)[];
-  /** Why PD neither repairs short Regions nor empties a deleted store if nothing is done; null if it is not stuck. */
+  /** Why PD cannot replace missing replicas or empty a deleted store in the run without a remedy; null if PD is not stuck. */
   readonly repairObstacle: PdIdleReason | null;
   readonly cdcSystem: 'TiCDC' | 'TiKV-CDC';
-  /** What is still stuck at the end: after the try that helps in part, or else after any that stops nothing. */
+  /** The waits that are still stuck at the end of the best try if `helpsInPart`, or else of the tries that stop nothing. */
   readonly lasting: readonly WaitStatement[];
 }
 
-/** The part of the work that is done, from 0 to 1, with the ranking so far; null until doing nothing has finished. */
+/** The progress of a comparison of tries: the fraction done, and the interim report, which is null until doing nothing has been played. */
 export interface TriesProgress {
   readonly done: number;
   readonly report: TriesReport | null;
@@ -178,25 +178,25 @@ export interface TriesComparison extends Pick<
 > {
   /** False if a check is violated in any try, also in doing nothing, or if the memory budget has stopped one. */
   readonly ok: boolean;
-  /** What the reference leaves out. */
+  /** The commands and disabled rules that make up the incident. The baseline run omits them. */
   readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
-  /** Why the run is in trouble, or that no cause is known; '' if nothing is amiss. */
+  /** A sentence on why the run is unhealthy, or that no cause is known; '' if it is healthy. */
   readonly cause: string;
   /** Which try is best and what it costs. */
   readonly verdict: string;
-  /** Best first. Doing nothing is always among them. */
+  /** The tries, best first. Doing nothing is always among them. */
   readonly tries: readonly ComparedTry[];
 }
 
 export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefused' | 'notCarriedOut'> {
   readonly name: string;
-  /** The lines of its runbook's steps; null if Raftide knows no real command for the try, or a command was refused. */
+  /** The try's shell commands for a real cluster; null if Raftide knows none, or if one of the try's commands was refused. */
   readonly realCommand: string | null;
-  /** The lines that show whether it has worked, and those that take it back. */
+  /** The shell commands that show whether the try has worked on a real cluster. `realUndo` has those that revert it. */
   readonly realCheck: string | null;
   readonly realUndo: string | null;
   /** Why one of its commands was refused or has failed; null if none was. */
   readonly notCarriedOut: string | null;
-  /** The link that opens its run, beside the other tries; null if that is too large for a link. */
+  /** A link that opens the try's run with the other tries beside it; null if they are too large for a link. */
   readonly link: string | null;
 }

@@ -312,7 +312,7 @@ function onWaits(draft: Draft, at: SimTime, { key, holderTs }: EventOf<'txn.wait
   timeline.waits = [...timeline.waits, { key, holderTs, from: at, to: null, deadlockAt: null }];
 }
 
-/** A transaction that goes on after a deadlock has repeated its statement, and is no victim. */
+/** Clears the deadlock mark of a transaction's last wait. A transaction that continues has retried its statement, so it was not aborted. */
 function forgetDeadlock(draft: Draft): void {
   if ((draft.timeline.waits.at(-1)?.deadlockAt ?? null) !== null) changeWait(draft, { deadlockAt: null });
 }

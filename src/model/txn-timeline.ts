@@ -74,7 +74,7 @@ export interface TxnWait {
   readonly holderTs: Ts;
   readonly from: SimTime;
   readonly to: SimTime | null;
-  /** When the deadlock detector found that this wait closes a cycle. Null again once the transaction has repeated its statement. */
+  /** When the deadlock detector found that this wait closes a cycle. Reset to null if the transaction retries its statement. */
   readonly deadlockAt: SimTime | null;
 }
 

@@ -5,7 +5,7 @@ import { orThrow } from '../../src/model/arguments.ts';
 import { parseTry } from '../../src/scenario/actions/parse-try.ts';
 import { incidentOn, type IncidentName } from './incidents.ts';
 
-/** Remedies that one figure alone would rank wrongly. */
+/** Compares the remedies `texts` for an incident. `order` lists each remedy's name and whether it recovers, best first. */
 
 async function ranked(name: IncidentName, ...texts: string[]) {
   const { scenario, at } = incidentOn(name);
@@ -75,7 +75,7 @@ test('an earlier repair wins when nothing else differs', async () => {
   const { report, columns } = orThrow(await triesComparison(plan));
   expect(columns).toContain('Whole after');
   expect(report.best).toBe(1);
-  // Store 3 died at 1.5 s. So it is down at once for a limit of 1 s, and at 5.5 s for the story's 4 s. A patrol and a snapshot follow.
+  // Store 3 died at 1.5 s, so PD declares it down at once with a limit of 1 s, and at 5.5 s with the story's 4 s. Repair follows.
   expect(report.tries.map(({ wholeAfterMs }) => Math.floor((wholeAfterMs ?? Infinity) / 750))).toEqual([
     0, 2,
   ]);

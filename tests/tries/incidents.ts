@@ -6,7 +6,7 @@ import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { scaleTimeToTimers, withTimers } from '../../src/scenario/document/with-timers.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 
-/** Five incidents that operators know, each on a small cluster. The trouble begins at 3 s, on fast timers. */
+/** Five common incidents, each on a small cluster with fast timers. Each begins at 3 s. */
 
 const KAFKA = 'kafka://kafka-1:9092/changes?protocol=open-protocol';
 const CLUSTER = {
@@ -45,7 +45,7 @@ const INCIDENTS = {
     fault('slow-disk', { process: 'store-2', addUs: 250_000, io: 'all' }),
   ),
   'dead store': incident('dead-store', 21, 3.6, { commands: [{ at: '3s', do: 'kill', process: 'store-2' }] }),
-  // A new changefeed's long scan holds the only permit of store 1, to which a Region of the old one then moves.
+  // A new changefeed's long scan holds store 1's only scan permit. Then a Region of the old changefeed moves there, and must queue.
   'starved scan': incident(
     'starved-scan',
     18,
@@ -104,13 +104,13 @@ const INCIDENTS = {
 
 export type IncidentName = keyof typeof INCIDENTS;
 
-/** Returns an incident, and the moment at which somebody looks at it. */
+/** Returns an incident's scenario on the given timers, and the time at which remedies are tried. */
 export function incidentOn(
   name: IncidentName,
   timers: TimerPreset = 'watchable',
 ): { scenario: ScenarioDoc; at: number } {
   const { scenario, at } = INCIDENTS[name];
-  // A scan's speed is no timer, so on production timers it would be over before anyone looks.
+  // Production timers do not slow a scan down, so lower its speed, or it would finish before the remedies are tried.
   const slowerScan = name === 'starved scan' && timers === 'real' ? ['config.cdc.scanBytesPerS=2000'] : [];
   return {
     scenario: changedScenario(withTimers(scenario, timers), [], slowerScan),

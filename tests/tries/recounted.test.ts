@@ -15,7 +15,7 @@ import { withLightLoad } from '../light.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 
-/** Holds the figures of random tries against each try's own run from time 0, and against its trace. */
+/** Checks the figures of random tries against a replay of each from time 0, and against a recount of its trace. */
 
 const MS = 1_000;
 const SAMPLE_US = 100 * MS;
@@ -81,7 +81,7 @@ test.each(CASES)(
         ...(end < disasterAt && { failedWrites: countWrites(writes, at, end, waitsUs).failed }),
       });
       if (result.recoveredAfterMs === null) continue;
-      // From its recovery on, no write waits for an election, and the lag stays usual.
+      // After the reported recovery, no write may wait as long as an election takes, and the lag must stay normal.
       const from = at + result.recoveredAfterMs * MS;
       const slowest = Math.max(
         0,
@@ -91,7 +91,7 @@ test.each(CASES)(
         expect(slowest, where).toBeLessThan(electionUs);
       const id = scenario.cluster.changefeeds[0]?.id;
       if (id === undefined || end >= disasterAt) continue;
-      // Compare would find no difference in the worst lag. Samples can miss the very peak of either run.
+      // The worst lag must be within 500 ms of the baseline's, plus two sample intervals, since sampling can miss either run's peak.
       reference ??= playedReference(scenario, until);
       const usualUs = recountWorstLagUs(reference, id, Math.max(0, from - 3 * electionUs), end);
       expect(recountWorstLagUs(records, id, from, end), where).toBeLessThan(

@@ -11,7 +11,7 @@ import { withLightLoad } from '../light.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 
-/** "Nothing is amiss" is said of every run without an incident, and of none with a lasting one that Compare finds. */
+/** Tests that "Nothing is amiss" is reported for every run without an incident, and never for one with a lasting incident. */
 
 const ALL_CLEAR = /^Nothing is amiss/;
 const CASES = (TEST_ALL ? RUN_KINDS : partOf(RUN_KINDS)).flatMap((kind) =>
@@ -20,7 +20,7 @@ const CASES = (TEST_ALL ? RUN_KINDS : partOf(RUN_KINDS)).flatMap((kind) =>
 
 const HARMLESS = ['put key=harmless value=1', 'setLoad times=1', 'reroll salt=5'];
 
-/** Each incident lasts until somebody ends it. */
+/** Returns the commands of random incidents that never heal by themselves. */
 function lastingIncidents({ cluster }: ScenarioDoc, rng: Rng): string[][] {
   const [first, ...others] = cluster.azs.map(({ id }) => id);
   const addUs = rng.between(2_000, 30_000);

@@ -11,7 +11,7 @@ import { decodeLink } from '../../src/scenario/link/codec.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { incidentOn, type IncidentName } from './incidents.ts';
 
-/** What would help? The winners are those that operators use. */
+/** Tests that the search for remedies picks the ones that operators use in practice. */
 
 const MS = 1_000;
 const WINNERS: Record<IncidentName, RegExp> = {

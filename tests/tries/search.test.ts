@@ -13,7 +13,7 @@ import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { drawsOf, partOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 
-/** The search for remedies, on incidents for which no table of causes had an answer. */
+/** Tests the search for remedies on incidents whose remedy does not follow directly from the root cause. */
 
 const S = 1_000_000;
 const RAW = { kind: 'mixed', id: 'load', threads: 3, keys: 48, thinkUs: '300ms', endAtUs: '1h' };
@@ -136,7 +136,7 @@ test.each(partOf(RUN_KINDS, 6))(
   },
 );
 
-/** Each begins at 2 s, and the script ends it after `forMs`. */
+/** Returns the commands of a random fault that begins at 2 s and is healed 0.1 to 1.2 s later. */
 function passingFault(rng: Rng): string[] {
   const store = `store-${1 + rng.below(3)}`;
   const endAt = `${2_000 + rng.between(100, 1_200)}ms`;

@@ -13,18 +13,18 @@ import { pdSettingCandidates, storeSettingCandidates } from './setting-candidate
 import { BACKLOG, REPAIR } from './suspects.ts';
 
 /**
- * What an operator could do with a cluster as it is now. No candidate mends the fault itself: none heals a link, wakes a frozen process,
- * starts a server that has no power, or lowers the load.
+ * A possible remedy: actions that an operator could take on the cluster now. No candidate removes the fault itself: none heals a link,
+ * wakes a frozen process, starts a server that has no power, or lowers the load.
  */
 
 export interface Candidate {
-  /** A number between two actions is a wait, in election timeouts. */
+  /** The candidate's actions in order. A number between two actions is a delay, in election timeouts. */
   readonly steps: readonly (Action | number)[];
-  /** The processes, changefeeds, zones and kinds of causes that it acts on. They decide only how early it is tried. */
+  /** The processes, changefeeds, zones and root causes that the candidate addresses. The search plays it early if one is a suspect. */
   readonly about: readonly string[];
-  /** True if it ends something that is in force, such as an eviction, a pause or a server that is down. */
+  /** True if the candidate reverts something that is in force: it ends an eviction, resumes a changefeed or restarts a server. */
   readonly lifts?: true;
-  /** True if it shows only after a timer of PD or of the owner, so that its first seconds say nothing. */
+  /** True if the candidate takes effect only after a timer of PD or of the TiCDC owner, so its run must not be abandoned early. */
   readonly isSlow?: true;
 }
 
@@ -37,7 +37,7 @@ const DEFAULT_WORKERS = 16;
 
 interface Cluster {
   readonly run: Run;
-  /** The processes that an operator runs: all but the application and the tools. */
+  /** The processes that an operator can act on: all but the clients and the recovery tools. */
   readonly servers: readonly Process[];
   readonly stores: readonly { readonly store: number; readonly process: Process }[];
   readonly changefeeds: readonly string[];
@@ -48,7 +48,7 @@ const one = (action: Action, ...about: string[]): Candidate => ({ steps: [action
 const lift = (...steps: Action[]): Candidate[] =>
   steps.length === 0 ? [] : [{ steps, about: [], lifts: true }];
 
-/** The candidates of each kind of action. Of those with the same suspect, the earlier ones are tried first. */
+/** Lists the candidate remedies of each kind of action. Among candidates for the same suspect, the order here is the order of play. */
 const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate[] } = {
   restart: ({ run, servers, isPossible }) =>
     lift(
@@ -90,7 +90,7 @@ const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate
       .filter((changefeed) => !isPossible({ do: 'resumeChangefeed', changefeed }))
       .flatMap((changefeed, age) => [
         { steps: whilePaused(changefeed), about: [changefeed, 'cause.error', 'cause.sink-backoff'] },
-        // A newer changefeed can make way for an older one, with which it competes for the stores' scans and memory.
+        // Pausing a newer changefeed can help an older one, since they compete for the stores' scan slots and memory.
         ...(age === 0
           ? []
           : [
@@ -144,13 +144,13 @@ const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate
       ...one({ do: 'addCapture', az }, ...(i === 0 ? BACKLOG : [])),
       isSlow: true,
     })),
-  // A deleted store is gone for good, so this is only for one that can never start again.
+  // Deleting a store cannot be undone, so it is offered only for a store that has lost its disk.
   deleteStore: (cluster) =>
     cluster.stores
       .filter(({ store }) => lostStoresOf(cluster).includes(store))
       .map(({ store, process }) => {
         const deletion = { do: 'deleteStore', store } as const;
-        // PD deletes no store that the Regions need for their count of replicas, so its successor must join first.
+        // PD refuses to delete a store if too few would remain for the replica count, so a replacement must join first.
         const before = cluster.isPossible(deletion)
           ? []
           : [{ do: 'addStore', az: process.zone } as const, HANDOVER];
@@ -188,7 +188,7 @@ function isUp({ process }: Cluster['stores'][number]): boolean {
   return process.health === 'up';
 }
 
-/** Returns the zones of some processes, but for those without power. */
+/** Returns the zones in which at least one of `processes` has power. */
 function zonesOf(processes: readonly Process[]): ZoneId[] {
   return [...new Set(processes.filter(({ isPoweredOff }) => !isPoweredOff).map(({ zone }) => zone))];
 }
@@ -204,12 +204,15 @@ function whilePaused(changefeed: string, ...actions: Action[]): Candidate['steps
   ];
 }
 
-/** A real server needs power and its disk to start, although a simulated one starts on a disk that hangs. */
+/** True if a real server could start now. It needs power and a working disk, although a simulated one also starts on a hung disk. */
 function canStart({ id, isPoweredOff }: Process, { world }: Run): boolean {
   return !isPoweredOff && world.conditions.disk(id) !== null;
 }
 
-/** A restarted server can walk back into its fault. So one whose work others take over is also tried as staying down. */
+/**
+ * Returns the candidates that stop a server: with a restart, and also without one if others can take over its work, since a restarted
+ * server may run into the same fault again.
+ */
 function stopsOf(how: 'terminate' | 'kill', server: Process, run: Run): Candidate[] {
   const { id, kind } = server;
   const stop = { do: how, process: id };

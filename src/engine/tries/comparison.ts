@@ -15,9 +15,9 @@ type Work<T> = Generator<SimTime, T>;
 
 const SALTS = Array.from({ length: RUN_PAIRS_TO_CONFIRM - 1 }, (_, i) => i + 1);
 
-/** Plays the tries of one fork up to one time, ranks them as they finish, and makes sure that the winner has not just been lucky. */
+/** Plays and ranks the tries (alternative remedies) of one fork, and repeats the winner with other random numbers to rule out luck. */
 export class Comparison {
-  /** How many runs are still to be played, as far as that is known. It moves the progress bar, and nothing else. */
+  /** An estimate of how many runs remain to be played. Only the progress bar uses it. */
   runsAhead = 0;
   private runsDone = 0;
   private done = 0;
@@ -33,14 +33,14 @@ export class Comparison {
     return must(this.readyJudge, 'a judge');
   }
 
-  /** Plays the reference, doing nothing and each try. With `search`, it then looks for remedies, and adds those that matter. */
+  /** Plays the run without the incident, the run without a remedy, and each try. With `search`, it also searches for remedies. */
   *run(request: Pick<TriesRequest, 'tries' | 'search'>): Generator<TriesProgress, TriesReport> {
     const { at } = this.fork;
     const work = this.compare(request);
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) return step.value;
       const runUs = this.until - at;
-      // The first run is the reference, and only the time before it is the common beginning.
+      // The time before the fork counts as progress only in the first run, since the later runs share it.
       const now = this.runsDone === 0 ? step.value : Math.max(at, step.value);
       const totalUs = at + (this.runsDone + this.runsAhead + SALTS.length) * runUs;
       this.done = Math.max(this.done, Math.min(0.99, (this.runsDone * runUs + now) / totalUs));
@@ -52,25 +52,25 @@ export class Comparison {
     return this.judge.judged(yield* this.counted(this.fork.play(commands, this.until, draw)));
   }
 
-  /** Like `play`, but gives up with null once the try has only repeated the run in which nothing is done. */
+  /** Like `play`, but stops early and returns null if the try's commands have made no difference to writes or lag. */
   *playUnlessIdle(commands: Commands): Work<JudgedTry | null> {
     const { fork, until, judge } = this;
     const played = yield* this.counted(fork.playUnless(commands, until, (run) => judge.repeatsWaiting(run)));
     return played && judge.judged(played);
   }
 
-  /** Makes a ranking the answer so far. `tries` begins with doing nothing. */
+  /** Ranks `tries` as the interim report for progress updates. The first of them must be doing nothing. */
   show(tries: readonly JudgedTry[], search: SearchCounts | null = null): void {
     this.report = this.judge.report(tries, new Set(), search);
   }
 
-  /** True if a try also gains over each of its rivals when all later random numbers are drawn anew. */
+  /** True if a try still beats each rival when both are repeated with other random numbers from the fork on. */
   *holdsInRepeats(each: JudgedTry, rivals: readonly JudgedTry[]): Work<boolean> {
     for (const salt of SALTS) {
       const draw: Draw = { salt, from: 'fork' };
       const repeated = yield* this.play(each.commands, draw);
       for (const rival of rivals) {
-        // No other draw ends a wait that needs somebody to act.
+        // A rival that is stuck until an operator acts would be stuck with any random numbers, so it is not repeated.
         const isHopeless = rival.recoveredAfterMs === null && rival.needsAction;
         const other = isHopeless ? rival : yield* this.play(rival.commands, draw);
         if (!gainsOver(repeated, other, this.judge.electionMs)) return false;
@@ -104,12 +104,12 @@ export class Comparison {
     const result = yield* work;
     this.runsDone++;
     this.runsAhead = Math.max(0, this.runsAhead - 1);
-    // A run that was played before yields nothing, and the caller must still get its turn.
+    // A cached run yields nothing, so yield once here to let the caller report progress or cancel.
     yield this.fork.at;
     return result;
   }
 
-  /** Bars each winner that does not beat waiting in repeats too, until one does, or waiting is as good as any. */
+  /** Marks the winner as `barred: 'luck'` if it does not beat doing nothing in repeats, and then checks the next winner likewise. */
   private *withLuckMarked(tries: readonly JudgedTry[]): Work<readonly JudgedTry[]> {
     const nothing = must(tries[0], 'doing nothing');
     const { order, best } = rankTries(tries, this.judge.electionMs);
@@ -120,8 +120,8 @@ export class Comparison {
   }
 
   /**
-   * Returns each try whose place behind the winner may rest on an election timeout, unless the lead recurs with other timeouts. Those that
-   * run at the fork were drawn before it, so these repeats begin with the incident.
+   * Returns the tries that tie with the winner because its lead vanishes with other random election timeouts. The timeouts that are pending
+   * at the fork were drawn before it, so these repeats start at the incident.
    */
   private *tiesOf(tries: readonly JudgedTry[]): Work<Set<JudgedTry>> {
     const { electionMs } = this.judge;
@@ -143,7 +143,7 @@ export class Comparison {
   }
 }
 
-/** About how many candidates a search plays. It stands in for their count until that is known. */
+/** The typical number of runs in a search for remedies. The progress bar assumes it until the real number is known. */
 const RUNS_OF_A_SEARCH = 6;
 
 /** Plays and ranks tries without pausing. Fails if the cluster cannot be built. */

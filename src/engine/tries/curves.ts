@@ -5,7 +5,7 @@ import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 
 const POINTS_MAX = 400;
 
-/** Returns evenly spaced moments of samples, from about `from` up to `to`. */
+/** Returns the times of a curve's points: evenly spaced from about `from` to `to`, each at the time of a health sample. */
 export function curveTimes(from: SimTime, to: SimTime): SimTime[] {
   const stepUs = Math.max(1, Math.ceil((to - from) / POINTS_MAX / SAMPLE_INTERVAL_US)) * SAMPLE_INTERVAL_US;
   const first = Math.max(1, Math.ceil(from / stepUs));
@@ -15,7 +15,7 @@ export function curveTimes(from: SimTime, to: SimTime): SimTime[] {
   );
 }
 
-/** Returns for each of `times` the highest value of the samples since the time before. */
+/** Downsamples health samples to a curve: each point is the highest value since the previous one of `times`. */
 export function curveOf(
   samples: readonly HealthSample[],
   times: readonly SimTime[],

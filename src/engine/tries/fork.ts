@@ -15,18 +15,18 @@ import { Reference } from './reference.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** How often the causes are noted in the election timeout before a fork. */
+/** How many times the root causes of waits are sampled during the last election timeout before the fork. */
 const WAIT_SAMPLES = 10;
 /**
- * Each run of a fork gets this share of the memory budget. Four are alive at once: before the incident, at the fork, the reference and a
- * try. They share the records of their common past.
+ * The share of the memory budget that each run of a fork gets. Four runs are alive at once (before the incident, at the fork, without the
+ * incident, and one try), but they share the records of their common past.
  */
 export const MEMORY_SHARE = 0.4;
 
-/** A try is checked for having changed nothing this many election timeouts after its last command. */
+/** How long after a try's last command, in election timeouts, the search checks whether the try has had any effect. */
 const IDLE_ELECTIONS = 2;
 
-/** The random numbers of a try: those of the run itself for salt 0, and otherwise new ones from the fork or the incident on. */
+/** Selects a try's random numbers. Salt 0 keeps the original run's; any other salt reseeds them at the fork or at the incident. */
 export interface Draw {
   readonly salt: number;
   readonly from: 'fork' | 'incident';
@@ -37,19 +37,19 @@ export const SAME_DRAW: Draw = { salt: 0, from: 'fork' };
 type ForkRequest = Pick<TriesRequest, 'scenario' | 'at' | 'toggled'>;
 
 /**
- * A run that is played once up to a moment, and then continued in several ways. It keeps what each continuation gave, so that one more try
- * costs only its own.
+ * A run that is played once up to a moment, and then continued with different commands. Each continuation is called a try. Results are
+ * cached, so adding a try does not replay the others.
  */
 export class Fork {
-  /** When the incident's first command is given, or else the time of the fork. */
+  /** The time of the incident's first command, or the time of the fork if there is no incident. */
   readonly incidentAt: SimTime;
   readonly at: SimTime;
   /** The incident's commands up to the fork. */
   readonly incident: Commands;
-  /** The run just before `incidentAt`. The reference begins there, and so does a try that is repeated with other random timeouts. */
+  /** A copy of the run just before `incidentAt`. The run without the incident starts from it, as do repeats with other timeouts. */
   private beforeIncident: RecordedRun | null = null;
   private reference: { readonly until: SimTime; readonly played: Reference } | null = null;
-  /** What has waited just before the fork, newest first. */
+  /** The waits, with their root causes, that were sampled in the last election timeout before the fork, newest first. */
   readonly waits: WaiterWithCause[] = [];
   private samplesLeft = WAIT_SAMPLES;
   private readonly played = new Map<string, PlayedTry>();
@@ -64,14 +64,14 @@ export class Fork {
     this.incidentAt = this.incident[0]?.at ?? at;
   }
 
-  /** Fails if the cluster cannot be built. */
+  /** Creates a fork without playing it. Returns an error if the scenario's cluster cannot be built. */
   static of(request: ForkRequest, memoryBytes: number = LIMITS.memoryBytes): Result<Fork> {
     const endless = scenarioOfTry({ ...request, until: LIMITS.untilUs }, []);
     const run = startRun(endless, false, MEMORY_SHARE * memoryBytes);
     return run.ok ? ok(new Fork(new RecordedRun(run.value), request)) : run;
   }
 
-  /** Plays the common beginning, unless that is done. Causes come and go, so it notes those of several moments before the fork. */
+  /** Plays the run up to the fork, unless it is there already. Waits can be brief, so it samples them several times on the way. */
   *reach(): Generator<SimTime, void> {
     const { start, at } = this;
     if (this.beforeIncident === null) {
@@ -93,17 +93,17 @@ export class Fork {
     return this.start.run.world.now >= this.at;
   }
 
-  /** Returns the commands that the run in which nothing is done has refused. Play that run first. */
+  /** Returns the scenario's commands that were refused in the run without a remedy, which must have been played up to `until`. */
   refusalsUntil(until: SimTime): PlayedTry['refusals'] {
     return must(this.played.get(keyOf([], until, SAME_DRAW)), 'a try that was played').refusals;
   }
 
-  /** Plays one try, unless that is done. Play the reference first. */
+  /** Plays the run on from the fork with `commands` added, or returns the cached result. Call `playReference` first. */
   *play(commands: Commands, until: SimTime, draw: Draw): Generator<SimTime, PlayedTry> {
     return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
   }
 
-  /** Like `play`, but asks `isIdle` about the try soon after its last command, and gives up with null if so. */
+  /** Like `play`, but calls `isIdle` shortly after the try's last command, and abandons the try with null if it returns true. */
   *playUnless(
     commands: Commands,
     until: SimTime,
@@ -137,7 +137,7 @@ export class Fork {
     this.reference = null;
     const { scenario, toggled } = this.request;
     const document = referenceOf(scenarioOfTry({ ...this.request, until }, []), toggled);
-    // A rule that is switched off acts from time 0 on.
+    // A disabled safety rule is part of the incident from time 0 on, so the run without the incident must then start from scratch.
     const recorded = scenario.rules.off.length === 0 ? this.fromIncident(document) : this.startAnew(document);
     yield* this.playToFork(recorded);
     yield* recorded.playTo(until);
@@ -164,7 +164,10 @@ export class Fork {
     return new RecordedRun(run.value);
   }
 
-  /** A run drains only after its last command. So if the beginning has been idle, a try's later command changes it, and it is played anew. */
+  /**
+   * True if a try can continue from the run at the fork. A run winds down only after its last command, so if it has already been idle, a
+   * try with a later command would have had a different past, and must be played from time 0.
+   */
   private sharesBeginning(scenario: ScenarioDoc): boolean {
     const { run } = this.start;
     const [last, lastOfTry] = [lastCommandAt(run.scenario), lastCommandAt(scenario)];

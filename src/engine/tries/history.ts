@@ -14,7 +14,7 @@ const CAUSES_MAX = 8;
 
 const inMs = (us: number | null | undefined) => (typeof us === 'number' ? us / US_PER_MS : null);
 
-/** Returns how the run in which nothing is done goes from its incident on. `times` are the moments of its curves. */
+/** Returns the incident's timeline, figures and curves in the run without a remedy. `times` are the times of the curves' points. */
 export function historyOf(
   fork: Fork,
   untouched: PlayedTry,
@@ -57,7 +57,7 @@ export function historyOf(
   };
 }
 
-/** Many Regions wait for the same kind of reason, such as an election, and one of them stands for all. */
+/** Returns the first wait for each kind of waiter and cause, so that many Regions waiting for elections are listed once. */
 function firstOfEachKind(waits: readonly NoticedWait[]): NoticedWait[] {
   const known = waits.filter(
     ({ what, cause }) => what[0] !== 'waiter.command' && cause.says[0] !== 'cause.unknown',

@@ -28,7 +28,7 @@ const CAUSES_MAX = 2;
 
 export type JudgedTry = PlayedTry & Contender;
 
-/** Judges the tries of one fork by the run without the incident, and by the run in which nothing is done. */
+/** Measures the tries of one fork against two baselines: the run without the incident, and the run with it but without a remedy. */
 export class TriesJudge {
   readonly electionMs: number;
   private readonly criteria: RecoveryCriteria;
@@ -58,8 +58,8 @@ export class TriesJudge {
   }
 
   /**
-   * Nothing counts as a recovery that breaks a further guarantee, loses changes or sheds load, or whose run was cut short. Only what a
-   * disaster has taken is past saving, and only an unsafe recovery is meant to lose writes.
+   * Adds a try's side effects and recovery time. A try does not count as recovered if it violates a further check, sheds load, runs out of
+   * memory or loses data. Data loss is accepted only after a disaster or from an unsafe recovery.
    */
   judged(played: PlayedTry): JudgedTry {
     const { at, start } = this.fork;
@@ -83,7 +83,7 @@ export class TriesJudge {
     };
   }
 
-  /** True if a try is in trouble, and its writes and lags so far are exactly those of the run in which nothing is done. */
+  /** True if a try is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
   repeatsWaiting({ health: { samples } }: RecordedRun): boolean {
     const { at } = this.fork;
     const signsOf = (sample?: HealthSample) =>
@@ -95,7 +95,7 @@ export class TriesJudge {
     return isSame && ((lagAt ?? serviceAt) !== null || (samples.at(-1)?.shortRegions ?? 0) > 0);
   }
 
-  /** Ranks the tries that have been played, of which the first is doing nothing. Those in `tied` share the first place. */
+  /** Ranks the played tries into a report. The first of `played` must be doing nothing. Those in `tied` share the first place. */
   report(
     played: readonly JudgedTry[],
     tied: ReadonlySet<JudgedTry>,
@@ -154,14 +154,14 @@ export class TriesJudge {
     };
   }
 
-  /** Returns the highest of the lags that are judged. A changefeed that a try has created is not among them. */
+  /** Returns the highest of `lags`, ignoring changefeeds that are excluded from judging or that a try has created. */
   private worstJudged(lags: ReadonlyMap<string, number | null>): number | null {
     const isJudged = (id: string) =>
       this.untouched.worstLagsMs.has(id) && !this.criteria.leftOut.includes(id);
     return maxIgnoringNulls([...lags].map(([id, lag]) => (isJudged(id) ? lag : null)));
   }
 
-  /** Returns what stays unusual for longer if nothing is done; if neither does, in the first try in which one does. */
+  /** Returns whether lag or write latency stays abnormal for longer, in the first of `played` in which either is abnormal. */
   private whatSuffers(played: readonly PlayedTry[]): 'lag' | 'latency' {
     const trouble = played
       .map(({ samples }) => lastTroubleOf(samples, this.fork.at, this.criteria))
@@ -171,8 +171,8 @@ export class TriesJudge {
 }
 
 /**
- * Returns what is stuck or waits for somebody at the end of some tries. One failure can hide another, which shows only in a try that has mended the
- * first. But a try that has only moved a trouble to another server has found nothing new, so that is named as it is if nothing is done.
+ * Returns the waits that are stuck or need an operator at the end of `tries`. Mending one failure can reveal a second, which is then
+ * reported. If a try has only moved a wait to another server, the wait is reported as in the run without a remedy.
  */
 function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]): WaitStatement[] {
   const waitsIn = ({ outcome }: PlayedTry) =>
@@ -190,14 +190,14 @@ function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]): WaitSt
   return distinct(tries.flatMap(waitsIn).map(asUntouched)).slice(0, LASTING_MAX).map(describeWait);
 }
 
-/** Returns the waits that explain a trouble best: those that need somebody to act, if there are any. */
+/** Returns the waits to report as the incident's causes: those that need an operator, or else the first with a known cause. */
 function causesOf(waits: readonly WaiterWithCause[]): WaitStatement[] {
   const known = distinct(waits.filter(({ cause }) => cause.says[0] !== 'cause.unknown'));
   const lasting = known.filter(({ cause }) => waitNeedsUserAction(cause));
   return (lasting.length > 0 ? lasting.slice(0, CAUSES_MAX) : known.slice(0, 1)).map(describeWait);
 }
 
-/** Returns the first wait for each fault, and for each culprit of a kind. So one transaction is named once, however many keys it has locked. */
+/** Keeps one wait for each fault or culprit, so that a transaction is named once, however many keys it has locked. */
 function distinct(waits: readonly WaiterWithCause[]): WaiterWithCause[] {
   const keyOf = ({ cause: { fault, says } }: WaiterWithCause) => fault ?? says.slice(0, 2).join();
   return [...Map.groupBy(waits, keyOf).values()].flatMap((same) => same.slice(0, 1));

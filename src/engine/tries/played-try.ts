@@ -25,21 +25,21 @@ export interface PlayedTry extends Pick<
   readonly samples: readonly HealthSample[];
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
   readonly outcome: Outcome;
-  /** The first wait of each root cause after the fork. */
+  /** The first wait that was noticed after the fork for each root cause. */
   readonly waits: readonly NoticedWait[];
-  /** True if something still waits for somebody to act at the end. */
+  /** True if the try ends with a wait that only an operator can resolve. */
   readonly needsAction: boolean;
   /** The faults that are in force at the end, and the servers that are down or frozen. */
   readonly broken: TriesReport['broken'];
-  /** Why PD neither repairs the Regions that are short at the end, nor empties a deleted store; null if it is not stuck. */
+  /** Why PD, at the end of the try, cannot replace missing replicas or empty a deleted store; null if PD is not stuck. */
   readonly repairObstacle: TriesReport['repairObstacle'];
   readonly end: EndState;
-  /** All commands that its run has refused, also those of the scenario. */
+  /** All commands that the try's run refused, including the scenario's own. */
   readonly refusals: RecordedRun['run']['schedule']['refusals'];
-  /** True if its run has refused one of the try's own commands, or would refuse it from a user. */
+  /** True if one of the try's own commands was refused, or would be refused if a user gave it on the page. */
   readonly isRefused: boolean;
   readonly hasTimedOut: boolean;
-  /** True if the run has ended because its work was done. */
+  /** True if the try's run ended because its workload was finished, and not at the time limit. */
   readonly isAtRest: boolean;
 }
 
@@ -57,7 +57,7 @@ export function playedTryOf(
   const outcome = recorded.outcome();
   const isOwn = (index: number | null) => own.some((command) => command === scenario.commands[index ?? -1]);
   const failure = outcome.notCarriedOut.find(({ command, state }) => state === 'failed' && isOwn(command));
-  // A refusal's id is `c` and the place of its command, counted from 1.
+  // A refusal's id is `c` followed by its command's 1-based index, as in `c3`.
   const refusal = [...schedule.refusals, ...schedule.discouraged].find(({ id }) =>
     isOwn(Number(id.slice(1)) - 1),
   );
@@ -84,7 +84,10 @@ export function playedTryOf(
   };
 }
 
-/** After a disaster the upstream cluster is not repaired, so its Regions do not count. */
+/**
+ * Returns the time from `from` until every Region has all its replicas again; null if that never happens. It is 0 after a disaster, since
+ * the upstream cluster is then not repaired.
+ */
 function wholeAfterMsOf({ schedule, watch }: RecordedRun['run'], from: SimTime): number | null {
   const last = watch.shortages.at(-1);
   if (last === undefined || schedule.lost) return 0;
@@ -99,7 +102,7 @@ function brokenIn({ world, schedule }: RecordedRun['run']): TriesReport['broken'
   return [...schedule.faults.map(({ says }) => says), ...stopped];
 }
 
-/** PD accepts an eviction even if no other replica can lead. Returns that reason, if a try has evicted a store in vain. */
+/** Returns PD's reason if a try evicts a store's leaders but no other replica can lead; else null. PD accepts such an eviction. */
 function whyEvictionIsStuck(own: readonly ScenarioCommand[], { world }: RecordedRun['run']) {
   if (!own.some((command) => command.do === 'evictLeader' && command.state !== 'off')) return null;
   const reasons = pdOf(world).state.idle(world.now);

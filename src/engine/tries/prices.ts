@@ -15,7 +15,7 @@ import { sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 
-/** A try's prices are read from the state in which it leaves the cluster, so a refused or reverted command has none. */
+/** The prices (side effects) of a try. They are read from the cluster's final state, so a refused or reverted command has none. */
 
 /** What raising each of these settings costs on a real cluster, but not in the model. */
 const UNMODELLED: Partial<Record<StoreOption | PdOption, UnmodelledCost>> = {
@@ -31,15 +31,15 @@ const UNMODELLED: Partial<Record<StoreOption | PdOption, UnmodelledCost>> = {
 
 interface SettingInForce {
   readonly name: StoreOption | PdOption;
-  /** The store that has this value; null for a setting of PD. */
+  /** The store on which the setting has this value; null for a setting of PD. */
   readonly store: number | null;
   readonly value: number;
   readonly text: string;
 }
 
-/** The state in which a run leaves its cluster, as far as an operator would have to care. */
+/** The parts of a cluster's state at the end of a run from which a try's side effects are derived. */
 export interface EndState {
-  /** Everything that would be a price if doing nothing did not leave it too. */
+  /** Lasting conditions, such as an evicted store. Each is a side effect of the try unless the run without a remedy has it too. */
   readonly standing: readonly Price[];
   readonly settings: readonly SettingInForce[];
   readonly violated: readonly string[];
@@ -96,7 +96,7 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
   };
 }
 
-/** Returns what a try costs that doing nothing does not, the gravest first. */
+/** Returns a try's side effects, the most serious first: how its end state differs from that of the run without a remedy. */
 export function pricesOf(own: EndState, untouched: EndState): Price[] {
   const checks = own.violated.filter((id) => !untouched.violated.includes(id));
   const lost = own.lost - untouched.lost;

@@ -1,25 +1,25 @@
 import type { Action } from '../../model/command.ts';
 import type { Price, TryResult } from '../../model/tries.ts';
 
-/** The order of tries. All limits are in election timeouts. */
+/** Ranks tries (alternative remedies). The thresholds below are in election timeouts, unless they say otherwise. */
 
-/** Recoveries this close are a tie. */
+/** Two tries whose recovery times differ by at most this many election timeouts are tied. */
 const TIE = 0.5;
-/** A try that is without service for this much longer than another that recovers comes after it, however soon it recovers. */
+/** A try whose outage is this many election timeouts longer than another recovering try's ranks below it, even if it recovers sooner. */
 const OUTAGE = 0.5;
-/** Times without service this close are the same. */
+/** Two outages whose lengths differ by at most this many election timeouts count as equal. */
 const SAME_OUTAGE = 0.2;
-/** An election takes one to two timeouts, and twice that after a split vote. So a lead this small may be luck. */
+/** A lead of up to this many election timeouts may be luck: an election takes one to two, and twice that after a split vote. */
 const LUCK = 2;
-/** Slowdowns that differ by no more than this are the same. It is a ratio, and no time. */
+/** Two tries whose slowdown factors (see `slowdownOf`) differ by at most this much count as equally fast. */
 const SAME_SLOWDOWN = 0.1;
 
-/** A stop or a restart comes after a gentler try that is at most this much slower, and a kill after such a stop. */
+/** A try that stops or kills a process ranks below a gentler one that recovers at most this many election timeouts later. */
 const ABOUT_AS_FAST = 2;
-/** That does not hold if the gentler try leaves writes or reads this many times as slow. */
+/** A gentler try loses its precedence over a stop if it leaves writes or reads more than this many times as slow. */
 const SLOWDOWN_WORTH_A_STOP = 2;
 
-/** How a try ends a process, if it does, the gentlest first. */
+/** The ways in which a try can end a process, the gentlest first. */
 const FORCES = ['none', 'stop', 'kill'] as const;
 type Force = (typeof FORCES)[number];
 
@@ -28,7 +28,7 @@ export function forceOf(commands: readonly Action[]): Force {
   return commands.some((command) => ['terminate', 'rollingRestart'].includes(command.do)) ? 'stop' : 'none';
 }
 
-/** How much a try asks of the cluster, the least first. */
+/** How disruptive a try is, in rising order. Among tied tries, the least disruptive ranks first. */
 const HARSHNESS = { nothing: 0, move: 1, pause: 2, restart: 3, stop: 4, loss: 5 };
 const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
   ...{ evicted: HARSHNESS.move, drained: HARSHNESS.move, 'leader-rule': HARSHNESS.move },
@@ -38,7 +38,7 @@ const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
   ...{ 'given-up': HARSHNESS.loss, lost: HARSHNESS.loss, violated: HARSHNESS.loss },
 };
 
-/** True if a price stops nothing and loses nothing. */
+/** True if a try's side effect stops no server or changefeed, sheds no load and loses no data. */
 export function isMild({ is }: Price): boolean {
   return HARSHNESS_OF_PRICE[is] <= HARSHNESS.move;
 }
@@ -47,15 +47,15 @@ export interface Contender extends Pick<
   TryResult,
   'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining' | 'barred'
 > {
-  /** True if something still waits for somebody to act at its end. */
+  /** True if the try ends with a wait that only an operator can resolve. */
   readonly needsAction: boolean;
-  /** Null for doing nothing. */
+  /** The roughest way in which the try ends a process; null for the try without commands. */
   readonly force: Force | null;
 }
 
 /**
- * Orders tries, best first. The first of `tries` is doing nothing. `best` is how many share the first place: those close to the fastest, and
- * those that `isTied` adds. A barred try follows the others that recover if it does so too, and otherwise all others.
+ * Orders tries, best first. The first of `tries` must be doing nothing. `best` is how many share the first place, including those that
+ * `isTied` adds. A barred try, which may not win, ranks after the unbarred ones that recover, or last if it does not recover.
  */
 export function rankTries<T extends Contender>(
   tries: readonly T[],
@@ -89,7 +89,7 @@ function orderOf<T extends Contender>(
   let best = 0;
   while (order.length < tries.length) {
     const unplaced = tries.filter((each) => !order.includes(each));
-    // A try that is worse than doing nothing gets no place before doing nothing has one.
+    // A try that is worse than doing nothing must rank below doing nothing.
     const allowed = unplaced.filter(
       (each) => nothing === undefined || order.includes(nothing) || !losesTo(each, nothing, electionMs),
     );
@@ -116,14 +116,17 @@ function orderOf<T extends Contender>(
   return { order, best };
 }
 
-/** Returns the tries that come next: those that recover first at the least outage, or else those that do the least harm and lag least. The repair of lost replicas breaks a tie, and then the slowdown that remains. */
+/**
+ * Returns the best of `tries`: those that recover soonest with the shortest outage or, if none recovers, those with the least harm and lag.
+ * Ties are broken by the time to replace lost replicas, and then by the remaining slowdown.
+ */
 function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number): readonly T[] {
   const near = (some: readonly T[], valueOf: (each: T) => number, margin: number) => {
     const least = Math.min(...some.map(valueOf));
     return some.filter((each) => valueOf(each) <= least + margin);
   };
   const recovering = near(tries, ({ recoveredAfterMs }) => Number(recoveredAfterMs === null), 0);
-  // A try that does not recover must not lead because it has removed what would lag.
+  // If no try recovers, prefer the harmless ones. Otherwise removing a changefeed would win, since it leaves no lag.
   const harmless =
     recovering[0]?.recoveredAfterMs !== null
       ? recovering
@@ -159,7 +162,7 @@ function harshnessOf({ force, prices }: Contender): number {
   return Math.max(force === 'none' ? HARSHNESS.move : HARSHNESS.restart, ...ofPrices);
 }
 
-/** True if a try does worse than another in its time, its repair, its service, its lag, its speed or its safety, and better in none. A mixed result is no loss. */
+/** True if `each` is worse than `other` in recovery time, repair time, outage, lag, latency or safety, and better in none of them. */
 export function losesTo(each: Contender, other: Contender, electionMs: number): boolean {
   const beats = (a: Contender, b: Contender) =>
     isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs) ||
@@ -174,7 +177,7 @@ export function losesTo(each: Contender, other: Contender, electionMs: number): 
   return beats(other, each) && !beats(each, other);
 }
 
-/** True if a try ends a process more roughly than another that recovers about as fast, and with no longer outage. */
+/** True if `each` must rank below `gentler`: it ends a process more roughly, without a clearly faster recovery or shorter outage. */
 function givesWayTo(each: Contender, gentler: Contender, electionMs: number): boolean {
   const keepsUp = (ownMs: number | null, otherMs: number | null) =>
     (ownMs ?? Infinity) <= (otherMs ?? Infinity) + ABOUT_AS_FAST * electionMs;
@@ -190,13 +193,13 @@ function givesWayTo(each: Contender, gentler: Contender, electionMs: number): bo
   );
 }
 
-/** True if a try alone would take the first place from a rival, were neither of them barred. */
+/** True if `each` clearly outranks `rival` when only these two are ranked, whether or not either is barred from winning. */
 export function gainsOver(each: Contender, rival: Contender, electionMs: number): boolean {
   const { order, best } = orderOf([rival, each], electionMs, () => false, rival);
   return best === 1 && order[0] === each;
 }
 
-/** False if not even a try that cures everything at once, with this force, would gain over `each`. */
+/** True if an ideal try that recovers at once, using `force`, would outrank `each`. If not, the search can skip such tries. */
 export function canBeBeaten(each: Contender, force: Force, electionMs: number): boolean {
   const perfect: Contender = {
     ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0 },
@@ -210,7 +213,7 @@ export function isAhead(winnerMs: number | null, otherMs: number | null, electio
   return winnerMs !== null && (otherMs ?? Infinity) > winnerMs + TIE * electionMs;
 }
 
-/** True if only its time puts `other` behind `winner`, and by no more than another draw of the election timeouts could change. */
+/** True if `other` ranks below `winner` only by recovery time, and by so little that other random election timeouts could reverse it. */
 export function isWithinLuck(winner: Contender, other: Contender, electionMs: number): boolean {
   const leadMs = (other.recoveredAfterMs ?? Infinity) - (winner.recoveredAfterMs ?? Infinity);
   return (

@@ -15,14 +15,14 @@ export interface NoticedWait extends WaiterWithCause {
   readonly atMs: number;
 }
 
-/** A run with its checks, its meter and its health, which can be forked as a whole. */
+/** A run together with its checks, meter and health samples, so that all four can be copied at once. */
 export class RecordedRun {
   readonly analysis: RunAnalysis;
   readonly meter: RunMeter;
   readonly health: HealthLog;
   /** True if an election timeout, which is random, has expired since the run started or was forked. */
   hasTimedOut = false;
-  /** Measures the readers from the moment of `watchClosely` on; null before that, and without readers. */
+  /** Measures the read workloads since `watchClosely` was called; null before that, or if the scenario has none. */
   reads: ReadsMeter | null = null;
   /** For each kind of waiter, the first wait of each root cause since `watchCauses` or `watchClosely`. */
   readonly waits: NoticedWait[] = [];
@@ -54,19 +54,19 @@ export class RecordedRun {
     run.onSampled = () => this.health.sample(run);
   }
 
-  /** Returns a copy that goes on with another document. Its meter counts writes from here on. */
+  /** Returns a copy of the run that continues with `scenario`. The copy's meter counts writes from now on. */
   fork(scenario: ScenarioDoc): RecordedRun {
     return new RecordedRun(Object.assign(this.run.clone(), { scenario }), this);
   }
 
-  /** From now on, also measures the readers, and notes in each sample what waits. Only the time after the fork needs that. */
+  /** Starts to measure reads, and to record the current waits in each health sample. That is costly, and only needed after the fork. */
   watchClosely(): void {
     const { run } = this;
     if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);
     run.onSampled = () => this.health.sample(run, () => this.outcomeWithWaitsNoted());
   }
 
-  /** From now on, notes what waits twice in each election timeout. The samples stay as they are. */
+  /** Starts to add the current waits to `waits` twice per election timeout, without storing them in the health samples. */
   watchCauses(): void {
     const { run } = this;
     let dueAt = 0;

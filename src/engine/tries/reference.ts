@@ -9,15 +9,15 @@ import type { HealthSample } from '../outcome/health.ts';
 import { lastTroubleOf, usualOf, type RecoveryCriteria, type Usual } from '../outcome/recovered.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
-/** A difference remains only if it shows in most of this many parts of the time. That guards against chance, as Compare's repeated pairs do. */
+/** The time after a recovery is cut into this many parts. A slowdown counts only if at least half of them show it, to rule out chance. */
 const PARTS = 3;
-/** A part with fewer writes can neither confirm a difference nor refute it. */
+/** The fewest writes that a part of the time (see `PARTS`) needs in order to confirm or refute a slowdown. */
 const PART_WRITES_MIN = 10;
 
-/** The run without the incident, played as far as the tries. It says what is usual after the fork. */
+/** The same run without its incident. It is the baseline that defines normal lag, latency and throughput for the tries. */
 export class Reference {
   private readonly usual: readonly Usual[];
-  /** The changefeeds and views, or `WHOLE_CLUSTER`, that are in trouble here too. */
+  /** The ids of the changefeeds and views, or `WHOLE_CLUSTER`, that are unhealthy even without the incident. */
   readonly ill: readonly string[];
 
   constructor(
@@ -35,8 +35,9 @@ export class Reference {
   }
 
   /**
-   * Returns what counts as usual, given the run in which nothing is done. What is ill here too is left out if anything else suffers, and so
-   * is a changefeed that began after another ill one: pausing a new changefeed is a fair remedy for an older one, but not for itself.
+   * Returns the criteria for a recovery, given the samples of the run without a remedy. Subjects that are unhealthy even without the
+   * incident are ignored if anything else suffers. Otherwise only the oldest of them are judged, so that pausing a new changefeed can count
+   * as a remedy for an older one.
    */
   criteriaFor(untouched: readonly HealthSample[]): RecoveryCriteria {
     const { ill } = this;
@@ -49,8 +50,8 @@ export class Reference {
   }
 
   /**
-   * Returns how a run stays worse than this one after its last trouble, by Compare's own rules. Such a difference holds nothing up, as when
-   * leaders have moved further from the clients. A reference that is ill itself is no measure of that.
+   * Returns the figures in which `other`, once recovered, stays worse than the run without the incident: slower writes, for example, after
+   * leaders have moved away from the clients. Returns none if the run without the incident is unhealthy too.
    */
   remainingIn(other: RecordedRun): RemainingEffect[] {
     const { recorded, at } = this;
@@ -67,7 +68,7 @@ export class Reference {
         ExperimentFigures,
       ];
     const [usual, own] = figuresOf(from, to);
-    // The readers are measured only from the fork on, so an outage after it would distort their means.
+    // The means of the reads cover all time since the fork, so they are compared only if there was no outage in it.
     const [a, b] = from > at ? [usual, own] : [withReaders(usual, recorded), withReaders(own, other)];
     const edgeOf = (part: number) => from + Math.floor(((to - from) * part) / PARTS);
     const ofParts = Array.from({ length: PARTS }, (_, part) => figuresOf(edgeOf(part), edgeOf(part + 1)))

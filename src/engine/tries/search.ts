@@ -10,7 +10,7 @@ import type { JudgedTry } from './judge.ts';
 import { canBeBeaten, forceOf, gainsOver, isMild, losesTo, rankTries } from './rank.ts';
 import { suspectsOf } from './suspects.ts';
 
-/** The search for remedies. It plays the candidates that concern a suspect, then pairs of them, and on request all the others. */
+/** Searches for remedies. It plays the candidates that address a suspected cause, then pairs of them, and on request all others. */
 
 const CURES_SHOWN = 4;
 const PARTIAL_CURES_SHOWN = 2;
@@ -19,11 +19,11 @@ const PAIRS_MAX = 12;
 type Work<T> = Generator<SimTime, T>;
 
 interface Plan extends Candidate {
-  /** The two candidates that a pair consists of. */
+  /** If the plan is a pair of candidates, those two. */
   readonly parts?: readonly Plan[];
 }
 
-/** Returns the remedies that matter, and what became of the others. `given` are the tries that are shown anyway, doing nothing first. */
+/** Returns the best remedies found, and counts of the rest. `given` are the tries that are listed anyway, doing nothing first. */
 export function* searchRemedies(
   comparison: Comparison,
   given: readonly JudgedTry[],
@@ -126,14 +126,17 @@ class Search {
     yield* this.confirmLeader();
   }
 
-  /** Repeats the leading plan, and the next if that was lucky. A pair must also beat its parts again. */
+  /**
+   * Confirms the best plan by repeating it with other random numbers. If it fails to beat doing nothing, or a pair fails to beat its parts,
+   * it is discarded and the next best is checked.
+   */
   private *confirmLeader(): Work<void> {
     const { comparison, results, nothing } = this;
     const [leader] = this.ranked([...results.keys()]);
     const plan = [...results.keys()].find((each) => results.get(each) === leader);
     if (leader?.barred !== null || plan === undefined || !gainsOver(leader, nothing, this.electionMs)) return;
     if (yield* comparison.holdsInRepeats(leader, [nothing, ...this.partsOf(plan)])) {
-      // A part that was stopped early has no row yet.
+      // The table shows both parts of a winning pair, so finish any part whose run was abandoned early.
       for (const part of plan.parts ?? [])
         results.set(part, results.get(part) ?? (yield* comparison.play(this.commandsOf(part))));
       return;
@@ -173,7 +176,7 @@ class Search {
     return parts.flatMap((part) => this.results.get(part) ?? []);
   }
 
-  /** True if a plan is a cure, or eases the trouble and stops nothing for it. */
+  /** True if a plan clearly outranks doing nothing, or improves an unrecovered cluster without stopping anything. */
   private helps(plan: Plan): boolean {
     const { nothing, electionMs } = this;
     const result = this.results.get(plan) ?? null;

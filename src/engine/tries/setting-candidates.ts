@@ -20,11 +20,11 @@ import { storeIds, storeOf } from '../servers/stores.ts';
 import type { Candidate } from './candidates.ts';
 import { REPAIR } from './suspects.ts';
 
-/** The candidates that change a setting: one step up, one step down, and back to the document's value if a command has changed it. */
+/** The factor by which a candidate remedy raises or lowers a setting. */
 
 const STEP_FACTOR = 8;
 
-/** The causes for which raising a limit is a likely remedy. */
+/** For each limit, the root causes of waits that raising it is likely to relieve. */
 const LIMIT_BEHIND: Partial<Record<StoreOption | PdOption, readonly string[]>> = {
   'cdc.incremental-scan-speed-limit': ['cause.scan', 'cause.scan-queued'],
   'cdc.incremental-scan-concurrency': ['cause.scan-queued'],
@@ -49,7 +49,7 @@ export function storeSettingCandidates({ world, scenario }: Run): Candidate[] {
 
 export function pdSettingCandidates({ world, scenario, watch }: Run): Candidate[] {
   const config = { ...scenario.config.pd, ...pdOf(world).state.changedSettings() };
-  // Fewer replicas would end every shortage without repairing anything.
+  // Lowering `max-replicas` would make Regions count as fully replicated without repairing any.
   return PD_OPTIONS.filter((name) => name !== 'max-replicas').flatMap((name) => {
     const isTime = pdOptionTimeBounds(name) !== null;
     const valueIn = (each: typeof config) =>
@@ -62,7 +62,7 @@ export function pdSettingCandidates({ world, scenario, watch }: Run): Candidate[
     const down = Math.ceil(now / STEP_FACTOR);
     const values = { now, original: valueIn(scenario.config.pd), up: Math.max(1, STEP_FACTOR * now), down };
     if (name !== 'max-store-down-time') return stepsOf(values, set, name);
-    // An eighth of PD's half hour would still outlast the tries. PD notices a silent store after two election timeouts.
+    // An eighth of the default 30 minutes would outlast the run, so try two election timeouts, after which PD notices a silent store.
     const soonest = Math.min(now, 2 * watch.thresholds.electionUs);
     return stepsOf({ ...values, down: soonest }, set, name, [REPAIR]);
   });

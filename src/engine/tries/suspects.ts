@@ -2,13 +2,13 @@ import { rootCausesOf, type WaiterWithCause } from '../../model/cause.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 
-/** The suspect that stands for Regions that are short of a replica. */
+/** The name in a list of suspects (see `suspectsOf`) for Regions that lack a replica. */
 export const REPAIR = 'repair';
 
-/** The causes for which a sink needs more capacity. */
+/** The root causes which mean that a sink is too slow for its load. */
 export const BACKLOG = ['cause.backlog', 'cause.sink-too-slow'];
 
-/** What goes wrong if nothing is done. */
+/** What goes wrong in the run without a remedy. */
 export interface Symptoms {
   /** The waits just before the fork, newest first, and then those after it. */
   readonly waits: readonly WaiterWithCause[];
@@ -16,7 +16,10 @@ export interface Symptoms {
   readonly isShortOfReplicas: boolean;
 }
 
-/** Returns what is likely to be behind a trouble, the likeliest first: the causes of its waits with their processes, then what the incident has touched. */
+/**
+ * Returns the likely culprits of an incident, the likeliest first: the root causes of its waits and their processes, then the targets of
+ * its commands. The search for remedies starts with these.
+ */
 export function suspectsOf(
   { waits, lags, isShortOfReplicas }: Symptoms,
   incident: readonly ScenarioCommand[],

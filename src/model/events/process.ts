@@ -16,7 +16,7 @@ export type ProcessEvent =
   | { kind: 'process.crashed'; process: ProcessId; panic?: string; isGraceful?: true }
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
-  /** A running store took a new value, in µs, in bytes or as a count, for one of its settings. */
+  /** A setting of a running store was changed. The values are in µs, in bytes or a count, as the setting requires. */
   | { kind: 'store.configured'; store: StoreId; name: StoreOption; value: number; was: number }
   | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: MessageLossReason }
   /** A message is held up in the network. It arrives after `net.resumed`, or is dropped when its connection ends. */

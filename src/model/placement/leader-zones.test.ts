@@ -4,7 +4,7 @@ import { withLeaderZones } from './leader-zones.ts';
 import type { PlacementRule } from './rules.ts';
 import { defaultRule, limitedToZone } from './rules.ts';
 
-/** `zones` has one letter for each store. */
+/** Applies a leader zone to `given`, and returns the resulting rules as text. Each letter of `zones` is one store's zone. */
 function rewritten(given: readonly PlacementRule[], zones: string, zone: string, where: LeaderZone['where']) {
   const stores = zones.split('').map((each) => ({ labels: { zone: each } }));
   const { rules, obstacle } = withLeaderZones(given, [{ zone, where }], stores);

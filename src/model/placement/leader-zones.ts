@@ -5,7 +5,7 @@ import { labelOf, meetsConstraints } from './labels.ts';
 import type { PlacementRule } from './rules.ts';
 import { evenShareOf, leaderZoneRules, limitedToZone } from './rules.ts';
 
-/** Rewrites placement rules so that leaders stay in a zone or out of one. The number of replicas stays the same. */
+/** A zone that leaders must stay in, or out of. It is enforced by rewriting placement rules, with the same number of replicas. */
 
 export interface LeaderZone {
   readonly zone: ZoneId;
@@ -38,7 +38,10 @@ export function changedLeaderZones(
     : [...others.filter((each) => each.where === 'out'), { zone, where }];
 }
 
-/** Rewrites the rules of one key range for each zone in turn, and skips those that `stores` cannot serve. `obstacle` is that of the first skipped. */
+/**
+ * Rewrites a key range's placement rules for each leader zone in turn. A zone whose rules `stores` cannot satisfy is skipped, and
+ * `obstacle` says why the first such zone was.
+ */
 export function withLeaderZones(
   given: Rules,
   zones: readonly LeaderZone[],
@@ -54,7 +57,7 @@ export function withLeaderZones(
   return { rules, obstacle };
 }
 
-/** Takes the leader's replica from a rule that has replicas in the zone. */
+/** Rewrites `given` to keep leaders in `zone`, by splitting a leader rule off a rule that has replicas there. */
 function keptIn(given: Rules, zone: ZoneId, stores: readonly Labelled[]): Rules | LeaderZoneObstacle {
   const rules = withoutLeaderRule(given);
   const [source] = (['voter', 'follower'] as const).flatMap((role) =>
@@ -64,7 +67,7 @@ function keptIn(given: Rules, zone: ZoneId, stores: readonly Labelled[]): Rules 
   return [...leaderZoneRules(zone, source, stores), ...rules.filter((rule) => rule !== source)];
 }
 
-/** Makes followers of the replicas in the zone. */
+/** Rewrites `given` to keep leaders out of `zone`, by giving its replicas the role `follower`. */
 function keptOut(given: Rules, zone: ZoneId, stores: readonly Labelled[]): Rules | LeaderZoneObstacle {
   if (!stores.some((store) => labelOf(store, 'zone') === zone)) return 'no-store';
   const leadsThere = (rule: PlacementRule) => mayLead(rule) && matchesIn(rule, zone, stores);
@@ -80,8 +83,8 @@ function splitOffFollowers(rule: PlacementRule, zone: ZoneId, stores: readonly L
   const voters = limitedToZone(rule, 'notIn', zone);
   if (!stores.some((store) => meetsConstraints(store, voters.constraints))) return [followers];
   const share = evenShareOf(zone, rule, stores, 'last');
-  // With more zones than replicas, only some Regions have a replica in the zone. A follower that may be anywhere spares them all a move,
-  // but would escape an isolation level, which holds within one rule.
+  // With more zones than replicas, only some Regions have a replica in this zone. A follower rule without a zone constraint avoids moving
+  // replicas, but cannot be used with an isolation level, which PD enforces only within one rule.
   const isAnywhere = share === 0 && rule.count > 1 && (rule.isolationLevel ?? '') === '';
   const count = isAnywhere ? 1 : share;
   return [
@@ -90,7 +93,7 @@ function splitOffFollowers(rule: PlacementRule, zone: ZoneId, stores: readonly L
   ].filter((each) => each.count > 0);
 }
 
-/** Gives the leader rule's replica to the voter rule for the same stores, or else makes it a voter. */
+/** Removes the leader rule. Its replica joins the voter rule with the same constraints, or else becomes a voter rule of its own. */
 function withoutLeaderRule(rules: Rules): Rules {
   const leader = rules.find(({ role }) => role === 'leader');
   if (leader === undefined) return rules;

@@ -89,7 +89,7 @@ export function leaderZoneRules(
   return rules.filter(({ count }) => count > 0);
 }
 
-/** Returns how many of a rule's replicas a zone gets if they are dealt out to the zones in turn, and this one comes first or last. */
+/** Returns how many of a rule's replicas `zone` gets when they are assigned to zones round-robin, with `zone` first or last. */
 export function evenShareOf(
   zone: string,
   rule: PlacementRule,
@@ -108,7 +108,7 @@ export function evenShareOf(
   return share;
 }
 
-/** Returns a rule that also asks for stores in a zone, or outside it. */
+/** Returns `rule` with an added label constraint: its stores must be in `zone`, or outside it. */
 export function limitedToZone(rule: PlacementRule, op: 'in' | 'notIn', zone: string) {
   return { ...rule, constraints: [...(rule.constraints ?? []), { key: 'zone', op, values: [zone] }] };
 }

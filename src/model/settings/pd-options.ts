@@ -38,7 +38,7 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 
-/** Writes the least and the greatest value that an operator may give an option. In a document only, `max-replicas` may also be 0. */
+/** Returns the range that an operator may set a PD option to, as text. A scenario document may also set `max-replicas` to 0. */
 export function pdOptionRange(option: PdOption): readonly [min: string, max: string] {
   const [setting, unit] = OPTIONS[option];
   const { kind } = PD_SETTINGS[setting];
@@ -54,7 +54,7 @@ export function pdOptionTimeBounds(option: PdOption): { readonly min: number; re
   return kind.type === 'time' ? kind : null;
 }
 
-/** Returns the path of an option's setting in a document. */
+/** Returns the path of a PD option's setting in a scenario document. */
 export function pdOptionPath(option: PdOption): string {
   return `config.pd.${OPTIONS[option][0]}`;
 }
@@ -63,7 +63,7 @@ export function pdOptionIn(config: PdConfig, option: PdOption): number {
   return config[OPTIONS[option][0]];
 }
 
-/** Writes an option's value in `config` as `pdConfig` takes it. A size is rounded up to whole MiB. */
+/** Formats a PD option's value in `config` as the `pdConfig` action takes it. A size is rounded up to whole MiB. */
 export function pdOptionText(option: PdOption, config: PdConfig): string {
   const [setting, unit] = OPTIONS[option];
   const value = config[setting];

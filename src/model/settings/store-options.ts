@@ -10,7 +10,7 @@ type NumberSetting = {
   }[keyof SystemConfig[G]];
 }[keyof SystemConfig];
 
-/** How a value is written. A `speed` is a size per second, and 0 lifts its limit. */
+/** The unit of a store option's value. A `speed` is a size per second, where 0 means unlimited. */
 export type StoreOptionUnit = 'count' | 'duration' | 'size' | 'speed';
 
 /** The settings that `SET CONFIG tikv` changes at run time, by TiKV's names (tikv: src/config/mod.rs). */
@@ -76,11 +76,11 @@ function parseValue(unit: StoreOptionUnit, text: string): number | null {
   if (unit === 'duration') return /\p{L}$/u.test(text) ? parseDuration(text) : null;
   const [, number, prefix] = /^(\d+(?:\.\d+)?) ?(?:([KMGT])(?:I?B)?|B?)$/.exec(text.toUpperCase()) ?? [];
   const bytes = Number(number) * (SIZE_UNITS.find(([each]) => each === prefix)?.[1] ?? 1);
-  // A fraction of a byte must not be rounded down to 0, which lifts a limit.
+  // Reject a fraction of a byte: it would be rounded down to 0, which means unlimited.
   return bytes === 0 || bytes >= 1 ? Math.floor(bytes) : null;
 }
 
-/** Writes a value so that `readStoreOption` reads it back exactly. */
+/** Formats a store option's value so that `readStoreOption` parses it back exactly. */
 export function storeOptionText(option: StoreOption, value: number): string {
   const { unit } = storeOptionSpec(option);
   if (unit === 'count') return String(value);

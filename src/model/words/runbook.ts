@@ -1,4 +1,4 @@
-/** The English of a runbook: its headings, and the notes between its commands. */
+/** The English strings of a runbook: its headings, and the notes between its commands. */
 export const runbookWordsEn = {
   headings: { steps: 'Do this:', check: 'See that it worked:', undo: 'Take it back:' },
   wait: (time: string) => `Wait ${time}.`,

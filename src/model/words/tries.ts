@@ -19,7 +19,7 @@ const usualAfter = (ms: number) =>
 const beFor = (subjects: readonly string[]) => (subjects.length === 1 ? 'is' : 'are');
 const LISTED_MAX = 3;
 
-/** The English of the verdict on some tries, for the page and the command line. */
+/** The English strings of the verdict on a comparison of remedies, shared by the page and the command line. */
 export const triesWordsEn = {
   nothing: 'Do nothing',
   quote: (name: string) => `“${name}”`,
@@ -169,7 +169,7 @@ function unmodelledOf({ prices }: TryResult, words: TriesWords): string[] {
   return [...new Set(costs)].map((cost) => words.unmodelled[cost]);
 }
 
-/** What a verdict is written from. `nameOf` gives the quoted name of a try. */
+/** The inputs of the verdict's sentences. `untouched` is doing nothing, and `nameOf` returns a try's name in quotes. */
 interface Verdict {
   readonly report: TriesReport;
   readonly untouched: TryResult;
@@ -178,7 +178,7 @@ interface Verdict {
   readonly nameOf: (result: TryResult) => string;
 }
 
-/** Says what is broken or unknown, then which try is best and what it costs. `nameOfTry` names a try other than doing nothing. */
+/** Returns the verdict on a comparison of remedies: what is broken or unknown, then which try is best and what it costs. */
 export function describeTries(
   report: TriesReport,
   nameOfTry: (index: number) => string,
@@ -199,7 +199,7 @@ export function describeTries(
 
 type Tell = (statement: Statement) => string;
 
-/** Says why the run is in trouble, unless the verdict does so; '' if nothing is amiss. `tell` writes a statement, a wait as a sentence. */
+/** Returns the sentences on an incident's causes that the verdict does not already contain; '' if the run is healthy. */
 export function describeCause(report: TriesReport, words: TriesWords, tell: Tell): string {
   const untouched = report.tries.find(({ index }) => index === 0);
   if (untouched === undefined || untouched.stoppedAtMs !== null) return '';
@@ -225,7 +225,7 @@ function neededOf({ tries, best, lasting, broken }: TriesReport, words: TriesWor
   return broken.length === 0 ? [] : [words.broken(broken.map((each) => tell(each)))];
 }
 
-/** Returns the sentences on the tries that would be better than the winner, but must not win. */
+/** Returns the sentences on tries that would outrank the winner but are barred from winning. */
 function barredOf({ report, winner, words, nameOf }: Verdict): string[] {
   const isBetter = ({ recoveredAfterMs, wholeAfterMs }: TryResult) =>
     recoveredAfterMs !== null &&
@@ -237,7 +237,7 @@ function barredOf({ report, winner, words, nameOf }: Verdict): string[] {
   });
 }
 
-/** Returns the sentences on violations, on runs that were cut short, and on a reference that is ill too. */
+/** Returns the verdict's caveats: violated checks, runs that ran out of memory, and a baseline that is unhealthy too. */
 function caveatsOf({ report, untouched, words, nameOf }: Verdict): string[] {
   const { tries, illWithoutIncident, leftOut } = report;
   const harmful = tries.filter(({ prices }) => prices.some(({ is }) => is === 'violated'));
@@ -293,7 +293,7 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
   return [first, ...costsOf(verdict), ...waiting];
 }
 
-/** False for a run that was cut short, which says nothing about the rest of the time. */
+/** True if a try was played to its end, and not stopped by the memory budget. */
 function isWhole({ stoppedAtMs }: TryResult): boolean {
   return stoppedAtMs === null;
 }
@@ -311,10 +311,10 @@ function noCureOf({
   ];
 }
 
-/** Two runs differ in their time without service by about this share through chance alone, such as when a client retries. */
+/** The fraction by which two runs' outages differ through chance alone, such as the timing of a client's retries. */
 const OUTAGE_NOISE = 0.05;
 
-/** Returns the sentences on what the winner costs, in the model and outside it. */
+/** Returns the sentences on the winning try's costs, both simulated and those that only a real cluster pays. */
 function costsOf({ winner, untouched, words }: Verdict): string[] {
   const outageMs = winner.withoutServiceMs - untouched.withoutServiceMs;
   const failures = winner.failedWrites - untouched.failedWrites;
@@ -337,12 +337,12 @@ function hasShortage(report: TriesReport | null): boolean {
   return report?.tries.some(({ wholeAfterMs }) => wholeAfterMs !== 0) === true;
 }
 
-/** Returns the headings of the table. It has the time of a repair only if some try was short of a replica. */
+/** Returns the column headings of the table of tries. The repair time is included only if some try lacked a replica. */
 export function columnsOfTries(report: TriesReport | null, { columns }: TriesWords): string[] {
   return Object.values(columns).filter((title) => title !== columns.whole || hasShortage(report));
 }
 
-/** Returns a try's cells of the table, from its recovery to its price. `tell` puts the engine's reason into words. */
+/** Returns a try's cells in the table of tries, from its recovery time to its side effects. `tell` formats a reason from the engine. */
 export function cellsOfTry(
   result: TryResult,
   report: TriesReport,

@@ -12,7 +12,7 @@ export interface ClusterCounts {
   readonly hasAffected: boolean;
 }
 
-/** The English of an incident's write-up. */
+/** The English strings of an incident's write-up. */
 export const writeUpWordsEn = {
   title: (incident: string) => `Incident: ${incident}`,
   noIncident: 'No incident',

@@ -1,4 +1,4 @@
-/** The parts of a write-up, which `html.ts` and `markdown.ts` each print in their own way. All strings are plain text. */
+/** One block of an incident's write-up, which `html.ts` and `markdown.ts` render. All strings are plain text. */
 export type Block =
   | { readonly is: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
   | { readonly is: 'paragraph' | 'code'; readonly text: string }
@@ -14,6 +14,6 @@ export interface ZoneBox {
 
 export interface TableRow {
   readonly cells: readonly string[];
-  /** Evenly spaced values, as shares of the curve's height; null where there is none. Only HTML draws them. */
+  /** The row's sparkline: evenly spaced values from 0 to 1, with null for a gap. Only the HTML format draws it. */
   readonly curve?: readonly (number | null)[];
 }

@@ -1,7 +1,7 @@
 import { escapeHtml } from '../../base/text.ts';
 import type { Block, TableRow, ZoneBox } from './blocks.ts';
 
-/** All styles are inline, since an editor that the page is pasted into drops style sheets. */
+/** The write-up's CSS. It is set inline, since editors drop style sheets from pasted HTML. */
 const STYLES = {
   body: 'font:15px/1.5 system-ui,sans-serif;max-width:820px;margin:32px auto;padding:0 16px;color:#1d2733;background:#fff;overflow-wrap:break-word',
   title: 'font-size:26px;line-height:1.2',

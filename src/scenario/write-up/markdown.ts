@@ -5,7 +5,7 @@ export function blocksAsMarkdown(blocks: readonly Block[]): string {
   return `${blocks.map(markdownOf).join('\n\n')}\n`;
 }
 
-/** Keeps a name from becoming markup, a link or a further cell. */
+/** Escapes text so that Markdown does not read it as markup, a link or a table's cell border. */
 function plain(text: string): string {
   return text.replaceAll(/[\\`*_[\]<>|~&#]/g, '\\$&').replaceAll('\n', ' ');
 }

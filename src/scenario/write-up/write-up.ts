@@ -14,12 +14,12 @@ import type { Block } from './blocks.ts';
 import { blocksAsHtml } from './html.ts';
 import { blocksAsMarkdown } from './markdown.ts';
 
-/** The write-up of an incident, for a postmortem. Its times count from the first fault. */
+/** The formats in which an incident's write-up for a postmortem can be saved. */
 
 export const WRITE_UP_FORMATS = ['html', 'markdown'] as const;
 export type WriteUpFormat = (typeof WRITE_UP_FORMATS)[number];
 
-/** The page and the command line each bring their own language, and their own names for things. */
+/** The input of a write-up. The page and the command line each supply their own language and display names. */
 export interface WriteUpSource extends Pick<TriesRequest, 'scenario' | 'toggled'> {
   readonly report: TriesReport;
   readonly link: string | null;
@@ -29,7 +29,7 @@ export interface WriteUpSource extends Pick<TriesRequest, 'scenario' | 'toggled'
   readonly nameOfTry: (index: number) => string;
   readonly nameOfCommand: (command: ScenarioCommand) => string;
   readonly nameOfZone: (id: string) => string;
-  /** Gives the servers and zones in one of Raftide's own texts the names that the reader knows. */
+  /** Replaces the ids of servers and zones in a text with their display names. */
   readonly withNames: (text: string) => string;
 }
 
@@ -124,7 +124,7 @@ function timelineOf({ scenario, report, words: { writeUp }, tell, nameOfCommand 
   return { is: 'table', heads: writeUp.timelineHeads, rows };
 }
 
-/** Returns a curve's values as shares of `top`. */
+/** Scales a curve so that `top` becomes 1. */
 function sharesOf(curve: Curve, top: number): Curve {
   return curve.map((value) => value && value / top);
 }
@@ -147,7 +147,7 @@ function impactOf({ report: { history, untilMs }, words: { writeUp } }: WriteUpS
   return rows.length === 0 ? [] : [{ is: 'table', heads, rows }];
 }
 
-/** Returns a report whose times of recovery and repair count from the first fault, and not from the remedies. */
+/** Shifts a report's recovery and repair times so that they count from the first fault instead of from the remedies. */
 function countedFromFault(report: TriesReport): TriesReport {
   const waitedMs = report.atMs - report.history.fromMs;
   const isInTrouble = report.tries.some(
@@ -155,7 +155,7 @@ function countedFromFault(report: TriesReport): TriesReport {
   );
   const shifted = ({ recoveredAfterMs, wholeAfterMs, ...rest }: TryResult): TryResult => ({
     ...rest,
-    // Outside any trouble, 0 means that none begins.
+    // If the run is healthy even without a remedy, 0 means that there was nothing to recover from, and stays 0.
     recoveredAfterMs:
       recoveredAfterMs === 0 && isInTrouble ? waitedMs : recoveredAfterMs && recoveredAfterMs + waitedMs,
     wholeAfterMs: wholeAfterMs && wholeAfterMs + waitedMs,

@@ -34,8 +34,8 @@ export const eventLogLinesEn: LogLinesFor<TraceKind> = {
 };
 
 /**
- * True for a kind of event that has no log line yet, because somebody is trying out a design. Nothing tells which of these events matter,
- * so the page shows them all.
+ * True for an event kind that has no log line yet, as while a design is being prototyped. The page lists all such events, since it cannot
+ * tell which of them matter.
  */
 export function isNewEventKind(kind: string): boolean {
   return !Object.hasOwn(eventLogLinesEn, kind);
