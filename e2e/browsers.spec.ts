@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
 import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
 import { isWhatIf, tabOf } from '../src/ui/base/tool-keys.ts';
-import { dockStringsEn as words } from '../src/ui/strings/en/dock.ts';
+import * as words from '../src/ui/strings/en/dock.ts';
 import { partOf } from '../tests/matrix.ts';
 import { endVisit, expect, freshTest, open, save, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';

@@ -1,6 +1,6 @@
 import { TERM_REFERENCES } from '../../src/ui/glossary/references.ts';
-import { explanatoryPanelStringsEn } from '../../src/ui/strings/en/explain.ts';
-import { glossaryStringsEn } from '../../src/ui/strings/en/glossary.ts';
+import { glossary } from '../../src/ui/strings/en/explain.ts';
+import { meanings } from '../../src/ui/strings/en/glossary.ts';
 import { GLOSSARY_AREAS, TERMS } from '../../src/ui/strings/terms.ts';
 import { page, prose } from './markdown.ts';
 
@@ -9,10 +9,10 @@ export function glossaryPage(): string {
     'Glossary',
     'The terms that the page uses, by area and with their sources. In the page, the key `H` opens the same list.',
     GLOSSARY_AREAS.flatMap((area) => [
-      `## ${explanatoryPanelStringsEn.glossary.areas[area]}`,
+      `## ${glossary.areas[area]}`,
       ...TERMS.filter((term) => term.area === area).map(
         ({ id, names: [name] }) =>
-          `**${prose(name)}**: ${prose(glossaryStringsEn.meanings[id])} _Source:_ ${prose(TERM_REFERENCES[id].source)}.`,
+          `**${prose(name)}**: ${prose(meanings[id])} _Source:_ ${prose(TERM_REFERENCES[id].source)}.`,
       ),
     ]),
   );

@@ -1,13 +1,13 @@
 import { TOOL_PANEL_IDS } from '../../src/scenario/link/viewpoint.ts';
 import { isWhatIf, TOOL_SHORTCUT_KEYS } from '../../src/ui/base/tool-keys.ts';
 import { KEYBOARD_SHORTCUTS } from '../../src/ui/help/key-list.ts';
-import { dockStringsEn } from '../../src/ui/strings/en/dock.ts';
-import { helpDialogStringsEn } from '../../src/ui/strings/en/guide.ts';
+import { dock } from '../../src/ui/strings/en/dock.ts';
+import { guide } from '../../src/ui/strings/en/guide.ts';
 import { code, codes, page, prose, table } from './markdown.ts';
 
 export function keysPage(): string {
-  const { intro, keys: words } = helpDialogStringsEn.guide;
-  const { tools: names, whatIf } = dockStringsEn.dock;
+  const { intro, keys: words } = guide;
+  const { tools: names, whatIf } = dock;
   const tools = TOOL_PANEL_IDS.flatMap((id) => {
     const key = TOOL_SHORTCUT_KEYS[id];
     return key === undefined ? [] : [[isWhatIf(id) ? `${whatIf} ${names[id]}` : names[id], code(key)]];

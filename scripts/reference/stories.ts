@@ -1,6 +1,6 @@
 import { CATALOGUE, STORY_TOPICS } from '../../src/scenario/library/catalogue.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
-import { storyGalleryStringsEn as words } from '../../src/ui/strings/en/stories.ts';
+import * as words from '../../src/ui/strings/en/stories.ts';
 import { code, linkTo, page, prose } from './markdown.ts';
 
 export function storiesPage(): string {

@@ -14,7 +14,7 @@ import {
   translateRule,
   translateStory,
 } from '../../src/ui/strings/index.ts';
-import { fidelityStringsZh } from '../../src/ui/strings/zh/page/fidelity.ts';
+import { fidelityNotes } from '../../src/ui/strings/zh/page/fidelity.ts';
 import { engineZh } from '../../src/ui/strings/zh/index.ts';
 
 const CHINESE = /[\u4e00-\u9fff]/u;
@@ -53,7 +53,7 @@ describe('Chinese', () => {
   });
 
   it('has every fidelity note', () => {
-    const notes = Object.values(fidelityStringsZh.fidelityNotes).flatMap((group) => Object.values(group));
+    const notes = Object.values(fidelityNotes).flatMap((group) => Object.values(group));
     expect(notes.filter(([, words]) => !CHINESE.test(words))).toEqual([]);
   });
 

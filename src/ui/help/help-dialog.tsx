@@ -4,7 +4,7 @@ import type { TermId } from '../strings/terms.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { setLetterShortcuts } from '../state/letter-keys.ts';
 import { say } from '../strings/index.ts';
-import type { Strings } from '../strings/en/index.ts';
+import type { Strings } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { KEYBOARD_SHORTCUTS } from './key-list.ts';

@@ -1,4 +1,4 @@
-import type { Strings } from '../strings/en/index.ts';
+import type { Strings } from '../strings/index.ts';
 
 /** The keyboard shortcuts that the help dialog and the reference list, each with the id of its description. */
 export const KEYBOARD_SHORTCUTS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [

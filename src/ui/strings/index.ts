@@ -9,8 +9,7 @@ import { isStatement, formatStatement, formatCauseChain } from '../../model/word
 import type { MessageTexts } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
 import { engineEn } from './en/engine.ts';
-import { en } from './en/index.ts';
-import type { Strings } from './en/index.ts';
+import * as en from './en/index.ts';
 import type { BugStrings } from './en/bugs.ts';
 import type { ClaimStrings } from './en/claims.ts';
 import type { ForkStrings } from './en/fork/index.ts';
@@ -19,8 +18,9 @@ import type { MessageStrings } from './en/messages.ts';
 import type { TriesStrings } from './en/tries.ts';
 import type { WaterfallStrings } from './en/waterfall.ts';
 import type { FormStrings } from './form-strings.ts';
+import type { TranslationOf } from './translation-of.ts';
 
-export type { Strings } from './en/index.ts';
+export type Strings = TranslationOf<typeof en>;
 
 export type Language = 'en' | 'zh';
 
@@ -138,11 +138,11 @@ export async function loadLanguage(language: Language): Promise<void> {
     vocabulary = engineEn;
     lines = eventLogLinesEn;
   } else {
-    const [{ zh }, { translationsZh, eventLogLinesZh, engineZh }] = await Promise.all([
+    const [zh, { translationsZh, eventLogLinesZh, engineZh }] = await Promise.all([
       import('./zh/page/index.ts'),
       import('./zh/index.ts'),
     ]);
-    Object.assign(say, zh);
+    Object.assign(say, zh satisfies Strings);
     catalogues = translationsZh;
     // A text that is being tried out has only its English.
     vocabulary = { ...engineEn, ...engineZh };

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { en } from './en/index.ts';
+import * as en from './en/index.ts';
 import { say, loadLanguage } from './index.ts';
-import { zh } from './zh/page/index.ts';
+import * as zh from './zh/page/index.ts';
 
 /** Returns the dotted path of every string in a group, such as `map.down`. */
 function leaves(group: object, path = ''): string[] {

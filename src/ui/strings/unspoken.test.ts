@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { en } from './en/index.ts';
+import * as en from './en/index.ts';
 
 const sources = import.meta.glob<string>(
   ['../../ui/**/*.{ts,tsx}', '../../app/**/*.{ts,tsx}', '!./*/**', '!./*.test.ts'],

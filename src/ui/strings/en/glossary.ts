@@ -1,7 +1,7 @@
 import type { TermId } from '../terms.ts';
 
 /** The English definition of each glossary term. */
-const meanings: Readonly<Record<TermId, string>> = {
+export const meanings: Readonly<Record<TermId, string>> = {
   raft: 'A consensus protocol. The replicas of a group elect a leader, which copies its log to the others, so that all apply the same writes in the same order. The group works while a majority does.',
   tikv: 'A distributed key-value store. It divides its keys into Regions, and replicates each Region with Raft.',
   tidb: 'A distributed SQL database. It keeps its rows in TiKV, and is the client that runs transactions there.',
@@ -191,5 +191,3 @@ const meanings: Readonly<Record<TermId, string>> = {
   'partial-checkpoint':
     'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow view delays fewer of the others.',
 };
-
-export const glossaryStringsEn = { meanings };

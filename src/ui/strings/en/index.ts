@@ -1,91 +1,44 @@
-import type { TranslationOf } from '../translation-of.ts';
-import { userActionStringsEn } from './acting.ts';
-import { importedBoardStringsEn } from './board.ts';
-import { breakRuleStringsEn } from './breaking.ts';
-import { builderStringsEn } from './builder.ts';
-import { captureStringsEn } from './captures.ts';
-import { causeStringsEn } from './causes.ts';
-import { chartStringsEn } from './charts.ts';
-import { compareStringsEn } from './compare.ts';
-import { courseStringsEn } from './course.ts';
-import { violationClause } from './violation-clause.ts';
-import { designComparisonStringsEn } from './designs.ts';
-import { diagramStringsEn } from './diagrams.ts';
-import { dockStringsEn } from './dock.ts';
-import { explanatoryPanelStringsEn } from './explain.ts';
-import { fidelityStringsEn } from './fidelity.ts';
-import { glossaryStringsEn } from './glossary.ts';
-import { helpDialogStringsEn } from './guide.ts';
-import { failureHuntStringsEn } from './hunt.ts';
-import { importedClusterStringsEn } from './imported.ts';
-import { clusterLayoutStringsEn } from './layouts.ts';
-import { loadStringsEn } from './load.ts';
-import { clusterMapStringsEn } from './map.ts';
-import { designLessonStringsEn } from './mechanisms.ts';
-import { tradeOffStringsEn } from './trade-off.ts';
-import { outcomeStringsEn } from './outcome.ts';
-import { panelStringsEn } from './panels.ts';
-import { pasteDialogStringsEn } from './paste.ts';
-import { pictureStringsEn } from './pictures.ts';
-import { publishedResultStringsEn } from './published.ts';
-import { readStringsEn } from './reads.ts';
-import { recoveryStringsEn } from './recovery.ts';
-import { storyResultStringsEn } from './result.ts';
-import { linkAndFileStringsEn } from './share.ts';
-import { shareDialogStringsEn } from './sharing.ts';
-import { appShellStringsEn } from './shell.ts';
-import { sideEffectStringsEn } from './side-effects.ts';
-import { storyGalleryStringsEn } from './stories.ts';
-import { storyViewStringsEn } from './story.ts';
-import { streamingStringsEn } from './streams.ts';
-import { timeControlStringsEn } from './time.ts';
-import { interactionStringsEn } from './interactions.ts';
-import { transactionStringsEn } from './transactions.ts';
+/** The groups of the page's English strings, by the file of their area. The engine's statements and the lazily loaded strings are separate. */
 
-/** The English strings of the page, merged from one file for each area. The engine's statements and the lazily loaded strings are separate. */
-export const en = {
-  ...userActionStringsEn,
-  ...importedBoardStringsEn,
-  ...breakRuleStringsEn,
-  ...builderStringsEn,
-  ...captureStringsEn,
-  ...causeStringsEn,
-  ...chartStringsEn,
-  ...compareStringsEn,
-  ...courseStringsEn,
-  damage: violationClause,
-  ...designComparisonStringsEn,
-  ...diagramStringsEn,
-  ...dockStringsEn,
-  ...explanatoryPanelStringsEn,
-  ...fidelityStringsEn,
-  ...glossaryStringsEn,
-  ...helpDialogStringsEn,
-  ...failureHuntStringsEn,
-  ...importedClusterStringsEn,
-  ...clusterLayoutStringsEn,
-  ...publishedResultStringsEn,
-  ...loadStringsEn,
-  ...clusterMapStringsEn,
-  ...designLessonStringsEn,
-  ...tradeOffStringsEn,
-  ...outcomeStringsEn,
-  ...panelStringsEn,
-  ...pasteDialogStringsEn,
-  ...pictureStringsEn,
-  ...readStringsEn,
-  ...transactionStringsEn,
-  ...recoveryStringsEn,
-  ...storyResultStringsEn,
-  ...linkAndFileStringsEn,
-  ...shareDialogStringsEn,
-  ...appShellStringsEn,
-  ...sideEffectStringsEn,
-  ...storyGalleryStringsEn,
-  ...storyViewStringsEn,
-  ...streamingStringsEn,
-  ...timeControlStringsEn,
-  ...interactionStringsEn,
-} as const;
-
-export type Strings = TranslationOf<typeof en>;
+export { palette, menu, commands, drag, offers } from './acting.ts';
+export { board } from './board.ts';
+export { breaking, receipt } from './breaking.ts';
+export { builder } from './builder.ts';
+export { lane } from './captures.ts';
+export { causes } from './causes.ts';
+export { latency, range, series, seriesLong } from './charts.ts';
+export { compare } from './compare.ts';
+export { course } from './course.ts';
+export { designs } from './designs.ts';
+export { spacetime, heat } from './diagrams.ts';
+export { dock, timers, waiting, script } from './dock.ts';
+export { rules, fidelity, glossary, help } from './explain.ts';
+export { fidelityNotes } from './fidelity.ts';
+export { meanings } from './glossary.ts';
+export { guide } from './guide.ts';
+export { hunt } from './hunt.ts';
+export { imported } from './imported.ts';
+export { arrow, ownWrite, slowStore, shortage, balance } from './interactions.ts';
+export { layouts } from './layouts.ts';
+export { load, backlog, idleCapture } from './load.ts';
+export { map, tide, families, aria, roles, cards, health, notes } from './map.ts';
+export { paths, lesson, sorter, histories, epochs, maxTs } from './mechanisms.ts';
+export { outcome, difference } from './outcome.ts';
+export { inspector, written, database, log, checks, console } from './panels.ts';
+export { paste } from './paste.ts';
+export { pictures } from './pictures.ts';
+export { published } from './published.ts';
+export { reads } from './reads.ts';
+export { recovery } from './recovery.ts';
+export { result } from './result.ts';
+export { share } from './share.ts';
+export { sharing } from './sharing.ts';
+export { app, header, live, link, errors } from './shell.ts';
+export { sideEffects } from './side-effects.ts';
+export { stories, author } from './stories.ts';
+export { story } from './story.ts';
+export { streams } from './streams.ts';
+export { timeline, until, pace } from './time.ts';
+export { tradeOff } from './trade-off.ts';
+export { transactions as txn } from './transactions.ts';
+export { violationClause as damage } from './violation-clause.ts';

@@ -11,43 +11,43 @@ const TRENDS = {
 const percent = (share: number) => `${Math.round(100 * share)} %`;
 
 /** English strings for the clients' load, and for the backlog of a changefeed. */
-export const loadStringsEn = {
-  load: {
-    title: 'Load',
-    factor: (times: number) => (times === 0 ? 'none' : `× ${times}`),
-    reached: (perSecond: number) =>
-      `${formatCount(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} a second`,
-    name: (factor: string, reached: string) => `Load: ${factor}, ${reached}`,
-    set: (times: number) => (times === 0 ? 'Stop the load' : `Set the load to × ${times}`),
-    isSet: 'that is the present load',
-    tooMuch: (perSecond: number) => `the page plays up to about ${formatCount(perSecond)} writes a second`,
-    missing: (factors: readonly string[], why: string) => `No ${factors.join(' or ')}: ${why}.`,
-    did: (times: number) =>
-      times === 0 ? 'stopped the load' : marked`set the load to [[process:client-1|× ${times}]]`,
-    went: (from: number, to: number) =>
-      `Writes went from ${formatCount(from)} to ${formatCount(to)} a second.`,
-    sameLatency: 'They take as long as before.',
-    conflicts: (share: number, before: number) =>
-      `Conflicts abort ${percent(share)} of the attempts, not ${percent(before)}.`,
-    tideGoesOn: 'The resolved ts goes on without them.',
-    trySlowing: (target: string) => `Try slowing ${target}.`,
-  },
-  backlog: {
-    waits: (changes: number, trend: keyof typeof TRENDS) =>
-      `; ${formatCount(changes)} ${changes === 1 ? 'change waits' : 'changes wait'}${TRENDS[trend][0]}`,
-    brief: (changes: number, trend: keyof typeof TRENDS) =>
-      `backlog ${formatCount(changes)}${TRENDS[trend][1]}`,
-    draining: 'The sink is working off its backlog.',
-    caughtUp: (us: number) => `Catching up took ${secondsWithTenths(us)}.`,
-  },
-  idleCapture: {
-    noSpans: 'idle: no changefeed is running',
-    elsewhere: 'it works for another changefeed',
-    due: 'idle until the owner next hands out spans',
-    balanced: (spans: number, share: number) =>
-      spans === 1
-        ? 'idle: there is only one span'
-        : `idle: no capture has more than its share, ${share} of ${spans} spans`,
-    brief: 'idle: no span to spare',
-  },
+
+export const load = {
+  title: 'Load',
+  factor: (times: number) => (times === 0 ? 'none' : `× ${times}`),
+  reached: (perSecond: number) =>
+    `${formatCount(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} a second`,
+  name: (factor: string, reached: string) => `Load: ${factor}, ${reached}`,
+  set: (times: number) => (times === 0 ? 'Stop the load' : `Set the load to × ${times}`),
+  isSet: 'that is the present load',
+  tooMuch: (perSecond: number) => `the page plays up to about ${formatCount(perSecond)} writes a second`,
+  missing: (factors: readonly string[], why: string) => `No ${factors.join(' or ')}: ${why}.`,
+  did: (times: number) =>
+    times === 0 ? 'stopped the load' : marked`set the load to [[process:client-1|× ${times}]]`,
+  went: (from: number, to: number) => `Writes went from ${formatCount(from)} to ${formatCount(to)} a second.`,
+  sameLatency: 'They take as long as before.',
+  conflicts: (share: number, before: number) =>
+    `Conflicts abort ${percent(share)} of the attempts, not ${percent(before)}.`,
+  tideGoesOn: 'The resolved ts goes on without them.',
+  trySlowing: (target: string) => `Try slowing ${target}.`,
+} as const;
+
+export const backlog = {
+  waits: (changes: number, trend: keyof typeof TRENDS) =>
+    `; ${formatCount(changes)} ${changes === 1 ? 'change waits' : 'changes wait'}${TRENDS[trend][0]}`,
+  brief: (changes: number, trend: keyof typeof TRENDS) =>
+    `backlog ${formatCount(changes)}${TRENDS[trend][1]}`,
+  draining: 'The sink is working off its backlog.',
+  caughtUp: (us: number) => `Catching up took ${secondsWithTenths(us)}.`,
+} as const;
+
+export const idleCapture = {
+  noSpans: 'idle: no changefeed is running',
+  elsewhere: 'it works for another changefeed',
+  due: 'idle until the owner next hands out spans',
+  balanced: (spans: number, share: number) =>
+    spans === 1
+      ? 'idle: there is only one span'
+      : `idle: no capture has more than its share, ${share} of ${spans} spans`,
+  brief: 'idle: no span to spare',
 } as const;

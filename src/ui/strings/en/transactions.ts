@@ -12,201 +12,199 @@ const formatRowShare = (n: number, all: number) => {
 const formatRowList = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
 const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${formatCount(n)} locks in memory`);
 
-export const transactionStringsEn = {
-  txn: {
-    spoken: (name: string) => `Transaction ${name}`,
-    quoted: (name: string) => `“${name}”`,
-    account: (account: number | string) => `account ${account}`,
-    rows: (rows: number) => countWithNoun(rows, 'row'),
-    size: (rows: number, size: number) => `${countWithNoun(rows, 'row')}, ${bytes(size)}`,
-    transfer: (from: number, to: number) => `transfer ${from}→${to}`,
-    commit: (txn: string) => `Commit “${txn}”`,
-    rollBack: (txn: string) => `Roll “${txn}” back`,
-    lockRow: (txn: string) => `Lock another row in “${txn}” …`,
-    killClient: (txn: string, client: string) => `Kill ${client}, the client of “${txn}”`,
-    labels: { lockRow: 'Lock a row …', killClient: 'Kill its client' },
-    waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
-    why: { noClient: 'no client is up' },
-    modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
-    protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
-    /** The states that a transaction's label (pill) shows after the transaction's name. */
-    state: {
-      of: (name: string, state: string) => `${name}: ${state}`,
-      begins: 'begins',
-      reads: 'reads',
-      locks: 'locks',
-      idle: (us: number) => `open for ${briefDuration(us)}, idle`,
-      waits: (row: string) => `waits for ${row}`,
-      deadlock: 'deadlock, fails',
-      commits: 'commits',
-      prewritten: (done: number, rows: number) =>
-        `${formatCount(done)} of ${formatCount(rows)} rows prewritten`,
-      committed: 'committed',
-      locksLeft: (locks: number) => `committed, ${countWithNoun(locks, 'lock')} left`,
-      rollsBack: 'rolls back',
-      gone: 'its client is gone',
-    },
-    lock: {
-      kinds: {
-        memory: 'pessimistic lock in memory',
-        logged: 'pessimistic lock',
-        prewritten: 'prewritten lock',
-        lost: 'lost lock',
-      },
-      spoken: (kind: string, rows: string, owner: string, store: number, isPrimary: boolean) =>
-        `${kind} of ${owner} on ${rows}, store ${store}${isPrimary ? ', primary' : ''}`,
-      inMemory: (row: string) => `${row}, in memory`,
-      lost: (row: string) => `${row}: lost`,
-      waitsFor: (owner: string) => `waits for ${owner}`,
-      deadlock: 'deadlock',
-    },
-    legend: {
-      title: 'Locks · click one to follow it',
-      hollow: 'pessimistic: stops writers',
-      solid: 'prewritten: also holds the tide',
-      primary: 'primary',
-      short: ['pessimistic', 'prewritten'],
-    },
-    tide: {
-      cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
-      heldFor: (us: number) => `held for ${briefDuration(us)}`,
-      by: (locks: number, owner: string) => `by ${countWithNoun(locks, 'prewritten lock')} of ${owner}`,
-      byShort: (owner: string) => `by ${owner}`,
-      passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
-      holds: (owner: string) => `“${owner}” holds`,
-      locksHold: 'locks hold',
-    },
-    /** Notes on how far a transaction's rows have been replicated. A note for a capture is a list of alternatives, the longest first. */
-    way: {
-      prewritten: (n: number, all: number) => [
-        `has ${formatRowShare(n, all)}, but no commit yet`,
-        'no commit yet',
-      ],
-      committed: (n: number, all: number) => [`has ${formatRowShare(n, all)}, committed`, 'committed'],
-      lacks: (owner: string, rows: readonly string[]) =>
-        `: ${formatRowList(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
-      arrived: (owner: string, rows: readonly string[]) =>
-        `: it has what ${owner} wrote to ${formatRowList(rows)}`,
-    },
-    ledger: {
-      title: 'Balances',
-      spoken: (account: string, balance: number) => `account ${account}: ${balance}`,
-    },
-    strip: {
-      title: 'Transactions',
-      following: (name: string) => `Following ${name}`,
-      stop: 'Stop following',
-      latest: 'Follow the latest transaction',
-      notYet: 'It has not begun yet.',
-      unknown: 'There is no record of it at this moment.',
-      none: 'No named transaction has begun yet.',
-      startTs: 'start ts',
-      commitTs: 'commit ts',
-      waits: 'The application waits',
-      waited: 'The application waited',
-      toCome: 'Still to come',
-      after: 'Then',
-      ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown', abandoned: 'no client' },
-      /** For each step of a transaction, its name and a note on where its time is spent. */
-      steps: {
-        earlier: ['earlier tries', 'rolled back'],
-        'start-ts': ['start ts', 'PD'],
-        read: ['read', 'no lock'],
-        lock: ['lock', 'leader'],
-        wait: ['wait', 'for a lock'],
-        idle: ['idle', 'the application'],
-        'fresh-ts': ['fresh ts', 'PD'],
-        prewrite: ['prewrite', 'through Raft'],
-        'commit-primary': ['commit primary', 'through Raft'],
-        rollback: ['roll back', 'locks go'],
-        abandoned: ['no client', 'locks stay'],
-        'one-phase': ['commit at once', 'one round of Raft'],
-        commit: ['commit sent', 'to the leaders'],
-        tide: ['tide passes', 'every Region'],
-        sink: ['sink writes', 'all rows'],
-      },
-      lock: (row: string) => `lock ${row}`,
-      waitFor: (row: string) => `wait for ${row}`,
-      first: (steps: number) => `${steps} steps`,
-      kept: { memory: 'memory', log: 'Raft' },
-      seen: (seen: number, rows: number) => `readers see ${formatCount(seen)} of ${formatCount(rows)} rows`,
-      pieces: (pieces: number) =>
-        pieces === 1 ? 'whole, in one transaction' : `in ${formatCount(pieces)} pieces`,
-    },
-    line: {
-      now: 'now',
-      heartbeats: 'heartbeats',
-      locks: (rows: number) =>
-        rows === 1
-          ? ['pessimistic lock: only writers of this row wait', 'pessimistic lock', 'lock']
-          : ['pessimistic locks: only writers of these rows wait', 'pessimistic locks', 'locks'],
-      waits: (owner: string, us: number) => [
-        `waits for ${owner}, ${briefDuration(us)}`,
-        `waits ${briefDuration(us)}`,
-        'waits',
-      ],
-      holds: (us: number) => [
-        `prewritten: holds the tide, ${briefDuration(us)}`,
-        `holds the tide, ${briefDuration(us)}`,
-        briefDuration(us),
-      ],
-      delivery: (us: number) => [`to the sink, ${briefDuration(us)}`, 'to the sink', 'sink'],
-      ahead: ['commit', 'tide', 'sink'],
-      lost: 'lock lost',
-    },
-    did: {
-      txnBegin: (txn: string) => `began ${txnLink(txn)}`,
-      txnCommit: (txn: string) => `asked ${txnLink(txn)} to commit`,
-      txnRollback: (txn: string) => `asked ${txnLink(txn)} to roll back`,
-      update: (txn: string, first: number, rows: number) =>
-        `asked ${txnLink(txn)} to update ${formatAccounts(first, rows)}`,
-      transfer: (txn: string, amount: number, from: number, to: number) =>
-        `asked ${txnLink(txn)} to move ${amount} from account ${from} to ${to}`,
-      hold: (txn: string, first: number, rows: number) =>
-        `opened ${txnLink(txn)} to lock ${formatAccounts(first, rows)}`,
-      large: (txn: string, rows: number, size: number) =>
-        `sent ${countWithNoun(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${txnLink(txn)}`,
-    },
-    steps: {
-      txnBegin: 'start ts from PD',
-      txnUpdate: 'locked',
-      txnCommit: 'committed',
-      txnRollback: 'rolled back',
-      failed: 'failed',
-    },
-    answered: {
-      locked: (us: number, rows: number) =>
-        `It had its ${rows === 1 ? 'lock' : 'locks'} after ${briefDuration(us)}.`,
-      committed: (us: number, protocol: string | null) =>
-        `It committed after ${briefDuration(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
-      rolledBack: (us: number) => `That took ${briefDuration(us)}.`,
-      failed: (us: number, error: string) => `It failed after ${briefDuration(us)}: ${error}.`,
-    },
-    outcome: {
-      split: (n: number) => `${inMemory(n)} went to the new Region.`,
-      transfer: (n: number) => `${inMemory(n)} went through Raft first.`,
-      merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,
-      lost: (n: number) => `${inMemory(n)} ${n === 1 ? 'is' : 'are'} lost.`,
-      kept: 'No lock was lost.',
-      left: (n: number) =>
-        n === 1
-          ? 'One lock has no client, and stays until somebody meets it after its TTL.'
-          : `${formatCount(n)} locks have no client, and stay until somebody meets them after their TTL.`,
-    },
-    result: {
-      delivered: (txn: string, tookUs: number, laterUs: number) =>
-        `“${txn}” committed in ${briefDuration(tookUs)}, and MySQL had it ${briefDuration(laterUs)} later.`,
-      held: (txn: string, rows: number, openUs: number, heldUs: number) =>
-        `“${txn}”, of ${countWithNoun(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
-      victim: (txn: string, us: number) =>
-        `“${txn}” closed the cycle, and was rolled back within ${briefDuration(us)}.`,
-      survivor: (txn: string, us: number) => `“${txn}” waited ${briefDuration(us)}, and committed.`,
-      kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
-        `“${txn}” kept ${kept} of its ${countWithNoun(locks, 'lock')}, and ${countWithNoun(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
-      lost: (txn: string, locks: number, error: string | null) =>
-        `“${txn}” lost ${countWithNoun(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
-      pieces: (database: string, rows: number, pieces: number, us: number) =>
-        `${database} got the ${countWithNoun(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
-    },
+export const transactions = {
+  spoken: (name: string) => `Transaction ${name}`,
+  quoted: (name: string) => `“${name}”`,
+  account: (account: number | string) => `account ${account}`,
+  rows: (rows: number) => countWithNoun(rows, 'row'),
+  size: (rows: number, size: number) => `${countWithNoun(rows, 'row')}, ${bytes(size)}`,
+  transfer: (from: number, to: number) => `transfer ${from}→${to}`,
+  commit: (txn: string) => `Commit “${txn}”`,
+  rollBack: (txn: string) => `Roll “${txn}” back`,
+  lockRow: (txn: string) => `Lock another row in “${txn}” …`,
+  killClient: (txn: string, client: string) => `Kill ${client}, the client of “${txn}”`,
+  labels: { lockRow: 'Lock a row …', killClient: 'Kill its client' },
+  waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
+  why: { noClient: 'no client is up' },
+  modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
+  protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
+  /** The states that a transaction's label (pill) shows after the transaction's name. */
+  state: {
+    of: (name: string, state: string) => `${name}: ${state}`,
+    begins: 'begins',
+    reads: 'reads',
+    locks: 'locks',
+    idle: (us: number) => `open for ${briefDuration(us)}, idle`,
+    waits: (row: string) => `waits for ${row}`,
+    deadlock: 'deadlock, fails',
+    commits: 'commits',
+    prewritten: (done: number, rows: number) =>
+      `${formatCount(done)} of ${formatCount(rows)} rows prewritten`,
+    committed: 'committed',
+    locksLeft: (locks: number) => `committed, ${countWithNoun(locks, 'lock')} left`,
+    rollsBack: 'rolls back',
+    gone: 'its client is gone',
   },
-};
+  lock: {
+    kinds: {
+      memory: 'pessimistic lock in memory',
+      logged: 'pessimistic lock',
+      prewritten: 'prewritten lock',
+      lost: 'lost lock',
+    },
+    spoken: (kind: string, rows: string, owner: string, store: number, isPrimary: boolean) =>
+      `${kind} of ${owner} on ${rows}, store ${store}${isPrimary ? ', primary' : ''}`,
+    inMemory: (row: string) => `${row}, in memory`,
+    lost: (row: string) => `${row}: lost`,
+    waitsFor: (owner: string) => `waits for ${owner}`,
+    deadlock: 'deadlock',
+  },
+  legend: {
+    title: 'Locks · click one to follow it',
+    hollow: 'pessimistic: stops writers',
+    solid: 'prewritten: also holds the tide',
+    primary: 'primary',
+    short: ['pessimistic', 'prewritten'],
+  },
+  tide: {
+    cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
+    heldFor: (us: number) => `held for ${briefDuration(us)}`,
+    by: (locks: number, owner: string) => `by ${countWithNoun(locks, 'prewritten lock')} of ${owner}`,
+    byShort: (owner: string) => `by ${owner}`,
+    passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
+    holds: (owner: string) => `“${owner}” holds`,
+    locksHold: 'locks hold',
+  },
+  /** Notes on how far a transaction's rows have been replicated. A note for a capture is a list of alternatives, the longest first. */
+  way: {
+    prewritten: (n: number, all: number) => [
+      `has ${formatRowShare(n, all)}, but no commit yet`,
+      'no commit yet',
+    ],
+    committed: (n: number, all: number) => [`has ${formatRowShare(n, all)}, committed`, 'committed'],
+    lacks: (owner: string, rows: readonly string[]) =>
+      `: ${formatRowList(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
+    arrived: (owner: string, rows: readonly string[]) =>
+      `: it has what ${owner} wrote to ${formatRowList(rows)}`,
+  },
+  ledger: {
+    title: 'Balances',
+    spoken: (account: string, balance: number) => `account ${account}: ${balance}`,
+  },
+  strip: {
+    title: 'Transactions',
+    following: (name: string) => `Following ${name}`,
+    stop: 'Stop following',
+    latest: 'Follow the latest transaction',
+    notYet: 'It has not begun yet.',
+    unknown: 'There is no record of it at this moment.',
+    none: 'No named transaction has begun yet.',
+    startTs: 'start ts',
+    commitTs: 'commit ts',
+    waits: 'The application waits',
+    waited: 'The application waited',
+    toCome: 'Still to come',
+    after: 'Then',
+    ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown', abandoned: 'no client' },
+    /** For each step of a transaction, its name and a note on where its time is spent. */
+    steps: {
+      earlier: ['earlier tries', 'rolled back'],
+      'start-ts': ['start ts', 'PD'],
+      read: ['read', 'no lock'],
+      lock: ['lock', 'leader'],
+      wait: ['wait', 'for a lock'],
+      idle: ['idle', 'the application'],
+      'fresh-ts': ['fresh ts', 'PD'],
+      prewrite: ['prewrite', 'through Raft'],
+      'commit-primary': ['commit primary', 'through Raft'],
+      rollback: ['roll back', 'locks go'],
+      abandoned: ['no client', 'locks stay'],
+      'one-phase': ['commit at once', 'one round of Raft'],
+      commit: ['commit sent', 'to the leaders'],
+      tide: ['tide passes', 'every Region'],
+      sink: ['sink writes', 'all rows'],
+    },
+    lock: (row: string) => `lock ${row}`,
+    waitFor: (row: string) => `wait for ${row}`,
+    first: (steps: number) => `${steps} steps`,
+    kept: { memory: 'memory', log: 'Raft' },
+    seen: (seen: number, rows: number) => `readers see ${formatCount(seen)} of ${formatCount(rows)} rows`,
+    pieces: (pieces: number) =>
+      pieces === 1 ? 'whole, in one transaction' : `in ${formatCount(pieces)} pieces`,
+  },
+  line: {
+    now: 'now',
+    heartbeats: 'heartbeats',
+    locks: (rows: number) =>
+      rows === 1
+        ? ['pessimistic lock: only writers of this row wait', 'pessimistic lock', 'lock']
+        : ['pessimistic locks: only writers of these rows wait', 'pessimistic locks', 'locks'],
+    waits: (owner: string, us: number) => [
+      `waits for ${owner}, ${briefDuration(us)}`,
+      `waits ${briefDuration(us)}`,
+      'waits',
+    ],
+    holds: (us: number) => [
+      `prewritten: holds the tide, ${briefDuration(us)}`,
+      `holds the tide, ${briefDuration(us)}`,
+      briefDuration(us),
+    ],
+    delivery: (us: number) => [`to the sink, ${briefDuration(us)}`, 'to the sink', 'sink'],
+    ahead: ['commit', 'tide', 'sink'],
+    lost: 'lock lost',
+  },
+  did: {
+    txnBegin: (txn: string) => `began ${txnLink(txn)}`,
+    txnCommit: (txn: string) => `asked ${txnLink(txn)} to commit`,
+    txnRollback: (txn: string) => `asked ${txnLink(txn)} to roll back`,
+    update: (txn: string, first: number, rows: number) =>
+      `asked ${txnLink(txn)} to update ${formatAccounts(first, rows)}`,
+    transfer: (txn: string, amount: number, from: number, to: number) =>
+      `asked ${txnLink(txn)} to move ${amount} from account ${from} to ${to}`,
+    hold: (txn: string, first: number, rows: number) =>
+      `opened ${txnLink(txn)} to lock ${formatAccounts(first, rows)}`,
+    large: (txn: string, rows: number, size: number) =>
+      `sent ${countWithNoun(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${txnLink(txn)}`,
+  },
+  steps: {
+    txnBegin: 'start ts from PD',
+    txnUpdate: 'locked',
+    txnCommit: 'committed',
+    txnRollback: 'rolled back',
+    failed: 'failed',
+  },
+  answered: {
+    locked: (us: number, rows: number) =>
+      `It had its ${rows === 1 ? 'lock' : 'locks'} after ${briefDuration(us)}.`,
+    committed: (us: number, protocol: string | null) =>
+      `It committed after ${briefDuration(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
+    rolledBack: (us: number) => `That took ${briefDuration(us)}.`,
+    failed: (us: number, error: string) => `It failed after ${briefDuration(us)}: ${error}.`,
+  },
+  outcome: {
+    split: (n: number) => `${inMemory(n)} went to the new Region.`,
+    transfer: (n: number) => `${inMemory(n)} went through Raft first.`,
+    merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,
+    lost: (n: number) => `${inMemory(n)} ${n === 1 ? 'is' : 'are'} lost.`,
+    kept: 'No lock was lost.',
+    left: (n: number) =>
+      n === 1
+        ? 'One lock has no client, and stays until somebody meets it after its TTL.'
+        : `${formatCount(n)} locks have no client, and stay until somebody meets them after their TTL.`,
+  },
+  result: {
+    delivered: (txn: string, tookUs: number, laterUs: number) =>
+      `“${txn}” committed in ${briefDuration(tookUs)}, and MySQL had it ${briefDuration(laterUs)} later.`,
+    held: (txn: string, rows: number, openUs: number, heldUs: number) =>
+      `“${txn}”, of ${countWithNoun(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
+    victim: (txn: string, us: number) =>
+      `“${txn}” closed the cycle, and was rolled back within ${briefDuration(us)}.`,
+    survivor: (txn: string, us: number) => `“${txn}” waited ${briefDuration(us)}, and committed.`,
+    kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
+      `“${txn}” kept ${kept} of its ${countWithNoun(locks, 'lock')}, and ${countWithNoun(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
+    lost: (txn: string, locks: number, error: string | null) =>
+      `“${txn}” lost ${countWithNoun(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
+    pieces: (database: string, rows: number, pieces: number, us: number) =>
+      `${database} got the ${countWithNoun(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
+  },
+} as const;

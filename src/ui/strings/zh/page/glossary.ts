@@ -1,7 +1,7 @@
 import type { TermId } from '../../terms.ts';
 
 /** The Chinese definition of each glossary term. */
-const meanings: Readonly<Record<TermId, string>> = {
+export const meanings: Readonly<Record<TermId, string>> = {
   raft: '一种共识协议。一组副本选出 leader，由它把日志复制给其他副本，使所有副本按相同顺序执行相同的写入。只要多数副本正常，这个组就能工作。',
   tikv: '分布式键值存储。它把 key 划分为多个 Region，并用 Raft 复制每个 Region。',
   tidb: '分布式 SQL 数据库。它把数据行存放在 TiKV 中，并作为客户端在 TiKV 上执行事务。',
@@ -156,5 +156,3 @@ const meanings: Readonly<Record<TermId, string>> = {
   'partial-checkpoint':
     '只提交一部分物化视图的 checkpoint。每个视图有各自已提交的 epoch，因此较慢的视图对其他视图的影响更小。',
 };
-
-export const glossaryStringsZh = { meanings };

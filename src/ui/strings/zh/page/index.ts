@@ -1,88 +1,43 @@
-import type { Strings } from '../../en/index.ts';
-import { userActionStringsZh } from './acting.ts';
-import { breakRuleStringsZh } from './breaking.ts';
-import { builderStringsZh } from './builder.ts';
-import { captureStringsZh } from './captures.ts';
-import { causeStringsZh } from './causes.ts';
-import { chartStringsZh } from './charts.ts';
-import { compareStringsZh } from './compare.ts';
-import { courseStringsZh } from './course.ts';
-import { violationClause } from './violation-clause.ts';
-import { designComparisonStringsZh } from './designs.ts';
-import { diagramStringsZh } from './diagrams.ts';
-import { dockStringsZh } from './dock.ts';
-import { explanatoryPanelStringsZh } from './explain.ts';
-import { fidelityStringsZh } from './fidelity.ts';
-import { glossaryStringsZh } from './glossary.ts';
-import { failureHuntStringsZh } from './hunt.ts';
-import { importedBoardStringsZh, importedClusterStringsZh } from './imported.ts';
-import { designLessonStringsZh } from './mechanisms.ts';
-import { tradeOffStringsZh } from './trade-off.ts';
-import { pasteDialogStringsZh } from './paste.ts';
-import { loadStringsZh } from './load.ts';
-import { clusterMapStringsZh } from './map.ts';
-import { outcomeStringsZh } from './outcome.ts';
-import { panelStringsZh } from './panels.ts';
-import { pictureStringsZh } from './pictures.ts';
-import { publishedResultStringsZh } from './published.ts';
-import { recoveryStringsZh } from './recovery.ts';
-import { shareDialogStringsZh } from './sharing.ts';
-import { helpDialogStringsZh } from './guide.ts';
-import { storyResultStringsZh } from './result.ts';
-import { linkAndFileStringsZh } from './share.ts';
-import { appShellStringsZh } from './shell.ts';
-import { sideEffectStringsZh } from './side-effects.ts';
-import { storyGalleryStringsZh } from './stories.ts';
-import { storyViewStringsZh } from './story.ts';
-import { timeControlStringsZh } from './time.ts';
-import { streamingStringsZh } from './streams.ts';
-import { readStringsZh } from './reads.ts';
-import { clusterLayoutStringsZh } from './layouts.ts';
-import { interactionStringsZh } from './interactions.ts';
-import { transactionStringsZh } from './transactions.ts';
-
 /** The page's strings in Simplified Chinese. Terms that Chinese engineers use in English (Region, leader, resolved ts …) are not translated. */
-export const zh: Strings = {
-  ...appShellStringsZh,
-  ...sideEffectStringsZh,
-  ...loadStringsZh,
-  ...clusterMapStringsZh,
-  ...designLessonStringsZh,
-  ...tradeOffStringsZh,
-  ...captureStringsZh,
-  ...designComparisonStringsZh,
-  ...diagramStringsZh,
-  ...dockStringsZh,
-  ...causeStringsZh,
-  ...chartStringsZh,
-  ...timeControlStringsZh,
-  ...interactionStringsZh,
-  ...outcomeStringsZh,
-  ...panelStringsZh,
-  ...storyGalleryStringsZh,
-  ...explanatoryPanelStringsZh,
-  ...fidelityStringsZh,
-  ...glossaryStringsZh,
-  ...userActionStringsZh,
-  ...pasteDialogStringsZh,
-  ...linkAndFileStringsZh,
-  ...storyViewStringsZh,
-  ...compareStringsZh,
-  ...breakRuleStringsZh,
-  damage: violationClause,
-  ...failureHuntStringsZh,
-  ...clusterLayoutStringsZh,
-  ...publishedResultStringsZh,
-  ...streamingStringsZh,
-  ...recoveryStringsZh,
-  ...readStringsZh,
-  ...transactionStringsZh,
-  ...shareDialogStringsZh,
-  ...helpDialogStringsZh,
-  ...pictureStringsZh,
-  ...storyResultStringsZh,
-  ...importedClusterStringsZh,
-  ...importedBoardStringsZh,
-  ...courseStringsZh,
-  ...builderStringsZh,
-};
+
+export { palette, menu, commands, drag, offers } from './acting.ts';
+export { breaking, receipt } from './breaking.ts';
+export { builder } from './builder.ts';
+export { lane } from './captures.ts';
+export { causes } from './causes.ts';
+export { latency, range, series, seriesLong } from './charts.ts';
+export { compare } from './compare.ts';
+export { course } from './course.ts';
+export { designs } from './designs.ts';
+export { spacetime, heat } from './diagrams.ts';
+export { dock, timers, waiting, script } from './dock.ts';
+export { rules, fidelity, glossary, help } from './explain.ts';
+export { fidelityNotes } from './fidelity.ts';
+export { meanings } from './glossary.ts';
+export { guide } from './guide.ts';
+export { hunt } from './hunt.ts';
+export { board, imported } from './imported.ts';
+export { arrow, ownWrite, slowStore, shortage, balance } from './interactions.ts';
+export { layouts } from './layouts.ts';
+export { load, backlog, idleCapture } from './load.ts';
+export { map, tide, families, aria, roles, cards, health, notes } from './map.ts';
+export { paths, lesson, sorter, histories, epochs, maxTs } from './mechanisms.ts';
+export { outcome, difference } from './outcome.ts';
+export { inspector, written, database, log, checks, console } from './panels.ts';
+export { paste } from './paste.ts';
+export { pictures } from './pictures.ts';
+export { published } from './published.ts';
+export { reads } from './reads.ts';
+export { recovery } from './recovery.ts';
+export { result } from './result.ts';
+export { share } from './share.ts';
+export { sharing } from './sharing.ts';
+export { app, header, live, link, errors } from './shell.ts';
+export { sideEffects } from './side-effects.ts';
+export { stories, author } from './stories.ts';
+export { story } from './story.ts';
+export { streams } from './streams.ts';
+export { timeline, until, pace } from './time.ts';
+export { tradeOff } from './trade-off.ts';
+export { transactions as txn } from './transactions.ts';
+export { violationClause as damage } from './violation-clause.ts';

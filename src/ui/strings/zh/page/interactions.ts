@@ -1,7 +1,6 @@
+import type { Strings } from '../../index.ts';
 import type { RaftMessageContent } from '../../../../model/journal.ts';
-import type { interactionStringsEn as english } from '../../en/interactions.ts';
 import { briefDuration, shortTs } from '../../format.ts';
-import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 const describeAppend = ({ index, entries, commit }: RaftMessageContent) =>
@@ -45,67 +44,69 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
   MsgTransferLeader: () => '准备迁移 leader。',
 };
 
-export const interactionStringsZh: TranslationOf<typeof english> = {
-  arrow: {
-    name: (label, from, to) => `${from} 发给 ${to} 的${MESSAGE_NOUNS[label] ?? ` ${label}`}`,
-    content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
-    batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
-    doomed: '这条消息不会送达。',
-    waits: '这条消息在等待；若链路在连接超时前恢复，它仍会送达。',
-    drop: '丢弃',
-    delay: (time) => `延迟 ${time}`,
-    dropped: (name) => `丢弃了 ${name}`,
-    delayed: (name, us) => `把 ${name}延迟了 ${briefDuration(us)}`,
-    open: '目前还没有重发。',
-    ends: {
-      arrived: (_by, us) => `消息在 ${briefDuration(us)} 后送达。`,
-      resent: (by, us) => `${briefDuration(us)} 后，${by} 重发了这些日志。`,
-      superseded: (_by, us) => `${briefDuration(us)} 后，后续消息补齐了内容。`,
-      won: (by) => `其余选票已足够让 ${by} 当选。`,
-      elected: (by, us) => `于是重新选举，${by} 在 ${briefDuration(us)} 后当选。`,
-    },
-    steps: {
-      dropped: '已丢弃',
-      delayed: '已延迟',
-      rejects: (store) => `${store} 报告日志缺口`,
-      arrived: '送达',
-      resent: '重发',
-      superseded: '下一条送达',
-      won: '赢得选举',
-      elected: '重新选出 leader',
-    },
+export const arrow: Strings['arrow'] = {
+  name: (label, from, to) => `${from} 发给 ${to} 的${MESSAGE_NOUNS[label] ?? ` ${label}`}`,
+  content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
+  batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
+  doomed: '这条消息不会送达。',
+  waits: '这条消息在等待；若链路在连接超时前恢复，它仍会送达。',
+  drop: '丢弃',
+  delay: (time) => `延迟 ${time}`,
+  dropped: (name) => `丢弃了 ${name}`,
+  delayed: (name, us) => `把 ${name}延迟了 ${briefDuration(us)}`,
+  open: '目前还没有重发。',
+  ends: {
+    arrived: (_by, us) => `消息在 ${briefDuration(us)} 后送达。`,
+    resent: (by, us) => `${briefDuration(us)} 后，${by} 重发了这些日志。`,
+    superseded: (_by, us) => `${briefDuration(us)} 后，后续消息补齐了内容。`,
+    won: (by) => `其余选票已足够让 ${by} 当选。`,
+    elected: (by, us) => `于是重新选举，${by} 在 ${briefDuration(us)} 后当选。`,
   },
-  ownWrite: {
-    answered: (ts) => `写入成功，时间戳为 ${shortTs(ts)}。`,
-    copied: (us) => `${briefDuration(us)} 后同步到下游。`,
-    stampedAgain: '重新获得时间戳',
-    waits: (cause) => `等待中：${cause}`,
-    failed: '写入失败',
+  steps: {
+    dropped: '已丢弃',
+    delayed: '已延迟',
+    rejects: (store) => `${store} 报告日志缺口`,
+    arrived: '送达',
+    resent: '重发',
+    superseded: '下一条送达',
+    won: '赢得选举',
+    elected: '重新选出 leader',
   },
-  slowStore: {
-    tooMild: (limitUs) => `磁盘写入耗时达到 ${briefDuration(limitUs)}，PD 才会处理。`,
-    change: '修改延迟…',
-    isOff: 'evict-slow-store 未开启，PD 不会迁走 leader。',
-    switchOn: '开启',
-    several: '只有一个 store 变慢时，PD 才会驱逐 leader。',
-    waits: (store) => `slow score 达到 100 时，PD 会驱逐 store ${store} 上的 leader。`,
-    evicted: (store) => `PD 判定 store ${store} 过慢，不再让它担任 leader。`,
-  },
-  shortage: {
-    lasts: (count) => `仍有 ${count} 个 Region 缺副本。`,
-    ended: (time) => `副本丢失 ${time} 后，所有 Region 补齐了副本。`,
-    endedWithLittleData: (time, isStoreLimit) =>
-      `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的计时器和限速'}。`,
-  },
-  balance: {
-    offer: '开启 PD 调度',
+};
 
-    added: (zone) => `在${zone}增加了一个 store`,
-    isOff: 'PD 调度未开启，新 store 上不会有副本。',
-    note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
-    unreplaced: 'PD 已判定失联的 store 宕机。真实的 PD 现在会补副本，但这里没有开启调度。',
-    did: '开启了 PD 调度',
-    replicas: (store, count) =>
-      marked`[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,
-  },
+export const ownWrite: Strings['ownWrite'] = {
+  answered: (ts) => `写入成功，时间戳为 ${shortTs(ts)}。`,
+  copied: (us) => `${briefDuration(us)} 后同步到下游。`,
+  stampedAgain: '重新获得时间戳',
+  waits: (cause) => `等待中：${cause}`,
+  failed: '写入失败',
+};
+
+export const slowStore: Strings['slowStore'] = {
+  tooMild: (limitUs) => `磁盘写入耗时达到 ${briefDuration(limitUs)}，PD 才会处理。`,
+  change: '修改延迟…',
+  isOff: 'evict-slow-store 未开启，PD 不会迁走 leader。',
+  switchOn: '开启',
+  several: '只有一个 store 变慢时，PD 才会驱逐 leader。',
+  waits: (store) => `slow score 达到 100 时，PD 会驱逐 store ${store} 上的 leader。`,
+  evicted: (store) => `PD 判定 store ${store} 过慢，不再让它担任 leader。`,
+};
+
+export const shortage: Strings['shortage'] = {
+  lasts: (count) => `仍有 ${count} 个 Region 缺副本。`,
+  ended: (time) => `副本丢失 ${time} 后，所有 Region 补齐了副本。`,
+  endedWithLittleData: (time, isStoreLimit) =>
+    `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的计时器和限速'}。`,
+};
+
+export const balance: Strings['balance'] = {
+  offer: '开启 PD 调度',
+
+  added: (zone) => `在${zone}增加了一个 store`,
+  isOff: 'PD 调度未开启，新 store 上不会有副本。',
+  note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
+  unreplaced: 'PD 已判定失联的 store 宕机。真实的 PD 现在会补副本，但这里没有开启调度。',
+  did: '开启了 PD 调度',
+  replicas: (store, count) =>
+    marked`[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,
 };

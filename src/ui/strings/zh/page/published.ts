@@ -1,6 +1,6 @@
+import type { Strings } from '../../index.ts';
 import type { PublishedId } from '../../../../scenario/published/rows.ts';
-import type { publishedResultStringsEn as english, PublishedRowText } from '../../en/published.ts';
-import type { TranslationOf } from '../../translation-of.ts';
+import type { PublishedRowText } from '../../en/published.ts';
 
 const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   'store-killed': { title: '一个 store 被强制终止', published: '约 15 s 没有 I/O' },
@@ -52,13 +52,11 @@ const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   },
 };
 
-export const publishedResultStringsZh: TranslationOf<typeof english> = {
-  published: {
-    title: '公开数据与模拟结果',
-    intro:
-      '真实集群的公开结果，以及同样的实验在这里的结果：生产环境定时器，三个种子。没有为了吻合而调整任何常数。',
-    real: '公开数据',
-    here: '这里',
-    cell: (id, field, original) => ROWS[id][field] ?? original,
-  },
+export const published: Strings['published'] = {
+  title: '公开数据与模拟结果',
+  intro:
+    '真实集群的公开结果，以及同样的实验在这里的结果：生产环境定时器，三个种子。没有为了吻合而调整任何常数。',
+  real: '公开数据',
+  here: '这里',
+  cell: (id, field, original) => ROWS[id][field] ?? original,
 };
