@@ -25,7 +25,7 @@ freshTest(
 for (const design of PUBLISHED_DESIGN_IDS)
   freshTest(`in a narrow embed, each claim of ${design} opens its run @full`, async ({ context }) => {
     for (const [id] of claimLinksOf(design)) {
-      // An embed has no Back, and a reload keeps its run.
+      // Use a fresh page for each link, since an embedded page has no Back, and keeps its run across a reload.
       const page = await context.newPage();
       await page.addInitScript(() => localStorage.setItem('raftide.language', 'zh'));
       await page.setViewportSize({ width: 390, height: 844 });

@@ -118,7 +118,7 @@ export const TAB_NAMES = [
   'Console',
 ] as const;
 
-/** The views that are chosen under a tab, with that tab's name and their id. */
+/** The views inside the dock's tabs, by name, each with its tab's name and its own id. */
 const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
   Servers: ['Inspector', 'servers'],
   Heatmap: ['Inspector', 'heat'],
@@ -127,7 +127,7 @@ const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
   'A range of a setting': ['What if?', 'range'],
 };
 
-/** All that `openTool` opens. */
+/** The names of all tabs and views that `openTool` can open. */
 export const TOOL_NAMES = [...TAB_NAMES, ...Object.keys(VIEWS)];
 
 /** The link to the run as it stands. */
@@ -143,7 +143,7 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   const panel = await openTab(page, tab);
   if (view === undefined) return panel;
   const choice = panel.getByRole('button', { name: new RegExp(`^${name}`) }).first();
-  // The inspector of a selection has no choice of views.
+  // While something is selected, the Inspector shows no buttons for its views, so switch through the page's API.
   if ((await choice.count()) === 0) await page.evaluate((id) => window.raftide.show({ view: id }), view);
   else await choice.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();
@@ -188,7 +188,7 @@ export async function chooseInTimers(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog', { name: 'Timers' }).getByRole('button', { name }).click();
 }
 
-/** Opens Trade-off on what its form proposes. */
+/** Opens the trade-off screen with the setting and range that its form proposes. */
 export async function openTradeOff(page: Page): Promise<void> {
   await (await openTool(page, 'A range of a setting')).getByRole('button', { name: 'Run' }).click();
 }

@@ -19,7 +19,7 @@ export interface Tab {
 interface Browser {
   readonly name: string;
   readonly installed: boolean;
-  /** The packages that have it, Debian's unless another source is named. */
+  /** The packages that provide the browser: Debian's, unless another source is named. */
   readonly packages: string;
   /** `home` is a folder for whatever the browser writes. */
   open(home: string): Promise<Tab>;
@@ -30,7 +30,10 @@ const GECKODRIVER = 'geckodriver';
 const WEBKIT_DRIVER = '/usr/bin/WebKitWebDriver';
 const XVFB = '/usr/bin/xvfb-run';
 
-/** The system's own builds: they are what people use, and Playwright's cannot be downloaded everywhere. Playwright cannot drive Firefox ESR, which lacks a command that it sends to every page. */
+/**
+ * The browsers besides Chromium, as the system installs them, since Playwright's builds cannot be downloaded everywhere. They are driven by
+ * WebDriver, because Firefox ESR lacks a command that Playwright needs.
+ */
 export const BROWSERS: readonly Browser[] = [
   {
     name: 'Firefox',

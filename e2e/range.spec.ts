@@ -111,7 +111,7 @@ test('the keyboard selects a range, Log shows its lines, and Escape clears it', 
   await expect(table(page).getByRole('row', { name: /^Failed · still waiting/ })).toBeVisible();
   const log = await openTool(page, 'Log');
   await expect(log.getByRole('log').getByRole('button').first()).toHaveText(/^4\.[67]\d\d s/);
-  // In the lowest window in which a tool leaves the stage most of the height, the buttons stay in sight with the table.
+  // Even in a window only 740 px high, the range's buttons must stay visible together with its table.
   await page.setViewportSize({ width: 1366, height: 740 });
   await painted(page);
   await page.locator('.story-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));

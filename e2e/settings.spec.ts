@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { act, expect, openAt, openTool, pause, test } from './helpers.ts';
 
-/** One search finds a setting, and a form changes it in the running cluster. */
+/** Locates an action's form. These tests find a setting by search, and change it in the running cluster with that form. */
 
 const form = (page: Page) => page.locator('.action-form');
 const commands = (page: Page) =>

@@ -66,7 +66,7 @@ test('choosing the chosen point again keeps its curve open, and whole at 200 % z
   await expect(sentence(page)).toContainText('agents cut');
   await expectWholeLabels(page, 'the curve');
   expect(await demo.point('2')).toContain('agents cut');
-  // Only a higher window has room for the table.
+  // Make the window taller, so that it has room for the table.
   await page.setViewportSize({ width: 960, height: 700 });
   const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
   for (const control of [dot, button(page, 'by agents')]) {

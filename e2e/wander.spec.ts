@@ -189,7 +189,7 @@ const MOVES = (
   ] as const
 ).flatMap(([move, weight]) => Array.from({ length: weight }, () => move));
 
-/** The first moves: on each screen, click about, go Back and Forward, and click again. */
+/** The fixed moves before the random ones: open each screen, click at random, go Back and Forward, and click again. */
 const TOUR = SCREENS.flatMap((hash) => {
   const inside = click('left', 'main');
   return [
@@ -218,7 +218,7 @@ function fault(): string {
     small?.drawImage(canvas, 0, 0, 64, 64);
     return new Set(new Uint32Array(small?.getImageData(0, 0, 64, 64).data.buffer ?? [])).size > 1;
   };
-  // Trade-off takes the chart's place, and on a phone a tool does. Until a message flies, the stage may then have nothing to paint.
+  // Without a chart (replaced by the trade-off, or by a tool on a phone), the canvas may rightly be blank until a message is sent.
   const hasOnlyRows =
     stage.querySelector('.stage-cell, .streams-card') !== null &&
     (stage.querySelector('.chart-title') === null || stage.querySelector('[data-view=trade-off]') !== null);

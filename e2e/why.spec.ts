@@ -31,7 +31,7 @@ test('after a click that breaks a guarantee, a phone has the button, and a card 
   await seek(page, '6s');
   await expect(why(page)).toBeInViewport();
   await why(page).click();
-  // The search plays the run many times, while other tests share the cores.
+  // Allow a long timeout: the explanation replays the run many times, while other tests share the cores.
   await expect(headline(page)).toContainText(/^Without the rule, \d+ keys? (is|are) wrong/, {
     timeout: 180_000,
   });

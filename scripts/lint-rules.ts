@@ -34,8 +34,8 @@ function isCleanUpOrNothing(node: Node | null | undefined): boolean {
 }
 
 /**
- * React calls whatever an effect returns. The compiler accepts the result of any call that is declared `void`, but a browser may return
- * something there all the same, as `scrollIntoView` returns a promise. So a clean-up must be written out, or have a name.
+ * Reports a React effect that returns anything but a function literal or a name. React calls whatever an effect returns, and a call that is
+ * typed `void` may still return a value, as `scrollIntoView` returns a promise.
  */
 function checkEffects(context: Context) {
   const check = (node: Node | null | undefined): void => {

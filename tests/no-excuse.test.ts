@@ -22,7 +22,7 @@ interface FailingRun {
   readonly rule: string;
   /** When the story fails without the rule, in milliseconds. */
   readonly failsAtMs: number;
-  /** The sinks that its changefeed can have. */
+  /** The sink URIs that the story's changefeed can be given. */
   readonly sinks: readonly string[];
   readonly set?: readonly string[];
 }
@@ -37,7 +37,7 @@ const FAILING_RUNS: readonly FailingRun[] = [
   { story: 'lost-lease', rule: 'R-SUICIDE', failsAtMs: 6_100, sinks: TABLE_SINKS, set: [SLOW_BANK] },
 ];
 
-/** The time and place of a command. `at(n)` is the moment n ms after the drawn one. */
+/** The random choices from which a test command is built. `at(n)` is the time n ms after the randomly chosen moment. */
 interface Draw {
   readonly at: (laterMs: number) => string;
   readonly pick: <T>(list: readonly T[]) => T;
@@ -157,7 +157,7 @@ test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120
     if (!isFound) continue;
     foundCount++;
     expect.soft({ code, ok }, argv.join(' ')).toEqual({ code: 1, ok: false });
-    // Tries take three runs, so only some failures go through them.
+    // Checking a failure as a try costs three more runs, so by default only every sixth is checked.
     if (TEST_ALL || foundCount % 6 === 1)
       await expectSameFailureAsTry([...argv, '--off', run.rule], outcome.safety.violated);
   }

@@ -11,7 +11,7 @@ import { lightWorkloadOf } from '../src/engine/sweep/mix.ts';
 import { TEST_ALL } from './matrix.ts';
 import { RUN_KINDS } from './run-kinds.ts';
 
-/** An operator changes the running cluster at random, with kills and cuts in between. */
+/** Tests random operator changes to a running cluster, with kills and network cuts in between. */
 
 type Draw = (engine: Engine, rng: Rng) => Action;
 

@@ -4,7 +4,10 @@ import { engineOf, storyOf, withLighterLoad, withLoadEndingAt } from '../src/eng
 import { US_PER_S } from '../src/model/time.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 
-/** A check's limits follow the settings that `storeConfig` changes: no value silences one, and a slow run is no violation. */
+/**
+ * Returns the checks that a scripted run violates. These tests assert that a check's limits follow `storeConfig`: no value disables a
+ * check, and a slow setting is no violation.
+ */
 
 function violatedChecks(
   scenario: ScenarioDoc,

@@ -1,7 +1,7 @@
 import { line } from './table.mjs';
 import { quantile } from './trace.mjs';
 
-/** On the first screen, store 3 has died 0.65 s before this moment. */
+/** The moment at which remedies are searched for: 0.65 s after store 3 has died in the default story. */
 const LINK = '/#/a-store-dies?t=4.4s';
 const PAIRS = 7;
 
@@ -17,7 +17,7 @@ export async function measureHelp(newPage) {
     await page.evaluate(() => addEventListener('click', () => performance.mark('click'), { capture: true }));
     const sinceClickMs = () => page.evaluate(() => performance.measure('since the click', 'click').duration);
     await page.getByRole('button', { name: 'What would help?' }).click();
-    // Each row has a figure for its time without service once it has been played.
+    // Wait for two rows of the table of tries to have their outage figure, which appears once a try has been played.
     await page.waitForFunction(
       () => document.querySelectorAll('.tries-table td:nth-child(4):not(:empty)').length > 1,
     );

@@ -15,7 +15,7 @@ export const DESIGN_PAGES: Readonly<Record<PublishedDesignId, string>> = {
   'follower-replication': 'docs/protocols/follower-replication.md',
 };
 
-/** A design's page, with its table of claims written anew. */
+/** Returns a design's page of the manual, with its table of claims regenerated. */
 export function designPage(design: PublishedDesignId): string {
   const rows = claimLinksOf(design).map(([id, link]) => {
     const { claim, figure, verdict, simplified } = claimRowOf(id, claimsEn.claims);

@@ -57,7 +57,7 @@ function objectBlocks(path: string, forms: readonly Schema[], type: Declaration)
 }
 
 function declarationOf(type: Declaration, name: string): Declaration {
-  // Reading a document drops some fields, so only the validator declares them.
+  // Fields that parsing removes are missing from the document's type, so take their comments from the schema.
   const owner = isDroppedByParsing(name)
     ? declared('src/scenario/document/schema.ts', 'SCENARIO_SCHEMA')
     : type;

@@ -28,8 +28,8 @@ function withoutMoment(shown: Shown | null): unknown {
 }
 
 /**
- * Normalises a URL for comparison, by dropping its moment and the parameters that the page adds to every link. The form of a trade-off is
- * only the way to a place.
+ * Normalises a URL for comparison, by dropping its time and the parameters that the page adds to every link. `tool=range` is dropped too,
+ * since the trade-off's form does not count as a separate place.
  */
 function placeOf(address: string): string {
   const parts = address.replace(/^[^#]*#?\/?/, '').split(/[?&]/);
@@ -50,13 +50,13 @@ interface Entry {
   readonly id: string;
   /** The `placeOf` of the entry before this one. */
   readonly from?: string;
-  /** True if the entry's run has steps to undo or redo. It tells a page without their visit that they are lost. */
+  /** True if the entry's run has steps to undo or redo. If they were not saved, the page can then tell the user that they are lost. */
   readonly hasSteps?: boolean;
 }
 
 /**
- * Where the address of a run that is about to open comes from. It is the `current` URL, or a `fragment` to write. Or the URL must be made from
- * the run, in a `new` entry of the browser's history or in the `same` one.
+ * The URL of a run that is about to open: the `current` one, or a given `fragment`. With `new` or `same` it is generated from the run, and
+ * written to a new or to the same entry of the browser's history.
  */
 export type AddressOfRun = 'current' | 'new' | 'same' | { readonly fragment: string };
 
@@ -65,7 +65,7 @@ interface Services {
   readonly tab: BrowserTab;
   readonly isEmbedded: boolean;
   readonly linkOf: () => Promise<Result<string>>;
-  /** Called with the last state that belongs to an entry, before the page moves on to another. */
+  /** Called with the last UI state of a browser history entry, just before the page moves to another entry. */
   readonly onLeave: (state: UiState) => void;
 }
 
@@ -74,15 +74,15 @@ interface Services {
  * browser's history; everything else replaces the present one. A story that only plays keeps its short address.
  */
 export class AddressBar {
-  /** The id of the entry that the page's state belongs to; null while that entry is still to be added. */
+  /** The id of the browser history entry that the page's state belongs to; null until that entry has been added. */
   entry: string | null = null;
-  /** False while the entry has the address with which it was opened. */
+  /** False while the current history entry still has the URL with which it was opened. */
   isTouched = false;
   /** Counts changes, so that a link that was slow to encode cannot overwrite a newer address. */
   private version = 0;
   /** True if another screen or run has opened, so that the next URL written gets a new browser history entry. */
   private needsEntry = false;
-  /** True if the URL is still that of the former run. */
+  /** True while the URL still names the previous run, although another is being opened. */
   private isStale = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private writing: Promise<void> = Promise.resolve();
@@ -107,8 +107,8 @@ export class AddressBar {
   }
 
   /**
-   * Hands the URL over to another run. If a fragment equals the current one, the next URL that is written gets the new entry instead. A
-   * fragment that is repeated while its run is still opening, as by a double click, adds no second entry.
+   * Points the URL at a run that is about to open. If a fragment equals the current one, the new history entry is added with the next URL
+   * instead. Repeating a fragment while its run is still opening, as by a double click, adds no second entry.
    */
   moveTo(address: AddressOfRun, isStillOpening = false): void {
     this.version++;
@@ -120,7 +120,7 @@ export class AddressBar {
     this.isStale = address === 'new' || address === 'same';
     if (address === 'new') this.entry = null;
     else if (typeof address === 'object') this.write(address.fragment);
-    // An embed does not touch its entry, which it shares with the page around it.
+    // An embedded page must not write its history entry, which it shares with the host page.
     else if (this.services.isEmbedded) this.entry = this.href;
     else this.write(this.href);
   }
@@ -129,7 +129,7 @@ export class AddressBar {
     const [was, shown] = [this.shown, shownOf(state)];
     this.shown = shown;
     if (state.navigation.status !== 'open') {
-      // The URL names a run that is being opened, unless the run came from elsewhere or has been edited since.
+      // While a run opens, its URL is already right. Rewrite it only if the run did not come from that URL, or was edited meanwhile.
       const isNewDocument = state.history !== before.history && state.history !== null;
       if (isNewDocument && (this.isStale || before.history !== null)) void this.remember();
       return;
@@ -139,7 +139,7 @@ export class AddressBar {
       this.entry = null;
       this.needsEntry = true;
     }
-    // The course's list closes just before the story that was chosen in it opens, which then cancels the write.
+    // Delay the write when the list of lessons closes: if a story was chosen in it, opening that story cancels the write.
     if (kindOf(before) === 'course' && kindOf(state) === 'run') this.rememberSoon();
     else if (!isDeepEqual(withoutMoment(shown), withoutMoment(was))) {
       this.beforeChange ??= before;
@@ -168,7 +168,7 @@ export class AddressBar {
     return this.writing;
   }
 
-  /** Returns an address of its own for a run that no link can hold, since the former address would name another run. */
+  /** Returns a unique placeholder URL for a run that is too large for a link, so that the URL no longer names the previous run. */
   private unlinkedAddress(): string {
     if (this.href.includes(UNLINKED) && !this.needsEntry) return this.href;
     this.services.store.setState({ banner: say.errors.unlinked });

@@ -15,7 +15,7 @@ import type { BrowserTab } from './address-bar.ts';
 import { RunOpener } from './opener.ts';
 import type { PublishedSite } from './site.ts';
 
-/** What the page gets from the browser, or from a test. */
+/** The browser services that the page needs. Tests pass fakes. */
 export interface PageHost extends Pick<Page, 'startSpareEngine'> {
   readonly store: UiStore;
   readonly tab: BrowserTab;
@@ -31,7 +31,7 @@ export interface PageHost extends Pick<Page, 'startSpareEngine'> {
   ) => ReturnType<Page['openDatabase']>;
 }
 
-/** Wires the page without its panes. */
+/** Creates the page's store, controller and run opener, without any React components. */
 export function createPage(host: PageHost): { readonly page: Page; readonly opener: RunOpener } {
   const { store, startEngine, startSpareEngine, isEmbedded, site, baseUrl } = host;
   const crashed = (error: unknown) => opener.fail(error);

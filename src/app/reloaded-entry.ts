@@ -3,7 +3,10 @@ import { tabStorage } from '../ui/storage/storage.ts';
 const KEY = 'raftide.entry';
 const runOf = ({ href }: Location) => href.replace(/\?[^#]*$/, '');
 
-/** Chromium forgets the state of a history entry that is replaced while a reload begins. That state names the visit, so this keeps it. */
+/**
+ * Saves `history.state` across a reload. Chromium drops a state that is replaced just as a reload begins, and the page needs it to find the
+ * user's saved work.
+ */
 export function keepEntryThroughReload(): void {
   const [run, state] = JSON.parse(tabStorage.take(KEY) ?? '[]') as [string?, unknown?];
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];

@@ -4,16 +4,16 @@ import { hasSteps, type History } from '../ui/state/history.ts';
 import { tabStorage } from '../ui/storage/storage.ts';
 import type { Visit } from './visit.ts';
 
-/** How many entries of the browser's history keep their visit. Older ones open from their address alone. */
+/** The storage slots for visits, one for each recent entry of the browser's history. Older entries reopen from their URL alone. */
 const SLOTS = Array.from({ length: 10 }, (_, slot) => slot);
-/** Plain JSON with the present document only. A later release reads that document from it. */
+/** The storage key of a visit without its undo steps. The value is plain JSON, so that a later release can read its document. */
 const visitKey = (slot: number) => `raftide.visit/${slot}`;
-/** The whole history. `devalue` writes a command or text once, however many steps share it. */
+/** The storage key of a visit's undo history. It is encoded with `devalue`, which writes objects that steps share only once. */
 const stepsKey = (slot: number) => `raftide.steps/${slot}`;
 
 /** The tab's latest visits, by the id of their entry in the browser's history. */
 export class Visits {
-  /** Newest first. */
+  /** The visits by their entry's id, newest first. */
   private visits = new Map(SLOTS.flatMap(takeSlot));
 
   keep(entry: string, visit: Visit): void {
@@ -26,8 +26,8 @@ export class Visits {
   }
 
   /**
-   * Writes the visits to the tab's storage for the next page load. It may not have room for all, so documents go before steps, and newer ones
-   * first. Returns false if even the newest document did not fit.
+   * Writes the visits to the tab's storage for the next page load. Space may run out, so documents are written before undo steps, and newer
+   * visits first. Returns false if even the newest document did not fit.
    */
   save(): boolean {
     for (const slot of SLOTS) for (const key of [visitKey(slot), stepsKey(slot)]) tabStorage.set(key, null);

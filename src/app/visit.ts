@@ -15,12 +15,12 @@ export interface Visit extends Pick<
   'screen' | 'playing' | 'rate' | 'openedFromHunt' | 'openedFromRule'
 > {
   readonly history: History;
-  /** Null if the address says what to show: at a lesson's stop, or if the run had not opened yet. */
+  /** The moment, selection and tool to restore. Null if the URL decides them: at a lesson's stop, or if the run had not opened yet. */
   readonly viewpoint: Viewpoint | null;
   readonly lesson: LeftLesson | null;
   /** False if the entry still has the address with which it was opened. */
   readonly isTouched: boolean;
-  /** Set if another release saved the visit. Only its document, clicks and moment can be relied on then. */
+  /** The release that saved the visit, if it was not this one. Only the document, clicks and moment are reliable then. */
   readonly release?: string;
 }
 
@@ -33,7 +33,7 @@ export interface LeftLesson extends Pick<Lesson, 'index'> {
   readonly isActing: boolean;
 }
 
-/** Returns the visit that a state of the page is; null while it has no document. */
+/** Returns the part of the UI state that Back or a reload restores; null while no document is loaded. */
 export function visitOf(state: UiState, isTouched = true): Visit | null {
   const { history, screen, playing, rate, openedFromHunt, openedFromRule, tradeOff, keyframeAt } = state;
   if (history === null) return null;
@@ -45,7 +45,7 @@ export function visitOf(state: UiState, isTouched = true): Visit | null {
     history: (isStaged ? undone(history, 0) : null) ?? history,
   };
   const crash = crashOf(state);
-  // After a bug, the screen, the selection and the last events are left out: any of them may have caused it.
+  // After a crash from a bug, restore neither the screen, the selection nor the latest events, since any of them may have caused it.
   if (crash?.kind === 'bug')
     return { ...visit, screen: RUN_SCREEN, viewpoint: { at: keyframeAt, selection: null } };
   if (!hasOpened(state) || (lessonIfOpen(state) !== null && !isUserActingInLesson(state))) return visit;

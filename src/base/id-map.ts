@@ -1,7 +1,7 @@
 /** The number of ids in each page (sub-array) of an `IdArray`. It is a round number because ranges of ids start just after round numbers. */
 const PAGE_SIZE = 1_000;
 
-/** The most pages, and the most unused places before a new id in its page. Both bound the memory that scattered ids could waste. */
+/** The most pages of an `IdArray`. Together with `GAP_MAX`, the largest gap before a new id, it bounds the memory that scattered ids can waste. */
 const PAGES_MAX = 256;
 const GAP_MAX = 128;
 

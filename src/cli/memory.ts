@@ -2,7 +2,7 @@ import process from 'node:process';
 import v8 from 'node:v8';
 import vm from 'node:vm';
 
-/** The share of the heap that is a run's memory budget: whoever gives Node more memory wants a larger run. */
+/** The share of Node's heap limit that a run may use, so that a larger heap allows a larger run. */
 export const RUN_HEAP_SHARE = 0.75;
 
 /**

@@ -80,7 +80,7 @@ export interface TraceFilter {
   /** The most records to return. The newest are kept. */
   readonly limit: number;
   readonly kinds: readonly TraceKind[] | null;
-  /** If set, only kinds that begin with this and a dot match, such as `pd`. */
+  /** If set, only event kinds with this prefix match: `pd` selects all `pd.*` events. */
   readonly area?: string;
   readonly region: RegionId | null;
   readonly process: ProcessId | null;

@@ -34,7 +34,7 @@ export const FAULTS: readonly FaultKind[] = [
   targetErrorFault,
 ];
 
-/** Says what a fault does, where its action names only its kind and id; null if the kind or its parameters are wrong. */
+/** Returns the description of the fault that a `fault` action injects; null if its kind or parameters are invalid. */
 export function faultStatementOf(action: ActionOf['fault']): FaultStatement | null {
   const kind = findFault(action.fault);
   if (!kind.ok) return null;

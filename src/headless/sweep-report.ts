@@ -45,7 +45,7 @@ export interface FailedSeed {
   readonly seed: number;
   readonly failure: string;
   readonly words: string;
-  /** The earlier commands that gave up a guarantee. Absent when there are none. */
+  /** The commands that gave up a guarantee before the failure, and so may have caused it. Absent if there are none. */
   readonly possibleCauses?: readonly string[];
   readonly atMs: number;
   readonly commands: readonly string[];
@@ -78,7 +78,7 @@ export interface SweepReport extends SweepFindings {
   readonly timers?: TimersReport | undefined;
   readonly nemesis: boolean;
   readonly mix: boolean;
-  /** False wherever `sweep` exits with 1: one of the seeds that were run has failed, or none was judged. */
+  /** False whenever `raftide sweep` exits with 1: a seed has failed, or no seed was judged. */
   readonly ok: boolean;
   /** The number of seeds on which the checks reached a verdict: those with no entry in `notJudged`. */
   readonly judged: number;

@@ -27,16 +27,16 @@ import { linkBaseUrl } from './link-base.ts';
 export interface TriesPlan {
   readonly scenario: ScenarioDoc;
   readonly at: SimTime;
-  /** Null for long enough to see a recovery last. */
+  /** The time at which the tries' runs end. With null, they run long enough to confirm a recovery. */
   readonly until: SimTime | null;
-  /** None to search for the likely remedies. */
+  /** The remedies to compare. If the list is empty, the likely remedies are searched for. */
   readonly tries: readonly Try[];
-  /** True to search among all that an operator could do, beside any `tries`. */
+  /** If true, every candidate remedy is searched, in addition to any `tries`. */
   readonly all?: boolean | undefined;
   readonly base: string | null;
-  /** From a link: the commands that its sender has moved into the incident, or out of it. */
+  /** The commands that a link's sender has reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: KeptTries['toggled'];
-  /** True if an impossible command of the scenario is no error, as in a link, which must open. */
+  /** True if a refused command of the scenario is not an error, as for a link, which must always open. */
   readonly allowsRefusals?: boolean | undefined;
   readonly memoryBytes?: number;
 }
@@ -48,7 +48,7 @@ export interface ComparedTries {
   readonly source: WriteUpSource;
 }
 
-/** Plays and ranks tries. Returns the report, its table, and what its write-up is made from. */
+/** Plays and ranks remedies. Returns the report, its table, and the input for a write-up. */
 export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedTries>> {
   const { scenario, at, until, toggled } = plan;
   const lists = plan.tries.map(({ commands }) => commands);

@@ -116,7 +116,7 @@ export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSourc
   ];
 }
 
-/** True if a story has a setting that gives up a guarantee, and that `rules` do not need. Its trials would fail with the rules on too. */
+/** True if a story has an unsafe setting that `rules` do not need. Its trials would then fail even with those rules on. */
 function hasUnsafeSetting({ config }: ScenarioDoc, rules: readonly RuleSpec[]): boolean {
   const neededSettings = rules.flatMap(({ given = [] }) => given);
   return Object.entries(config).some(([group, settings]: [string, object]) =>

@@ -98,7 +98,7 @@ export interface TryResult {
   readonly prices: readonly Price[];
   /** True if one of the try's commands was refused. Such a try gets no runbook. */
   readonly isRefused: boolean;
-  /** Why one of its commands was refused or has failed; null if none was. */
+  /** Why one of the try's commands was refused or failed; null if all were carried out. */
   readonly notCarriedOut: RefusalStatement | CancelStatement | PdIdleReason | null;
   /** The fingerprint of the try's run at its end. */
   readonly fingerprint: string;
@@ -195,7 +195,7 @@ export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefu
   /** The shell commands that show whether the try has worked on a real cluster. `realUndo` has those that revert it. */
   readonly realCheck: string | null;
   readonly realUndo: string | null;
-  /** Why one of its commands was refused or has failed; null if none was. */
+  /** Why one of the try's commands was refused or failed; null if all were carried out. */
   readonly notCarriedOut: string | null;
   /** A link that opens the try's run with the other tries beside it; null if they are too large for a link. */
   readonly link: string | null;

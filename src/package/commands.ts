@@ -87,11 +87,11 @@ export interface VaryOptions extends Overrides {
 
 export interface TriesOptions extends Overrides {
   readonly seed?: number;
-  /** The moment from which the tries differ. */
+  /** The time at which the remedies are applied. */
   readonly at: Time;
-  /** Each try's commands, as for `--try`. By default, it searches for remedies among the likely ones. */
+  /** Each remedy's commands, written as for `--try`. Without it, the likely remedies are searched for. */
   readonly tries?: readonly string[];
-  /** Searches among all that an operator could do. */
+  /** If true, every candidate remedy is searched, and not only the likely ones. */
   readonly all?: boolean;
   /** The URL that the link to each try's run begins with. */
   readonly base?: string;

@@ -249,7 +249,7 @@ export class Controls {
     await this.page.locator('[cmdk-input]:focus').waitFor({ timeout: this.timeoutMs });
     // Without the trailing space, the command palette would treat a bare action name as a search of its list.
     await this.pointer.type(`${text} `);
-    // Shift keeps the run paused. If it played on, the demo's next action could lie in the past, and would discard the scripted commands.
+    // Shift+Enter keeps the run paused. If it played on, the demo's next action could lie in the past, and discard scripted commands.
     await this.page.keyboard.press('Shift+Enter');
   }
 

@@ -233,7 +233,10 @@ export class Demo {
     return must(table, 'the table of a range');
   }
 
-  /** Plays remedies side by side from the time `at`, each written as for `raftide tries --try`, and returns their ranking. Without any, it plays those that fit what waits then. */
+  /**
+   * Plays remedies side by side from the time `at`, each written as for `raftide tries --try`, and returns their ranking. Without any, it
+   * searches for remedies.
+   */
   async tries(
     at: string,
     tries: readonly string[] = [],

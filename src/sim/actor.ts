@@ -91,8 +91,8 @@ export interface ActorContext {
    */
   enqueue(lane: string, work: QueuedWork, costUs: number, tag?: string): void;
   /**
-   * Changes the service time of the unfinished work on a lane. `costOf` gets each piece of work with the time that it still needs, and
-   * returns the time that it needs from now on. A delay that a fault has added stays.
+   * Recomputes the service time of a lane's unfinished work. `costOf` maps each item and its remaining time to a new remaining time. Delays
+   * that a fault has added are kept.
    */
   retime(lane: string, costOf: NewCost): void;
   /** Ends the process after the current event. What it has sent still arrives. */

@@ -41,7 +41,7 @@ export interface LocalEventQueueItem {
     | 'disk'
     | 'lane'
     | 'disconnected'
-    /** Like `disconnected`, but no reset came. */
+    /** A connection broke, as for `disconnected`, but because the peer was silent and not by a reset. */
     | 'timed-out'
     | 'closed-in-pause'
     | 'break'

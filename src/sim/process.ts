@@ -150,7 +150,7 @@ export class Process {
   stoppedAt: SimTime = 0;
   /** True if the process's machine is down too, so that nothing resets its connections. */
   isPoweredOff = false;
-  /** What follows the graceful shutdown that is under way, or null if none is. */
+  /** What happens when the graceful shutdown in progress ends; null if the process is not shutting down. */
   shutdown: 'stays-down' | 'restarts' | null = null;
   /** Incremented at every restart, so that timers and other local items of an earlier incarnation are ignored. */
   incarnation = 1;

@@ -19,8 +19,7 @@ export class PreviousRunCache {
   constructor(private readonly bytesMax = BYTES_MAX) {}
 
   /**
-   * Returns the cached previous run, at the time `at` or as far as it had got. Null if it is not a
-   * run of `scenario`, or if `at` is 0.
+   * Removes and returns the cached previous run, moved to `at` or as far as it had got. Null if it is not of `scenario`, or if `at` is 0.
    */
   take(scenario: ScenarioDoc, at: SimTime): EngineCore | null {
     const { kept } = this;

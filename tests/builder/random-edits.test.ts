@@ -9,7 +9,7 @@ import { drawsOf } from '../matrix.ts';
 import { editsOf } from './possible-edits.ts';
 import { sideEffectsOf } from './side-effects.ts';
 
-/** A plain reading of a document, which shares no code with the builder's own comparison: each fact's name, and its value. */
+/** Flattens a document into named facts. It shares no code with the builder's own diff, so that it can serve as the oracle. */
 function factsOf({ cluster, config, workload, commands, ...rest }: ScenarioDoc): Map<string, unknown> {
   const writers = workload.filter(({ kind }) => kind !== 'reads');
   const isOfThreeTables = writers.map(({ id }) => id).join() === 'load,journal,audit';
@@ -72,7 +72,7 @@ function factsOf({ cluster, config, workload, commands, ...rest }: ScenarioDoc):
   return new Map(facts);
 }
 
-/** Returns a test for the facts that an edit is asked to change. */
+/** Returns a predicate for the facts (see `factsOf`) that an edit is meant to change. */
 function askedBy(
   edit: ScenarioEdit,
   before: ScenarioDoc,
@@ -144,7 +144,7 @@ function askedBy(
   }
 }
 
-/** Returns the words that a notice must have for a fact, without the ids, which the page replaces by names. */
+/** Returns the pattern that the builder's notice must match when a fact changes. It omits ids, which the page replaces by names. */
 const wordsFor = (fact: string) =>
   new RegExp(/^(round trip|\w+ in|reader)/.exec(fact)?.[0] ?? fact.replace(/ of cf-.*/, ''));
 

@@ -53,7 +53,7 @@ test.each<[PublishedDesignId, string, Change, Range, Range]>([
     'a lease lasts 2 s longer',
     ({ config, ...story }) => ({
       ...story,
-      // The owner dies later too, or the two outages would run into one.
+      // Delay the owner's death by 2 s too, or the two outages would merge into one.
       commands: story.commands.map((each) =>
         each === story.commands.at(-1) ? { ...each, at: each.at + 2 * US_PER_S } : each,
       ),

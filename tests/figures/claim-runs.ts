@@ -96,7 +96,7 @@ function overheadOf(figure: 'opsPerS' | 'p99Ms') {
 
 const QUERY_POLICIES = ['involved-min', 'global-min', 'created-min', 'latest', 'monotone', 'pinned'];
 
-/** Sets the policy at the moment of the scenario's last query, a join, and asks one view alone just before that join. */
+/** Measures one query policy: under it, runs a query of a single view and then the scenario's join, at the time of that join. */
 function policyFigures(scenario: ScenarioDoc, policy: string) {
   const join = must(
     scenario.commands.findLast((each) => each.do === 'sql' && each.at <= 8 * US_PER_S),
@@ -127,7 +127,7 @@ function downstreamSumOf(scenario: ScenarioDoc, until: SimTime): number {
 
 const lessonRun = (design: 'ticdc', step: number) => must(scenarioOfLesson({ design, step }), 'a lesson');
 
-/** How the figures of each claim are measured. `measured.json` has the results. */
+/** The function that measures each claim's figures. `measured.json` records the results. */
 export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => object>> = {
   maxTs() {
     const pairs = RULES.filter(({ id }) => id.startsWith('R-RMT-')).map((rule) =>

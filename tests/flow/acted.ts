@@ -81,15 +81,15 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   return { action, flow, diagram: buildFlowDiagram(action, flow) };
 }
 
-/** Responses on a stream, which are drawn as what they carry: PD's orders, etcd's events, and a capture's reports. */
+/** Messages that are named responses, but are pushed on a stream without a request: PD's orders, etcd's events and a capture's reports. */
 const PUSHED = ['RegionHeartbeatResponse', 'WatchResponse', 'MsgHeartbeatResponse'];
 
-/** The replies that no earlier arrow has asked for, judged by the real names of the messages. */
+/** Returns the replies in a sequence diagram that have no earlier request, matched by the messages' real names. */
 export function unaskedIn({ arrows }: MessageFlow): string[] {
   const stemOf = (name: string) =>
     name.replace(/(Resp|Response|Request)$/, '').replace('Broadcast', 'Append');
   const asksFor = (reply: MessageFlowArrow, { from, to, at, content: { name } }: MessageFlowArrow) =>
-    // An entry that came by an agent is acknowledged to the leader.
+    // An entry that a replication agent forwarded is acknowledged to the leader, and not to its sender.
     (from === reply.to || stemOf(name) === 'MsgAppend') &&
     to === reply.from &&
     at < reply.at &&

@@ -19,7 +19,7 @@ type Expected = readonly [forUs: number, needs: readonly string[] | null];
 const SPLIT: Expected = [200 * MS, ['append: split', 'MsgRequestVote', 'TsoResponse']];
 const MOVE: Expected = [200 * MS, ['MsgTimeoutNow', 'it leads', 'TsoRequest', 'TsoResponse']];
 const TAKE_OVER = ['is gone', 'subscribe', 'scanned', 'run again'];
-/** A change of route is shown by the workload's next entry. */
+/** The arrows that show a changed replication route: the next log entry and its ack. */
 const NEW_ROUTE = ['store_1->>store_5: append', 'store_5->>store_1: ack'];
 const NONE: Expected = [200 * MS, null];
 

@@ -85,7 +85,7 @@ describe.each([
       '--runs',
     );
     expect(report).toContain('kill process=store-');
-    // This field is a count.
+    // Remove the field `regions` first: it is a count, and would be mistaken for a low id.
     expect(lowIdsIn(report.replaceAll(/"regions":\d+/g, ''))).toEqual([]);
   });
 });

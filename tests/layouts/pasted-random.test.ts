@@ -99,7 +99,7 @@ test('the sample of a cluster of any size has a Region that stops wherever the d
   const crowded = randomCluster(1, 1_500);
   const sketches = [
     ...Array.from({ length: 60 }, (_, seed) => randomCluster(seed, seed % 10 === 0 ? 1_500 : 12)),
-    // So many Regions depend on the first zone that the last one, which depends on another, is easily crowded out.
+    // Many Regions depend on the first zone and only one on another, so that a careless sample would miss the rare one.
     {
       stores: crowded.stores.map((store) => ({ ...store, state: 'Up' })),
       regions: crowded.regions.map(({ id, start = '' }, i) => {

@@ -120,7 +120,7 @@ function expectOneLoss(tab: TestTab): void {
   }
 }
 
-/** A sentence that gives a design's figure says up to when, and agrees with the table of that moment. */
+/** Asserts that the headline's figure for a design names its end time, and equals the comparison table at that time. */
 async function expectOneFigure(tab: TestTab): Promise<void> {
   const closedAt = tab.state.experiment?.closedAt ?? Infinity;
   if (closedAt > tab.state.cursor || !/Cross-zone traffic|That added/.test(sentenceOf(tab))) return;
@@ -152,7 +152,7 @@ function pictureOf({ state }: TestTab) {
   return shownPictureOf(state, subject, frame, changefeed);
 }
 
-/** The picture has the Region of the buttons, and gives each server the role that the trace last gave it. */
+/** Asserts that the diagram shows the Region that the buttons act on, and each server in its latest role in the trace. */
 function expectRolesOfTrace(tab: TestTab): void {
   const picture = pictureOf(tab);
   const events = traceOf(tab, must(tab.state.frame, 'a frame').at).map(({ event }) => event);
@@ -196,10 +196,13 @@ function expectRolesOfTrace(tab: TestTab): void {
   } else expect.unreachable(`no roles are known for the picture ${picture.is}`);
 }
 
-/** The first pair is the one that the usual tier presses: in Follower replication, Split and Move leader. */
+/**
+ * All ordered pairs of the four action buttons. Without TEST_ALL only the first is pressed: Split, then Move leader, in follower
+ * replication.
+ */
 const BUTTON_PAIRS = [3, 0, 1, 2].flatMap((first) => [0, 1, 2, 3].map((second) => [first, second] as const));
 
-// The other two designs draw the frame's own rows, on the stage and on the board.
+// The other two designs are not listed, since their diagrams show the frame's rows directly.
 describe.each(['fr-vs-leader', 'capture-joins', 'dr-undo'])('the picture of %s', (story) => {
   const pairs = story === 'dr-undo' ? BUTTON_PAIRS.filter(([first]) => first === 0) : BUTTON_PAIRS;
   test.each(partOf(pairs, BUTTON_PAIRS.length))(

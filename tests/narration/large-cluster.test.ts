@@ -13,7 +13,7 @@ import { disruptionCauseLabels } from '../../src/ui/story/disruption-labels.ts';
 const FAULT_AT = 2 * US_PER_S;
 const ZONE_2 = [2, 5];
 
-/** Six stores with 150 Regions, whose zone 2 meets a fault. Its elections have more role changes than the narration keeps. */
+/** Plays six stores and 150 Regions with `fault` in zone 2, which causes more role changes than the narration retains. */
 function runWith(fault: string) {
   const edits: ScenarioEdit[] = [
     ...['az-1', 'az-2', 'az-3'].map((zone) => ({ do: 'addServer', kind: 'store', zone }) as const),

@@ -127,7 +127,7 @@ function stageOf({ scenario, engine, frame }: ReturnType<typeof runOf>) {
       reads: frame.reads && reads,
       txns: frame.transactions && txns,
     });
-    // A real canvas throws on these.
+    // A real canvas throws on a negative radius.
     const radii = calls.flatMap(({ name, args }) => ({ arc: [args[2]], roundRect: [args[4]] })[name] ?? []);
     expect(radii.flat().filter((radius) => Number(radius) < 0)).toEqual([]);
     expect(axis.columns.flatMap((column) => column.regions)).toHaveLength(regions.length);

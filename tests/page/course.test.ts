@@ -77,7 +77,7 @@ test('finished chapters count, and a step is finished at its last stop', async (
   vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
   await goToLessonStop(tab.controller, 2);
   expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
-  // Back from the next step leads to the last stop without playing it.
+  // Jump to the lesson's last stop without playing it, as Back from the next lesson does.
   await goToLessonStop(tab.controller, Infinity);
   expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
   await goToLessonStop(tab.controller, 3);

@@ -16,7 +16,7 @@ import { playDemo } from './demo-player.ts';
 import { openTab, type TestTab } from './tab.ts';
 import { largeDocument } from './visitor.ts';
 
-/** The visitor's work through edits, exports, crashes and reloads. `walk.test.ts` mixes the same at random. */
+/** Tests that the user's work survives edits, exports, crashes and reloads. `walk.test.ts` mixes the same steps at random. */
 
 const PUT = { do: 'put', key: 'a1', value: '1' } as const;
 const KILL = { do: 'kill', process: 'capture-a' } as const;
@@ -119,7 +119,7 @@ test('a run that no link holds has an address of its own, and outlives a reload 
     expect.stringContaining(UNLINKED),
     expect.stringContaining('too large for a link'),
   ]);
-  // Two copies of the document fit, but not one for each step.
+  // Limit the storage so that the document fits twice, but not once for each undo step.
   tab.browser.quota = 5 * JSON.stringify(tab.state.history?.present.document).length;
   const { history } = tab.state;
   const again = await reloaded(tab);

@@ -32,7 +32,7 @@ export function startEngine() {
   return Object.assign(host, { close: () => undefined });
 }
 
-/** An engine that can fail as a worker does: `crash` at once, or `failLoad` at its next load, which `restart` mends. */
+/** Starts a fake worker that can fail: `crash` fails it at once, and `failLoad` at its next load. `restart` recovers it. */
 function startWorker(onCrash: (error: string) => void) {
   let host = startEngine();
   let [failure, loadFailure]: (string | null)[] = [null, null];
@@ -81,7 +81,7 @@ export class TestBrowser {
   index = 0;
   /** How many characters the storage has room for, as in Chromium. */
   quota = 5 * 1_048_576;
-  /** The keys for which the storage has no room, whatever their size. */
+  /** The storage keys whose writes fail as over quota, whatever their size. */
   isFullFor: RegExp | null = null;
   reloads = 0;
   private readonly stored = new Map<string, string>();
@@ -233,7 +233,9 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
       const run = shownOf(store.getState())?.run;
       return run ? writeDemoScript(await planDemo(startEngine(), run, 'light')) : null;
     },
-    /** Ends the page as a reload does, and returns false if it would have asked first. `openTab(browser)` then loads it again. */
+    /**
+     * Unloads the page as a reload does. Returns false if the page would have asked for confirmation. `openTab(browser)` loads it again.
+     */
     unload: () => {
       vi.stubGlobal('sessionStorage', browser.sessionStorage);
       const isKept = opener.save();

@@ -141,7 +141,7 @@ const ON_RUN: Readonly<Record<string, Act>> = {
     await controller.seek(Math.floor(state.cursor / 2));
     await applyClickedAction(controller, { do: 'put', key: 'y', value: '1' });
   }),
-  /** Looks ahead, comes back, and acts as a script does. However far the run was computed, the story's own commands stay. */
+  /** Seeks forward and back, and then acts through the API. The story's own later commands must survive that. */
   'look ahead and act': outside(
     editing(async ({ controller, state: { cursor, history } }, rng) => {
       const scriptOf = (present = history?.present) =>

@@ -71,7 +71,7 @@ async function leftIn(tab: TestTab) {
 
 const lacks = (all: readonly unknown[]) => (one: unknown) => !all.some((each) => isDeepEqual(each, one));
 
-/** Checks that the page says so if a command or a listed caption has gone that the act was not asked to take. */
+/** Asserts that the page shows a notice if an action has removed a command or a caption as a side effect. */
 function expectLossesReported(
   { state }: TestTab,
   before: ScenarioDoc,
@@ -105,7 +105,7 @@ async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
     expect(await seenIn(await openTab(address)), `${why}: ${address}`).toEqual(seen);
 }
 
-/** Checks that the saved file opens with the same document, clicks and shown captions, and gives the same Playwright script. */
+/** Asserts that the saved file reopens with the same document, clicks and captions, and exports the same Playwright script. */
 async function expectFileIsSameTalk(tab: TestTab, file: string, script: string, why: string): Promise<void> {
   const reader = await openTab('#/one-write?t=0');
   valueOf(await reader.openFile(new File([file], 'talk.json')));
@@ -121,7 +121,7 @@ async function expectFileIsSameTalk(tab: TestTab, file: string, script: string, 
   expect(await reader.demoScript(), why).toBe(script);
 }
 
-/** Checks that Share's script gives the run that is shown, with each caption that has a time. */
+/** Asserts that the Playwright script from Share reproduces the shown run, with each caption that has a time. */
 async function expectScriptPlays(tab: TestTab, script: string, why: string): Promise<void> {
   const { engine, steps } = await playDemo(script);
   const [played, shown] = [await engine.document(), await tab.engine.document()];
@@ -171,7 +171,7 @@ class Walk {
     this.left.set(tab.browser.index, { model: this.model, screen: await leftIn(tab) });
     const acts = actsOnScreenOf(tab);
     const move = this.steps.length > 2 && rng.chance(2, 5) ? pick(MOVES, rng) : null;
-    // Each walk meets each mishap once, in an order of its own.
+    // Every sixth step injects one of the failures, in random order and each once per walk.
     const mishap =
       this.steps.length % 6 === 5 ? this.mishaps.splice(rng.below(this.mishaps.length), 1)[0] : undefined;
     const name =
@@ -190,7 +190,7 @@ class Walk {
 
   async expectScriptAndFileWork(): Promise<void> {
     const script = (await this.tab.demoScript()) ?? '';
-    // Only a browser has a design's own buttons.
+    // Skip scripts that press a design's own buttons, which exist only in a real browser.
     if (script !== this.playedScript && script !== '' && !script.includes('demo.verb('))
       await expectScriptPlays(this.tab, script, this.why);
     this.playedScript = script;
@@ -207,7 +207,7 @@ class Walk {
       tab.controller.pause();
       const left = await leftIn(tab);
       tab.worker.crash(WORKER_ENDED_ERROR);
-      // Nobody presses Restart before the questions that were under way have failed.
+      // Let the calls that were pending on the crashed worker reject before restarting, as they would before a user could click.
       await setImmediate();
       await tab.opener.restart();
       await tab.settled();
@@ -226,7 +226,7 @@ class Walk {
     } else await this.reloadWithFullStorage();
   }
 
-  /** The storage is full once it has the present documents, so the steps of Undo are lost. */
+  /** Reloads with a storage that holds only the current documents, so that the undo steps are lost. */
   private async reloadWithFullStorage(): Promise<void> {
     const { browser } = this.tab;
     const [left, hadSteps] = [await leftIn(this.tab), this.model.documents.length > 1];
@@ -250,7 +250,7 @@ class Walk {
     const [before, ownBefore] = [await tab.engine.document(), ownCommandsIn(tab)];
     const listedCaptions = editableCaptionsOf(tab.state);
     const intent = await act?.(tab, this.rng, before);
-    // A click or a playing run may be left at once, so only most steps pause. The builder does not play.
+    // Pause after only two steps in three, so that the next step sometimes interrupts a playing run. The builder cannot be paused.
     const pauses = this.rng.chance(2, 3) || lessonIfOpen(tab.state) !== null;
     if (pauses && tab.state.screen.kind !== 'builder') tab.controller.pause();
     await tab.settled();

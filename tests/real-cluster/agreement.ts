@@ -1,15 +1,18 @@
-/** The rule for "agrees". It was fixed before the first real run, so never loosen it. */
+/** Decides whether a simulated figure agrees with the real cluster's. The rule was fixed before the first real run, so never loosen it. */
 
-/** What a run gave for a figure. `never` is a wait that outlasted the run, and null means that the run lacks the figure's events. */
+/** A figure's value in one run. `never` is a wait that outlasted the run, and null means that the run lacks the events to compute it. */
 export type Value = number | string | boolean | null;
 
-/** How far the real median may lie outside the seeds' range: a margin, or a share of their median if that is more. */
+/**
+ * By type of figure, how far the real median may lie outside the simulated range: the greater of an absolute margin and a fraction of the
+ * simulated median.
+ */
 const TOLERANCES = { wait: [1, 0.15], count: [1, 0.15], period: [0.2, 0.1], rate: [0.2, 0.15] } as const;
 
 /** An `exact` figure is a name, an order or an id. An `info` figure is not judged. */
 export type FigureType = keyof typeof TOLERANCES | 'exact' | 'info';
 
-/** NaN for an empty list. */
+/** Returns the median; NaN for an empty list. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;

@@ -14,7 +14,7 @@ import { playTxn } from './txn/play.ts';
 const SEEDS = [1, 2, 3, 4, 5];
 
 export interface ComparedFigure extends RecordedFigure {
-  /** One value for each seed. */
+  /** The figure's value in the current simulator, for each seed. */
   readonly today: readonly Value[];
   readonly verdict: 'agrees' | 'differs' | 'not judged';
 }
@@ -54,7 +54,7 @@ export function compare(id: string): ComparedFigure[] {
   return compareRuns(id, txn.figures, (seed) => playTxn(txn, seed));
 }
 
-/** How a figure departs from the list of known differences; null if it does not. */
+/** Returns how a figure contradicts the list of known differences from the real cluster; null if it does not. */
 export function surpriseOf({ id, type, verdict, today }: ComparedFigure): string | null {
   const known = differenceOf(id);
   if (known === undefined) return verdict === 'differs' ? 'differs, and is no known difference' : null;

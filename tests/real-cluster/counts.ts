@@ -2,7 +2,7 @@ import { agrees } from './agreement.ts';
 import { differenceOf } from './differences.ts';
 import type { RecordedFigure } from './recorded.ts';
 
-/** How many of the figures are judged, how many were predicted, and how many agree today: all but the known differences. */
+/** Counts the judged figures, those that were predicted correctly before the real runs, and those that agree today. */
 export function countsOf(figures: readonly RecordedFigure[]) {
   const judged = figures.filter(({ type }) => type !== 'info');
   return {

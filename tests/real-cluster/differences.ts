@@ -4,8 +4,8 @@ export interface Difference {
   readonly figures: readonly [string, ...string[]];
   readonly reason: string;
   /**
-   * For a difference that could change an operator's decision, which docs/validation.md lists: what its first figure measures, and
-   * Raftide's range. A test holds that range to today's runs.
+   * Set if docs/validation.md lists the difference, because it could change an operator's decision: what its first figure measures, and the
+   * simulated range, which a test keeps current.
    */
   readonly shown?: { readonly what: string; readonly today: readonly Value[]; readonly unit: string };
 }

@@ -29,7 +29,7 @@ export const gapsOf = (times: readonly number[]): number[] =>
 export const medianInterval = (events: readonly { readonly at: number }[]): number =>
   median(gapsOf(timesOf(events)));
 
-/** The events whose `height` exceeds that of all before them. */
+/** Returns the events that set a new maximum of `height`. */
 export function rising<Event>(events: readonly Event[], height: (event: Event) => number): Event[] {
   const risen: Event[] = [];
   for (const event of events) {

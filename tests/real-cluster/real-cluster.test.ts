@@ -3,7 +3,10 @@ import { TEST_ALL } from '../matrix.ts';
 import { valuesText } from './agreement.ts';
 import { compare, EXPERIMENT_IDS, surpriseOf } from './compare.ts';
 
-/** What is played without TEST_ALL: each main timer and protocol once. The rule needs all five seeds, so this is a part of the experiments. */
+/**
+ * The experiments that run without TEST_ALL: one for each main timer and protocol. Each needs all five seeds, so seeds cannot be cut
+ * instead.
+ */
 const PART = [
   ...['rest', 'locks', 'split', 'merge', 'transfer', 'store-kill', 'store-stop', 'owner-kill', 'pd-kill'],
   ...['zone-8s', 'store-from-stores', 'balance-leader'],
@@ -24,6 +27,6 @@ test.each(TEST_ALL ? EXPERIMENT_IDS : PART)(
     });
     expect(surprises).toEqual([]);
   },
-  // The longest experiment simulates over a million events.
+  // A long timeout, since the longest experiment simulates over a million events.
   300_000,
 );

@@ -9,7 +9,7 @@ import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import type { Message } from '../../src/sim/actor.ts';
 
-/** Work to do at a second of the experiment. */
+/** A callback, and the time in the experiment's seconds at which to run it. */
 export type Planned = readonly [at: number, work: () => unknown];
 
 export const us = (seconds: number): number => Math.round(seconds * US_PER_S);
@@ -26,7 +26,10 @@ function orThrow<Value>(result: Result<Value>): Value {
   return result.value;
 }
 
-/** One run of an experiment. Its times are seconds from the experiment's moment 0, which is second `zero` of the run. */
+/**
+ * Drives one simulated run of an experiment. Its times are seconds from the experiment's start ("moment 0"), which is second `zero` of the
+ * run.
+ */
 export class Rig {
   readonly engine: EngineCore;
 
@@ -62,7 +65,10 @@ export class Rig {
     };
   }
 
-  /** Plays the run to its end. Work of the same second is done in the order given. `approach` may advance towards each piece. */
+  /**
+   * Plays the run to its end, and does each planned piece of work at its time, ties in the given order. `approach` can take over advancing
+   * the run to each.
+   */
   play(plan: readonly Planned[], approach?: (untilUs: number) => void): void {
     for (const [at, work] of plan.toSorted((a, b) => a[0] - b[0])) {
       approach?.(us(this.zero + at));

@@ -55,7 +55,7 @@ interface Early extends TtlVersion {
 
 interface LateWrite {
   readonly ts: number;
-  /** The backup that began before the write took effect. */
+  /** The command that started the backup which missed this write. */
   readonly cause: CausingCommand;
 }
 
@@ -134,9 +134,9 @@ export class DownstreamEquality extends CheckBase {
   private downstream = new Visible();
   /** Per key: the upstream timestamp of the version that the downstream cluster has a copy of. */
   private carried = new CopyOnWriteNumbers();
-  /** The keys that a downstream write has set back or given another value than upstream's, until they are equal again or reported. */
+  /** The keys that a downstream write has reverted or given a wrong value. Each stays until it matches upstream again or is reported. */
   private spoiled = new Set<number>();
-  /** The checkpoint behind which a spoiled key was last reported. One report stands for all keys behind it. */
+  /** The checkpoint at which a corrupted key was last reported, so that each checkpoint gives at most one violation. */
   private spoiledAt: Ts | undefined;
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new CopyOnWriteNumbers();
@@ -149,8 +149,8 @@ export class DownstreamEquality extends CheckBase {
   private recoveryWritten = false;
   private restored = false;
   /**
-   * The backup with the latest timestamp. `tooLate` has, by key, the write that took effect after a backup began, with a lower
-   * timestamp, because its safe interval was too short. `notRestored` has those of them that a restore then lacked.
+   * The backup with the latest timestamp. With too short a safe interval, a write below that timestamp can take effect after the backup
+   * began. `tooLate` has such writes by key, and `notRestored` those that a restore then lacked.
    */
   private backup: { readonly ts: Ts; readonly cause: CausingCommand } | null = null;
   private tooLate: ReadonlyMap<number, LateWrite> = new Map();
@@ -207,7 +207,7 @@ export class DownstreamEquality extends CheckBase {
       this.setCheckpoint(event.changefeed, event.checkpoint);
       this.judgeSpoiled([...this.spoiled], record, report);
     }
-    // These may write older versions again, so the last checkpoint promises nothing until the next one.
+    // A recovery, an overwritten checkpoint or a removal may lead to older versions being written again, so forget the checkpoint.
     const isRemoval = kind === 'changefeed.state-changed' && event.state === 'removed';
     if (kind === 'recovery.began' || kind === 'changefeed.overwritten' || isRemoval)
       this.setCheckpoint(event.changefeed, TS_ZERO);
@@ -348,7 +348,7 @@ export class DownstreamEquality extends CheckBase {
           isExpired ? ttlVersion.expireS : expireS,
         )
       ) {
-        // A copy of a version between the last one and upstream's newest is only a step on the way.
+        // Replaying an intermediate version, newer than the last one copied but older than upstream's newest, is not corruption.
         const isStep = write.sourceTs > this.carried.get(key) && write.sourceTs < this.upstream.ts.get(key);
         if (!isStep && !this.isTwoWay && this.differs(key)) this.spoiled.add(key);
         this.carried.set(key, write.sourceTs);
@@ -403,7 +403,7 @@ export class DownstreamEquality extends CheckBase {
     this.checkpoints.set(changefeed, checkpoint);
   }
 
-  /** Reports those of `keys` that are spoiled although a changefeed's checkpoint has passed their newest change. */
+  /** Reports a violation for any of `keys` that is wrong downstream although a changefeed's checkpoint has passed its newest change. */
   private judgeSpoiled(keys: readonly number[], record: TraceRecord, report: ReportViolation): void {
     const nowS = Math.floor(record.at / US_PER_S);
     for (const key of keys) {
@@ -521,7 +521,7 @@ export class DownstreamEquality extends CheckBase {
     );
   }
 
-  /** True if the key's newest version is the very write that a restored backup began too early for. */
+  /** True if the key's newest upstream version is a write that the restored backup missed. */
   private isNotRestored(key: number): boolean {
     return this.notRestored.get(key)?.ts === this.upstream.ts.get(key);
   }

@@ -52,7 +52,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** TiKV's defaults: timestamps are cached 3 s ahead, and a round runs every second. Shorter settings are allowed as long. */
+/** TiKV's defaults: timestamps are cached 3 s ahead, and the resolved ts advances every second. Shorter settings get the same limit. */
 const CACHED_AHEAD_US = 3 * US_PER_S;
 const INTERVAL_US = US_PER_S;
 /** The longest that the resolved ts of a healthy Region may stall with those defaults, with half a second for messages. */
@@ -84,7 +84,7 @@ class ResolvedTsProgress extends CheckBase {
   private storeCalmSince = new Map<StoreId, SimTime>();
   private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
   private down: readonly (StoreId | null)[] = [];
-  /** The Regions that have been seen. Clones share the list, so it is replaced and never changed. */
+  /** The ids of the Regions seen so far. Clones share the list, so it is replaced and never mutated. */
   private regions: readonly RegionId[] = [];
   private grantedAt = new Map<StoreId, SimTime>();
   /**

@@ -40,7 +40,7 @@ interface Writer {
   readonly since: SimTime;
 }
 
-/** A change that has taken effect in a target: on a Region and store of the downstream cluster, or else on a server. */
+/** A change that was applied in a target. `region` and `store` are set only if the target is the downstream TiKV cluster. */
 interface Landed {
   readonly target: string;
   readonly key: string;

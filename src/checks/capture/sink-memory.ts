@@ -19,8 +19,8 @@ const SMALL_MESSAGES_BYTES = 4_096;
 
 class SinkMemory extends CheckBase {
   /**
-   * By store, the least that it has buffered since its quota was changed. A store traces its use right after a change, so the first such
-   * event replaces the initial Infinity.
+   * By store, its lowest memory use since its quota was changed: data buffered earlier may exceed a lowered quota. It starts as Infinity,
+   * until the store traces its use right after the change.
    */
   private inherited = new Map<StoreId, number>();
 

@@ -19,15 +19,15 @@ const INFO = {
 /** Matches the panic of a peer that is told to commit entries that it lacks. */
 const ENTRIES_LACKING = /commit (\d+) is beyond the last index (\d+)/;
 
-/** The log indexes that a lying disk has acknowledged in one Region: `first` is that of its first write, `last` that of its newest. */
+/** The range of a Region's log indexes, `first` to `last`, that a lying disk has acknowledged without saving them. */
 interface Unsaved {
   readonly process: ProcessId;
   readonly cause: CausingCommand;
-  /** The index up to which the disk had the log before it began to lie. */
+  /** The last log index that the disk really saved before it began to lie. */
   readonly saved: number;
   readonly first: number;
   readonly last: number;
-  /** True once the process has crashed without them. */
+  /** True once the process has crashed, and so lost the unsaved entries. */
   readonly isForgotten: boolean;
 }
 
@@ -36,7 +36,7 @@ interface Unsaved {
  * index.
  */
 class LogKept extends CheckBase {
-  /** By process and Region. */
+  /** The log entries that lying disks have not saved, by process and Region. */
   private unsaved = new Map<string, Unsaved>();
   private damage = new Map<ProcessId, Caveat>();
   /** The index of each peer's last write to an honest disk. */
@@ -86,8 +86,8 @@ class LogKept extends CheckBase {
   }
 
   /**
-   * Counts a panic as damage if every entry that it misses is one that the process's disk forgot. Returns true if so. The panic names no
-   * Region, so its log must end just where that of a Region with forgotten entries does.
+   * Records a panic as damage from a lying disk, and returns true, if the disk lost every entry that the panic says is missing. The panic
+   * names no Region, so the Region is matched by its last log index.
    */
   private countAsDamage(process: ProcessId, panic: string): boolean {
     const match = ENTRIES_LACKING.exec(panic);

@@ -13,7 +13,7 @@ export class DurationInForce {
     private readonly replaced: readonly { store: StoreId; us: number; until: SimTime }[] = [],
   ) {}
 
-  /** Returns this with a store that has started. A restarted store keeps its value. */
+  /** Returns a copy that also tracks `store`. A store that has only restarted keeps its value. */
   withStore(store: StoreId): DurationInForce {
     if (this.present.has(store)) return this;
     return new DurationInForce(

@@ -13,7 +13,7 @@ import type { CausingCommand } from '../../model/verdict.ts';
 import type { PlannedChangefeed } from './shared-state.ts';
 import type { ReplicatedTables } from './replicated-tables.ts';
 
-/** A command after which a changefeed leaves changes out: its checkpoint was moved forward, or it starts later than its predecessor ended. */
+/** A command that makes a changefeed skip changes: it moves the checkpoint forward, or starts a changefeed after its predecessor's end. */
 interface Skip {
   /** The destination of the changefeed's sink, as {@link sinkTargetOf} names it. */
   readonly target: string;
@@ -44,8 +44,8 @@ export interface Writer {
 const DEFAULT_SINK_TARGET = sinkTargetOf(DEFAULT_SINK);
 
 /**
- * Tracks the operator actions of a run that forfeit a guarantee. They excuse no violation. Its lists and maps are replaced, never mutated,
- * so that clones share them.
+ * Tracks the commands of a run that give up a guarantee, so that a later violation can name them as possible causes. Its lists and maps are
+ * replaced, never mutated, so that clones share them.
  */
 export class ForfeitedGuarantees {
   /** The commands that have forfeited a guarantee so far. A later violation names them as its possible causes. */
@@ -111,7 +111,7 @@ export class ForfeitedGuarantees {
         this.add(this.lyingDiskOf(event.process));
         return;
       case 'recovery.began':
-        // A recovery drill writes to a target whose changefeed will go on.
+        // A recovery without a disaster writes to a target whose changefeed is still running, which gives up that target's consistency.
         if (this.command('disaster') === null) this.add(this.command('recover'));
         return;
       case 'recovery.reversed':
@@ -134,7 +134,7 @@ export class ForfeitedGuarantees {
     return this.skips.findLast((skip) => skip.target === target)?.cause ?? null;
   }
 
-  /** Returns the command that makes the disk of a process lie now; null if the disk is honest. */
+  /** Returns the command that currently makes the process's disk drop acknowledged writes; null if its disk is honest. */
   lyingDiskOf(process: ProcessId): CausingCommand | null {
     return this.lyingDisks.find((disk) => disk.process === process)?.cause ?? null;
   }
@@ -173,7 +173,7 @@ export class ForfeitedGuarantees {
       checkpoint: TS_ZERO,
       startTs: TS_ZERO,
     });
-    // In the topic of one of the document's changefeeds, its watermarks would cover keys that it may not replicate.
+    // A new changefeed that shares a topic with one of the scenario's would emit watermarks for keys that it may not replicate.
     if (this.planned.some((each) => each.sink !== undefined && sinkTargetOf(each.sink) === target))
       this.add(cause);
   }

@@ -71,9 +71,9 @@ export class SharedCheckState {
   readonly hasPoints: boolean;
   /** The greatest staleness of any read client in the scenario; null if there are no read clients. */
   stalenessUs: number | null = null;
-  /** The lock wait with which stores start, and the longest round trip. They decide how long a deadlock may last. */
+  /** The stores' initial lock wait timeout, and the longest round trip. They decide how long a deadlock may last. */
   lockTimes = { waitUs: TXN_SETTINGS.lockWaitUs.real, roundTripUs: 0 };
-  /** The `cdc.min-ts-interval` with which stores start, and how far ahead they cache timestamps. They decide how long a resolved ts may stall. */
+  /** The stores' initial `cdc.min-ts-interval`, and how far ahead they cache timestamps. They bound how long a resolved ts may stall. */
   resolvedTsTimes = { intervalUs: 0, cachedAheadUs: 0 };
   /**
    * True if the stores take timestamps from a cache or a hybrid logical clock, and fetch batches at least as large as the defaults of the

@@ -419,7 +419,10 @@ class TargetContents extends CheckBase {
     return sums;
   }
 
-  /** Judges a database at once for the other changefeeds whose checkpoints have passed the written rows, since those may never move again. */
+  /**
+   * After one changefeed commits rows, rechecks the other changefeeds of that database whose checkpoints have passed those rows. Their
+   * checkpoints may never advance again, and so never trigger a check.
+   */
   private judgeForOthers(
     { changefeed, process, keys }: EventOf<'sql.committed'>,
     reportViolation: Say,

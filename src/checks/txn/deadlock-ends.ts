@@ -52,8 +52,8 @@ interface Wait {
 const RECOVERY_ELECTIONS = 4;
 
 /**
- * How many attempts at a lock a deadlock may outlast if a wait times out within two round trips. The detector may then have forgotten one
- * wait before it hears of the next.
+ * How many lock attempts a deadlock may outlast when the lock wait timeout is under two round trips. The detector may then forget one wait
+ * before it hears of the next.
  */
 const SHORT_WAIT_ATTEMPTS = 10;
 
@@ -70,7 +70,7 @@ class DeadlockEnds extends CheckBase {
   /** The active faults and the stopped processes. */
   private faults: readonly string[] = [];
   private recoveredAt: SimTime = 0;
-  /** The lock wait in force on each upstream store. */
+  /** The lock wait timeout in force on each upstream store. */
   private lockWaits: DurationInForce;
 
   constructor(
@@ -163,7 +163,7 @@ class DeadlockEnds extends CheckBase {
     this.waitsOf.clear();
   }
 
-  /** Ends the waits for a freed lock. A repeated statement may take the same lock again, and a wait for that is a new one. */
+  /** Forgets the waits for a lock that was released. If a retried statement takes the same lock again, waits for it start afresh. */
   private onUnlocked(key: string, holderTs: Ts): void {
     const isOver = (wait: Wait): boolean => wait.key === key && wait.holderTs === holderTs;
     for (const [startTs, waits] of this.waitsOf)

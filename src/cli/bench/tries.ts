@@ -18,7 +18,9 @@ const REMEDIES: readonly ScenarioCommand[] = [
   { at: AT, do: 'kill', process: 'capture-b' },
   { at: AT, do: 'addCapture', az: 'az-1' },
 ];
-/** The first screen, where capture B loses its link to store 3. With doing nothing, these are five tries of 10 s. */
+/**
+ * The benchmark's request: in the default story, capture B loses its link to store 3. Four remedies and doing nothing run for 10 s each.
+ */
 const REQUEST: TriesRequest = {
   scenario: {
     ...aStoreDiesStory,

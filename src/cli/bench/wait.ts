@@ -11,7 +11,7 @@ import { cpuMs } from '../cpu-time.ts';
 import type { Io } from '../io.ts';
 
 const FAULT_AT = 26 * US_PER_S;
-/** By then the elections are over, and the changefeeds have caught up. */
+/** When the benchmark pauses the load. By then the elections are over, and the changefeeds have caught up. */
 const PAUSE_AT = 70 * US_PER_S;
 
 /** `bench wait`: the CPU time from the start of an operator's run until PD declares a lost zone's stores down, with the load paused for the wait. */

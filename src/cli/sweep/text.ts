@@ -65,7 +65,7 @@ function unjudgedText(report: SweepReport): string {
   return `${seeds - judged} ${isJudgedInPart(report) ? 'judged only in part' : 'not judged'} (${[...reasons].join('; ')})`;
 }
 
-/** Returns a sweep's report as `--strict` judges it: not `ok` either if a seed's run is degraded or has no verdict. */
+/** Applies `--strict` to a sweep's report: it is then not `ok` if any seed's run is degraded or has no verdict. */
 export function withStrictVerdict(report: SweepReport, isStrict: boolean): SweepReport {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
   return { ...report, ok: report.ok && (isAllOk || !isStrict) };

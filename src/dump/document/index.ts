@@ -158,7 +158,7 @@ export function scenarioOfImportedCluster(
   return { scenario: parsed.value, notes };
 }
 
-/** The ids above all of the paste's, so that nothing new in the run takes the id of a store or Region that is not simulated. */
+/** Returns the first ids for new stores and Regions. They exceed all pasted ids, including those of objects that are not simulated. */
 function firstNewIdsOf({ stores, regions }: ImportedCluster, voting: readonly number[]) {
   const idAfter = (ids: readonly number[]): number => 1 + (maxBy(ids, Number) ?? 0);
   return { store: idAfter([...stores.keys(), ...voting]), region: idAfter(idsOf(regions)) };

@@ -76,7 +76,7 @@ function notableRegions(imported: ImportedCluster, limit: number, dying: readonl
   const { regions } = imported;
   const groupFlow = sum(regions, trafficOf) / limit;
   const zoneOf = (store: number): string => zoneOfStore(store, imported);
-  /** Returns the zones that a working Region cannot lose, and those in which it cannot lose even one store. */
+  /** Returns the failures that would cost a Region its majority: the loss of a whole zone, or of a single store in a zone. */
   const weaknessesOf = (region: Region): string[] =>
     votersOf(region).flatMap((voter) => [
       ...(hasMajority(region, imported, (store) => store === voter) ? [] : [`a store in ${zoneOf(voter)}`]),
@@ -91,7 +91,7 @@ function notableRegions(imported: ImportedCluster, limit: number, dying: readonl
   const kinds = [
     regions.filter((region) => !hasMajority(region, imported, (store) => dying.includes(store))),
     regions.filter((region) => region.leader === 0 || !hasMajority(region, imported)),
-    // One Region for each weakness comes first, so that a common weakness cannot crowd out a rare one.
+    // List one Region for each kind of fatal failure first, so that a common kind cannot crowd out a rare one.
     unique([...new Map(weakRegions.toReversed()).values(), ...weakRegions.map(([, region]) => region)]),
     regions.filter((region) => trafficOf(region) > groupFlow).sort((a, b) => trafficOf(b) - trafficOf(a)),
   ];

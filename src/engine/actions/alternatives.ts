@@ -3,12 +3,12 @@ import { pdOf } from '../servers/pd.ts';
 import { storeIds } from '../servers/stores.ts';
 import type { ActionPreconditionState } from './handler.ts';
 
-/** The most names that a refusal lists. */
+/** The most valid alternatives that the refusal of an unknown name lists. */
 const LISTED_MAX = 12;
 
 /**
- * Adds what may be typed instead to the refusal of an unknown store, Region, changefeed or fault. The handlers do not, since the trace
- * holds their reasons, and a run's fingerprint must not depend on such advice.
+ * Adds the valid names to the refusal of an unknown store, Region, changefeed or fault. The action handlers leave that out, since their
+ * reasons go into the trace, and such hints must not affect a run's fingerprint.
  */
 export function withAlternatives(reason: RefusalStatement, state: ActionPreconditionState): RefusalStatement {
   const names = alternativesTo(reason, state);

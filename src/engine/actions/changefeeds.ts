@@ -235,7 +235,7 @@ function whyNoStart(
   return whyEndsBefore(targetTs, tsOf(startTs));
 }
 
-/** Like TiCDC, refuses a target ts that is not after the start ts. A start that is no timestamp yet refuses nothing. */
+/** Refuses a changefeed's target ts that is not after its start ts, as TiCDC does. An unresolved start ts is not checked. */
 function whyEndsBefore(
   targetTs: number | RealTsoText | undefined,
   startTs: Ts | string | null | undefined,
@@ -278,7 +278,7 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
 }
 
-/** Returns the URI that an update gives a changefeed; undefined if it gives none, or sets the workers of a sink that has none. */
+/** Returns a changefeed's sink URI after an update; undefined if the update leaves it alone, or sets workers on a sink that has none. */
 function sinkAfterUpdate(
   { changefeed, sink, workerCount }: ActionOf['updateChangefeed'],
   state: ActionPreconditionState,

@@ -40,7 +40,7 @@ export const PD_ADMIN_ORDER_PLANS = {
   leaders: (zone: string, where: PlaceLeaders['where'], keptInBefore: string | undefined) =>
     setting(`leaders/${zone}`, { kind: 'pd.place-leaders', bytes, zone, where }, ({ schedule }) => {
       const saved = schedule?.leaderZones ?? [];
-      // Leaders are kept in only one zone, so a request is also done once a later one for another zone has overtaken it.
+      // Leaders can be kept in only one zone, so this request also counts as done if a later one for another zone has replaced it.
       return where === 'in'
         ? (zoneWithLeaders(saved) ?? keptInBefore) !== keptInBefore
         : whereLeadersAre(saved, zone) === where;

@@ -59,7 +59,7 @@ export const PD_HANDLERS = {
       (readPdOption(name, value) === null
         ? ['no.store-option-value', name, value, ...pdOptionRange(name)]
         : null),
-    // A placement rule needs at least one replica. In a document, 0 stands for the count at the start.
+    // Refuse `max-replicas=0` from an operator. Only a document may use 0, which there means the initial replica count.
     whyNotAnew: ({ name, value }) =>
       name === 'max-replicas' && Number(value) === 0
         ? ['no.store-option-value', name, value, ...pdOptionRange(name)]

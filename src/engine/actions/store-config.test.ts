@@ -72,7 +72,7 @@ describe('a snapshot under way', () => {
     );
 
   test('is sent, and written by its receiver, at the new speed', () => {
-    // Two senders take 4 s each at 2 MiB/s, side by side. The receiver then needs another 4 s for the second snapshot.
+    // Two senders each take 4 s at 2 MiB/s, in parallel. The receiver then needs another 4 s to write the second snapshot.
     const [one = 0, two = 0] = applied();
     expect(two - one).toBeCloseTo(4, 1);
     expect(applied(`3s ${LIMIT} value=8MiB`)[0]).toBeCloseTo(3 + (one - 3) / 4, 1);

@@ -86,7 +86,7 @@ export const STORE_HANDLERS = {
       const missedBy = storeIds(world).filter((id) => !isUp(id, world) && !storeOf(world, id).diskLost);
       return ['do.set-store-option', name, value, store, store === null ? missedBy : []];
     },
-    // Like TiDB, it calls each store once, and keeps nothing for those that do not answer.
+    // Like TiDB's `SET CONFIG`, this calls each store once, and does not retry for a store that is down.
     perform: ({ name, value, store }, { world }) => {
       const request: SetStoreConfig = {
         ...{ kind: 'kv.set-config', bytes: ADMIN_MESSAGE_BYTES, name },

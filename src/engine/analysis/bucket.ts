@@ -29,7 +29,7 @@ export class MetricsBucket {
   /** The data at risk (`atRiskUs`) and the traffic totals (`sent`) at the bucket's last sample; −1 and null without a sample. */
   atRiskUs = -1;
   sent: TrafficTotals | null = null;
-  /** The most Regions that were short of a replica at a sample. */
+  /** The highest number of Regions that lacked a replica in any sample of this bucket. */
   shortRegions = 0;
   /** The largest age of each materialized view, and the largest latency of each read client, in µs. */
   peaks: Map<ViewAgeSeriesId | ReadSeriesId, number> | null = null;

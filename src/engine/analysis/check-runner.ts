@@ -34,7 +34,7 @@ type Readers = readonly (readonly Check[])[];
  */
 export class CheckRunner {
   readonly shared: SharedCheckState;
-  /** The commands that had given up a guarantee when a check was last violated for its first time. */
+  /** The commands that had given up a guarantee by the time that the most recently violated check first failed. */
   possibleCauses: readonly CausingCommand[] = [];
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
@@ -163,7 +163,7 @@ export class CheckRunner {
     });
   }
 
-  /** True if the invariant check `check` has found nothing, even if it had nothing to judge. */
+  /** True if the invariant check `check` has found no violation, even if it had nothing to judge. */
   holds(check: string): boolean {
     const index = this.checks.findIndex(({ id }) => id === check);
     return (this.counts[index] ?? 0) === 0;

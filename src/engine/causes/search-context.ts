@@ -12,7 +12,7 @@ export class CauseSearchContext {
   readonly world: World;
   /** True if a process is stopped or a fault is active. If false, the search for causes can skip whatever is on time. */
   readonly isDisturbed: boolean;
-  /** True if what is still on time is worth searching too. A caller clears it if the disturbance has long had no effect. */
+  /** False once the cluster has long been unaffected by its faults. The search for causes then skips whatever is on time. */
   expectsWaits: boolean;
   private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
   private readonly cache = new Map<string, unknown>();

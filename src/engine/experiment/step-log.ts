@@ -6,7 +6,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
  * Regions elect at once.
  */
 const RECORDS_PER_KIND = 120;
-/** Won elections are counted, so they have room of their own: enough for a third of the largest cluster of the builder. */
+/** The most election wins that the log keeps. They are counted, so they have their own limit: a third of the builder's largest cluster. */
 const WINS_MAX = 400;
 const RECORDS_MAX = 2_000;
 

@@ -55,8 +55,8 @@ export function chooseMessagesOfProcesses(
 }
 
 /**
- * Chooses the first log entry that a leader sends after it has changed a store's agent, with its copies and acks. Routes change between
- * entries, so no message leads to the change, and the workload's next entry is what shows it.
+ * Chooses the messages that show a change of a store's replication agent: the leader's next log entry, with its copies and acks. The change
+ * itself is not caused by any message.
  */
 export function chooseMessagesOfNewRoute(
   items: readonly RecordedQueueItem[],
@@ -71,8 +71,8 @@ export function chooseMessagesOfNewRoute(
 }
 
 /**
- * Chooses the messages of one transaction, which its start ts tells from the workload's: its client's requests with their replies, the log
- * entries that they become, and the timestamps that it waits for.
+ * Chooses the messages of the transaction with a given start ts: its client's requests and their replies, the resulting log entries, and
+ * the timestamps that it waits for.
  */
 export function chooseMessagesOfTxn(
   items: readonly RecordedQueueItem[],
@@ -89,7 +89,10 @@ export function chooseMessagesOfTxn(
   return withoutStrays(choice.parts);
 }
 
-/** The transactions for which a message works. One that only looks at a lock, or resolves it, names a transaction of somebody else. */
+/**
+ * Returns the start ts of each transaction that a message belongs to. Requests that check or resolve a lock are left out, since they carry
+ * the start ts of another transaction.
+ */
 function startTsValuesIn({ kind, raft, item }: MessagePart): unknown[] {
   const changes = valuesAtFieldPath(raft?.message, 'entries', 'data', 'changes');
   if (raft !== null)
@@ -244,7 +247,7 @@ class Choice {
     }
   }
 
-  /** Adds to the diagram how `process` gets the first entry of a Region that nobody was sent before `since`, and its ack. */
+  /** Adds to the diagram the append that brings `process` the Region's first new entry after `since`, and its ack. */
   addFirstAppend(region: RegionId, process: ProcessId, since: SimTime): void {
     const parts = this.all.filter((part) => part.raft?.group === region);
     const earlierEntries = new Set(parts.filter((part) => isAppend(part) && part.at < since).map(entryOf));
@@ -320,7 +323,7 @@ class Choice {
     }
   }
 
-  /** For each vote that the diagram touches, adds its requests, and the answers that decided it: the grants up to a majority, or else all. */
+  /** Completes each election in the diagram: adds its vote requests, and the grants up to a majority, or all answers if it was lost. */
   addVotes(): void {
     for (const reply of this.parts.filter(isVoteReply))
       this.chosenParts.add(this.all.findLast((request) => isVoteReplyTo(reply, request)) ?? reply);

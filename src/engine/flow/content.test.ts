@@ -81,7 +81,7 @@ test('a reply is read beside its own request', () => {
   ask('b', { kind: 'raw.write', pairs: [{ value: 'v' }, { value: 'w' }] });
   const names = ['a', 'b', 'c'].map((to) => answer(to, { kind: 'raw.write-response' }).name);
   expect(names).toEqual(['RawDeleteResponse', 'RawBatchPutResponse', '']);
-  // The request of a lock may have waited since before the time in view.
+  // A lock response is labelled without its request, which may have been sent before the diagram's time range.
   const labels = [false, true].map(
     (hasConflict) => answer('a', { kind: 'kv.pessimistic-lock-response', hasConflict }).what,
   );

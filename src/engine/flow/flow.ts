@@ -73,13 +73,13 @@ function flowAlong(
     const change = recording.records.find(
       ({ at, event }) => at === to && event.kind === 'raft.agent-changed',
     );
-    // A change of agents is drawn only if nothing else happened, such as an election.
+    // Draw a change of replication agent only if the action had no other effect, such as an election.
     if (change?.event.kind === 'raft.agent-changed' && steps.every(({ at }) => at === from || at === to))
       return chooseMessagesOfNewRoute(items, subject, change.event, change.at);
     if (!('txn' in action)) return chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
     const startTs = startTsOf(action.txn, recording);
     const ofTxn = startTs === undefined ? [] : chooseMessagesOfTxn(items, subject, anchors, startTs, from);
-    // A transaction of many Regions is drawn without their log entries.
+    // If a transaction has too many arrows, leave out its Raft messages.
     return ofTxn.length > ARROWS_MAX ? ofTxn.filter(({ raft }) => raft === null) : ofTxn;
   };
   const parts = chooseParts().filter((part) => {

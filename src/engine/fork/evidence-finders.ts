@@ -37,10 +37,13 @@ export const firstEventFinder =
 export const violatingWriteFinder = (statement: readonly unknown[]): EvidenceFinder =>
   lastEventFinder('raw.proposed', ({ key, ts }) => statement.includes(key) && statement.includes(ts));
 
-/** How many of a new design's events are shown. The other cards are for the faults, and for the step at which a rule matters. */
+/** The most events of a prototype design that the explanation of a failure shows, to leave room for the faults and the rule's step. */
 const NEW_EVENTS_MAX = 3;
 
-/** Finds the last events that a check reads and that have no log line yet. Their cards show their fields. */
+/**
+ * Returns a finder for the latest events of `checkedKinds` that have no log line yet, as in a prototype design. They serve as evidence
+ * for the violated check that reads them.
+ */
 export const newEventsFinder =
   (checkedKinds: readonly string[]): EvidenceFinder =>
   (past) => {

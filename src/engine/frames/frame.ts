@@ -138,7 +138,7 @@ export function frameOf(run: Run): Frame {
   };
 }
 
-/** True if no Region takes a write until somebody acts. The mean rate of writes would need a while to show that. */
+/** True if every upstream Region is blocked until an operator acts. The average write rate would take a while to drop to 0. */
 function areAllBlocked(regions: readonly RegionRow[], { service }: Frame['outcome']): boolean {
   const blocked = new Set(
     service.waits.flatMap((wait) => (blocksUntilUserActs(wait.cause) ? wait.regions : [])),

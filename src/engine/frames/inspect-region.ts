@@ -122,7 +122,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     ref: `peer:${region}@${store}`,
     title: ['inspect.peer', region, store],
     subtitle: row === undefined ? peerRow.role : `${peerRow.role}, ${row.startWords} … ${row.endWords}`,
-    // The frame has a dead store's replica as a follower of nobody, whatever it last was.
+    // A dead store's `facts` are placeholders (a follower without a leader), so they are not marked as its last known state.
     facts: [
       ...(process.health === 'down' ? facts : asKnownTo(process, facts)),
       ...asKnownTo(process, details),

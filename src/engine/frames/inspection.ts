@@ -21,7 +21,7 @@ export function inspectorFact(
   };
 }
 
-/** The groups of a server's facts that others know, or that are on its disk. They stay current while it does not run. */
+/** The groups of inspector facts that come from other servers or from disk, and so stay current while the server is down or paused. */
 const CURRENT_GROUPS: ReadonlySet<unknown> = new Set<InspectorLabelId>([
   'pd',
   'realCluster',
@@ -29,7 +29,7 @@ const CURRENT_GROUPS: ReadonlySet<unknown> = new Set<InspectorLabelId>([
   'disk',
 ]);
 
-/** Marks the facts from the memory of a process that is down or paused as what it last knew. */
+/** Labels a down or paused process's in-memory facts as its last known state. */
 export function asKnownTo(
   { health }: Pick<Process, 'health'>,
   facts: readonly InspectionFact[],
@@ -48,7 +48,7 @@ export const yesOrNo = (isSo: boolean): Statement => inspectorLabel(isSo ? 'yes'
 /** Wraps a name that is data, such as a key or a path, and so is the same in every language. */
 export const untranslatedText = (text: string | number): Statement => ['inspect.verbatim', String(text)];
 
-/** Says how many Regions of the imported cluster a Region represents, if more than itself. */
+/** Returns the inspector's fact on how many real Regions of an imported cluster this Region stands for, if more than one. */
 export function importedClusterFacts({ standsFor }: { readonly standsFor?: number } = {}): InspectionFact[] {
   return standsFor === undefined ? [] : [inspectorFact('realCluster', 'standsFor', standsFor)];
 }

@@ -28,7 +28,7 @@ export interface MessageDisplayOptions {
   /** A Raft batch that contains a message for this Region is shown as that message. */
   readonly region: RegionId;
   readonly contentOf?: ((sent: Pick<Delivery, 'from' | 'to' | 'message'>) => MessageContent) | undefined;
-  /** Selects further kinds of record that get a mark. */
+  /** Selects further kinds of event to mark in the space-time diagram. */
   readonly marksKind?: ((kind: TraceKind) => boolean) | undefined;
 }
 

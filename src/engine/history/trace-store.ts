@@ -10,7 +10,7 @@ export type DescribeEvent = (event: TraceEvent) => string;
 
 export interface TraceSearch extends TraceFilter {
   readonly describe?: DescribeEvent | undefined;
-  /** Selects kinds of event that cannot be listed in `kinds`. */
+  /** A predicate on the event's kind, for selections that cannot be listed in `kinds`. */
   readonly matchesKind?: (kind: TraceKind) => boolean;
 }
 

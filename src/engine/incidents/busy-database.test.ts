@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { replayIncident } from './testing.ts';
 
-/** A row takes 50 ms, so a core executes 20 a second. The load writes over 100 a second, and the database is near. */
+/** The rows that one database core executes in a second, at 50 ms each. The load writes over 100, so the database is the bottleneck. */
 const ROWS_PER_CORE = 20;
 const SET = ['database.rowUs=50ms', 'net.crossClusterUs=100us'];
 

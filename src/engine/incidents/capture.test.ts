@@ -99,7 +99,7 @@ describe('locks', () => {
       seconds: 12,
       cluster: { splitKeys: ['t1_r7'] },
       workload: [{ ...bank, threads: 1, endAtUs: '10s', keepAlive: true, lockTtlMs: 1_000 }],
-      // A transfer prewrites its primary, and then waits for this row.
+      // The workload's transfer prewrites its primary key, and then waits for the row that transaction `a` holds.
       script: ['2s txnBegin txn=a', '2s txnUpdate txn=a account=7', '7s txnRollback txn=a'],
     });
     expect(run.report.latency.checkpointLag?.maxMs).toBeGreaterThan(2_900);

@@ -80,7 +80,7 @@ describe('a rolling restart', () => {
       cluster: { ...CLUSTER, ...pd },
       set: ['pd.operatorTimeoutUs=1s'],
     });
-    // The store gets SIGTERM at 25 s, and then itself waits for its leaders to leave, for 20 s.
+    // The store gets SIGTERM at 25 s, and then waits the full 20 s for its leaders to leave.
     expect(first('process.crashed', 15)).toMatchObject({ process: 'store-1', s: 45.2 });
   });
 });

@@ -235,7 +235,9 @@ describe('a lock wait', () => {
 });
 
 describe('tidb#62565: a deadlock of a statement on several rows', () => {
-  /** While a waits for c's row 5, b locks row 4 and waits for a's row 9. Then c lets go, and a closes the cycle at row 4. */
+  /**
+   * Scripts a deadlock: while a waits for c's row 5, b locks row 4 and waits for a's row 9. Then c releases row 5, and a asks for row 4.
+   */
   const crossed = (updatesOfA: readonly string[]) =>
     scripted(
       [
@@ -267,7 +269,7 @@ describe('tidb#62565: a deadlock of a statement on several rows', () => {
 });
 
 describe('a held row, while PD is down', () => {
-  /** The first heartbeat without PD is due at 11 s. Transaction b asks for the row 10 s after PD is back, and a commits 5 s later. */
+  /** Plays a PD outage until `backS` while transaction a holds a row. Then b asks for that row 10 s later, and a commits 5 s after that. */
   function afterOutageUntil(backS: number) {
     const script = [
       ...[...holds(1, 'a', 4), '2s kill process=pd-1', `${backS}s restart process=pd-1`],

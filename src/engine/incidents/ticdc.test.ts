@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { refusalText } from '../testing.ts';
 import { replayIncident, THREE_PDS, type Incident } from './testing.ts';
 
-/** What TiCDC 8.5 does when a server stops, goes silent or refuses. The runs are on fast timers, where a capture's lease lasts 3 s. */
+/** The captures of these tests, which check what TiCDC 8.5 does when a server stops, goes silent or refuses. A lease lasts 3 s here. */
 
 const CAPTURES = [{ az: 'az-1' }, { az: 'az-2' }];
 

@@ -24,8 +24,8 @@ const USUAL_PEAKS = { least: 2, most: 9 };
 /** Healthy lag peaks differ by about this much. */
 const JITTER_US = 50_000;
 /**
- * A cluster has got over its faults once they have neither changed nor held anything up for this long. Searching every Region at each sample
- * would then be most of the cost of a long wait, so only what is late is searched, as in a healthy cluster.
+ * How long the faults must be unchanged and harmless before the cluster counts as settled. From then on only late work is searched for
+ * causes, since searching every Region at each sample would dominate the cost of a long run.
  */
 const SETTLED_US = 20 * US_PER_S;
 
@@ -144,7 +144,7 @@ function isUnusual({ isFailure, says }: WaitCausePeriod): boolean {
 export class WaitCauseLog {
   private readonly all = new Map<string, WaitCauseTrack>();
   private sampledAt: SimTime = 0;
-  /** Each change of the active faults and the stopped processes. */
+  /** The ids of the active faults and stopped processes, recorded each time that they change. */
   private disturbances: { readonly at: SimTime; readonly names: string }[] = [];
 
   get tracks(): WaitCauseTrack[] {
@@ -202,7 +202,7 @@ export class WaitCauseLog {
     for (const track of this.all.values()) track.truncate(at);
   }
 
-  /** Notes what disturbs the cluster now, and returns true if the cluster has got over that. */
+  /** Records the current faults and stopped processes. Returns true if they have been unchanged and harmless for `SETTLED_US`. */
   private hasSettled({ run, world, isDisturbed }: CauseSearchContext): boolean {
     const stopped = isDisturbed ? [...world.allProcesses()].filter(({ health }) => health !== 'up') : [];
     const names = [...run.schedule.faults, ...stopped].map(({ id }) => id).join();

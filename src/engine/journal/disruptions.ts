@@ -105,7 +105,7 @@ export function lagSpikesOf(
   return spikes.filter((spike) => spike.to > from);
 }
 
-/** Adds the end of each cause that was over before its outage or spike was. */
+/** Sets `until` on each cause of an outage or lag spike that ended before the outage or spike did. */
 export function withEndsOfCauses(cost: Disruption, track: WaitCauseTrack): Disruption {
   const causes = cost.causes.map((cause) => {
     const until = track.between(cause.from, cost.to).findLast((each) => haveSameRoot(each, cause))?.to;

@@ -100,7 +100,10 @@ export function simulateLayoutFailure(
   return ok({ run, outcome });
 }
 
-/** Counts the Regions that had a gap in `recovered`, the outcome of a run that needed no operator, or else those that are still stopped. */
+/**
+ * Counts the Regions that a failure stopped: those with an outage in `recovered` if the run recovered by itself, and otherwise those that
+ * still serve no writes.
+ */
 function stoppedRegionsOf(
   layout: ScenarioDoc,
   writes: AckedWrites,
@@ -180,7 +183,7 @@ function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | nul
   return { do: 'removeFailedStores', stores: failedStores.map(({ id }) => id).join() };
 }
 
-/** Leaves out the stores that hold an imported cluster's silent replicas, since an operator has no such stores. */
+/** Removes from an unsafe recovery the dummy stores that hold an imported cluster's silent replicas, which the real cluster lacks. */
 function withoutStandIns(action: Action, { cluster }: ScenarioDoc): Action {
   if (action.do !== 'removeFailedStores' || cluster.firstNewIds === undefined) return action;
   const stores = action.stores.split(',').filter((id) => {

@@ -95,7 +95,7 @@ export function judgeRecoveryCheck(
   return isWorking ? { ...recoveryCheck, steps, steppedAt, workedAt } : recoveryCheck;
 }
 
-/** How long a checkpoint, and a recovery or a command that needs one, may stand still between rounds of `cdc.min-ts-interval`. */
+/** Returns the extra time that a run may stand still while it waits for a checkpoint: two rounds of `cdc.min-ts-interval`. */
 function resolvedTsWaitUs([reason]: ViolationStatement, run: Run): number {
   const needsCheckpoint = ['not-drained.delivery', 'not-drained.recovery', 'not-drained.order'].includes(
     reason,

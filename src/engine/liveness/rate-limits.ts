@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 
-/** How often a store may send or scan all its data: for two followers, and once more for each if the first attempt was overtaken. */
+/** How many times a store may send or scan all its data before that counts as a hang: for two followers, with one retry each. */
 const PASSES = 4;
 /** An allowance for what a snapshot or a scan of one Region carries besides its data. */
 const REGION_OVERHEAD_BYTES = 1_024;

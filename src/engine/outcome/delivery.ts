@@ -229,7 +229,7 @@ function inMs(us: number | null): number | null {
   return us === null ? null : us / US_PER_MS;
 }
 
-/** A backlog that grows does not end by itself. */
+/** Reports a growing backlog as a sink that is too slow, since that wait does not end by itself. */
 function withLastingBacklog(cause: Cause | null, id: ChangefeedId, { watch, world }: Run): Cause | null {
   return cause?.says[0] === 'cause.backlog' && watch.positions.isBacklogGrowing(id, world.now)
     ? { ...cause, says: ['cause.sink-too-slow', cause.says[1]], end: 'capacity' }

@@ -9,27 +9,27 @@ import type { Run } from '../run/run.ts';
 import { changefeedLags, viewLags } from './delivery.ts';
 import type { WriteEvent } from './service.ts';
 
-/** A `lasting` wait needs somebody to act, or has gone on for longer than a failover takes. */
+/** A wait is `lasting` if it needs an operator, or has gone on for longer than a failover takes. Otherwise it is `passing`. */
 type WaitKind = 'passing' | 'lasting';
 
-/** How a run is doing at one of its samples. Counts are totals since time 0. */
+/** A run's lags, latency and throughput at one moment. Counts are totals since time 0. */
 export interface HealthSample {
   readonly at: SimTime;
   /** The lag of each changefeed and view that has not ended. */
   readonly lagsUs: ReadonlyMap<string, number>;
   readonly answered: number;
-  /** The writes and reads that have failed. */
+  /** How many writes and reads have failed so far. */
   readonly failed: number;
   /** The latency of the slowest write that has ended since the last sample, or still waits; null if there is none. */
   readonly slowestUs: number | null;
   /** True if some keys or a reader have no service. A wait for a row lock does not count. */
   readonly hasOutage: boolean;
   readonly shortRegions: number;
-  /** What the run's outcome calls late, by the id of the changefeed or view. `WHOLE_CLUSTER` stands for writes and reads. */
+  /** The kind of wait of each changefeed or view that is late, by its id. The key `WHOLE_CLUSTER` stands for writes and reads. */
   readonly waits: ReadonlyMap<string, WaitKind>;
 }
 
-/** The search for causes is costly, so while nothing waits it is made only this often in an election timeout. */
+/** How many times per election timeout causes are searched for while nothing waits. The search is too costly for every sample. */
 const SEARCHES_PER_ELECTION = 2;
 
 /** Records a run's health. Call `noteWrite` with each of its write events, and `sample` at each of its samples. */
@@ -43,7 +43,7 @@ export class HealthLog {
     if (event.is === 'ended') this.slowestUs = Math.max(this.slowestUs ?? 0, event.tookUs);
   }
 
-  /** Without `outcomeNow`, the sample lists no waits. */
+  /** Records a health sample of the run now. The sample lists what waits only if `outcomeNow` is given. */
   sample(run: Run, outcomeNow?: () => Outcome): void {
     const { world, watch } = run;
     const service = watch.service.report(world);

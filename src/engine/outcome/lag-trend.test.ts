@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import { isLagGrowing, trendAfterMove, type LagTrend } from './lag-trend.ts';
 
-/** Each move is a time and a lag, in seconds. */
+/** Each case lists the checkpoint's advances as pairs of a time and the lag then, in seconds. */
 test.each<[string, number[][], boolean, number | undefined]>([
   [
     'a steady lag',

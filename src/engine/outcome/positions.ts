@@ -53,7 +53,7 @@ export class ChangefeedPositions {
       case 'changefeed.state-changed':
         this.onState(event, at);
         return;
-      // What piled up during a fault says nothing about the sink's capacity, so the count starts again.
+      // Reset the backlog counts when a fault is healed: rows that piled up during the fault say nothing about the sink's capacity.
       case 'command.applied':
         if (event.action === 'heal')
           for (const [id, position] of this.changefeeds)
@@ -69,7 +69,7 @@ export class ChangefeedPositions {
     }
   }
 
-  /** Call this once a second. */
+  /** Records how many rows wait in each changefeed's sinks. Call it once per simulated second. */
   countSinkRows(count: (changefeed: ChangefeedId) => number): void {
     for (const [id, position] of this.changefeeds) {
       const [, older, newer] = position.sinkRows ?? [0, 0, 0];

@@ -10,7 +10,7 @@ const waits = (kind: 'passing' | 'lasting') => ({ waits: new Map([['cf-1', kind]
 type Change = (t: number) => Partial<HealthSample> | false;
 const SAME: Change = () => false;
 
-/** Returns 14 s of samples with 100 writes a second and a lag of 1 s, except for what `change` says of each time in seconds. */
+/** Returns 14 s of health samples with 100 writes a second and a lag of 1 s. `change` overrides fields, by the time in seconds. */
 function samplesOf(change: Change): HealthSample[] {
   return Array.from({ length: 140 }, (_, i) => ({
     ...{ at: (i + 1) * STEP, ...lag(1), answered: 10 * (i + 1), failed: 0, slowestUs: 4_000 },

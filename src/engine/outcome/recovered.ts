@@ -8,21 +8,21 @@ import type { TimeThresholds } from './thresholds.ts';
 import { UsualLags } from './usual.ts';
 
 /**
- * When a run is usual again: as healthy as its reference is at the same moments. No single sign will do. The lag looks usual before it has
- * had time to grow, or while a slow disk halves the writes, and a changefeed still follows while its backlog grows. So all signs must hold,
- * from some moment to the end.
+ * Decides when a run has recovered: when it is as healthy as the same run without the incident (its reference). No single metric suffices:
+ * lag looks normal before it has had time to grow, or while a slow disk halves the writes. So lag, latency and throughput must all be
+ * normal from some moment to the end.
  */
 
 /** Latency has a long tail, so a write is slow only if it takes this many times as long as the reference's slowest. */
 const TAIL_FACTOR = 4;
-/** The share of the reference's writes that must be answered. */
+/** Throughput is too low if it is under this fraction of that of the run without the incident. */
 const RATE_SHARE = 0.6;
-/** The two runs' counts of writes both scatter. A shortfall counts only beyond this many standard deviations. */
+/** Write counts vary by chance, so a shortfall against the reference run counts only beyond this many standard deviations. */
 const RATE_DEVIATIONS = 4;
-/** The share of a view's samples under its high age. The rest may belong to its backfill. */
+/** The quantile of a view's staleness that is taken as its normal peak. Higher samples may come from its backfill. */
 const HIGH_AGE_QUANTILE = 0.9;
 
-/** What the reference allows at one of its samples. */
+/** The limits for normal lag and latency at one moment, derived from the run without the incident. */
 export interface Usual {
   readonly sample: HealthSample;
   readonly lagLimitsUs: ReadonlyMap<string, number>;
@@ -33,24 +33,24 @@ export interface Usual {
 export interface RecoveryCriteria {
   readonly usual: readonly Usual[];
   readonly electionUs: number;
-  /** The samples of the run in which nothing is done. They say which changefeeds its script or its disaster has ended. */
+  /** The samples of the run without a remedy. A changefeed that has ended there too is not expected to recover. */
   readonly untouched: readonly HealthSample[];
-  /** The changefeeds, views or `WHOLE_CLUSTER` that are not judged. */
+  /** The ids of the changefeeds and views, or `WHOLE_CLUSTER`, that are ignored when judging a recovery. */
   readonly leftOut: readonly string[];
-  /** Those that are in trouble in the reference too. They count as usual only while nothing at all holds them up. */
+  /** The ids of subjects that are unhealthy even without the incident. They count as recovered only while nothing blocks them. */
   readonly judgedByWaits: readonly string[];
 }
 
-/** The time of the last sample after the fork at which the lags, and the writes and reads, were not usual; null if there is none. */
+/** The times of the last samples after the fork with abnormal lag, and with abnormal writes or reads; null if there is none. */
 export interface LastTrouble {
   readonly lagAt: SimTime | null;
   readonly serviceAt: SimTime | null;
 }
 
 /**
- * Returns what is usual at each sample of a reference. With `hasLocks`, its writes can wait for each other. That happens rarely and at
- * random moments, so its slowest write and its failures count for the whole run. So do the high ages of its `views`: an age adds two cycles,
- * the changefeed's and the barriers', whose phases drift and which a restart shifts.
+ * Returns the limits for normal behaviour at each sample of the run without the incident. With `hasLocks`, writes wait for each other at
+ * rare, random moments, so the slowest write and any failure apply to the whole run. So does the peak staleness of `views`, since it
+ * depends on the drifting phases of the changefeed and the barriers.
  */
 export function usualOf(
   samples: readonly HealthSample[],
@@ -82,7 +82,7 @@ export function usualOf(
   });
 }
 
-/** `samples` are a whole run's, from time 0. */
+/** Returns when lag and service were last abnormal after `from`. `samples` must cover the whole run, from time 0. */
 export function lastTroubleOf(
   samples: readonly HealthSample[],
   from: SimTime,
@@ -97,8 +97,8 @@ export function lastTroubleOf(
 }
 
 /**
- * Returns the moment from which all is usual, or null if that has not lasted long enough by the end. A run that has come to rest has nothing
- * left to go wrong, so it need not last.
+ * Returns the time from which lag, latency and throughput stay normal; null if that has not lasted long enough when the run ends. No
+ * minimum applies to a run that has finished its work (`isAtRest`).
  */
 export function recoveredAt(
   samples: readonly HealthSample[],
@@ -118,7 +118,7 @@ function holdSamplesOf(electionUs: number): number {
   return Math.round((HOLD_ELECTIONS * electionUs) / SAMPLE_INTERVAL_US);
 }
 
-/** Returns the item at an index, or the last one if the run that it belongs to ended earlier. */
+/** Returns `items[i]`, or the last item if the list is shorter because its run ended earlier. */
 function atOrLast<T>(items: readonly T[], i: number): T | undefined {
   return items[i] ?? items.at(-1);
 }
@@ -140,7 +140,7 @@ function isLagUnusual(samples: readonly HealthSample[], i: number, criteria: Rec
   });
 }
 
-/** True if a lag is still under its limit at the end, but on its way there: even its troughs are above the reference's peaks, and rise. */
+/** True if a lag is heading for its limit at the run's end: its troughs are rising, and already above the reference run's peaks. */
 function isLagRising(samples: readonly HealthSample[], from: SimTime, criteria: RecoveryCriteria): boolean {
   const { usual, electionUs, leftOut } = criteria;
   const hold = holdSamplesOf(electionUs);
@@ -165,7 +165,7 @@ function isServiceUnusual(samples: readonly HealthSample[], i: number, criteria:
   );
 }
 
-/** True if too few writes are answered in the election timeouts that follow a sample. */
+/** True if far fewer writes are answered than in the reference run during the `HOLD_ELECTIONS` election timeouts after sample `i`. */
 function isRateLow(samples: readonly HealthSample[], i: number, { usual, electionUs }: RecoveryCriteria) {
   const end = i + holdSamplesOf(electionUs);
   const [first, last, usualFirst, usualLast] = [

@@ -49,7 +49,7 @@ interface OpenWrite {
   readonly awaited: (UnservedKeyRange & { readonly zone: ZoneId }) | null;
   /** When another write to the keys that this write waits for was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
-  /** The write's age when it last made progress; a named transaction's statement ended, or it met another lock. */
+  /** The write's age when it last made progress: when a statement of its transaction ended, or it moved on to another lock. */
   readonly servedUs: number;
   /** Up to this age, a pending write counts only as slow. Beyond it, the write's whole wait counts as time without service. */
   readonly graceUs: number;
@@ -76,7 +76,7 @@ const WATCHED_MAX = 16;
  */
 const SLOW_THRESHOLD_US = US_PER_S;
 const LOCK_WAIT_LIMIT_US = 3 * US_PER_S;
-/** A lock's holder may itself wait for others. Between distant zones, a wait for it may take the round trips of this many transactions more. */
+/** How many transactions a lock's holder may itself be waiting for. A lock wait between distant zones is allowed their round trips too. */
 const QUEUED_TXNS = 3;
 const LOCK_SEEN_US = US_PER_S;
 
@@ -431,7 +431,7 @@ export class WriteAvailabilityMeter {
     tell({ is: 'retried', n: this.events++, at, request });
   }
 
-  /** A write that meets another lock than before is in a queue that moves. It is slow then, but the cluster serves. */
+  /** Records that a write ran into a lock. A different holder than last time means that the queue moves, so the wait is not an outage. */
   private onLocked(request: number, key: string, holderTs: Ts, now: SimTime): void {
     const before = this.open.get(request);
     if (before === undefined) return;

@@ -6,7 +6,7 @@ import type { World } from '../../sim/world.ts';
 import { pdOf } from '../servers/pd.ts';
 import { regionExistsAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
 
-/** True if an event can change which Regions are short of a replica. Counting visits every replica, so it waits for such an event. */
+/** True if an event can change which Regions lack a replica. Counting them visits every replica, so it is done only after such events. */
 export function mayChangeShortage({ kind }: TraceEvent): boolean {
   return (
     kind === 'region.updated' ||
@@ -18,7 +18,7 @@ export function mayChangeShortage({ kind }: TraceEvent): boolean {
   );
 }
 
-/** Counts the Regions that are short of a replica now, and returns the run's shortages with that count. */
+/** Counts the Regions that lack a replica now, and returns the run's list of shortages updated with that count. */
 export function updatedShortages(
   shortages: readonly ReplicaShortage[],
   world: World,

@@ -85,7 +85,7 @@ function statusOf(
     ]),
     ...describeCommandProblems({ ...outcome, discouraged: [] }),
   ];
-  // A wait that lasts until somebody acts is why such a run never comes to rest, and says more than that it did not.
+  // If the run never finished its work because something waits for an operator, name that wait first: it is the real reason.
   const blockedWait = currentWaitsOf(outcome).find(({ cause }) => blocksUntilUserActs(cause));
   if (blockedWait !== undefined && notJudgedReasons[0]?.says[0] === 'unjudged.rest' && unjudged !== undefined)
     return ['unjudged', [describeWait(blockedWait), unjudged]];

@@ -8,10 +8,8 @@ interface Lag {
 }
 
 /**
- * Follows the lags of a reference run, and says up to which value another run's lags are usual. A try and a click are both judged by this,
- * and with the margin by which Compare tells two worst lags apart.
- *
- * A lag is a sawtooth, and the teeth of two runs need not line up. So the limit rests on the reference's recent peak.
+ * Computes the limit for a normal lag from the lags of a reference run: its recent peak plus a margin. The peak is used because lag is a
+ * sawtooth whose teeth need not line up between runs. Remedies and clicks are both judged by this limit.
  */
 export class UsualLags {
   private readonly recent = new Map<string, readonly Lag[]>();
@@ -24,7 +22,7 @@ export class UsualLags {
     for (const [id, us] of lagsUs) {
       const lags = [...(this.recent.get(id) ?? []), { at, us }];
       const firstRecent = lags.findIndex((lag) => lag.at > at - HOLD_ELECTIONS * this.electionUs);
-      // The last peak is kept however old it is, since a tooth can be longer than the window.
+      // Always keep the lag's last peak, since one tooth of the sawtooth can be longer than the window.
       const lastPeak = lags.findLastIndex((lag, i) => (lags[i + 1]?.us ?? Infinity) < lag.us);
       const kept = lags.slice(lastPeak < 0 ? firstRecent : Math.min(firstRecent, lastPeak));
       this.recent.set(id, kept);

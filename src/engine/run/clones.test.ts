@@ -27,7 +27,7 @@ const STORIES = [
   'fr-2-2-1',
 ];
 const STORIES_UNTIL_US = 6 * US_PER_S;
-/** No multiple of a timer's period, so that the comparisons fall on different steps of the protocols. */
+/** The interval between comparisons. It is no multiple of a timer's period, so that they hit different steps of the protocols. */
 const STEP_US = 331 * US_PER_MS;
 
 /** The fields that may differ in a clone. */

@@ -59,7 +59,7 @@ export class RunMonitors {
   blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
   /** The newest samples of the clients' writes. The list is replaced, never mutated. */
   writeTotals = NO_WRITES_YET;
-  /** The periods in which Regions were short of a replica. The list is replaced, never mutated. */
+  /** The periods in which some Region lacked a replica. The list is replaced, never mutated. */
   shortages: readonly ReplicaShortage[] = [];
   private areShortagesStale = true;
   /** The lags at the last sample. */

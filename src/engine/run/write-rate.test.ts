@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_WRITES_YET, withWriteTotals, writeRateOf } from './write-rate.ts';
 
-/** The rate after each tenth of a second, given the writes that each acknowledges. */
+/** Returns the reported write rate after each 100 ms, given how many writes are acknowledged in each. */
 function ratesOf(acks: readonly number[]): number[] {
   let [samples, acked] = [NO_WRITES_YET, 0];
   return acks.map((count, i) => {

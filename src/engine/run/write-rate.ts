@@ -12,7 +12,7 @@ export interface WriteTotals {
 /** The rate of writes is a mean over this long. Over one second, that of a light load would vary by a fifth. */
 const WINDOW_US = 3 * US_PER_S;
 
-/** A pause in which this many writes were due is no chance: the service has stopped, and the mean would hide that. */
+/** The write rate is reported as 0 once this many expected writes in a row are missing, since the average would hide the outage. */
 const MISSED_WRITES_MIN = 7;
 
 export const NO_WRITES_YET: readonly WriteTotals[] = [{ at: 0, acked: 0, aborted: 0 }];

@@ -88,7 +88,7 @@ export function captureActor(process: Process): CaptureActor {
   throw new AssertionError(`${process.id} is no capture`);
 }
 
-/** The rows that a changefeed's sinks have taken and not written. */
+/** Returns how many rows a changefeed's sinks have accepted but not yet written. */
 export function sinkRowsOf(changefeed: ChangefeedId, world: World): number {
   return captureProcesses(world, changefeed)
     .flatMap((process) => (process.health === 'up' ? captureActor(process).waits(changefeed).spans : []))

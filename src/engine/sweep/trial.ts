@@ -74,7 +74,7 @@ export interface SeedTrialResult extends Pick<Report, 'damage' | 'notJudged'> {
 export interface TrialOptions {
   /** Inject random faults and operations in the first half of the run; the second half is for healing and draining. */
   readonly nemesis: boolean;
-  /** The run starts with the document's settings and load, not with drawn ones. The load still ends when the faults do. */
+  /** If true, the run starts with the document's settings and load instead of random ones. The load still ends when the faults do. */
   readonly asGiven?: boolean;
   /**
    * A point in an earlier run to branch off from: the nemesis leaves the scenario's commands alone up to this point, and injects its first

@@ -10,7 +10,7 @@ export type TargetEvent =
       process: ProcessId;
       changefeed: ChangefeedId;
       topic: string;
-      /** The request's id, as in `sink.sent`. */
+      /** The id of the sink's request, as in its `sink.sent` event. */
       request?: number;
       partition: number;
       offset: number;
@@ -36,7 +36,7 @@ export type TargetEvent =
       kind: 'sql.committed';
       process: ProcessId;
       changefeed: ChangefeedId;
-      /** The request's id, as in `sink.sent`. */
+      /** The id of the sink's request, as in its `sink.sent` event. */
       request?: number;
       statements: number;
       /** The process that sent the statements, and the text of each. */

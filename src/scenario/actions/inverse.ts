@@ -20,12 +20,12 @@ export function isRestartOf(stop: Action, start: Action): boolean {
   return inverse?.do === 'restart' && start.do === 'restart' && inverse.process === start.process;
 }
 
-/** True if, at `now`, the next fault of some commands is one that they have begun and ended before. */
+/** True if `now` lies between two occurrences of a flapping fault: the next fault in `commands` has already struck and been healed. */
 export function isBetweenFlaps(
   commands: readonly (Action & { readonly at: SimTime })[],
   now: SimTime,
 ): boolean {
-  // Each flap of a catalogue fault has an id of its own, so flaps are matched by what they do.
+  // Each occurrence of a `fault` action has its own id, so compare their kind and parameters instead.
   const isSameFault = (a: Action, b: Action) =>
     a.do === 'fault' && b.do === 'fault'
       ? a.fault === b.fault && isDeepEqual(a.with, b.with)

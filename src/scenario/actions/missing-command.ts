@@ -9,7 +9,7 @@ export function cdcSystemOf(scenario: ScenarioDoc): 'TiCDC' | 'TiKV-CDC' {
 }
 
 /**
- * True if the model can do something that the real system cannot. TiKV-CDC has no drain, and makes one span of a changefeed (migration:
+ * True if the real system has no command for this action. TiKV-CDC has no drain, and makes one span of a changefeed (migration:
  * cdc/cdc/http_router.go). TiCDC splits a table only for Kafka and the blackhole (tiflow: pkg/config/replica_config.go).
  */
 export function isMissingCommand(action: Action, scenario: ScenarioDoc): boolean {

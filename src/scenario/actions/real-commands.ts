@@ -5,7 +5,7 @@ import { pdOptionText, readPdOption } from '../../model/settings/pd-options.ts';
 import { readStoreOption, storeOptionText } from '../../model/settings/store-options.ts';
 import type { RunbookWords } from '../../model/words/runbook.ts';
 
-/** What an operator types on a real cluster for each kind of action. Angle brackets stand for what differs there. */
+/** What is needed to write an action as a command for a real cluster. Values that are unknown become placeholders in angle brackets. */
 
 export interface RealCluster {
   /** True for a cluster of raw keys. It has no TiDB, and TiKV-CDC in the place of TiCDC. */
@@ -20,16 +20,16 @@ type Lines = readonly string[];
 
 export interface RealCommand {
   readonly steps: Lines;
-  /** What to expect, and the command that shows it. */
+  /** How to verify the action: the result to expect, and the command that shows it. */
   readonly check: readonly [expected: keyof RunbookWords['expect'], command?: string];
-  /** The lines or the action that take it back; null if nothing can. Omitted if it leaves nothing behind. */
+  /** The shell lines or the action that revert the action; null if it cannot be reverted. Omitted if it has no lasting effect. */
   readonly undo?: Lines | Action | null;
 }
 
 interface Declaration<K extends ActionKind> {
-  /** The source of the tools, against which the commands were checked. */
+  /** The file in the real tool's source code against which the command was checked. */
   readonly source: string;
-  /** Returns null if no command is known for these parameters. */
+  /** Returns the real command for an action; null if none is known for its parameters. */
   readonly write: (action: ActionOf[K], cluster: RealCluster) => RealCommand | null;
 }
 
@@ -107,7 +107,7 @@ export const REAL_COMMANDS: { readonly [K in ActionKind]?: Declaration<K> } = {
     write: ({ name, value, store }, { isRaw, words }) => {
       const checked = readStoreOption(name, value);
       if (checked === null) return null;
-      // The model reads a speed limit of 0 as its highest speed, but TiKV has no highest one.
+      // Pass 0 (unlimited) through unchanged. The model stores it as its maximum speed, which would be a real limit in TiKV.
       const text = value === '0' ? value : storeOptionText(name, checked);
       const address = `<status address of ${store === undefined ? 'the store' : `store-${store}`}>`;
       const show = isRaw ? `curl http://${address}/config` : `SHOW CONFIG WHERE name = '${name}';`;
@@ -137,7 +137,7 @@ export const REAL_COMMANDS: { readonly [K in ActionKind]?: Declaration<K> } = {
     write: ({ store }, { idOf }) => ({
       steps: [`${PD_CTL} store delete ${idOf(store)}`],
       check: ['emptied', `${PD_CTL} store ${idOf(store)}`],
-      // PD refuses `cancel-delete` once the store is empty.
+      // Deleting a store has no undo, since PD refuses `cancel-delete` once the store is empty.
       undo: null,
     }),
   },
@@ -212,7 +212,7 @@ export const REAL_COMMANDS: { readonly [K in ActionKind]?: Declaration<K> } = {
     source: 'tiflow: cdc/api/v1/api.go',
     write: ({ process }) => {
       const drain = `curl -X PUT http://<the owner>/api/v1/captures/drain -d '{"capture_id":"<id of ${process}>"}'`;
-      // The same request answers with the count of tables that are left.
+      // Repeating the drain request serves as the check: its response has the number of tables left.
       return { steps: [drain], check: ['drained', drain], undo: [tiup('restart', process)] };
     },
   },

@@ -13,7 +13,7 @@ import { formatAction } from './index.ts';
 import { cdcSystemOf, isMissingCommand } from './missing-command.ts';
 import { note, REAL_COMMANDS, type RealCluster, type RealCommand } from './real-commands.ts';
 
-/** Returns the runbook of a try that its run has accepted; null if Raftide knows nothing real about any of its commands. */
+/** Returns the runbook for a try whose commands were all accepted; null if none of them has a known real equivalent. */
 export function runbookOf(
   given: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
@@ -42,7 +42,7 @@ export function runbookOf(
       ...(reals[i]?.steps ?? [note(missing)]),
     ];
   });
-  // A step that a later one takes back, as a resumption does a pause, needs neither a check nor an undo.
+  // A step that a later step reverts, such as a pause that is resumed, needs neither a check nor an undo.
   const lasting = reals
     .filter(
       (real, i) => !commands.slice(i + 1).some(({ at: _at, ...later }) => isDeepEqual(real?.undo, later)),

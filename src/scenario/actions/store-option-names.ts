@@ -38,7 +38,7 @@ const FIXED_FOR_A_RUN: Readonly<Record<string, string>> = {
   'pessimistic-txn.in-memory': 'txn.pessimisticLocks',
 };
 
-/** Says in one line why `storeConfig` does not take `name`, which is none of `STORE_OPTIONS`. */
+/** Returns the one-line error for a `storeConfig` name that is not in `STORE_OPTIONS`. */
 export function whyNotStoreOption(name: string): string {
   const isMeant = (full: string) => `.${full}`.endsWith(`.${name}`);
   const find = (table: typeof NEED_A_RESTART) => Object.entries(table).find(([full]) => isMeant(full));

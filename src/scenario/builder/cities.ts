@@ -62,9 +62,9 @@ export function unusedCityName({ cluster }: ScenarioDoc, reserved?: string): str
 }
 
 /**
- * Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first other zone. If there is
- * none, it is placed `NEW_CITY_US` from the clients, unless it is far from them already. Typed round trips stay, except those
- * that would contradict the move: to the clients, and a long one to a zone of the new city.
+ * Moves a zone to a city, or to a new one if `city` is null. The zone takes the distances of another zone of that city. Alone in its city,
+ * it is placed `NEW_CITY_US` from the clients, unless it is far already. Round trips that the user typed are kept, except that to the
+ * clients, and a long one to a zone of the new city.
  */
 export function moveZoneToCity(
   scenario: ScenarioDoc,

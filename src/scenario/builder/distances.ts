@@ -64,8 +64,8 @@ export function hasTargetWithoutSite(scenario: ScenarioDoc): boolean {
 }
 
 /**
- * Changes round trips; every control for distances ends here. `change` gives a pair's new round trip, or undefined to leave it. The least
- * distance between clusters is lowered if it would keep the downstream site further away.
+ * Changes the round trips between zones; all distance controls use this. `change` returns a pair's new round trip, or undefined to keep it.
+ * `net.crossClusterUs` is lowered if it would override a shorter round trip to the downstream site.
  */
 export function changeDistances(
   scenario: ScenarioDoc,
@@ -89,7 +89,7 @@ export function changeDistances(
   return { ...next, config: { ...config, net: { ...config.net, crossClusterUs } } };
 }
 
-/** Sets a round trip that was typed. The first one also marks those that the document brought along, so that the marks are complete. */
+/** Sets a round trip and marks it as typed by the user. Custom round trips of a document without such marks get marked too. */
 export function setDistance(scenario: ScenarioDoc, [one, other]: readonly ZoneId[], us: number): ScenarioDoc {
   const isPair = (a: ZoneId, b: ZoneId) => a === one && b === other;
   const isGiven = (a: ZoneId, b: ZoneId) =>
@@ -102,8 +102,8 @@ export function setDistance(scenario: ScenarioDoc, [one, other]: readonly ZoneId
 }
 
 /**
- * Moves `zones` together, until the nearest is `us` from the clients. Their round trip to another zone becomes the greater of the two round
- * trips to the clients, so no detour through the clients' zone is shorter than the direct link. A round trip that was typed stays.
+ * Moves `zones` together until the nearest is `us` from the clients. Their round trip to any other zone becomes the greater of the two
+ * zones' round trips to the clients, so that no detour is shorter than the direct link. Round trips that the user typed are kept.
  */
 export function moveZones(scenario: ScenarioDoc, zones: readonly ZoneId[], us: number): ScenarioDoc {
   const movedUs = (zone: ZoneId) => us + distanceTo(scenario, [zone]) - distanceTo(scenario, zones);
@@ -116,13 +116,13 @@ export function moveZones(scenario: ScenarioDoc, zones: readonly ZoneId[], us: n
   });
 }
 
-/** True if the round trip between two zones changes with their distances from the clients. */
+/** True if the round trip between two zones is derived from their distances to the clients, and so changes with them. */
 export function followsClients(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {
   return !isInOneCity(scenario, a, b) && !isTypedRoundTrip(scenario, a, b);
 }
 
 /**
- * True if the round trip between two zones was typed. A document from elsewhere has no marks, so there any value counts as typed that the
+ * True if the user typed the round trip between two zones. In a document without `typed` marks, that is assumed of any value that the
  * builder would not have chosen.
  */
 export function isTypedRoundTrip(scenario: ScenarioDoc, a: ZoneId, b: ZoneId): boolean {

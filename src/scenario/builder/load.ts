@@ -23,10 +23,7 @@ const OPS_PER_THREAD = 5;
 const USUAL_READ_PERCENT = { mixed: 0, bank: 5 } as const;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNT_COUNT = 60;
-/**
- * The tables that the `tables` workload has besides the accounts. Each table has threads of its own, and the number is their pause as a
- * multiple of `THINK_US`.
- */
+/** The tables of the `tables` workload besides the accounts, each with its threads' think time as a multiple of `THINK_US`. */
 const TABLES = { journal: 1, audit: 3 } as const;
 /** When the workload starts. The first elections are over by then, at any distance that the presets have. */
 const WORKLOAD_START_US = 600 * US_PER_MS;
@@ -40,7 +37,7 @@ export function workloadPresetOf(scenario: ScenarioDoc): WorkloadPreset | null {
     : (WORKLOAD_PRESETS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
 }
 
-/** Returns the threads that the builder's control stands for: those of all tables, or else those of the first workload. */
+/** Returns the thread count that the builder shows: the total of all tables for the `tables` workload, or else the first workload's. */
 export function threadCountOf(scenario: ScenarioDoc): number | undefined {
   const workload = nonReadWorkloadsOf(scenario);
   return workloadPresetOf(scenario) === 'tables'
@@ -48,7 +45,7 @@ export function threadCountOf(scenario: ScenarioDoc): number | undefined {
     : workload[0]?.threads;
 }
 
-/** Returns the share of `count` things that the table at `index` gets. The first tables get what remains. */
+/** Divides `count` evenly among the tables, and returns the share of the table at `index`. The first tables get the remainder. */
 function shareOfTable(count: number, index: number): number {
   return Math.ceil((count - index) / (1 + Object.keys(TABLES).length));
 }
@@ -60,7 +57,7 @@ export function readPercentOf(scenario: ScenarioDoc): number | null {
   return spec?.kind === 'bank' ? spec.sumPercent : null;
 }
 
-/** Returns the percentage of reads, unless it is the one with which the scenario editor starts that kind of workload. */
+/** Returns the workload's percentage of reads if the user has changed it; null if it is the builder's default. */
 export function chosenReadPercentOf(scenario: ScenarioDoc): number | null {
   const percent = readPercentOf(scenario);
   const usual = USUAL_READ_PERCENT[nonReadWorkloadsOf(scenario)[0]?.kind === 'bank' ? 'bank' : 'mixed'];

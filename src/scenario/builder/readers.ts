@@ -42,7 +42,10 @@ export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): Edi
   return withReader(withReachOf(zone, scenario), id, (reader) => ({ ...reader, az: zone }));
 }
 
-/** Makes a client in `zone` as far from the cluster as the zone is drawn. The least distance between clusters holds only for servers. */
+/**
+ * Prepares the scenario for a client in `zone`. If that is the downstream site, its distances are written out, since `net.crossClusterUs`
+ * applies only to servers.
+ */
 function withReachOf(zone: ZoneId, scenario: ScenarioDoc): ScenarioDoc {
   return zone === downstreamSiteOf(scenario) ? withSiteDistances(scenario) : scenario;
 }

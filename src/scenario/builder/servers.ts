@@ -43,7 +43,7 @@ export function addZone(
   );
 }
 
-/** Adds a city with one zone. It gets the letter after the upstream cluster's cities, if the downstream site has none yet. */
+/** Adds a city with one zone, named by the first letter that no upstream city or named city uses. */
 export function addCity(scenario: ScenarioDoc): EditResult {
   const { cluster } = scenario;
   const isLettered = (zone: ZoneSpec) => zone.city !== undefined || upstreamZones(cluster).includes(zone);

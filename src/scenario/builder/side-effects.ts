@@ -13,15 +13,15 @@ import type { ScenarioEdit } from './edits.ts';
 import { chosenReadPercentOf, readPercentOf, threadCountOf } from './load.ts';
 import { pdZones } from './servers.ts';
 
-/** A copy of a story gets an id of its own, and goes on when its workload ends. Neither is the user's work. */
+/** The fields that change when a story is first copied for editing. They are not reported as side effects of the edit. */
 const STORY_COPY_PATHS = ['id', 'basedOn', 'stopWhenDrained'];
 
 /** The fields with a list of servers, by the kind of server. */
 const SERVER_FIELDS = { store: 'stores', learner: 'stores', capture: 'captures', pd: 'members' } as const;
 
 /**
- * Returns what an edit has changed without being asked to. Paths are those of `settingsOf`. Whatever the edit does not name is reported, so
- * an omission here causes a needless notice, never a silent loss.
+ * Returns an edit's side effects: all differences between the documents that the edit did not ask for, by the paths of `settingsOf`. A path
+ * that is missing from `askedPaths` therefore causes a needless notice, never a silent change.
  */
 export function sideEffectsOfEdit(
   edit: ScenarioEdit,
@@ -36,8 +36,8 @@ export function sideEffectsOfEdit(
 }
 
 /**
- * Returns a document with one value for each thing that a control sets. Servers are listed by zone and round trips by pair, and what the
- * scenario editor derives from replicas and leaders by city is replaced by those.
+ * Reshapes a document for diffing, with one value for each control of the builder. Servers are listed by zone and round trips by pair, and
+ * derived placement rules are replaced by the per-city choices behind them.
  */
 function settingsOf(scenario: ScenarioDoc): object {
   const { cluster } = scenario;
@@ -83,7 +83,7 @@ function settingsOf(scenario: ScenarioDoc): object {
 const pairOf = (a: ZoneId, b: ZoneId): string => [a, b].sort().join('~');
 const distancePath = (a: ZoneId, b: ZoneId): string => `cluster.distances.${pairOf(a, b)}`;
 
-/** Returns the paths that only repeat another difference, such as the round trips of a zone that was removed. */
+/** Returns the paths whose changes merely follow from another change, such as the round trips of a removed zone. */
 function impliedPaths(before: ScenarioDoc, after: ScenarioDoc): string[] {
   const zones = [...before.cluster.azs, ...after.cluster.azs].map(({ id }) => id);
   const isIn = ({ cluster }: ScenarioDoc, zone: ZoneId) => cluster.azs.some(({ id }) => id === zone);
@@ -95,7 +95,7 @@ function impliedPaths(before: ScenarioDoc, after: ScenarioDoc): string[] {
     ...comeOrGone
       .filter((zone) => zone === downstreamSiteOf(before) || zone === downstreamSiteOf(after))
       .map((site) => `cluster.azs.${site}`),
-    // A zone was in its city before the city had a name.
+    // Naming a zone's previously unnamed city is not a change.
     ...before.cluster.azs.flatMap(({ id, city }) => (city === undefined ? `cluster.azs.${id}.city` : [])),
     ...(was === null || now === null ? ['cluster.cityReplicas'] : []),
     ...[
@@ -105,15 +105,15 @@ function impliedPaths(before: ScenarioDoc, after: ScenarioDoc): string[] {
       ),
     ].map((city) => `cluster.cityReplicas.${city}`),
     ...(was?.leaders === now?.leaders && before.cluster.placement !== undefined ? [] : ['cluster.deputy']),
-    // Without a target that it applies to, the least distance between clusters shows only in the round trips to the downstream site.
+    // If it applies to no target, `net.crossClusterUs` only affects the round trips to the downstream site, which are compared anyway.
     ...(hasTargetWithoutSite(before) ? [] : ['config.net.crossClusterUs']),
   ];
 }
 
-/** Returns the paths that an edit of the servers and their places is asked to change, and hands any other edit to `askedPathsOfWork`. */
+/** Returns the document paths that an edit is meant to change. Edits other than of servers and zones go to `askedPathsOfWork`. */
 function askedPaths(edit: ScenarioEdit, before: ScenarioDoc, after: ScenarioDoc): readonly string[] {
   const { cluster } = before;
-  /** Rules by city come into being with the second city, or with the first choice by city. */
+  /** Placement rules are first created when a second city or a per-city choice is added, so that is no side effect. */
   const firstRules = cluster.placement === undefined ? ['cluster.placement'] : [];
   switch (edit.do) {
     case 'addZone':
@@ -197,7 +197,7 @@ function askedPathsOfWork(edit: ScenarioEdit, before: ScenarioDoc, after: Scenar
     case 'load':
       return [
         ...[before, after].flatMap(nonReadWorkloadsOf).map(({ id }) => `workload.${id}`),
-        // The bounds of Regions and spans follow the new keys. How many there are is compared separately.
+        // The boundaries of Regions and spans follow the new workload's keys. Their counts are compared separately.
         ...['cluster.tables', 'cluster.splitKeys'],
         ...cluster.changefeeds.flatMap(({ id }) => changefeedPaths(id, 'splitKeys')),
         ...([before, after].some((each) => nonReadWorkloadsOf(each).length === 0) ? ['load.threads'] : []),
@@ -259,7 +259,7 @@ function serverPaths(kind: keyof typeof SERVER_FIELDS, zone: ZoneId): string[] {
   return [`cluster.${SERVER_FIELDS[kind]}.${zone}`, ...(kind === 'pd' ? [`cluster.priorities.${zone}`] : [])];
 }
 
-/** Returns the round trips that the handle of `zones` stands for: the one that it shows, and those that follow from it. */
+/** Returns the paths of the round trips that dragging `zones` is meant to change: those to the clients, and those derived from them. */
 function movedPaths(scenario: ScenarioDoc, zones: readonly ZoneId[]): string[] {
   const { azs, clientAz } = scenario.cluster;
   const isOfHandle = (zone: ZoneId, other: ZoneId) =>

@@ -3,7 +3,7 @@ import type { PublishedDesignId } from '../library/designs.ts';
 const THROUGHPUT_PLOT =
   '--over workload.threads=16,32,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
 
-/** Each published design's claims in order, each with the link to a moment that shows it. */
+/** The ids of each published design's claims, in order, each with a link to the moment that shows it. */
 export const CLAIM_LINKS = {
   'rawkv-cdc': {
     maxTs: '#/design/rawkv-cdc/1?stop=6',

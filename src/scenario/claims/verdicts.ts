@@ -2,17 +2,17 @@ import { OVERHEAD_GOAL_PERCENT } from '../library/designs.ts';
 import type { ClaimId } from './links.ts';
 import MEASURED from './measured.json' with { type: 'json' };
 
-/** By claim, the figures that `tests/figures/claims.test.ts` has measured. */
+/** The measured figures of each claim, as `tests/figures/claims.test.ts` records them. */
 export type ClaimFigures = typeof MEASURED;
 
 /** `unknown` means that the figure rests on an assumption of the model, and says little about a real cluster. */
 export type Verdict = 'holds' | 'partly' | 'fails' | 'unknown';
 
-/** The words of each claim in one language. */
+/** The wording of each claim in one language. */
 export type ClaimWords = {
   readonly [Id in ClaimId]: {
     readonly claim: string;
-    /** A sentence, or the rows of a table of variants, its heads first. */
+    /** Formats the claim's figures as a sentence, or as a table whose first row has the headings. */
     readonly figure: (figures: ClaimFigures[Id]) => string | readonly (readonly string[])[];
     readonly simplified: string;
   };
@@ -20,7 +20,7 @@ export type ClaimWords = {
 
 const holdsIf = (isTrue: boolean): Verdict => (isTrue ? 'holds' : 'fails');
 
-/** Only a cost that is too high even for idle stores would be the protocol's. The others follow from assumed CPU times. */
+/** Judges CDC's overhead against its goal. Only a miss on idle stores counts as failing: any other figure rests on assumed CPU times. */
 const ofOverhead = ({ percent }: { percent: number }): Verdict =>
   Math.abs(percent) < OVERHEAD_GOAL_PERCENT ? 'unknown' : 'fails';
 

@@ -4,11 +4,11 @@ import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** Whose each command of a document is. A link carries both lists, so its reader is told what its sender was. */
+/** Records which commands of a document the user added, and which are the scenario's own. Links carry it, so that they open alike. */
 export interface Authorship {
   /** The indexes of the visitor's commands. All others are the script's. */
   readonly clicks: readonly number[];
-  /** Those of `clicks` that the captions were written for. From any other click on, the page narrates the run instead. */
+  /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
   readonly captioned: readonly number[];
 }
 
@@ -18,7 +18,7 @@ export interface AuthoredDocument extends Authorship {
 
 export const NO_CLICKS: Authorship = { clicks: [], captioned: [] };
 
-/** The script's command, the visitor's, or one of the visitor's that the captions were written for. */
+/** Who added a command: the scenario's script, the user, or the user before writing the captions that describe it. */
 export type Author = 'script' | 'click' | 'captioned';
 
 export function authorsOf({ document, clicks, captioned }: AuthoredDocument): Author[] {
@@ -36,7 +36,7 @@ export function authorshipFrom(authors: readonly Author[]): Authorship {
   };
 }
 
-/** Returns whose `commands` are, judged by the scenario that they were added to. */
+/** Infers which of `commands` the user added, by comparing them with the original scenario. */
 export function authorshipAgainst(original: OriginalScenario, commands: Commands): Authorship {
   const [isAdded, isUncaptioned] = [userAddedPredicate(original), absentCommandPredicate(original.commands)];
   return authorshipFrom(
@@ -48,8 +48,9 @@ export function authorshipAgainst(original: OriginalScenario, commands: Commands
 }
 
 /**
- * Returns whose the commands are after an edit. An unchanged command keeps its author, and a new one gets `added`. With `script`, a new one
- * first takes the place of a removed command of its kind, because the builder rewrites commands that name a renumbered server.
+ * Returns the authorship of a document's commands after an edit. An unchanged command keeps its author, and a new one gets `added`. If that
+ * is `script`, a new command inherits the author of a removed one of its kind, because the builder rewrites commands that name a renumbered
+ * server.
  */
 export function authorshipAfter(before: AuthoredDocument, commands: Commands, added: Author): Authorship {
   const [authors, formerCommands] = [authorsOf(before), before.document.commands];

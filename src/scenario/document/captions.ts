@@ -48,7 +48,7 @@ export function captionTimeOf({ id, on }: CaptionSpec, marks: readonly TimeAxisM
   return 'at' in on ? on.at : (marks.find(({ beat }) => beat === id)?.at ?? null);
 }
 
-/** Sorts captions by when they come. One that still waits for its event goes after those that were listed before it. */
+/** Sorts captions by the time at which they appear. One whose triggering event has not happened yet follows those listed before it. */
 export function inOrderOfTime(beats: readonly CaptionSpec[], marks: readonly TimeAxisMark[]): CaptionSpec[] {
   let latest = 0;
   const timed = beats.map((beat) => {

@@ -3,12 +3,11 @@ import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioCommand } from './document.ts';
 
-/** Which commands one click has sent. Only the commands decide that, so whoever opens a link finds the same clicks as its sender. */
+/** Groups commands by the click that sent them. It uses only the commands, so a link's reader gets the same groups as its sender. */
 
 /**
- * True if `command` belongs to the click that has sent `click` so far. One click can send a transaction's BEGIN with its further statements,
- * the same signal to a compute node in every streaming cluster, the commands that enable PD's balancing, or those that change
- * a sink's workers.
+ * True if `command` was sent by the same click as the commands in `click`. One click can send a transaction's BEGIN and statements, a
+ * signal to a compute node of each streaming cluster, the commands that enable PD's balancing, or those that change a sink's workers.
  */
 export function continuesClick(click: readonly ScenarioCommand[], command: ScenarioCommand): boolean {
   const [first] = click;
@@ -31,7 +30,7 @@ export function groupCommandsByUserClick<T>(
   return clicks;
 }
 
-/** Returns the actions that give a running changefeed another `worker-count`. TiCDC updates only one that has stopped. */
+/** Returns the actions that change a running changefeed's `worker-count`. It is paused meanwhile, since TiCDC updates only stopped ones. */
 export function workerCountChange(changefeed: ChangefeedId, workerCount: number) {
   return [
     { do: 'pauseChangefeed', changefeed },

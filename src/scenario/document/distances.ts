@@ -38,8 +38,8 @@ export function isMarkedTyped({ cluster: { distances = [] } }: ScenarioDoc, a: Z
 }
 
 /**
- * Sets the round trip of every pair of zones to `distance`, and stores those that are typed or differ from the default
- * `config.net.crossAzUs`. A typed one stays typed until it changes, and `becomesTyped` names further ones.
+ * Sets the round trip of every pair of zones to `distance(a, b)`. Default values are not stored, unless the user typed them. A pair keeps
+ * its `typed` mark while its value is unchanged, and `becomesTyped` marks further pairs.
  */
 export function withDistances(
   scenario: ScenarioDoc,
@@ -58,7 +58,7 @@ export function withDistances(
   return { ...scenario, cluster: { ...cluster, ...(distances.length > 0 && { distances }) } };
 }
 
-/** Writes the downstream site's distances into `cluster.distances`, so that they hold for clients too. */
+/** Writes the downstream site's round trips into `cluster.distances`, so that they apply to clients as well as to servers. */
 export function withSiteDistances(scenario: ScenarioDoc): ScenarioDoc {
   const site = downstreamSiteOf(scenario);
   const isWritten = ({ id }: { id: ZoneId }) =>

@@ -212,9 +212,12 @@ export interface RegionSpec {
   readonly learners?: readonly number[];
   /** Replicas that PD believes to be behind, until the leader reports. */
   readonly pending?: readonly number[];
-  /** Voters that do not respond although their stores do. They recover in a run, and stay silent in a layout. */
+  /** The stores whose voters of this Region do not respond, although the stores are up. They recover in a run, but not in Layouts. */
   readonly down?: readonly number[];
-  /** The former voters, during a joint change. A run starts with the change finished, and a layout needs both majorities. */
+  /**
+   * The stores of the outgoing voters during a joint consensus change. A run starts with the change finished; Layouts requires both
+   * majorities.
+   */
   readonly outgoing?: readonly number[];
   /** The voter that campaigns at once; 0: none does before its election timeout. */
   readonly leader: number;

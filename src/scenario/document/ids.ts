@@ -4,19 +4,19 @@ import type { ClusterSpec, RegionSpec, StoreSpec } from './document.ts';
 import { LIMITS } from './limits.ts';
 
 /**
- * The ids of a document's stores and Regions. They count from 1, except in an imported cluster, which runs under its real ids. So nothing
- * translates an id on its way to the user or from the user, and no code may take an id for a position in the document.
+ * The ids of a document's stores or Regions. They count from 1, except in an imported cluster, which keeps its real ids. So ids are never
+ * translated for the user, and code must not treat an id as an index into the document.
  */
 
 interface Numbered<Spec> {
   /** The ids, in the document's order. */
   readonly ids: readonly number[];
   readonly specs: ReadonlyMap<number, Spec | undefined>;
-  /** The id of the first one that is added during the run. */
+  /** The id of the first store or Region that is added during the run. */
   readonly next: number;
 }
 
-/** Gives each spec its real id. One without, or with that of an earlier one, gets a new id. */
+/** Assigns ids to stores or Regions: each keeps its real id, unless it has none or a duplicate, and then gets a new one. */
 function numbered<Spec extends { readonly realId?: number }>(
   given: readonly (Spec | undefined)[],
   firstNew: number | undefined,
@@ -28,7 +28,7 @@ function numbered<Spec extends { readonly realId?: number }>(
   return { ids: [...specs.keys()], specs, next };
 }
 
-/** Returns the real id, or 0 if there is none or it leaves no room for new ids above it. */
+/** Returns a store's or Region's real id; 0 if it has none, or if it is so high that new ids would not fit above it. */
 export function usableRealId({ realId = 0 }: { readonly realId?: number } = {}): number {
   return realId < ID_MAX / 2 ? realId : 0;
 }
@@ -54,7 +54,7 @@ export function storeIdsOf(cluster: ClusterSpec): readonly StoreId[] {
   return numberingOf(cluster).stores.ids;
 }
 
-/** Undefined for a store that is added during the run, or is downstream. */
+/** Returns a store's entry in the document; undefined if the store is downstream, or was added during the run. */
 export function storeSpecOf(cluster: ClusterSpec, store: StoreId): StoreSpec | undefined {
   return numberingOf(cluster).stores.specs.get(store);
 }

@@ -4,13 +4,16 @@ import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { isImportedState } from './imported-state.ts';
 
 /**
- * A run's incident is its switched-off rules and all its commands but the routine ones. The same run without them is its reference, which
- * shows what is usual.
+ * A run's incident consists of its disabled rules and its non-routine commands. The same run without them is called its reference, and
+ * defines what is normal.
  */
 
 type Commands = readonly ScenarioCommand[];
 
-/** The application's requests, and the changes to the shape of its data and its changefeeds. */
+/**
+ * The kinds of action that are not part of an incident: client requests, schema changes, splits, merges, and adding or removing
+ * changefeeds.
+ */
 const ROUTINE: ReadonlySet<ActionKind> = new Set([
   ...(['put', 'get', 'delete', 'cas', 'batchPut', 'batchGet', 'batchDelete', 'scan'] as const),
   ...(['read', 'setReads', 'ddl', 'sql', 'splitRegion', 'mergeRegion'] as const),
@@ -24,13 +27,13 @@ function isRoutine(command: ScenarioCommand, { cluster }: ScenarioDoc): boolean 
   return ROUTINE.has(command.do) || isImportedState(cluster, command);
 }
 
-/** Returns the commands of a run's incident. Each of `toggled` counts as the opposite of what its kind suggests. */
+/** Returns the commands that make up a run's incident. `toggled` lists the commands that the user has reclassified. */
 export function incidentCommandsOf(scenario: ScenarioDoc, toggled: Commands = []): Commands {
   const isAsSuggested = absentCommandPredicate(toggled);
   return scenario.commands.filter((command) => isRoutine(command, scenario) !== isAsSuggested(command));
 }
 
-/** Returns a run's reference. It goes on after its work is done, since the run with the incident may take longer. */
+/** Returns the scenario without its incident. It keeps running when its workload ends, since the run with the incident may last longer. */
 export function referenceOf(scenario: ScenarioDoc, toggled: Commands = []): ScenarioDoc {
   const incident = new Set(incidentCommandsOf(scenario, toggled));
   return {

@@ -10,7 +10,7 @@ import { scaleTimeToTimers, withTimers } from './with-timers.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** Returns the tries with their times on a document's timers, which may have been switched since they were kept. */
+/** Converts the times of saved tries to the document's timers, which may have been switched between fast and production since. */
 export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTries {
   const { timers } = timersInUseOf(document);
   if (timers === tries.timers) return tries;
@@ -25,7 +25,9 @@ export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTr
   };
 }
 
-/** Returns the commands of the try that a document has: the visitor's, from the fork on. `continueRun` is for all tries. */
+/**
+ * Returns the remedy that is being tried in a document: the user's commands from the fork on, except `continueRun`, which all tries share.
+ */
 export function commandsOfOpenTry(
   authored: AuthoredDocument,
   { at, after }: Pick<KeptTries, 'at' | 'after'>,
@@ -45,11 +47,11 @@ export function haveSameCommands(a: Pick<Try, 'commands'>, b: Pick<Try, 'command
 /** The tries of a document, ready to be played. */
 export interface OpenTries {
   readonly tries: KeptTries;
-  /** The kept tries, and the document's own if that is not among them. */
+  /** The saved tries, plus the one in the open document if it is not among them. */
   readonly all: readonly Try[];
-  /** The index in `all` of the document's own try; −1 if it does nothing. */
+  /** The index in `all` of the try in the open document; −1 if that has no remedy. */
   readonly open: number;
-  /** The document without its own try. */
+  /** The open document without the commands of its try. */
   readonly incident: AuthoredDocument;
   readonly request: TriesRequest;
 }

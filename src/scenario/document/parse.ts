@@ -22,7 +22,7 @@ import { RealIdUpgrade } from './real-ids.ts';
 export type ParsedScenario = Result<ScenarioDoc> & {
   /** The fields from which a password, key or token was removed, if any. */
   readonly droppedSecrets?: readonly string[];
-  /** Whose the commands are, if the document says so. */
+  /** Which commands the user added, if the document records that. */
   readonly authorship?: Authorship;
 };
 
@@ -34,7 +34,7 @@ export function parseScenario(json: unknown): ParsedScenario {
   return parseWithIdUpgrade(json).parsed;
 }
 
-/** Like {@link parseScenario}, and also returns how the document's ids were upgraded, for what else its link names. */
+/** Like {@link parseScenario}, but also returns the mapping from old to real ids, so that a link's other parameters can be upgraded too. */
 export function parseWithIdUpgrade(json: unknown): { parsed: ParsedScenario; ids: RealIdUpgrade | null } {
   const read = readFields(json);
   if (!read.ok) return { parsed: read, ids: null };
@@ -66,7 +66,7 @@ function readFields(json: unknown): ParsedScenario {
     config,
     commands: sortCommands(parsed.output.commands),
   };
-  // The indexes count the commands as written, which may be out of order.
+  // Parsing sorts the commands by time, so convert indexes into the written order to indexes into the sorted one.
   const sorted = (indexes: readonly number[]) => {
     const commands = new Set(indexes.map((index) => parsed.output.commands[index]));
     return scenario.commands.flatMap((command, index) => (commands.has(command) ? index : []));
@@ -83,7 +83,10 @@ function readFields(json: unknown): ParsedScenario {
   };
 }
 
-/** Writes out the settings that `"timers": "fast"` stands for. A parsed scenario has only the settings, so no edit can contradict the field. */
+/**
+ * Expands `"timers": "fast"` into the settings that it stands for. The parsed scenario drops the field, so later edits cannot contradict
+ * it.
+ */
 function withNamedTimers(document: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   if (document['timers'] !== 'fast') return document;
   return { ...document, config: filledIn(document['config'], FAST_TIMERS_CONFIG) };

@@ -23,7 +23,7 @@ export class RealIdUpgrade {
   private readonly stores: readonly StoreId[];
   private readonly names: ReadonlyMap<string, string>;
 
-  /** Null if the document needs no upgrade. */
+  /** Returns the id upgrade for a document; null if it needs none. */
   static of({ cluster }: ScenarioDoc): RealIdUpgrade | null {
     const after = (specs: readonly { readonly realId?: number }[] = []) =>
       1 + Math.max(0, ...specs.map(usableRealId));

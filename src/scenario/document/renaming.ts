@@ -45,7 +45,7 @@ export function replaceCommands(
   };
 }
 
-/** Null if the command is about something that was removed. */
+/** Returns a command with its processes, zones and Regions renamed; null if it refers to one that was removed. */
 export function renamedCommand(
   command: ScenarioCommand,
   names: ProcessAndZoneRenames,

@@ -15,7 +15,7 @@ export function unwrap(shape: Shape | undefined): Shape | undefined {
   return shape?.wrapped === undefined ? shape : unwrap(shape.wrapped);
 }
 
-/** True for the fields that a written document may have, and a parsed one never has. */
+/** True for the fields that a scenario file may contain, but that parsing removes. */
 export function isDroppedByParsing(name: string): boolean {
   return ['$schema', 'timers', 'clicks', 'captioned'].includes(name);
 }

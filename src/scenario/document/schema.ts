@@ -295,7 +295,7 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
    * does. They do not affect the run.
    */
   clicks: v.exactOptional(commandIndexes),
-  /** Those of `clicks` that the captions were written for. From any other click on, the page narrates the run instead. */
+  /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
   captioned: v.exactOptional(commandIndexes),
   churn: v.optional(listSchema(churnSchema, LIMITS.churn), () => []),
   beats: v.optional(listSchema(captionSchema, LIMITS.beats), () => []),

@@ -33,7 +33,8 @@ export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDo
 /** Returns warnings about the sinks of a document and of its first `executed` commands. */
 export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly string[] {
   const changefeeds = changefeedsOf(scenario, scenario.commands.slice(0, executed));
-  // A command with such an id has a warning of its own, since it would be refused as a new action.
+  // Collect only the document's invalid changefeed ids. One in a command gets a separate warning, since it would be refused as a new
+  // action.
   const ids = new Set(scenario.cluster.changefeeds.map(({ id }) => id).filter((id) => !TICDC_ID.test(id)));
   const ofSinks = changefeeds.flatMap((changefeed, i) => {
     if (changefeed.sink === undefined) return [];

@@ -9,34 +9,34 @@ import { recoveryHorizonUs } from './observation.ts';
 type Commands = readonly ScenarioCommand[];
 
 export interface Try {
-  /** The name that the visitor gave it; '' if its commands name it. */
+  /** The name that the user gave the try; '' if it is named after its commands. */
   readonly name: string;
   readonly commands: Commands;
 }
 
-/** The tries that a visitor has kept. Their run's other commands happen in every try, so an edit of those applies to all of them. */
+/** The tries (alternative remedies) that a user has saved. All tries share the run's other commands, so editing those affects each. */
 export interface KeptTries {
-  /** The fork: the visitor's commands from here on are a try. */
+  /** The time of the fork. The user's commands from then on form a try. */
   readonly at: SimTime;
-  /** How many of the visitor's commands at that very moment still come before the fork. */
+  /** How many of the user's commands at exactly `at` precede the fork, and so belong to no try. */
   readonly after: number;
-  /** How far the tries are played; by default until a recovery has had time to last. */
+  /** The time at which the tries' runs end; by default late enough to confirm a recovery. */
   readonly until?: SimTime;
-  /** The timers on which all these times were taken. */
+  /** The timer preset, fast or production, to which the times of these tries refer. */
   readonly timers: TimerPreset;
   readonly kept: readonly Try[];
-  /** The commands that the visitor has moved into the incident, or out of it. */
+  /** The commands that the user has reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: Commands;
 }
 
 export interface TriesRequest {
-  /** The run in which nothing is done. */
+  /** The scenario with the incident, but without any remedy. */
   readonly scenario: ScenarioDoc;
   readonly at: SimTime;
   readonly until: SimTime;
   /** The commands of each try, none before `at`. Doing nothing is not among them. */
   readonly tries: readonly Commands[];
-  /** The commands that belong to the incident although their kind is routine, or the other way round. */
+  /** The commands that are reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: Commands | undefined;
   /** Whether to look for more remedies, and how far. */
   readonly search?: SearchScope | undefined;
@@ -46,8 +46,8 @@ export interface TriesRequest {
 export const HOLD_ELECTIONS = 3;
 
 /**
- * Returns how long tries are played by default: until the last command has had time to work, and a recovery time to last. It grows in steps,
- * so that a slightly later command does not make all tries run again.
+ * Returns the default end time of tries: late enough for the last command to take effect and for a recovery to be confirmed. It grows in
+ * steps, so that a slightly later command does not invalidate the cached runs.
  */
 export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: readonly Commands[]): SimTime {
   const { electionTicks, tickUs } = scenario.config.raft;
@@ -58,12 +58,12 @@ export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: reado
   return Math.min(LIMITS.untilUs, at + delayUs + recoveryHorizonUs(scenario, commands) + holdUs);
 }
 
-/** Returns the end that tries must name to be played up to `until`; nothing if that is their default. */
+/** Returns `{ until }` for saving with the tries, or an empty object if `until` is the default end. */
 export function explicitEnd({ scenario, at, until, tries }: TriesRequest): Pick<KeptTries, 'until'> {
   return until === defaultTriesEnd(scenario, at, tries) ? {} : { until };
 }
 
-/** Returns the document of one try's run. At the same moment, its commands follow the scenario's. A violation does not end it. */
+/** Returns the scenario of one try's run, which continues after a violation. At equal times, the try's commands follow the scenario's. */
 export function scenarioOfTry(
   { scenario, until }: Pick<TriesRequest, 'scenario' | 'until'>,
   commands: Commands,
@@ -76,7 +76,7 @@ export function scenarioOfTry(
   };
 }
 
-/** Returns which limit a program's request exceeds; null if none. */
+/** Returns an error message if a request for tries exceeds a limit or ends too early; otherwise null. */
 export function whyUnplayable({ scenario, at, until, tries }: TriesRequest): string | null {
   const last = Math.max(at, ...tries.flat().map((command) => command.at));
   if (tries.length > TRIES_MAX) return `expected at most ${TRIES_MAX} tries, got ${tries.length}`;

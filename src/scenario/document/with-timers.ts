@@ -198,7 +198,7 @@ function pdOptionOn(
   return range === null || durationUs === null ? value : `${scaled(durationUs, timers, range) / US_PER_S}s`;
 }
 
-/** Scales a time as its setting's default is scaled, so that a change which raised the setting still raises it. */
+/** Converts the value of a `storeConfig` command to other timers, by the same factor as the setting's default. */
 function storeOptionOn(
   { name, value }: Extract<ScenarioCommand, { do: 'storeConfig' }>,
   timers: TimerPreset,

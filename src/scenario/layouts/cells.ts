@@ -36,7 +36,7 @@ export interface LayoutFailureResult {
   readonly isUneven: boolean;
   /** The slowest Region's latency in a slowdown that passed before the end, and how long it lasted, over the seeds that have one. */
   readonly slowdown: { readonly writeMs: SeedMinMax; readonly lastsMs: SeedMinMax } | null;
-  /** The run that stands for the cell in its charts: of those that need the cell's remedy, the one with the longest stop, or else the slowest. */
+  /** The run that the cell's charts show: among those that need the cell's remedy, the one with the longest outage, or else the slowest. */
   readonly shown: FailureRunResult;
   /** True if a changefeed is stuck at the end of the run, in some seed. */
   readonly isStandbyStuck: boolean;

@@ -7,11 +7,9 @@ import { nextStoreIdOf, storeSpecOf } from '../document/ids.ts';
 export const REGION_COUNT = 6;
 
 /**
- * Returns the Regions and stores with which an imported cluster is tried. Whatever loss of a zone or of one store takes the majority of
- * one of the cluster's Regions also takes that of a Region of the sample.
- *
- * The simulator cannot keep one replica silent on a live store, so such a replica goes to an added store that is dead. A Region without a
- * live leader gets one, since its election would otherwise count as an effect of the failure.
+ * Returns the sample of an imported cluster's Regions, and the stores, that Layouts simulates. If losing a zone or a store costs any real
+ * Region its majority, it does so for a sampled Region too. The simulator cannot keep one replica silent on a live store, so such a replica
+ * is moved to an added, dead store. A leaderless Region gets a leader, or its election would count as an effect of the failure.
  */
 export function sampleOfImportedCluster(scenario: ScenarioDoc): {
   regions: readonly RegionSpec[];
@@ -48,7 +46,7 @@ function regionsToKeep({ cluster }: ScenarioDoc, dead: readonly StoreId[]): Regi
     const others = learners?.filter((id) => !outgoing.includes(id));
     return [region, { ...shared, voters: outgoing, ...(others && { learners: others }) }];
   });
-  // Only a Region that stands for itself is sure to have the placement that belongs to its real id.
+  // Prefer Regions that represent a single real Region: only for those does the real id surely match the placement.
   const singleFirst = regions.toSorted((a, b) => Number('standsFor' in a) - Number('standsFor' in b));
   const firstOfEach = (among: readonly RegionSpec[], keyOf: (region: RegionSpec) => string | number) =>
     [...new Map(among.toReversed().map((region) => [keyOf(region), region])).values()].toReversed();

@@ -9,9 +9,8 @@ import { wasInFirstReleaseScript } from './former-scripts.ts';
 import { libraryDoc } from './index.ts';
 
 /**
- * Returns the scenario that a document's captions were written for. That is the built-in story if the captions are its own, and otherwise
- * the document without the user's commands, whose indexes are `clicks`, except those that are `captioned`. Files, and links that name no
- * release, lack `clicks`, so it is then inferred.
+ * Returns the scenario that a document's captions were written for: the built-in story if they are its captions, and otherwise the document
+ * without the user's uncaptioned commands. `clicks` has the indexes of the user's commands, and is inferred if absent.
  */
 export function originalScenarioOf(
   scenario: ScenarioDoc,

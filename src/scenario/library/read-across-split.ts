@@ -9,7 +9,8 @@ export const readAcrossSplitStory = scriptedStory({
     'left the Region, so the store must check the Region’s epoch again.',
   commands: [
     { at: atSeconds(0.8), do: 'put', key: 'b', value: 'written before' },
-    // A leader refuses reads behind its own split. So store 2 splits the Region, and store 1 then leads again without knowing of it.
+    // A leader refuses reads while its own split is unapplied. So let store 2 do the split, and store 1 lead again before it has applied
+    // it.
     { at: atSeconds(1.5), do: 'transferLeader', region: 1, store: 2 },
     stallLane(2, 'slow-1', 1, 1),
     { at: atSeconds(2.1), do: 'splitRegion', region: 1, key: 'f' },

@@ -3,7 +3,7 @@ import { parseTimedCommand } from '../actions/parse-action.ts';
 import type { RealIdUpgrade } from '../document/real-ids.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
-/** Upgrades the ids in what a link names beside its document, if those of the document were upgraded. */
+/** Converts the store and Region ids in a link's selection, log filter, tries and variant, if its document's ids were upgraded. */
 export function upgradeViewpointIds(view: Viewpoint, ids: RealIdUpgrade | null): Viewpoint {
   if (ids === null) return view;
   const { selection, pinnedLog, tries, versus } = view;
@@ -23,7 +23,7 @@ export function upgradeViewpointIds(view: Viewpoint, ids: RealIdUpgrade | null):
         kept: tries.kept.map((each) => ({ ...each, commands: each.commands.map(ids.command) })),
       },
     }),
-    // Among a variant's flags, only the quoted commands hold ids.
+    // In the flags of the `versus` run, ids occur only inside quoted commands.
     ...(versus !== undefined && {
       versus: versus.replaceAll(
         /(['"])(.*?)\1/g,

@@ -38,5 +38,7 @@ export const TSO_RULES: readonly RuleSpec[] = [
   ),
 ];
 
-/** The protocol rules of PD's schedulers and checkers, which read them with `ruleOn(info.rules, id)`. Those built in need none. */
+/**
+ * The protocol rules of PD's schedulers and checkers, which read them with `ruleOn(info.rules, id)`. It is empty until a design adds one.
+ */
 export const SCHEDULING_RULES: readonly RuleSpec[] = [];

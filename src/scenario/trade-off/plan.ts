@@ -230,9 +230,9 @@ function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: Sc
 }
 
 /**
- * Returns a predicate for the commands of the one click that the second line leaves out: the click with a field in `variedPaths`, or else the
- * last. The other clicks stay, so a remedy is measured against its incident. So do `continueRun` and the puts that test splits, merges and
- * transfers, so that the load is the same.
+ * Returns a predicate for the commands that the trade-off's comparison line omits: those of the click with a field in `variedPaths`, or
+ * else of the last click. The other clicks stay, so that a remedy is measured against its incident. So do `continueRun` and the test
+ * writes, so that the load is the same.
  */
 function leftOutClickTest(
   { commands }: ScenarioDoc,
@@ -240,7 +240,7 @@ function leftOutClickTest(
   variedPaths: readonly string[],
   dial: TradeOffDial | null,
 ) {
-  // The paths of a dial count only the story's own commands.
+  // A dial varies only the story's own commands, never a click, so its paths are ignored here.
   const variedSteps = (dial === null ? variedPaths : []).map(stepsOf).filter(([root]) => root === 'commands');
   const userCommands = commands.flatMap((command, index) => {
     if (!clicks.includes(index) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
@@ -254,7 +254,8 @@ function leftOutClickTest(
     allClicks.findLast((click) => click.some(({ varied }) => varied.length > 0)) ?? allClicks.at(-1);
   const without = (fields: readonly string[], command: ScenarioCommand) =>
     Object.fromEntries(Object.entries(command).filter(([field]) => !fields.includes(field)));
-  // A run's commands are sorted anew, so a varied one is known by its other fields, and by not being one of the unvaried commands.
+  // Each run re-sorts its commands, so indexes are useless. Match a command by its unvaried fields, unless it equals another original
+  // command.
   return (each: ScenarioCommand) =>
     (leftOut ?? []).some(
       ({ command, varied }) =>

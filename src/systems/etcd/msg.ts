@@ -99,7 +99,7 @@ export interface EtcdRange extends Message {
   readonly id: number;
   readonly key: string;
   readonly prefix: boolean;
-  /** If true, the member answers from its own state, without asking the leader. */
+  /** If true, the member answers the read from its local state, without asking the leader. */
   readonly serializable?: boolean;
 }
 

@@ -116,7 +116,7 @@ export class PdServer implements Actor {
   }
 
   terminate(ctx: ActorContext): void {
-    // PD's lease is revoked first, so that etcd's next leader has the revocation in its log.
+    // Revoke PD's lease before stopping etcd, so that etcd's next leader has the revocation in its log.
     this.dispatch(ctx, (pd) => this.pd.close(pd));
     this.dispatch(ctx, (_, etcd) => this.etcd.stop(etcd));
   }

@@ -169,7 +169,7 @@ export class Election {
   /** Leaves the election for good, because the process shuts down. Revoking the lease lets a successor begin at once. */
   leave(ctx: ActorContext): void {
     this.noCampaignUntilUs = Infinity;
-    // With an embedded etcd, a leader revokes its lease when it steps down.
+    // A leader with an embedded etcd revokes its lease when it steps down, so skip that here.
     if (this.lease !== 0 && !(this.isInside && this.leading)) this.revoke(ctx);
     if (this.leading) return;
     this.phase = 'watching';

@@ -173,7 +173,7 @@ export class SqlServerActor implements Actor {
   worked(_lane: string, work: QueuedWork, ctx: ActorContext): void {
     const { core, from, request } = work as Running;
     this.cores = { ...this.cores, busy: this.cores.busy.filter((each) => each !== core) };
-    // The transaction may have been rolled back while its statements ran.
+    // Finish the statements only if their transaction was not rolled back while they ran.
     if (this.open.some((each) => each.from === from && each.request?.id === request.id))
       this.finishStatements(from, request, ctx);
     this.useIdleCores(ctx);

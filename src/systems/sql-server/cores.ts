@@ -9,7 +9,7 @@ export interface Execution extends QueuedWork {
   readonly request: ExecuteTxn;
 }
 
-/** What the database's cores work on. Immutable. */
+/** The state of the database's CPU cores: which are busy, and what waits for one. Immutable. */
 export interface Cores {
   /** The numbers of the cores that are executing. */
   readonly busy: readonly number[];

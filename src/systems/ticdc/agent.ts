@@ -56,7 +56,7 @@ export class Agent {
   private ddl: DdlBarriers = { global: TS_ZERO, tables: [] };
   /** The size in bytes of the largest transaction that was passed to any of this agent's sinks so far. */
   private largest = 0;
-  /** The first connection to the changefeed's database, or null if its target is no database. */
+  /** The connection that a capture opens to test the changefeed's database at its start; null if the target is not a database. */
   connection: ServerRequest | null = null;
   private connectionError: SinkError | null = null;
 

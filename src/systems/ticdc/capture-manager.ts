@@ -37,7 +37,7 @@ export class CaptureManager {
     return this.knownMembers.size > 0 && [...this.knownMembers.values()].every(({ epoch }) => epoch !== 0);
   }
 
-  /** Updates the members from the owner's roster, and returns the new ones. */
+  /** Adds the captures of the owner's roster that are not members yet, and returns their ids. */
   follow({ captures: alive, departed }: Roster, nowUs: number): readonly CaptureId[] {
     this.departed = departed;
     const newcomers: CaptureId[] = [];

@@ -128,7 +128,7 @@ export class CaptureActor implements Actor {
 
   timer(timer: Timer, ctx: ActorContext): void {
     const { kind, incarnation, table, id, due } = timer as CaptureTimer;
-    // The etcd client outlives a session, and so do its timers.
+    // Ignore timers of an ended session, except the etcd client's: that client outlives its sessions.
     if ((incarnation !== this.incarnation || this.isClosing) && !kind.startsWith('ticdc.etcd-')) return;
     const context = this.context(ctx);
     const { ticdc } = this.env.config;
@@ -469,7 +469,7 @@ export class CaptureActor implements Actor {
     if (!this.etcd.takeOver(revision, context)) this.startOwner(revision, context);
   }
 
-  /** Lets the owner begin its work, if it is still in office. It waits for no capture that has left etcd before now. */
+  /** Starts the owner that was elected at `revision`, unless it has lost that role since. */
   private startOwner(revision: number, context: CaptureContext): void {
     if (this.owner?.revision !== revision) return;
     this.owner.start(this.mirror, context);

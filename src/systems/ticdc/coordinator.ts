@@ -41,7 +41,7 @@ export class Coordinator {
   private heartbeatAtUs = 0;
   /** The time of the balancer's next round. The first is due at once. */
   private balanceAtUs = 0;
-  /** True if the balancer's last round moved spans, so that the next follows without a wait. */
+  /** True if the balancer's last round moved spans, in which case the next round starts without a delay. */
   private isBalancing = false;
   private moves: { readonly span: string; readonly to: ProcessId }[] = [];
   private failureNow: ChangefeedStateReason | null = null;
@@ -119,7 +119,7 @@ export class Coordinator {
     return this.log;
   }
 
-  /** True once every capture has answered. */
+  /** True once every capture has reported its spans, which the coordinator needs before it schedules any. */
   get isScheduling(): boolean {
     return this.initialized && this.captures.haveReported;
   }
@@ -357,7 +357,7 @@ export class Coordinator {
   }
 }
 
-/** Returns as many placements as the limit `id` allows beside those that are `running`. The rest are left for a later tick. */
+/** Returns as many of `placements` as the concurrency limit `id` allows besides the `running` ones. The rest wait for a later tick. */
 function limited(
   id: LimitId,
   placements: readonly Placement[],

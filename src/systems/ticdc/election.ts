@@ -21,7 +21,7 @@ export function campaign(lease: number, etcd: EtcdClient, context: CaptureContex
   );
 }
 
-/** Deletes the owner key that was created at `revision`. A copy of the request that arrives late leaves the next campaign's key alone. */
+/** Deletes the owner key only if it was created at `revision`, so that a delayed duplicate cannot delete the next owner's key. */
 export function resign(
   purpose: 'resign' | 'give-up',
   { lease, revision }: { readonly lease: number; readonly revision: number },

@@ -6,9 +6,9 @@ import { CDC_PREFIX, type ChangefeedStatus } from './keys.ts';
 import { setTimer, type CaptureContext } from './capture-context.ts';
 
 /**
- * The reads that the client makes for itself. A `health` check finds out whether a failed member is back. The monitor sends a `probe` to
- * every member and then asks for the list of `members`, as the health check does too (tiflow: cdc/server/server.go, upstreamPDHealthChecker).
- * Only that list goes over the connection that the capture's requests use.
+ * The etcd client's own background reads. A `health` check finds out whether a failed member is back. The monitor sends a `probe` to every
+ * member, and then asks for the list of `members` (tiflow: cdc/server/server.go, upstreamPDHealthChecker). Only that last request shares
+ * the connection of the capture's requests.
  */
 const BACKGROUND = ['health', 'probe', 'members'] as const;
 
@@ -68,7 +68,7 @@ interface Call {
   readonly sentAtUs: number;
 }
 
-/** The requests that the client never sends again, because their senders repeat them, and only while they are still wanted. */
+/** The etcd requests that the client never resends, because their callers repeat them if they are still needed. */
 const NOT_RESENT: readonly Purpose['for'][] = ['keep-alive', 'create', ...BACKGROUND];
 
 /**
@@ -77,27 +77,21 @@ const NOT_RESENT: readonly Purpose['for'][] = ['keep-alive', 'create', ...BACKGR
  */
 const TAKE_OVER_READS = 4;
 
-/** The requests that begin a session. They go to the member that will carry its streams, where TiCDC's go to the members in turn. */
+/** The etcd requests that set up a session. They all go to the member that will carry its streams; real TiCDC sends them round-robin. */
 const SESSION_SETUP: readonly Purpose['for'][] = ['grant', 'register', 'load', 'campaign', 'create'];
 
 /**
- * A capture's etcd client. Requests go to the members in turn, while the keep-alives and the watch each stay on one member.
- *
- *     a member refuses, or resets the connection ──▶ its requests and streams go to another, 500 ms later
- *     a member is silent ──▶ they stay with it ──for 20 s──▶ the same, but a write of the owner fails
- *
- * The 20 s begin with the first request that the member leaves unanswered. On a capture that is not the owner, that is usually a request for
- * the list of members.
- *
- * The simulated network gives up on a silent peer sooner than this client does. So the client sends everything to a silent member again,
- * which stands for TCP's retransmissions.
+ * A capture's etcd client. Requests go to the members round-robin, while the keep-alives and the watch each stay on one member. If a member
+ * refuses or resets the connection, its requests and streams move to another after 500 ms. If it is silent, they move only 20 s after its
+ * first unanswered request, and a pending write of the owner then fails. The simulated network gives up on a silent peer sooner than that,
+ * so the client resends to it meanwhile, which stands for TCP's retransmissions.
  */
 export class EtcdClient {
   private endpoints: EtcdEndpoints;
   private calls = new Map<number, Call>();
   /** By member, the time since which it has not answered, once the network has reported its silence. */
   private silentSinceUs = new Map<ProcessId, number>();
-  /** The members that have answered since they last failed. Only these can go silent: any other has no connection to wait on. */
+  /** The etcd members that have answered since they last failed. Only these have an open connection that can go silent. */
   private connected: readonly ProcessId[] = [];
   private leaseMember: ProcessId | null = null;
   /** The lease to renew as soon as a member is usable, or 0. */
@@ -107,7 +101,7 @@ export class EtcdClient {
   /** The revision from which the watch has to be opened again after a failure, or 0 if there is no watch. */
   private watchRevision = 0;
   private retryAtUs: number | null = null;
-  /** The time at which the monitor began its round, or null while it waits for the next. */
+  /** When the monitor sent its current probes to etcd's members; null between rounds. */
   private probedAtUs: number | null = null;
 
   constructor(members: readonly ProcessId[]) {
@@ -118,7 +112,10 @@ export class EtcdClient {
     return this.watchNow;
   }
 
-  /** The member that has the request for which the owner stands still, and the time at which the client gives up if that member is silent. */
+  /**
+   * Returns the etcd member with the request that blocks the owner, and when that request times out if the member is silent; null without
+   * one.
+   */
   ownerRequest(context: Pick<CaptureContext, 'env'>): { member: ProcessId; failsAtUs: number | null } | null {
     const isOwners = ({ purpose }: Call) => purpose.for === 'status' || purpose.for === 'take-over';
     const member = this.calls.values().find(isOwners)?.member ?? null;
@@ -130,7 +127,7 @@ export class EtcdClient {
     };
   }
 
-  /** The members whose answers the capture needs now. If there are none, the one that it would try. */
+  /** The etcd members that the capture is waiting on or streaming from. If there are none, the member that it would try first. */
   get membersInUse(): readonly ProcessId[] {
     const calls = [...this.calls.values()].filter(({ purpose }) => !NOT_RESENT.includes(purpose.for));
     const members = [...calls.map(({ member }) => member), this.watchMember, this.leaseMember];
@@ -195,8 +192,8 @@ export class EtcdClient {
   }
 
   /**
-   * Begins the reads of the owner with this revision. They go to the members in turn, so a silent member holds one of them. Returns false
-   * with a single member, where they are left out.
+   * Starts the etcd reads that a newly elected owner makes. They go round-robin, so any silent member delays one of them. With a single
+   * member they are skipped, and this returns false.
    */
   takeOver(revision: number, context: CaptureContext): boolean {
     if (this.endpoints.members.length === 1) return false;
@@ -232,7 +229,7 @@ export class EtcdClient {
     else this.onFailed(peer, context);
   }
 
-  /** Gives a member up until it answers a health check, and lets its requests and streams move to another. */
+  /** Stops using an etcd member until it answers a health check, and moves its requests and streams to another. */
   onFailed(member: ProcessId, context: CaptureContext): void {
     this.endpoints.remove(member);
     this.connected = this.connected.filter((each) => each !== member);
@@ -274,7 +271,7 @@ export class EtcdClient {
     this.call({ for: 'members' }, readOf('members', context), context);
   }
 
-  /** Begins a round of the monitor, or ends the one whose probes have timed out. */
+  /** Sends the monitor's next probes to etcd's members, or ends the current round if its probes have timed out. */
   onMonitorTimer(context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     const [intervalUs, probeUs] = [
@@ -308,7 +305,7 @@ export class EtcdClient {
   private maybeEndRound(context: CaptureContext): void {
     if (this.probedAtUs === null || this.has('probe')) return;
     this.probedAtUs = null;
-    // Only the member that gets this frequent request matters, so the model spares it the round to the leader.
+    // The model needs only which member gets this frequent request, so it uses a local read, which skips the round trip to the leader.
     this.call({ for: 'members' }, { ...readOf('members', context), serializable: true }, context);
   }
 
@@ -335,7 +332,7 @@ export class EtcdClient {
     if (this.watchMember === member) this.openWatch(member, context);
   }
 
-  /** Returns true if the member had any. */
+  /** Discards the owner's pending status writes to an etcd member. Returns true if there were any. */
   private dropStatusWrites(member: ProcessId): boolean {
     const { size } = this.calls;
     for (const [id, call] of this.calls)
@@ -343,7 +340,7 @@ export class EtcdClient {
     return this.calls.size < size;
   }
 
-  /** Takes back the requests that a member will not answer. */
+  /** Withdraws the requests pending on a failed etcd member, and queues those that are to be resent. */
   private recall(member: ProcessId): void {
     for (const [id, call] of this.calls) {
       if (call.member !== member) continue;
@@ -404,7 +401,7 @@ function isBackground(purpose: Purpose): boolean {
   return BACKGROUND.some((each) => each === purpose.for);
 }
 
-/** Returns a read whose result nobody needs. It costs what a real one does. */
+/** Returns an etcd read of `key` whose result is ignored. It only models the delay of the real read. */
 function readOf(key: string, { ids }: CaptureContext): EtcdRange {
   return { kind: 'etcd.range', bytes: 32, id: ids.next(), key, prefix: false };
 }

@@ -13,7 +13,7 @@ export class EtcdEndpoints {
     this.usable = members;
   }
 
-  /** The first usable member, or null. Captures list the members in different orders, which spreads their streams. */
+  /** The first usable etcd member, or null. Captures list the members in different orders, which spreads their streams. */
   get first(): ProcessId | null {
     return this.usable[0] ?? null;
   }
@@ -31,7 +31,7 @@ export class EtcdEndpoints {
     this.usable = this.usable.filter((each) => each !== member);
   }
 
-  /** Puts all members back on the list if none is left, so that the client tries to connect again. */
+  /** Marks all etcd members as usable again if none is, so that the client keeps trying to connect. */
   refill(): void {
     if (this.usable.length === 0) this.usable = this.members;
   }

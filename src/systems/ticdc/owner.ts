@@ -63,7 +63,7 @@ export class Owner {
     this.isAskedToResign = true;
   }
 
-  /** True if the owner was asked to resign, and is free to. Like every request, that waits while the owner waits for etcd. */
+  /** True if the owner was asked to resign and can do so now. It handles no request while it waits for etcd. */
   get resigns(): boolean {
     return this.isAskedToResign && !this.waitsForEtcd;
   }
@@ -81,8 +81,9 @@ export class Owner {
   }
 
   /**
-   * True if a drain of this capture begins. TiCDC asks only changefeeds that are `normal` and whose captures have all answered; the others
-   * follow once one has begun (tiflow: cdc/owner/owner.go, handleDrainCaptures). Unlike TiCDC, an idle capture is marked as drained too.
+   * True if the owner accepts a request to drain this capture. TiCDC consults only changefeeds that are `normal` and whose captures have
+   * all reported; the others follow once one starts draining (tiflow: cdc/owner/owner.go, handleDrainCaptures). Unlike in TiCDC, an idle
+   * capture is marked as drained too.
    */
   mayDrain(process: ProcessId, mirror: Mirror): boolean {
     if (this.waitsForEtcd) return false;
@@ -111,7 +112,8 @@ export class Owner {
     this.clock.tick(context);
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
-    // The tick waits for its transaction, so no heartbeat carries a new barrier meanwhile (tiflow: pkg/orchestrator/etcd_worker.go, Run).
+    // The owner's tick blocks on its etcd transaction, so no heartbeat carries a new barrier meanwhile (tiflow:
+    // pkg/orchestrator/etcd_worker.go, Run).
     if (this.waitsForEtcd) return [];
     this.roster = followRoster(this.roster, mirror.captures(), context);
     const outgoingMessages: OwnerMessage[] = [];

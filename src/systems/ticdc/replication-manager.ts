@@ -124,7 +124,8 @@ export class ReplicationManager {
   /** Removes departed captures from each set, collects failures, and lets fully removed spans be added again. */
   followSets(captures: CaptureManager, context: CaptureContext): void {
     for (const replicationSet of this.sets.values()) {
-      // Removing a departed capture could promote the secondary, which is scheduling, and so waits for every capture's answer.
+      // Removing a departed capture could promote the span's secondary. That is a scheduling decision, so it waits until all captures have
+      // reported.
       const mayChange = replicationSet.secondary === null || captures.haveReported;
       for (const capture of [...replicationSet.captures])
         if (mayChange && !captures.members.has(capture)) {

@@ -9,12 +9,12 @@ import { failsChangefeed } from './sinks/errors.ts';
 
 /** The longest wait between two restarts of a changefeed, as a multiple of `changefeedBackoffUs`. */
 const BACKOFF_CAP = 60;
-/** Each wait is up to this many percent shorter or longer. */
+/** Each backoff before a changefeed's restart is randomly up to this many percent shorter or longer. */
 const JITTER_PERCENT = 10;
 
 /** The errors of a changefeed since it was last normal. */
 interface Errors {
-  /** The time of the first restart. */
+  /** When the changefeed first restarted after these errors began. */
   readonly sinceUs: number;
   /** The changefeed's checkpoint at the newest error. */
   readonly checkpoint: Ts;
@@ -54,7 +54,7 @@ export class Retries {
   whilePending({ id, status }: StoredStatus, context: CaptureContext): Transition | null {
     const before = this.errorsOf(id, status.checkpoint);
     const nowUs = context.ctx.monotonicUs();
-    // Until etcd has the state `warning`, a tick can find the same restart due again.
+    // Do not count a restart twice: until etcd has stored the state `warning`, later ticks find the same restart due.
     const isCounted = before.restarts > 0 && before.epoch === status.epoch;
     if (!isCounted && nowUs < before.untilUs) return null;
     const errors = isCounted ? before : afterRestart(before, status, context);
@@ -125,7 +125,7 @@ export class Retries {
   }
 }
 
-/** Returns the errors after a restart that happens now, with the wait until the next one. */
+/** Returns a changefeed's error record updated for a restart now, including the backoff until the next restart. */
 function afterRestart(
   before: Errors,
   { checkpoint, epoch }: ChangefeedStatus,

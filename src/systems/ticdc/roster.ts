@@ -16,7 +16,7 @@ export interface Roster {
 
 export const EMPTY_ROSTER: Roster = { captures: [], departed: new Map() };
 
-/** Returns the roster after a look at the captures that etcd lists, and traces those that have left. */
+/** Updates the owner's roster from the captures that etcd lists now, and traces those that have left. */
 export function followRoster(
   before: Roster,
   alive: readonly CaptureRecord[],

@@ -257,8 +257,9 @@ export class Table {
   }
 
   /**
-   * Moves from Stopping to Stopped once no write is in flight. In TiCDC, only a connection can discard a waiting transaction, and the
-   * `siblings` on this capture share the connections. So a backlog also waits for their retries (tiflow: cdc/sink/dmlsink/txn/worker.go).
+   * Moves the table from Stopping to Stopped once no write is in flight. In TiCDC, queued transactions are discarded only by a free
+   * connection, and `siblings` share the connections, so a table with a backlog also waits for their retries (tiflow:
+   * cdc/sink/dmlsink/txn/worker.go).
    */
   maybeStopped(siblings: ReadonlyMap<string, Table>, context: CaptureContext): void {
     if (this.stateNow !== 'Stopping' || (this.sink?.unanswered ?? 0) > 0) return;

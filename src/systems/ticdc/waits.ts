@@ -33,14 +33,14 @@ export interface SpanWaits {
   readonly resolved: Ts;
   /** The kind of barrier that keeps rows below the resolved ts from being passed to the sink, or null. */
   readonly barrier: 'ddl' | 'syncpoint' | 'redo' | null;
-  /** The rows that the sink has taken and not written. */
+  /** The number of rows that the sink has accepted but not yet written. */
   readonly sinkRows: number;
   readonly sink: readonly AwaitedReply[];
   readonly ranges: readonly RangeAwaitingResolvedTs[];
 }
 
 export interface OwnerWaits {
-  /** The captures that have never answered. The owner schedules nothing until they have. */
+  /** The captures that have not yet reported their spans. The owner schedules nothing until they have. */
   readonly unreported: readonly CaptureId[];
   /** The captures that have left etcd, each with the time until which the owner leaves its spans alone. */
   readonly departed: ReadonlyMap<CaptureId, SimTime>;

@@ -4,7 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 export interface TsWait {
   /** The index of the client operation. */
   readonly caller: number;
-  /** The transaction's start ts, if the timestamp is for its heartbeat. The operation itself does not wait for that one. */
+  /** The transaction's start ts, if the timestamp is for its heartbeat. The client operation does not block on such a timestamp. */
   readonly heartbeatOf?: Ts;
 }
 

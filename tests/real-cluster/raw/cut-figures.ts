@@ -6,7 +6,7 @@ import { chain, firstAfter, LANES, meanOver, type RawRun } from './run.ts';
 
 const STORES = ['store-1', 'store-2', 'store-3'];
 
-/** One figure for all that should not happen, except what is the experiment's subject and has a figure of its own. */
+/** Returns a figure that lists all unexpected harm in a run, except the kinds in `subjects`, which the experiment measures separately. */
 function harmBut(...subjects: string[]) {
   const { failedWrites, states, exits, capturesLost, leaderChanges, missingDownstream } = COMMON_FIGURES;
   return (run: RawRun) => {
@@ -39,20 +39,20 @@ export const CUT_FIGURES: Figures<RawRun> = {
     firstAfter(run.of('connectionLost').filter(({ from, to }) => from === run.link[0] && to === run.link[1])),
   termRise: (run) => run.termAt('j', run.end) - run.termAt('j', 0),
   stepsDownAfter: (run) => meanOver(run.lanesOf(run.victim), (lane) => firstAfter(victimFollows(run, lane))),
-  /** Until the victim follows in the term of its successor. */
+  /** The time from the fault's end until the isolated store follows the new leaders of its Regions. */
   followsAgainAfter: (run) =>
     meanOver(run.lanesOf(run.victim), (lane) => {
       const later = victimFollows(run, lane).filter(({ term = 0 }) => term > run.termAt(lane, 0));
       return firstAfter(later, run.hold);
     }),
-  /** Stores 2 and 3 each follow the other in two Regions. */
+  /** The mean time until a pre-vote in the Regions that stores 2 and 3 lead. */
   preVoteAfter: (run) =>
     meanOver([...run.lanesOf('store-2'), ...run.lanesOf('store-3')], (lane) =>
       firstAfter(run.steps([lane], 'pre-candidate')),
     ),
   checkpointAgainAfter: (run) => firstAfter(run.advances(run.hold), run.hold),
   pdElections: COMMON_FIGURES.leaderChanges,
-  // These two describe the real runs. A simulated cut lasts as planned, and a simulated process starts at once.
+  // These two figures vary only in real runs: a simulated cut lasts as planned, and a simulated process starts at once.
   cutLasted: (run) => run.hold,
   startTook: () => 0,
 };
@@ -118,7 +118,7 @@ export const BALANCE: Figures<RawRun> = {
   moves: (run) => leaderMoves(run).length,
 };
 
-/** The trace has no steps of operators, so they are read from what store 1 applies. */
+/** Returns the steps of the PD operator on a lane's Region. The trace has none, so they are inferred from what store 1 applies. */
 function operatorSteps(run: RawRun, lane: string): string {
   const { id, confVer } = run.regionOf(lane);
   const steps = run.steps([lane], 'leader').map(({ at }) => ({ at, name: 'transfer leader' }));

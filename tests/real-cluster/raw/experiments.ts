@@ -3,43 +3,49 @@ import * as cuts from './cut-figures.ts';
 import * as figures from './figures.ts';
 import type { RawRun } from './run.ts';
 
-/** An action at a second. `<owner>` stands for the process with that role at moment 0, `<region k>` for the Region of a key, and `<6s ago>` for that time before moment 0. */
+/**
+ * An action and its time in seconds from moment 0, the experiment's start. `<owner>` stands for the process that has that role then,
+ * `<region k>` for the Region of key k, and `<6s ago>` for that time before moment 0.
+ */
 type Step = readonly [at: number, action: string];
 
 export interface RawExperiment {
   readonly id: string;
-  /** Figures of its own, which take precedence over the common ones of the same name. */
+  /** The experiment's own figures, which override common ones of the same name. */
   readonly figures?: Figures<RawRun>;
   readonly steps: readonly Step[];
   /** The second at which the fault ends. */
   readonly hold: number;
-  /** How long the cluster is watched after that. */
+  /** How many seconds the cluster is observed after the fault ends. */
   readonly tail?: number;
   /** The roles or processes that the fault hits. */
   readonly victims?: readonly string[];
-  /** The capture that must have a span at moment 0. */
+  /** The capture that must be replicating a span when the experiment starts. */
   readonly holder?: 'owner' | 'worker';
   /** The connection whose first break is timed. */
   readonly link?: readonly [caller: string, called: string];
-  /** The seconds in which Raft messages are counted. TiKV publishes those counters every 10 s. */
+  /** The interval, in seconds, over which Raft messages are counted. TiKV publishes those counters every 10 s. */
   readonly counted?: readonly [from: number, to: number];
   /**
-   * Changes the steady writes. With `none` they end at moment 0. With `lock` they do too, and a client dies in the middle of a commit.
-   * With `burst`, one more thread writes to store 1 from 5 to 25 s as fast as it can, to use up its cached timestamps.
+   * Changes the steady writes. With `none` they end when the experiment starts. With `lock` they do too, and a client dies in the middle of
+   * a commit. With `burst`, one more thread writes to store 1 from 5 to 25 s as fast as it can, to use up its cached timestamps.
    */
   readonly load?: 'none' | 'lock' | 'burst';
   /** Adds 18 idle Regions, since PD does not balance fewer. Store 1 leads all 24, or each store leads 8. */
   readonly leaders?: 'piled' | 'spread';
-  /** Raftide's timers all start at 0, so each seed moves moment 0 by so many seconds. By default, five seeds cover a lease's renewal. */
+  /**
+   * By how many seconds each further seed delays the experiment's start, to vary the phase of timers, which all start at 0. The default
+   * spreads five seeds over one lease renewal.
+   */
   readonly seedShift?: number;
 }
 
-/** With this shift, five seeds cover the 10 s between a leader's checks of its quorum. */
+/** The `seedShift` that spreads five seeds over the 10 s between a leader's quorum checks. */
 const OVER_QUORUM_CHECK = 2.2;
 
 const PD = ['pd-leader', 'pd-follower', 'pd-third'];
 const STORES = ['store-1', 'store-2', 'store-3'];
-/** Real captures and members of PD know no zone, so they were assigned by their roles just before an experiment. */
+/** The zone of each role. Real captures and PD members have no zone, so they were assigned by role just before each experiment. */
 const ZONES = {
   'az-1': ['store-1', 'pd-leader', 'owner', 'client'],
   'az-2': ['store-2', 'pd-follower', 'worker'],
@@ -153,7 +159,7 @@ function faulted(id: string, faults: readonly string[], details: Details): RawEx
 const zoneCut = (id: string, zone: keyof typeof ZONES, details: Details) =>
   faulted(id, [`partition-az az=${zone}`], { victims: ZONES[zone], ...details });
 
-/** Cuts the victim from the others, or from all. With `only`, just the packets that go to it or come from it are dropped. */
+/** Returns an experiment that cuts `victim` off from the roles in `from`, or from all. `only` limits the cut to one direction. */
 function cut(id: string, victim: string, details: Details & { from?: string[]; only?: 'in' | 'out' }) {
   const everybody = Object.values(ZONES).flat();
   const oneWay = (from: string, to: string) => `cut-link from=<${from}> to=<${to}> ways=one`;

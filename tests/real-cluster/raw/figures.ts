@@ -12,7 +12,7 @@ const namesOf = (names: readonly string[]) => joined(unique(names).sort());
 const epochRise = (now: Region, was: Region) =>
   `version +${now.version - was.version}, conf_ver +${now.confVer - was.confVer}`;
 
-/** The order in which a store first takes each of the wanted steps in these Regions. */
+/** Returns the order in which a store first takes each of the `wanted` Raft steps in `regions`. */
 function orderOf(run: RawRun, store: string | undefined, regions: Region[], wanted: string[]): string {
   const steps = run
     .of('step')
@@ -38,11 +38,11 @@ const feedErrorOf = (lane: string) => (run: RawRun) =>
 
 const clientSees = (error: string) => (run: RawRun) => run.of('retry').some(({ name }) => name === error);
 
-/** How old each row's timestamp is when its store sends it. */
+/** Returns the age, in seconds, of the timestamp of each row in a lane when its store sends it. */
 const rowAges = (run: RawRun, lane: string) =>
   run.of('row').flatMap(({ key, at, physical }) => (key.startsWith(lane) ? at - physical : []));
 
-/** What others than the victim do while the fault lasts. */
+/** Returns the events of one kind on processes other than the victim while the fault lasts. */
 const byOthers = (run: RawRun, kind: 'owner' | 'pdLeader' | 'spanStarted') =>
   run.of(kind, 0, run.hold).filter(({ process }) => process !== run.victim);
 
@@ -54,12 +54,12 @@ const otherLanes = (run: RawRun) => LANES.filter((lane) => run.regionOf(lane).le
 const visibleAt = (run: RawRun, written: string) =>
   run.of('visible', -Infinity, Infinity).find(({ key }) => key === written)?.at ?? Infinity;
 
-/** From the fault's end until a lane's next write is acknowledged. */
+/** Returns the time from the fault's end until the next write to `lanes` is acknowledged. */
 export const writesAgainAfter = (run: RawRun, lanes: readonly string[]): number =>
   meanOver(lanes, (lane) => (run.ackTimes(lane).find((at) => at > run.hold) ?? Infinity) - run.hold);
 
 export const COMMON_FIGURES = {
-  // The client
+  // Figures of the client's writes.
   writeMs: (run) => 1_000 * median(run.acked(LANES).map(({ at, endsAt }) => endsAt - at)),
   slowestWrite: (run) =>
     Math.max(...run.writesTo(LANES).map(({ at, endsAt }) => Math.min(endsAt, run.end) - at)),
@@ -70,7 +70,7 @@ export const COMMON_FIGURES = {
   clientSeesNotLeader: clientSees('NotLeader'),
   clientSeesRegionNotFound: clientSees('RegionNotFound'),
 
-  // Raft
+  // Figures of Raft.
   heartbeatsPerSecond: perSecond('MsgHeartbeat'),
   appendsPerSecond: perSecond('MsgApp'),
   appendsPerWrite: perWrite('MsgApp'),
@@ -79,7 +79,7 @@ export const COMMON_FIGURES = {
   electedAfter: (run) => meanOver(run.lanesOf(run.victim), (lane) => firstAfter(run.steps([lane], 'leader'))),
   termRise: (run) => must(run.steps(['j'], 'leader')[0]?.term, 'an election') - run.termAt('j', 0),
 
-  // What stores send to captures
+  // Figures of what stores send to captures.
   rowTsAge: (run) => median(rowAges(run, 'j')),
   storeResolvedEvery: (run) => medianInterval(run.resolved('j')),
   storeResolvedAge: (run) => median(run.resolved('j').map(({ at, physical }) => at - physical)),
@@ -96,13 +96,13 @@ export const COMMON_FIGURES = {
     return apart > 0 ? 'passes the lock' : 'below the lock';
   },
 
-  // The changefeed
+  // Figures of the changefeed.
   checkpointLag: (run) => median(run.lags('checkpoint')),
   resolvedLag: (run) => median(run.lags('resolved')),
   worstLag: (run) => Math.max(...run.lags('checkpoint')),
   checkpointEvery: (run) => run.end / run.advances().length,
   checkpointStall: (run) => run.longestGap(timesOf(run.advances())),
-  /** Until the checkpoint is less than 10 s old. */
+  /** The time until the checkpoint's lag is under 10 s again. */
   caughtUpAfter: (run) =>
     firstAfter(
       run.advances(run.hold).filter(({ at, checkpoint }) => at - checkpoint < 10),
@@ -117,7 +117,7 @@ export const COMMON_FIGURES = {
   },
   states: (run) => chain(['normal', ...run.of('status').map(({ state }) => state)]),
 
-  // Captures and PD
+  // Figures of the captures and of PD.
   spans: (run) => sharesOf(run, 'end'),
   spansMoved: (run) => run.of('spanStarted').length,
   spanRestartedAfter: (run) => firstAfter(byOthers(run, 'spanStarted')),
@@ -132,7 +132,7 @@ export const COMMON_FIGURES = {
   exits: (run) => namesOf(run.of('exit').map(({ process }) => process.replace(/-\w+$/, ''))),
 } satisfies Figures<RawRun>;
 
-/** The Region [i, m) is split at k, so lane j is on the left and key l on the right. */
+/** The figures of a split of the Region [i, m) at key k, which leaves key j in the left half and key l in the right. */
 export const SPLIT: Figures<RawRun> = {
   keepsTheId: (run) => {
     const sides = Object.entries({ left: 'j', right: 'l' });
@@ -151,7 +151,7 @@ export const SPLIT: Figures<RawRun> = {
   spansChange: (run) => sharesOf(run, 'end') !== sharesOf(run, 'before'),
 };
 
-/** The Region of lane j is merged into that of key l. */
+/** The figures of a merge of the Region of key j into that of key l. */
 export const MERGE: Figures<RawRun> = {
   keepsTheId: (run) => {
     const { id } = run.regionOf('j', 'end');
@@ -178,7 +178,7 @@ export const TRANSFER: Figures<RawRun> = {
   order: (run) => orderOf(run, 'store-1', [run.regionOf('j')], ELECTION),
   epoch: (run) => epochRise(run.regionOf('j', 'end'), run.regionOf('j')),
   electedAfter: (run) => firstAfter(run.steps(['j'], 'leader')),
-  /** The flush of the new leader's cache shows in another Region of its store. */
+  /** A new leader flushes its store's timestamp cache, which shows as a fresh timestamp in another Region of that store. */
   youngestRowTsAge: (run) => Math.min(...rowAges(run, 'b')),
 };
 
@@ -214,7 +214,7 @@ export const DOWNSTREAM: Figures<RawRun> = {
   spanRestartsWhileDown: (run) => run.of('spanStarted', 0, run.hold).length > 0,
 };
 
-/** Store 1 is left alone. */
+/** The figures of the experiments in which stores 2 and 3 both fail, so that store 1 has no majority. */
 export const TWO_STORES: Figures<RawRun> = {
   ackedWithoutMajority: (run) => run.acked(LANES, run.hold, 0.5).length,
   stepsDownAfter: (run) =>
@@ -226,7 +226,7 @@ export const TWO_STORES: Figures<RawRun> = {
   writesAgainAfter: (run) => writesAgainAfter(run, LANES),
 };
 
-/** A burst of writes, whose keys begin with `a`, uses up the cached timestamps of store 1. */
+/** The figures of an outage of all of PD. A burst of writes to keys with the prefix `a` uses up store 1's cached timestamps. */
 export const ALL_PD: Figures<RawRun> = {
   writesOfOneStore: (run) => run.acked(['a', ...run.lanesOf('store-1')], run.hold).length,
   usedUpStoreStops: (run) => run.acked(run.lanesOf('store-1'), run.hold, run.hold - 5).length === 0,

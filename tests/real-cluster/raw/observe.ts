@@ -9,10 +9,10 @@ const LAST_UPSTREAM_STORE = 100;
 
 const processOf = (capture: string) => capture.replace(/#.*/, '');
 
-/** The name of the server's error if there is one, and otherwise the kind of failure. */
+/** Returns a failed request's server error by name if it has one, and otherwise the kind of failure. */
 const nameOf = ([kind, name]: readonly [string, ...unknown[]]) => (typeof name === 'string' ? name : kind);
 
-/** Fills `run` from the trace and the messages while the rig plays. */
+/** Records the trace and the messages into `run` while the experiment plays. */
 export function observe(rig: Rig, run: RawRun): void {
   const openWrites = new Map<string, Write>();
   rig.engine.onRecord = ({ event }) => {

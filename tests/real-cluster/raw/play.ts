@@ -6,7 +6,7 @@ import { LANES, RawRun, type Picture } from './run.ts';
 
 const IDLE_REGIONS = 18;
 
-/** Each lane takes two writes a second, from 10 s before moment 0. */
+/** Returns the background writes: two a second to each Region's key prefix, starting 10 s before the experiment. */
 function steadyWrites(zero: number, until: number): object[] {
   const writes = [];
   for (let at = -9.98; at < until; at += 0.5 / LANES.length) {
@@ -91,7 +91,7 @@ function rolesOf({ engine }: Rig): Record<string, string | undefined> {
   };
 }
 
-/** The actions that still have to put the leaders and a span where the real cluster had them. */
+/** Returns the actions still needed to place the leaders and a span as they were in the real cluster. */
 function arrangements({ holder, leaders }: RawExperiment, rig: Rig): string[] {
   const { regions, spans } = pictureOf(rig);
   const capture = holder && rolesOf(rig)[holder];

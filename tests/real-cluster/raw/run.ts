@@ -2,12 +2,12 @@ import { must } from '../../../src/base/assert.ts';
 import type { Ts } from '../../../src/model/ts.ts';
 import { gapsOf, rising, timesOf } from '../figure.ts';
 
-/** The first letter of the steady writes in each of six Regions. Their leaders begin on stores 1, 2, 3, 1, 2, 3. */
+/** The key prefixes ("lanes") of the background writes, one in each of six Regions. Their leaders begin on stores 1, 2, 3, 1, 2, 3. */
 export const LANES = ['b', 'f', 'j', 'n', 'r', 'v'];
 
 export interface Region {
   readonly id: number;
-  /** '' at either end of the key space. */
+  /** The Region's start key. It and the end key are '' at the ends of the key space. */
   readonly from: string;
   readonly to: string;
   readonly version: number;
@@ -25,7 +25,7 @@ export interface Picture {
 export interface Write {
   readonly at: number;
   readonly key: string;
-  /** Infinity while it has no answer. */
+  /** When the write was answered; Infinity while it is pending. */
   endsAt: number;
   error: string | null;
 }
@@ -60,7 +60,7 @@ interface EventFields {
   registered: { readonly process: string };
   /** A capture lost its session. */
   gone: { readonly process: string };
-  /** A capture gave its session up. If it can still revoke its lease, nobody else may see that it was gone. */
+  /** A capture abandoned its session. If it can still revoke its lease, no `gone` event need follow. */
   gaveUp: { readonly process: string };
   spanStarted: { readonly process: string };
   /** A process ended by itself. */
@@ -73,7 +73,7 @@ export type Event<Kind extends EventKind> = EventFields[Kind] & { readonly at: n
 /** What was seen in one run with raw keys: the same things that were recorded on the real cluster. */
 export class RawRun {
   readonly writes: Write[] = [];
-  /** At moment 0, when the fault ends, and at the end. */
+  /** Snapshots of the cluster at the experiment's start, when the fault ends, and at the end. */
   readonly pictures: { before?: Picture; held?: Picture; end?: Picture } = {};
   victims: readonly string[] = [];
   link: readonly string[] = [];
@@ -83,7 +83,7 @@ export class RawRun {
     /** The second at which the fault ends. */
     readonly hold: number,
     readonly end: number,
-    /** The seconds in which Raft messages are counted. */
+    /** The interval, in seconds, over which Raft messages are counted. */
     readonly counted: readonly [from: number, to: number],
   ) {}
 
@@ -112,18 +112,18 @@ export class RawRun {
     );
   }
 
-  /** The lanes whose Regions a store led at moment 0. */
+  /** Returns the key prefixes whose Regions `store` led at the experiment's start. */
   lanesOf(store: string): string[] {
     return LANES.filter((lane) => this.regionOf(lane).leader === store);
   }
 
-  /** The steps with this name in the Regions that the lanes had at moment 0. */
+  /** Returns the Raft steps called `name` in the Regions that held the key prefixes `lanes` at the experiment's start. */
   steps(lanes: readonly string[], name: string, from = 0, to = this.end): Event<'step'>[] {
     const regions = lanes.map((lane) => this.regionOf(lane).id);
     return this.of('step', from, to).filter((step) => step.name === name && regions.includes(step.region));
   }
 
-  /** The term of the latest leader of a lane's Region. */
+  /** Returns the term of the latest leader elected by time `at` in the Region of a key prefix. */
   termAt(lane: string, at: number): number {
     return must(this.steps([lane], 'leader', -Infinity, at).at(-1)?.term, 'a leader');
   }
@@ -147,7 +147,7 @@ export class RawRun {
       .sort((a, b) => a - b);
   }
 
-  /** The longest time without any of these moments. */
+  /** Returns the longest gap between the experiment's start, `times` and its end. */
   longestGap(times: readonly number[]): number {
     return Math.max(...gapsOf([0, ...times, this.end]));
   }
@@ -156,13 +156,13 @@ export class RawRun {
     return this.longestGap(this.ackTimes(lane));
   }
 
-  /** Each advance of the checkpoint. One of the logical part alone does not count. */
+  /** Returns each advance of the checkpoint's physical time, ignoring those of only its logical counter. */
   advances(from = 0, to = this.end): Event<'status'>[] {
     const all = rising(this.of('status', -Infinity), ({ checkpoint }) => checkpoint);
     return all.filter(({ at }) => at >= from && at <= to);
   }
 
-  /** The age of a timestamp of the changefeed's status, ten times a second. */
+  /** Returns the lag of the changefeed's checkpoint or resolved ts, sampled ten times a second. */
   lags(field: 'checkpoint' | 'resolved'): number[] {
     const all = this.of('status', -Infinity);
     const lagAt = (now: number) => now - (all.findLast(({ at }) => at <= now)?.[field] ?? NaN);

@@ -7,14 +7,15 @@ import { RECORDED_FIGURES } from '../recorded.ts';
 import { TICDC_EXPERIMENTS } from './experiments.ts';
 import { playTicdc } from './play.ts';
 
-/** Holds the winner of What would help? against the remedies that were played on the real cluster. */
+/** Checks the winner of What would help? against remedies timed on a real cluster. This is the tolerance, in seconds. */
 
 const MARGIN_S = 5;
 
-/** For each incident, the winner, and the real experiment that tells how long it takes. */
+/** Each incident, with the expected winning remedy and the real experiment that timed that remedy. */
 const INCIDENTS = [
   ['worker-from-store', /^drainCapture process=<worker>$/, 'worker-from-store+drain'],
-  // The real owner was stopped only in a healthy cluster. The cut does not matter to that, since one capture remains.
+  // The real owner was stopped only in a healthy cluster. That time applies here too, since one capture remains and the cut no longer
+  // matters.
   ['owner-from-worker', /^terminate process=(?!<worker>)capture-.$/, 'owner-term'],
   ['worker-from-mysql', /^terminate process=<worker>$/, 'worker-from-mysql+term-worker'],
   ['store-frozen', /^kill process=store-3/, 'store-frozen+kill-store'],
@@ -22,7 +23,7 @@ const INCIDENTS = [
   ['disk-hangs', /^(terminate|evictLeader store=3; \S+ kill) process=store-3$/, 'disk-hangs+evict-kill'],
 ] as const;
 
-/** Returns the mean of the seconds until the real lag was usual again; Infinity if it was not in some pass. */
+/** Returns the mean time, in seconds, until the real cluster's lag was normal again; Infinity if it never was in some pass. */
 function realSecondsOf(experiment: string): number {
   const { real } = must(
     RECORDED_FIGURES.find(({ id }) => id === `${experiment}.usualAfter`),

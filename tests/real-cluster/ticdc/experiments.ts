@@ -1,6 +1,6 @@
 /** The experiments with TiDB and TiCDC. Their steps are actions, in which `<role>` stands for the process that has that role at moment 0. */
 
-/** Each table is one Region. It begins on the given capture, with its leader on the given store. */
+/** The experiments' tables, each of one Region, with its initial leader's store and its initial capture. */
 export const TABLES = [
   { name: 'ta', store: 1, capture: 'owner' },
   { name: 'tb', store: 2, capture: 'worker' },
@@ -22,7 +22,7 @@ export interface TicdcExperiment {
   /** The second from which the recovery is counted. Default 0. */
   readonly from?: number;
   readonly end: number;
-  /** True if the load ends at moment 0. */
+  /** True if the load ends when the experiment starts. */
   readonly isIdle?: true;
   /** True if the table `tf` begins as two Regions. */
   readonly hasHalves?: true;
@@ -43,7 +43,7 @@ const hangDisk = (io: string) => atOnce(`fault id=disk fault=stall-disk process=
 const PAUSE = 'pauseChangefeed changefeed=cf-1';
 const RESUME = 'resumeChangefeed changefeed=cf-1';
 
-/** The steps of each remedy, counted from its moment. */
+/** The steps of each remedy, timed from the moment at which it is applied. */
 const REMEDIES = {
   nothing: [],
   drain: atOnce('drainCapture process=<worker>'),
@@ -58,7 +58,7 @@ const REMEDIES = {
   'pause-resume': [...atOnce(PAUSE), [2, RESUME]],
 } satisfies Record<string, Step[]>;
 
-/** Returns one experiment for each remedy of an incident. `ends` has the second until which each was watched. */
+/** Returns one experiment for each remedy of an incident. `ends` has the second until which each was observed on the real cluster. */
 function remediesOf(
   id: string,
   fault: readonly Step[],

@@ -3,7 +3,10 @@ import { median } from '../agreement.ts';
 import { joined, rising, unique, type Figures } from '../figure.ts';
 import type { TicdcRun } from './play.ts';
 
-/** The lag is usual again once it stays within this margin above its worst in the 3 s before moment 0, for the run's last 3 s at least. */
+/**
+ * The lag counts as normal once it stays within this many seconds of its worst value in the 3 s before the experiment, for at least the
+ * last 3 s.
+ */
 const USUAL_MARGIN_S = 1.5;
 const CALM_S = 3;
 
@@ -25,7 +28,7 @@ const writesOf = ({ writes }: TicdcRun) => writes.filter(({ endedAt }) => endedA
 /** The figures of every experiment with TiCDC. Each experiment has recorded only some of them. */
 export const TICDC_FIGURES: Figures<TicdcRun> = {
   medianLag: (run) => median(lagsOf(run).map(({ lag }) => lag)),
-  // A changed setting takes a while to show, so that experiment's peak counts from `from`, as its median does.
+  // In the `short-rounds` experiment the changed setting takes a while to show, so its peak is measured only from the second `from` on.
   peakLag: (run) =>
     worst(run.experiment.id.endsWith('short-rounds') ? lagsOf(run) : lagsBetween(run, 0, run.experiment.end)),
   usualAfter(run) {

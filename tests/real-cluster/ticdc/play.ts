@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../../src/scenario/document/document.ts';
 import { Rig, us, type Planned } from '../rig.ts';
 import { keyOf, TABLES, type TicdcExperiment } from './experiments.ts';
 
-/** What the figures need of a run. All times are seconds from the experiment's moment 0. */
+/** The observations of a run from which the figures are computed. All times are seconds from the experiment's start. */
 export interface TicdcRun {
   readonly experiment: TicdcExperiment;
   /** Each status that the owner saved, with the time of its checkpoint. */
@@ -20,7 +20,7 @@ export interface TicdcRun {
   readonly lostSessions: Map<string, number>;
   /** The processes that ended although no step stopped them. */
   readonly exits: string[];
-  /** The role of each capture that has a table at the end, once for each table. A table on its way counts for both captures. */
+  /** The role of the capture that has each table at the end. A table that is being moved is listed for both captures. */
   readonly holders: string[];
 }
 
@@ -84,7 +84,7 @@ function misplacedTables(frame: Frame) {
 
 function observer(run: TicdcRun, rig: Rig): (at: number, event: TraceEvent) => void {
   const open = new Map<number, TicdcRun['writes'][number]>();
-  // etcd sees a lease expire, or the capture gives it up first. Either can follow the other.
+  // Record only a process's first loss of its session: etcd's expiry and the capture's own giving up can come in either order.
   const lose = (process: string, at: number) =>
     run.lostSessions.set(process, run.lostSessions.get(process) ?? at);
   return (at, event) => {
@@ -116,7 +116,9 @@ function observer(run: TicdcRun, rig: Rig): (at: number, event: TraceEvent) => v
   };
 }
 
-/** What it takes to play a run again: its document with all commands, the moment of its remedy, and the capture that was the worker. */
+/**
+ * What is needed to replay an experiment: its scenario with all commands, the time of its remedy, and the capture that was not the owner.
+ */
 interface Replay {
   readonly scenario: ScenarioDoc;
   readonly remedyAt: SimTime;
@@ -124,7 +126,7 @@ interface Replay {
 }
 
 export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun & { replay: Replay } {
-  // Raftide's timers all start at 0, so the seeds spread moment 0 over a tick, a lease and the 10 s of a quorum check.
+  // Simulated timers all start at 0, so each seed starts the experiment at another phase of the ticks, leases and 10 s quorum checks.
   const zero = 16.037 + 2.2 * (seed - 1);
   const rig = new Rig(documentOf(experiment, seed, zero), zero);
   const { engine } = rig;

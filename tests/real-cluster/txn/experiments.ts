@@ -23,8 +23,8 @@ import {
 } from './steps.ts';
 
 /**
- * Three Regions hold the accounts from 0, 120 and 240, and stores 2, 3 and 1 lead them. The deadlock detector is on store 1. Async commit
- * and one-phase commit are on.
+ * An experiment with transactions. Three Regions hold the accounts from 0, 120 and 240, led by stores 2, 3 and 1. The deadlock detector is
+ * on store 1. Async commit and one-phase commit are on.
  */
 export interface TxnExperiment {
   readonly id: string;
@@ -36,7 +36,7 @@ export interface TxnExperiment {
 
 const NEAR = { zone: 'az-1' };
 
-/** 216 keys in two Regions are one too many for async commit. The primary is account 12. */
+/** A transaction that must use two-phase commit, since it has too many keys for async commit. Its primary is account 12. */
 const TWO_PHASES = txn('a', OPTIMISTIC, [0, transfer(119, 120), update(12, 216), COMMIT]);
 
 /** Two-phase, async and one-phase commits, each by a client of its own. */
@@ -51,7 +51,7 @@ const smallBank = (at: number, who: string, mode: Mode, account: number) => [
   ...repeated(10, 20, 0, (end, i) => [read(end, 'r', account + i)]),
 ];
 
-/** The Region of a locked account changes, and then a rival asks for that lock. */
+/** Returns the steps in which a transaction locks an account, `change` alters its Region, and a rival then asks for that lock. */
 const lockThrough = (i: number, account: number, change: string) => [
   ...txn(`a-${i}`, PESSIMISTIC, [4 * i, update(account)], [4 * i + 3.7, COMMIT]),
   act(4 * i + 0.4, change),

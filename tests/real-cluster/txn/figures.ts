@@ -19,20 +19,20 @@ const lastRead = (run: TxnRun, who: string) => run.readsOf(who).at(-1);
 
 const readTook = (who: string) => (run: TxnRun) => took(lastRead(run, who));
 
-/** Whether a read saw the transfer that changed its account. */
+/** Returns whether a read saw the transfer to its account as committed, or else the read's error. */
 function fateOf(read: Read | undefined): string {
   if (read === undefined) return 'no answer';
   return read.error ?? (read.balance === BALANCE ? 'not there' : 'committed');
 }
 
-/** Such as `Tso Prewrite×2`. */
+/** Lists the names of calls, with repeats counted, as in `Tso Prewrite×2`. */
 const counted = (calls: readonly Call[]) =>
   joined(calls.map(({ name }) => name)).replaceAll(
     /\b(\w+)(?: \1\b)+/g,
     (repeats, name: string) => `${name}×${repeats.split(' ').length}`,
   );
 
-/** Each kind of call during an operation with its answer, in the order of its first time. */
+/** Lists the distinct calls during an operation, each with its error or action, in order of first occurrence. */
 function kindsDuring(run: TxnRun, operation: Operation | undefined): string {
   const calls = run.callsDuring(must(operation, 'an operation'));
   return joined(
@@ -44,7 +44,7 @@ const callsOfUpdate = (txn: string) => (run: TxnRun) => kindsDuring(run, run.sta
 
 const callsOfRead = (who: string) => (run: TxnRun) => kindsDuring(run, lastRead(run, who));
 
-/** Which of these transactions did not commit, and why. */
+/** Returns a figure that lists which of `txns` did not commit, and why. */
 const victimsOf =
   (...txns: string[]) =>
   (run: TxnRun) =>
@@ -60,7 +60,7 @@ const worstResolvedLag = (account: number) => (run: TxnRun) => worstAge(run.reso
 
 const advancesOf = (stamps: readonly Stamp[]) => rising(stamps, ({ physical }) => physical);
 
-/** The calls that the commonest transfer of a bank's only thread waits for, and after the bar those that follow its answer. */
+/** Returns a figure with the commonest sequence of calls in a client's transfers: those before its result, then `|`, then those after. */
 const callsOfTransfer = (who: string) => (run: TxnRun) => {
   const attempts = run.attemptsOf(who);
   const texts = attempts.flatMap((attempt, i) => {
@@ -169,7 +169,7 @@ export const GC: TxnFigures = {
   above: (run) => must(lastRead(run, 'above'), 'a read').error ?? 'answered',
 };
 
-/** Where the resolved ts stands relative to a transaction's start ts, before its locks can have expired. */
+/** Returns whether the resolved ts is below, at or above a transaction's start ts, before its locks can have expired. */
 function heldAt(run: TxnRun, txn: string, account: number): string {
   const { ts } = must(
     run.resolvedOf(account).findLast(({ at }) => at < 2.8),
@@ -245,7 +245,7 @@ const rivalOf = (i: number) => (run: TxnRun) => {
 
 export const LOCKS_MOVE: TxnFigures = { split: rivalOf(0), transfer: rivalOf(1), merge: rivalOf(2) };
 
-/** The reads and transactions that a client began after moment 0. */
+/** Returns the reads and transactions that a client began after the experiment's start. */
 const afterZero = (run: TxnRun, who: string) =>
   [...run.readsOf(who), ...run.attemptsOf(who)].filter(({ at }) => at > 0);
 

@@ -31,7 +31,7 @@ const NAMED_ERRORS = new Set<unknown>([
   'PessimisticLockNotFound',
 ]);
 
-/** The error of a client, as the real ones were written down. */
+/** Converts a simulated client's failure to the name under which the real client's error was recorded. */
 function errorOf([kind, name]: readonly unknown[]): string {
   if (NAMED_ERRORS.has(name)) return String(name);
   if (kind === 'failure.gc-too-early') return 'GCTooEarly';
@@ -56,7 +56,7 @@ function take<Each>(open: Map<string, Each>, key: string): Each | undefined {
   return each;
 }
 
-/** Fills a run from the trace and the messages while the rig plays. */
+/** Records the trace and the messages into a `TxnRun` while the experiment plays. */
 export class Observer {
   /** The latest safe ts, by store and Region. */
   readonly safeTs = new Map<string, Ts>();

@@ -17,7 +17,7 @@ const LEADERS = new Map([
 
 const keyOf = (account: number) => `t1_r${account}`;
 
-/** The clients that write. Without a bank, the first one only creates the accounts. */
+/** Returns the names of the clients that write. Without a bank workload, an extra client `setup` creates the accounts. */
 function writersOf(steps: readonly Step[]): string[] {
   const names = unique(steps.flatMap((step) => (step.do === 'bank' || step.do === 'begin' ? step.who : [])));
   return steps.some((step) => step.do === 'bank') ? names : ['setup', ...names];
@@ -82,7 +82,8 @@ function documentOf(experiment: TxnExperiment, steps: readonly Step[], seed: num
 
 export function playTxn(experiment: TxnExperiment, seed: number): TxnRun {
   const steps = experiment.steps.flat().sort((a, b) => a.at - b.at);
-  // Raftide's timers all start at 0, so the seeds spread moment 0 over the 20 s of the safe ts. The safe point moves every ten minutes.
+  // Simulated timers all start at 0, so each seed starts at another phase of the safe ts's 20 s period. GC needs a later start: its safe
+  // point moves every ten minutes.
   const zero = steps.some((step) => step.do === 'safePoint') ? 2 * GC_LIFE_S : 120.037 + 4.2 * (seed - 1);
   const rig = new Rig(documentOf(experiment, steps, seed, zero), zero);
   const begun = steps.flatMap((step) =>
@@ -126,14 +127,17 @@ export function playTxn(experiment: TxnExperiment, seed: number): TxnRun {
         const ts = observer.safeTs.get(`${step.store} ${regionOf(step.account).id}`) ?? TS_ZERO;
         return run.safeTs.push({ ...step, ts, physical: rig.physicalOf(ts) });
       }
-      // The document has these.
+      // These steps need no action here, since the scenario document already provides for them.
       case 'bank':
       case 'safePoint':
         return undefined;
     }
   }
 
-  /** An answer travels for 250 µs or more, so with steps of 100 µs a doomed client dies before its last one arrives. */
+  /**
+   * Advances the run, and kills each client of a `die` step once its calls have succeeded. Steps of 100 µs kill it before the last answer,
+   * which takes at least 250 µs, arrives.
+   */
   function killDoomed(untilUs: number): void {
     while (doomed.size > 0 && rig.engine.at + 100 < untilUs) {
       rig.engine.advance(rig.engine.at + 100);

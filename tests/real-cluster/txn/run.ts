@@ -13,9 +13,9 @@ export interface Operation {
 export interface Call extends Operation {
   readonly name: string;
   readonly to: string;
-  /** The TTL that it asks for, in seconds; NaN if it has none. */
+  /** The lock TTL that the call asks for, in seconds; NaN if it has none. */
   readonly ttl: number;
-  /** Of a Get: `leader`, `replica` or `stale`. */
+  /** For a Get, the kind of read: `leader`, `replica` or `stale`. */
   readonly mode: string | undefined;
   /** What a CheckTxnStatus did, if anything. */
   readonly action: string | undefined;
@@ -64,7 +64,7 @@ export class TxnRun {
   readonly attempts: Attempt[] = [];
   readonly reads: Read[] = [];
   readonly rows: Row[] = [];
-  /** What the subscriber `feed` was sent, with the first account of each subscription. */
+  /** The resolved timestamps that the subscriber `feed` received, each with the first account of its subscription. */
   readonly resolved: Stamp[] = [];
   readonly safeTs: Stamp[] = [];
   readonly startTs = new Map<string, Ts>();
@@ -72,7 +72,7 @@ export class TxnRun {
 
   constructor(
     readonly end: number,
-    /** The client of each read and transaction that the steps begin after moment 0. */
+    /** The client of each read and transaction that begins after the experiment's start. */
     readonly begunAfterZero: readonly string[],
   ) {}
 
@@ -96,7 +96,7 @@ export class TxnRun {
     return this.statements.filter(({ txn, what }) => txn === name && what === kind)[n];
   }
 
-  /** `committed`, `open`, or the error that ended the transaction. */
+  /** Returns how a transaction ended: `committed`, `open`, or its error. */
   outcome(name: string): string {
     const attempt = this.attempts.find(({ txn }) => txn === name);
     return attempt ? (attempt.error ?? 'committed') : 'open';

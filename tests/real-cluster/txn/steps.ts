@@ -1,4 +1,4 @@
-/** The steps of experiments with transactions. `at` is in seconds from moment 0, and each client (`who`) is a process of its own. */
+/** The number of accounts. In the steps below, `at` is in seconds from the experiment's start, and each client (`who`) is a process. */
 
 export const ACCOUNTS = 360;
 export const BALANCE = 10_000;
@@ -53,7 +53,7 @@ export const act = (at: number, action: string): Step => ({ at, do: 'act', actio
 
 type Part = [at: number, ...statements: string[]];
 
-/** A transaction that begins with its first part. Its statements queue. The client of `a`, and of `a-1`, is `a`. */
+/** Returns the steps of a transaction, which begins at the time of its first part. Its client is its name up to any dash: `a` for `a-1`. */
 export function txn(name: string, mode: Mode, ...parts: [Part, ...Part[]]): Step[] {
   return [
     { at: parts[0][0], do: 'begin', who: name.replace(/-.*/, ''), txn: name, mode },

@@ -46,7 +46,7 @@ const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 /** The factors on the load that the nemesis draws from. */
 const LOAD_FACTORS = [0, 1, 2, 5] as const;
-/** One seed in this many has each kind of change. A run with all of them would rarely let its faults meet a steady cluster. */
+/** Each kind of operator change is planned on one seed in this many, so that most faults still hit a steady cluster. */
 const CHANGES_ONE_IN = 4;
 const STRIKES_AT_A_MARK = 2;
 /** The longest pause between two checks for the next recovery step. */
@@ -105,8 +105,8 @@ export class Nemesis implements FaultInjector {
   private readonly unended: Action[] = [];
 
   /**
-   * With `asGiven`, the run starts with the scenario's load, settings and filters. It also does with `branch`, a point in an earlier run at
-   * which the faults then begin. The nemesis injects faults at the coverage points in `rare`, besides those that it draws.
+   * With `asGiven` or `branch`, the run keeps the scenario's load, settings and filters instead of drawing them. `branch` is the point of
+   * an earlier run at which the faults begin. `rare` lists coverage points at which to inject extra faults.
    */
   constructor(
     private readonly givenScenario: ScenarioDoc,

@@ -12,16 +12,16 @@ import type { StoreOption } from '../../../model/settings/store-options.ts';
 import { oneOf } from './chance.ts';
 import { upstreamStores } from './target.ts';
 
-/** The factors on the scenario's value that are drawn. */
+/** A random change multiplies the scenario's value of a setting by one of these factors. */
 const FACTORS = [0.25, 0.5, 1, 2, 4] as const;
 
 /**
- * The deadlock detector forgets a wait after three times its own store's timeout, so it can miss a deadlock between stores with much longer
- * ones. The factors on that timeout stay close together.
+ * The factors for the lock wait timeout. They stay close together, since the deadlock detector forgets a wait after three times its own
+ * store's timeout, and would miss deadlocks on stores with much longer ones.
  */
 const LOCK_WAIT_FACTORS = [1, 1.5, 2] as const;
 
-/** Values that a run with little data reaches, for the limits whose defaults it never does. */
+/** Low values to draw for the limits whose defaults a run with little data would never reach. */
 const TIGHT_VALUES: { readonly [O in StoreOption]?: readonly [number, ...number[]] } = {
   'cdc.incremental-scan-speed-limit': [20_000, 200_000],
   'cdc.incremental-scan-concurrency-limit': [1, 4],
@@ -33,7 +33,7 @@ const TIGHT_VALUES: { readonly [O in StoreOption]?: readonly [number, ...number[
   'split.qps-threshold': [30],
 };
 
-/** Returns the options that have a default value. Any other may be what the story or the sweep is about. */
+/** Returns the store options that are at a default value. The nemesis leaves the others alone, as the scenario may be testing them. */
 export function storeOptionsAtDefault(config: SystemConfig): readonly StoreOption[] {
   return STORE_OPTIONS.filter((name) => {
     const { real, watchable } = storeOptionSpec(name);

@@ -59,7 +59,7 @@ interface PendingRequest {
   readonly atUs: number;
   /** True if this try has ended: its connection broke, it timed out, or the server refused it. */
   readonly broken: boolean;
-  /** If the database has gone silent during this try, the time at which the try ends. */
+  /** When the current attempt times out, if the database has gone silent during it. */
   readonly silentUntilUs?: number | undefined;
   readonly error?: ServerError;
   /** The server's error for the previous try. */
@@ -84,7 +84,7 @@ export class ServerRequest {
     return this.current !== null && this.current.error === undefined;
   }
 
-  /** True if a try of the pending request has failed. */
+  /** True if an earlier attempt of the pending request has failed. */
   get isRetrying(): boolean {
     const { current } = this;
     return current !== null && (current.tries > 1 || current.broken || current.error !== undefined);
@@ -107,7 +107,7 @@ export class ServerRequest {
     return this.refusal ?? ['sink.no-answer'];
   }
 
-  /** The time at which the current step was sent, or null if the try has ended or the server is silent. */
+  /** When the request's current step was sent; null if the attempt has ended or the server is silent. */
   get connectedAtUs(): number | null {
     const { current } = this;
     const isConnected = this.unanswered && current?.broken === false && current.silentUntilUs === undefined;
@@ -215,8 +215,8 @@ export class ServerRequest {
   }
 
   /**
-   * Keeps a try going although the simulated network has given up on a silent database, since the driver waits for its own timeout. The try
-   * starts over on a new connection, which stands for TCP's retransmissions. A later try, or a handshake, waits for that connection only.
+   * Keeps an attempt alive after the simulated network has given up on a silent database, since the real driver waits for its own timeout.
+   * It resends from the first step, which stands for TCP's retransmissions. A retry or a handshake waits only for the dial timeout.
    */
   private waitOutSilence(current: PendingRequest, context: CaptureContext): void {
     const { steps, step, tries, atUs } = current;

@@ -49,7 +49,7 @@ export interface SpanSink {
   readonly unanswered: number;
   /** True if the sink holds transactions that no database connection has taken yet. */
   readonly needsConnection?: boolean;
-  /** True if a batch has failed, and keeps its database connection busy with further tries. */
+  /** True if a batch has failed, and its retries keep a database connection busy. */
   readonly isRetrying?: boolean;
   /** The error that stopped the sink, if any. It restarts the changefeed. */
   readonly failure?: SinkError | null;

@@ -96,7 +96,7 @@ export interface TxnHost {
   /** Cancels the caller's calls in progress. None is retried, and their responses are ignored. */
   cancel(caller: TxnCaller): void;
   askTs(caller: TxnCaller, ctx: ActorContext): void;
-  /** Requests a timestamp beside any that the transaction waits for. The answer goes to `transaction.onHeartbeatTs`. */
+  /** Requests a timestamp for a heartbeat, without blocking the transaction. The answer goes to `transaction.onHeartbeatTs`. */
   askHeartbeatTs(caller: TxnCaller, startTs: Ts, ctx: ActorContext): void;
   sleep(caller: TxnCaller, us: number, ctx: ActorContext): void;
   /**

@@ -11,7 +11,7 @@ export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: Ac
   return must(host.txn, 'settings of transactions').lockWaitTimeoutUs - (nowUs - (waitsSinceUs ?? nowUs));
 }
 
-/** Returns the request that locks a batch of the current statement, or frees it after a deadlock. */
+/** Returns the request that locks a batch of the current statement's keys, or that unlocks them after a deadlock. */
 export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx: ActorContext): KvBody {
   const keys = writes.map(({ key }) => key);
   if (work.isUnlocking)

@@ -120,7 +120,7 @@ export function onUnlocked(caller: TxnCaller, index: number, host: TxnHost, ctx:
   else sendBatches(caller, host, ctx);
 }
 
-/** Starts over with a statement that has freed its keys. If it is the first, the primary is gone too, and is locked first again. */
+/** Retries a statement that has released its locks. If it is the transaction's first, the primary key is locked first again. */
 export function lockAgain(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const earlier = earlierKeys(caller, host);

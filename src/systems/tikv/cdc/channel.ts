@@ -91,7 +91,7 @@ export class Channels {
     ctx.trace({ kind: 'cdc.sink-memory', store, used, quota: config.sinkMemoryQuotaBytes, largest });
   }
 
-  /** Takes a new memory quota. Messages that are queued stay, even if they exceed it. */
+  /** Applies a changed memory quota. Messages that are already queued are kept, even if they exceed it. */
   onQuotaChanged(config: CdcConfig, ctx: ActorContext): void {
     this.config = config;
     this.traceUse(ctx);

@@ -63,14 +63,14 @@ export class CdcEndpoint implements RaftstoreObserver {
     return copy;
   }
 
-  /** Passes a changed setting on to the work under way (tikv: components/cdc/src/endpoint.rs, `on_change_cfg`). */
+  /** Applies a changed setting to the scans and channels in progress (tikv: components/cdc/src/endpoint.rs, `on_change_cfg`). */
   onConfigured(name: StoreOption, was: number, ctx: ActorContext): void {
     const { c } = this;
     if (name === 'cdc.incremental-scan-speed-limit') onScanSpeedChanged(c, was, ctx);
     if (name === 'cdc.incremental-scan-concurrency') c.renewScanSemaphore();
     if (name === 'cdc.sink-memory-quota') c.channels.onQuotaChanged(c.s.options.config.cdc, ctx);
     if (name !== 'cdc.min-ts-interval') return;
-    // The timer that is running keeps the old interval, and the lag needs another while to come down.
+    // Remember the old interval for two of its periods: the running timer still uses it, and the lag takes another period to fall.
     const nowUs = ctx.monotonicUs();
     const us = Math.max(was, nowUs < c.formerInterval.untilUs ? c.formerInterval.us : 0);
     c.formerInterval = { us, untilUs: nowUs + 2 * us };

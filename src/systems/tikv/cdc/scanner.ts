@@ -108,7 +108,7 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext
   );
 }
 
-/** Applies a new speed limit to the chunks that wait for the old one. */
+/** Rescales the waits of throttled scan chunks after the scan speed limit has changed. */
 export function onScanSpeedChanged(c: CdcState, oldBytesPerS: number, ctx: ActorContext): void {
   const { scanBytesPerS, endpointTaskUs } = c.s.options.config.cdc;
   const waitUs = (leftUs: number) => waitAtNewSpeedUs(leftUs, oldBytesPerS, scanBytesPerS);

@@ -17,7 +17,10 @@ export interface QueuedScan {
   readonly version: number;
 }
 
-/** The permits of one value of `incremental-scan-concurrency`. A subscription keeps the semaphore that was current when it arrived. */
+/**
+ * A semaphore for `incremental-scan-concurrency`. Changing that setting creates a new one; a subscription keeps the one that it started
+ * with.
+ */
 export interface ScanSemaphore {
   readonly permits: number;
   /** The scan threads that hold a permit. */
@@ -39,7 +42,7 @@ export class CdcState {
   /** The Region of each queued task that has one, by task number, oldest first. A fault may delay one Region's tasks while others pass. */
   waiting = new Map<number, RegionId>();
   private nextTask = 1;
-  /** The current semaphore is the last. Earlier ones date from before a change of the setting. */
+  /** The semaphores that limit concurrent scans. The last is the current one; the others predate a change of the setting. */
   scanSemaphores: ScanSemaphore[] = [];
   /** By scan thread, the id (`Downstream.key`) of the subscription whose incremental scan occupies the thread. */
   scanThreads = new Map<number, number>();

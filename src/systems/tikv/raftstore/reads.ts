@@ -61,8 +61,8 @@ export function traceLeaseRead(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * Asks the quorum for a read index; `then` runs once this peer has applied it. Behind a committed split or merge that is not applied yet,
- * a client's request is refused instead (TiKV `pre_read_index`). A subscription waits: it comes here even under a lease.
+ * Asks the quorum for a read index; `then` runs once this peer has applied it. While a committed split or merge is unapplied, a client's
+ * read is refused instead (TiKV `pre_read_index`). A CDC subscription, which takes this path even under a lease, waits.
  */
 export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: ActorContext): void {
   const reason = (['split', 'merge'] as const).find((why) => committedUnapplied(peer, why));

@@ -44,7 +44,7 @@ export function isHeldByReceiveQueue(s: Store, item: RegionRaftMessage, ctx: Act
   return true;
 }
 
-/** Removes the oldest snapshot from the receive queue, and returns its message. Null if it is not written yet: its speed limit has changed. */
+/** Removes the oldest snapshot from the receive queue, and returns its message; null if a lowered speed limit has delayed its write. */
 export function dequeueReceivedSnapshot(s: Store, nowUs: number): RegionRaftMessage | null {
   const [oldest, ...others] = s.receivingSnapshots;
   if (oldest === undefined || oldest.writtenUs > nowUs) return null;
@@ -52,7 +52,7 @@ export function dequeueReceivedSnapshot(s: Store, nowUs: number): RegionRaftMess
   return oldest.item;
 }
 
-/** Applies a new speed limit to the snapshots that are being sent or written. TiKV asks its limiter for every few kilobytes. */
+/** Applies a new speed limit to the snapshots being sent or written, as in TiKV, which consults its limiter every few kilobytes. */
 export function onSnapshotSpeedChanged(s: Store, oldBytesPerS: number, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   const waitUs = (leftUs: number) =>

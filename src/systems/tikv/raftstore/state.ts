@@ -179,7 +179,7 @@ export const INIT_TERM = 5;
  *                                        └──── written, worked ◀────────┘
  */
 export class Store {
-  /** Replaced whenever an operator changes a setting, so read `config` from it at each use. */
+  /** The store's options. They are replaced when an operator changes a setting, so do not cache `options.config`. */
   options: StoreOptions;
   readonly rules: StoreRules;
   /** The generator from which the store's Raft nodes fork their own random number generators. */

@@ -52,7 +52,7 @@ export function requestTransfer(
     failOperator(s, operator, peer.region.id, ['cancel.no-voter-on-store', toStore], ctx);
     return;
   }
-  // The peer may have stepped down earlier in this poll, which `isLeader` shows only at its end.
+  // Check Raft's own role: the peer may have stepped down earlier in this poll, and `isLeader` is updated only at its end.
   if (peer.raft.role !== 'leader') return;
   if (target.id === peer.id || peer.raft.leadTransferee === target.id) return;
   if (peer.transfer?.toStore === toStore) return;

@@ -44,7 +44,7 @@ export interface LockInfo {
 export interface Deadlock {
   /** The request's transaction comes first. Each waits for the next, and the last for the first. */
   readonly cycle: readonly Ts[];
-  /** The key of the first transaction that the last one waits for (`deadlock_key_hash`). */
+  /** The key, locked by the first transaction of `cycle`, that the last one is waiting for (TiKV: `deadlock_key_hash`). */
   readonly deadlockKey: string;
 }
 
@@ -194,7 +194,7 @@ interface KvCleanup extends KvRequest {
 /** Removes a transaction's pessimistic locks from keys, and no other kind of lock. It leaves no record. */
 export interface KvPessimisticRollback extends KvCleanup {
   readonly kind: 'kv.pessimistic-rollback';
-  /** If set, locks with a later for-update ts stay: a repeated statement has taken them again. */
+  /** If set, locks with a later for-update ts are kept, since a retried statement has acquired them again. */
   readonly forUpdateTs?: Ts | undefined;
   readonly keys: readonly string[];
   readonly startTs: Ts;
@@ -216,7 +216,7 @@ export interface KvDetect extends Message, WaitFor {
   readonly kind: 'kv.detect' | 'kv.detect-clean-up';
 }
 
-/** Sent only if the wait closes a cycle, or, with a null `deadlock`, if the store that got the report is not the detector. */
+/** The deadlock detector's answer. It is sent only for a deadlock, or with a null `deadlock` by a store that is not the detector. */
 export interface KvDetectResponse extends Message, WaitFor {
   readonly kind: 'kv.detect-response';
   readonly deadlock: Deadlock | null;

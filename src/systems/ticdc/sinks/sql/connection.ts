@@ -29,8 +29,8 @@ export function databaseRequest(target: SqlTarget): ServerRequest {
 }
 
 /**
- * Opens the connection that a capture makes when it starts to run a changefeed, whether or not it gets spans. It has only one try, and a
- * failure restarts the changefeed (tiflow: cdc/processor/sinkmanager/manager.go, initSinkFactory).
+ * Opens the database connection that a capture makes when it starts a changefeed, even without spans. It is attempted once, and a failure
+ * restarts the changefeed (tiflow: cdc/processor/sinkmanager/manager.go, initSinkFactory).
  */
 export function connect(target: SqlTarget, context: CaptureContext): ServerRequest {
   const request = new ServerRequest(target.server, { ...databasePolicy(target), tries: 1, statement: 'dml' });

@@ -90,7 +90,10 @@ export class SqlSink implements SpanSink {
     return this.bufferedBytes;
   }
 
-  /** A batch in its backoff counts too: it ends only when it commits or the sink fails (tiflow: cdc/sink/tablesink/progress_tracker.go). */
+  /**
+   * The number of unfinished batches. One that waits to be retried counts, since it may still commit (tiflow:
+   * cdc/sink/tablesink/progress_tracker.go).
+   */
   get unanswered(): number {
     return this.lanes.filter(({ request }) => request.pending).length;
   }
