@@ -1,9 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import { engineOf } from '../../src/engine/testing.ts';
 import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { readAddress } from '../../src/scenario/link/address.ts';
-import { claimLinksOf } from '../../src/scenario/claims/links.ts';
+import { CLAIM_LINKS, claimLinksOf, type ClaimId } from '../../src/scenario/claims/links.ts';
+import { planVary } from '../../src/scenario/trade-off/plan.ts';
+import { parseVary } from '../../src/scenario/trade-off/request.ts';
 import { CLAIM_RUNS, linkedMomentOf } from './claim-runs.ts';
 
 const FILE = new URL('../../src/scenario/claims/measured.json', import.meta.url);
@@ -24,17 +29,48 @@ test.each(PUBLISHED_DESIGN_IDS)(
   },
 );
 
-test.each(PUBLISHED_DESIGN_IDS.flatMap(claimLinksOf))(
-  'the claim %s shows what its runs measure @full',
-  { timeout: 120_000 },
-  async (id, link) => {
-    const figures = CLAIM_RUNS[id](await linkedMomentOf(link));
-    if (env['UPDATE_GOLDEN'] === '1') {
-      const lines = Object.entries({ ...readMeasured(), [id]: figures }).map(
-        ([name, each]) => `"${name}":${JSON.stringify(each)}`,
-      );
-      writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);
-    }
-    expect(readMeasured()[id], RECORD_AGAIN).toEqual(figures);
-  },
-);
+test('the plot of throughput begins its load only once every Region is captured', async () => {
+  const link = CLAIM_LINKS['rawkv-cdc'].throughput;
+  const flags = must(new URLSearchParams(link.split('?')[1]).get('vary'), 'a trade-off');
+  const { points } = orThrow(planVary((await linkedMomentOf(link)).scenario, [], orThrow(parseVary(flags))));
+  const { run } = must(
+    points.find(({ line }) => line === 'own'),
+    'a run with CDC',
+  );
+  const engine = engineOf(run);
+  let captured = 0;
+  engine.onRecord = ({ event }) => {
+    if (event.kind === 'cdc.initialized') captured++;
+  };
+  engine.advance(must(run.workload[0], 'a load').startAtUs);
+  expect(captured).toBe(run.cluster.splitKeys.length + 1);
+});
+
+/** The claims that are measured without TEST_ALL too: those with the shortest runs, and at least one of each design. */
+const CHEAP: readonly ClaimId[] = [
+  'backup',
+  'watermark',
+  'undoSql',
+  'rpo',
+  'rto',
+  'unconnected',
+  'connected',
+  'deadAgent',
+  'diskRead',
+];
+
+for (const [id, link] of PUBLISHED_DESIGN_IDS.flatMap(claimLinksOf))
+  test(
+    `the claim ${id} shows what its runs measure${CHEAP.includes(id) ? '' : ' @full'}`,
+    { timeout: 120_000 },
+    async () => {
+      const figures = CLAIM_RUNS[id](await linkedMomentOf(link));
+      if (env['UPDATE_GOLDEN'] === '1') {
+        const lines = Object.entries({ ...readMeasured(), [id]: figures }).map(
+          ([name, each]) => `"${name}":${JSON.stringify(each)}`,
+        );
+        writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);
+      }
+      expect(readMeasured()[id], RECORD_AGAIN).toEqual(figures);
+    },
+  );

@@ -1,7 +1,8 @@
 import type { PublishedDesignId } from '../library/designs.ts';
 
+/** The flags of the throughput claim's trade-off. Its short load starts at 1 s, once the capture has subscribed to every Region. */
 const THROUGHPUT_PLOT =
-  '--over workload.threads=16,32,64 --over workload.targetOpsPerS=0 --over workload.endAtUs=800ms --figures opsPerS,writeP99Ms --until 2s';
+  '--over workload.threads=16,32,64 --over workload.targetOpsPerS=0 --over workload.startAtUs=1s --over workload.endAtUs=1200ms --figures opsPerS,writeP50Ms --until 3s';
 
 /** The ids of each published design's claims, in order, each with a link to the moment that shows it. */
 export const CLAIM_LINKS = {

@@ -46,7 +46,7 @@ const JUDGES: { readonly [Id in ClaimId]: (figures: ClaimFigures[Id]) => Verdict
   rollBack: ({ sum, equal }) => holdsIf(equal && sum === BANK_SUM),
   undoSql: ({ equal }) => holdsIf(equal),
   rpo: ({ undoS, redoS }) => (undoS > redoS ? 'partly' : 'holds'),
-  // The time grows with the data, and the model has ten accounts.
+  // No RTO can pass or fail: the design only plans to measure it, and a real undo's time depends on the amount of data.
   rto: () => 'unknown',
 
   slowView: ({ partialS, globalS }) => holdsIf(partialS < globalS),

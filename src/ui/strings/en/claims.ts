@@ -39,7 +39,7 @@ const claims: ClaimWords = {
     claim: 'Throughput falls by less than 10 %.',
     figure: ({ threads, percent, manyThreads, manyPercent }) =>
       `YCSB A: ${signed(percent)} with ${threads} threads, ${signed(manyPercent)} with ${manyThreads}, which saturate the stores.`,
-    simplified: 'A store has one apply worker, where TiKV has a pool.',
+    simplified: 'The CPU times are assumed. A store has one apply worker, where TiKV has a pool.',
   },
 
   watermark: {
@@ -104,7 +104,8 @@ const claims: ClaimWords = {
     claim: 'Service returns soon (RTO).',
     figure: ({ rtoS, undoS }) =>
       `A client commits ${undoS} s after the command, and ${rtoS} s after the disaster.`,
-    simplified: 'There are ten accounts. A real undo grows with the data.',
+    simplified:
+      'The design sets no goal to judge by. A real undo takes longer with more data, and this one has ten accounts.',
   },
 
   slowView: {

@@ -42,7 +42,7 @@ export const claimsZh: ClaimStrings = {
       claim: '吞吐量下降不到 10%。',
       figure: ({ threads, percent, manyThreads, manyPercent }) =>
         `YCSB A：${threads} 个线程时 ${signed(percent)}；${manyThreads} 个线程使 store 饱和，此时 ${signed(manyPercent)}。`,
-      simplified: '每个 store 只有一个 apply 线程，而 TiKV 使用线程池。',
+      simplified: 'CPU 时间是假设值。每个 store 只有一个 apply 线程，而 TiKV 使用线程池。',
     },
 
     watermark: {
@@ -106,7 +106,7 @@ export const claimsZh: ClaimStrings = {
     rto: {
       claim: '服务很快恢复（RTO）。',
       figure: ({ rtoS, undoS }) => `客户端在命令发出 ${undoS} s 后、灾难发生 ${rtoS} s 后成功提交。`,
-      simplified: '只有十个账户。真实的 undo 耗时随数据量增长。',
+      simplified: '设计没有给出可供判断的目标。真实的 undo 耗时随数据量增长，而这里只有十个账户。',
     },
 
     slowView: {
