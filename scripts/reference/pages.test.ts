@@ -44,11 +44,17 @@ describe('the reference names', () => {
     expect(wanted.filter((each) => !text.includes(each))).toEqual([]);
   });
 
-  test('every flag, under its command', () => {
+  test('every flag, under its command, with its meaning there or among the common flags', () => {
     const sections = read('commands').split('\n## ');
+    const sectionOf = (heading: string) => sections.find((each) => each.startsWith(`${heading}\n`)) ?? '';
+    const explainedIn = (section: string): string[] => section.match(/(?<=^\| `)--[\w-]+/gm) ?? [];
+    const explainedOnce = explainedIn(sectionOf('Common flags'));
+    expect(explainedOnce).toEqual([...new Set(explainedOnce)]);
     for (const { name, flags } of COMMANDS) {
-      const section = sections.find((each) => each.startsWith(`\`${name}\`\n`)) ?? '';
-      expect(section.match(/(?<=^\| `)--[\w-]+/gm) ?? [], name).toEqual(Object.keys(flags));
+      const section = sectionOf(`\`${name}\``);
+      const common: string[] = /^\[Common flags].*/m.exec(section)?.[0].match(/--[\w-]+/g) ?? [];
+      expect([...explainedIn(section), ...common].toSorted(), name).toEqual(Object.keys(flags).toSorted());
+      expect(explainedOnce, name).toEqual(expect.arrayContaining(common));
     }
   });
 });

@@ -146,7 +146,7 @@ export const txnFairQueueStory = defineStory({
   title: 'A fair queue at a hot row',
   shows:
     'With fair locking, a release hands the row to the oldest transaction that waits, and the others stay queued. ' +
-    'Then eight threads crowd four rows. Compare runs the same without fair locking.',
+    'Then eight threads crowd four rows. “What if?” runs the same without fair locking.',
   ...SHARED_STORY_FIELDS,
   cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
   workload: [
@@ -202,7 +202,7 @@ export const txnFairQueueStory = defineStory({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Without fair locking, a woken waiter must ask again, and may be overtaken. Compare shows the cost.',
+        'Without fair locking, a woken waiter must ask again, and may be overtaken. “What if?” shows the cost.',
     },
   ],
 });

@@ -43,6 +43,7 @@ export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> 
   'dr-gc-too-short': ['854aed11', '100e930c'],
   'dr-switchover': ['100e930c', '1b2cd112'],
   'br-restore-then-follow': ['55bc7c9a', '4cc3509d', '14e597f3'],
+  'txn-fair-queue': ['07f44d0f', '293951a1'],
   'txn-large-sink': ['cb6fe7c3', '1f7717fb'],
   'ckpt-backfill': ['5e5a2a98'],
   'ckpt-view-fails': ['df8ed179'],

@@ -63,10 +63,10 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-fair-queue': {
-    english: '923f6cbc',
+    english: 'eeb8661d',
     title: '热点行上的公平队列',
     shows:
-      '开启公平锁后，锁释放时直接交给最早开始的等待事务，其余事务继续排队。随后八个线程争抢四行。可在“比较”中查看关闭公平锁的结果。',
+      '开启公平锁后，锁释放时直接交给最早开始的等待事务，其余事务继续排队。随后八个线程争抢四行。可在“如果……？”中查看关闭公平锁的结果。',
     beats: {
       start: '“holder” 将锁住账户 5，另外两个事务也要这一行。',
       waits: '“younger” 先发出请求，在 store 上等待。',
@@ -75,7 +75,7 @@ export const TXN_STORIES_ZH = {
       repeated: '“older” 已用新的时间戳重试语句，期间一直持有锁。“younger” 现在等待它。',
       next: '“older” 提交，轮到 “younger”。',
       crowd: '八个线程开始争抢另外四个账户，在每一行上都这样排队。',
-      drained: '关闭公平锁时，被唤醒的事务必须重新请求，可能被后来者抢先。“比较”可以看到代价。',
+      drained: '关闭公平锁时，被唤醒的事务必须重新请求，可能被后来者抢先。“如果……？”可以看到代价。',
     },
   },
   'txn-locks-move': {
