@@ -27,6 +27,13 @@ test('a runbook has the commands, how to see that they worked, and how to take t
   });
 });
 
+test('steps that one check covers list it once', () => {
+  expect(of('evictLeader store=1 state=off; evictLeader store=2 state=off')?.check).toEqual([
+    'pd-ctl -u <PD> scheduler config evict-leader-scheduler',
+    '# The evict-leader-scheduler no longer lists the store.',
+  ]);
+});
+
 test('a step that a later one takes back leaves nothing to undo, and waits are on production timers', () => {
   expect(of('terminate process=pd-1; at=0.5s restart process=pd-1')).toMatchObject({
     steps: [

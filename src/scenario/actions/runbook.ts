@@ -48,9 +48,10 @@ export function runbookOf(
       (real, i) => !commands.slice(i + 1).some(({ at: _at, ...later }) => isDeepEqual(real?.undo, later)),
     )
     .filter((real) => real !== null);
+  const checks = new Map(lasting.map(({ check }) => [check.join(), check]));
   return {
     steps,
-    check: lasting.flatMap(({ check: [expected, command] }) => [
+    check: [...checks.values()].flatMap(([expected, command]) => [
       ...(command === undefined ? [] : [command]),
       note(words.expect[expected]),
     ]),
