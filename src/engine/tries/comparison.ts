@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
-import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { SearchCounts, TriesProgress, TriesReport } from '../../model/tries.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
@@ -14,6 +14,8 @@ type Commands = readonly ScenarioCommand[];
 type Work<T> = Generator<SimTime, T>;
 
 const SALTS = Array.from({ length: RUN_PAIRS_TO_CONFIRM - 1 }, (_, i) => i + 1);
+/** How long after a try's last command, in election timeouts, the search checks whether the try has had any effect. */
+const IDLE_ELECTIONS = 2;
 
 /** Plays and ranks the tries (alternative remedies) of one fork, and repeats the winner with other random numbers to rule out luck. */
 export class Comparison {
@@ -52,10 +54,18 @@ export class Comparison {
     return this.judge.judged(yield* this.counted(this.fork.play(commands, this.until, draw)));
   }
 
-  /** Like `play`, but stops early and returns null if the try's commands have made no difference to writes or lag. */
-  *playUnlessIdle(commands: Commands): Work<JudgedTry | null> {
+  /**
+   * Like `play`, but stops early and returns null once the try can no longer beat doing nothing. Unless it `mayActLate`, it also stops if
+   * its commands have made no difference to writes or lag.
+   */
+  *playWhileHopeful(commands: Commands, mayActLate: boolean): Work<JudgedTry | null> {
     const { fork, until, judge } = this;
-    const played = yield* this.counted(fork.playUnless(commands, until, (run) => judge.repeatsWaiting(run)));
+    const idleAt = (commands.at(-1)?.at ?? fork.at) + IDLE_ELECTIONS * judge.electionMs * US_PER_MS;
+    const work = fork.playUnless(commands, until, (run, { from, to }) => {
+      const isIdle = !mayActLate && from < idleAt && idleAt <= to && judge.repeatsWaiting(run);
+      return isIdle || !judge.canBeatWaiting(commands, run);
+    });
+    const played = yield* this.counted(work);
     return played && judge.judged(played);
   }
 
@@ -86,7 +96,7 @@ export class Comparison {
     const reference = yield* this.counted(fork.playReference(until));
     const untouched = yield* this.counted(fork.play([], until, SAME_DRAW));
     this.readyJudge = new TriesJudge(fork, until, untouched, reference);
-    const played = [this.judge.judged(untouched)];
+    const played = [this.judge.nothing];
     // If the memory budget has stopped the run before the fork, no try can begin.
     if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), null);
     this.show(played);
@@ -111,7 +121,7 @@ export class Comparison {
 
   /** Marks the winner as `barred: 'luck'` if it does not beat doing nothing in repeats, and then checks the next winner likewise. */
   private *withLuckMarked(tries: readonly JudgedTry[]): Work<readonly JudgedTry[]> {
-    const nothing = must(tries[0], 'doing nothing');
+    const { nothing } = this.judge;
     const { order, best } = rankTries(tries, this.judge.electionMs);
     const [winner] = order;
     if (winner === undefined || best === 0 || order.slice(0, best).includes(nothing)) return tries;

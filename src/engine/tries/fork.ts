@@ -23,9 +23,6 @@ const WAIT_SAMPLES = 10;
  */
 export const MEMORY_SHARE = 0.4;
 
-/** How long after a try's last command, in election timeouts, the search checks whether the try has had any effect. */
-const IDLE_ELECTIONS = 2;
-
 /** Selects a try's random numbers. Salt 0 keeps the original run's; any other salt reseeds them at the fork or at the incident. */
 export interface Draw {
   readonly salt: number;
@@ -103,11 +100,11 @@ export class Fork {
     return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
   }
 
-  /** Like `play`, but calls `isIdle` shortly after the try's last command, and abandons the try with null if it returns true. */
+  /** Like `play`, but asks `shouldStop` twice per election timeout, and abandons the try with null if it returns true. */
   *playUnless(
     commands: Commands,
     until: SimTime,
-    isIdle: (recorded: RecordedRun) => boolean,
+    shouldStop: (recorded: RecordedRun, step: { from: SimTime; to: SimTime }) => boolean,
     draw = SAME_DRAW,
   ): Generator<SimTime, PlayedTry | null> {
     const key = keyOf(commands, until, draw);
@@ -121,11 +118,11 @@ export class Fork {
     redraw('incident');
     yield* this.playToFork(recorded);
     redraw('fork');
-    const lastAt = commands.at(-1)?.at ?? this.at;
-    yield* recorded.playTo(
-      Math.min(until, lastAt + IDLE_ELECTIONS * recorded.run.watch.thresholds.electionUs),
-    );
-    if (isIdle(recorded)) return null;
+    const stepUs = Math.ceil(recorded.run.watch.thresholds.electionUs / 2);
+    for (let to = this.at + stepUs; to < until; to += stepUs) {
+      yield* recorded.playTo(to);
+      if (shouldStop(recorded, { from: to - stepUs, to })) return null;
+    }
     yield* recorded.playTo(until);
     const played = playedTryOf(recorded, this.at, commands, must(this.reference, 'a reference').played);
     this.played.set(key, played);

@@ -1,5 +1,5 @@
-import { must } from '../../base/assert.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { CHANGEFEED_ACTIONS } from '../../model/actions/changefeeds.ts';
 import { currentWaitsOf, describeWait, waitNeedsUserAction } from '../../model/cause.ts';
 import type { WaiterWithCause } from '../../model/cause.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
@@ -7,7 +7,10 @@ import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { IncidentHistory, Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
 import { cdcSystemOf, isMissingCommand } from '../../scenario/actions/missing-command.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
+import { computeFigures } from '../../model/figure-table.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf, curveTimes } from './curves.ts';
@@ -15,7 +18,8 @@ import type { Fork } from './fork.ts';
 import { historyOf } from './history.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
-import { forceOf, isAhead, isMild, losesTo, rankTries, type Contender } from './rank.ts';
+import { canBeBeaten, forceOf, isAhead, isMild, losesTo, rankTries } from './rank.ts';
+import type { BestCase, Contender } from './rank.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
 import type { Symptoms } from './suspects.ts';
@@ -26,11 +30,14 @@ const LASTING_MAX = 3;
 
 const CAUSES_MAX = 2;
 
+type Commands = readonly ScenarioCommand[];
+
 export type JudgedTry = PlayedTry & Contender;
 
 /** Measures the tries of one fork against two baselines: the run without the incident, and the run with it but without a remedy. */
 export class TriesJudge {
   readonly electionMs: number;
+  readonly nothing: JudgedTry;
   private readonly criteria: RecoveryCriteria;
   private readonly violatedBefore: readonly string[];
   private readonly history: IncidentHistory;
@@ -46,6 +53,7 @@ export class TriesJudge {
     this.violatedBefore = fork.start.outcome().safety.violated;
     const from = fork.incidentAt - LEAD_ELECTIONS * this.criteria.electionUs;
     this.history = historyOf(fork, untouched, this.criteria, curveTimes(from, until));
+    this.nothing = this.judged(untouched);
   }
 
   get symptoms(): Symptoms {
@@ -54,6 +62,7 @@ export class TriesJudge {
       waits: [...fork.waits, ...untouched.waits].filter(({ what }) => what[0] !== 'waiter.command'),
       lags: lastTroubleOf(untouched.samples, fork.at, this.criteria).lagAt !== null,
       isShortOfReplicas: untouched.wholeAfterMs !== 0,
+      isRepairing: untouched.isRepairing,
     };
   }
 
@@ -83,6 +92,25 @@ export class TriesJudge {
     };
   }
 
+  /** True if a try with these commands could outrank `rival`, given the figures that its run has reached `soFar`. */
+  canBeat(rival: JudgedTry, commands: Commands, soFar: BestCase = {}): boolean {
+    const { world } = this.fork.start.run;
+    const repair = commands.every((each) => isAboutTiCdc(each, world)) && {
+      wholeAfterMs: this.untouched.wholeAfterMs,
+    };
+    return canBeBeaten(rival, forceOf(commands), this.electionMs, { ...repair, ...soFar });
+  }
+
+  /** False once a try's trouble or outage has lasted so long that it cannot outrank doing nothing, however its run goes on. */
+  canBeatWaiting(commands: Commands, { run, meter, health }: RecordedRun): boolean {
+    const { at } = this.fork;
+    const { lagAt, serviceAt } = lastTroubleOf(health.samples, at, this.criteria);
+    return this.canBeat(this.nothing, commands, {
+      recoveredAfterMs: (Math.max(lagAt ?? at, serviceAt ?? at) - at) / US_PER_MS,
+      withoutServiceMs: computeFigures(meter.stretch(run, at, run.world.now)).withoutServiceMs ?? 0,
+    });
+  }
+
   /** True if a try is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
   repeatsWaiting({ health: { samples } }: RecordedRun): boolean {
     const { at } = this.fork;
@@ -101,9 +129,8 @@ export class TriesJudge {
     tied: ReadonlySet<JudgedTry>,
     search: SearchCounts | null,
   ): TriesReport {
-    const { fork, until, criteria, electionMs } = this;
+    const { fork, until, criteria, electionMs, nothing } = this;
     const { order, best } = rankTries(played, electionMs, (each) => tied.has(each));
-    const nothing = must(played[0], 'doing nothing');
     const first = order.find(({ barred }) => barred === null) ?? nothing;
     const isRepair =
       nothing.wholeAfterMs !== 0 &&
@@ -201,4 +228,11 @@ function causesOf(waits: readonly WaiterWithCause[]): WaitStatement[] {
 function distinct(waits: readonly WaiterWithCause[]): WaiterWithCause[] {
   const keyOf = ({ cause: { fault, says } }: WaiterWithCause) => fault ?? says.slice(0, 2).join();
   return [...Map.groupBy(waits, keyOf).values()].flatMap((same) => same.slice(0, 1));
+}
+
+/** True if a command acts only on captures or changefeeds. Such a command cannot give a Region its replicas back. */
+function isAboutTiCdc(command: ScenarioCommand, world: World): boolean {
+  if (command.do in CHANGEFEED_ACTIONS || command.do === 'resignOwner') return true;
+  const process = 'process' in command ? command.process : undefined;
+  return process !== undefined && world.hasProcess(process) && world.process(process).kind === 'capture';
 }

@@ -33,6 +33,8 @@ export interface PlayedTry extends Pick<
   readonly broken: TriesReport['broken'];
   /** Why PD, at the end of the try, cannot replace missing replicas or empty a deleted store; null if PD is not stuck. */
   readonly repairObstacle: TriesReport['repairObstacle'];
+  /** True if PD has replaced missing replicas during the try, or is at work on them at its end. */
+  readonly isRepairing: boolean;
   readonly end: EndState;
   /** All commands that the try's run refused, including the scenario's own. */
   readonly refusals: RecordedRun['run']['schedule']['refusals'];
@@ -66,6 +68,7 @@ export function playedTryOf(
   return {
     ...{ commands: own, waits: recorded.waits, broken: brokenIn(run), wholeAfterMs },
     needsAction: currentWaitsOf(outcome).some(({ cause }) => waitNeedsUserAction(cause)),
+    isRepairing: wholeAfterMs === null ? pd.hasWorkLeft(world.now) : wholeAfterMs > 0,
     repairObstacle:
       wholeAfterMs === null ? pd.obstacle(world.now) : (pd.stalled(world.now)[0]?.reason ?? null),
     ...{ outcome, hasTimedOut, failedWrites: failedWrites ?? 0, withoutServiceMs: withoutServiceMs ?? 0 },

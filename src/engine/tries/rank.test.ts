@@ -121,3 +121,15 @@ test('only a lead of up to two election timeouts may be luck', () => {
   const isLuck = (otherMs: number | null) => isWithinLuck(tried(1, 1_000), tried(0, otherMs), ELECTION_MS);
   expect([2_000, 3_000, 3_100, null].map(isLuck)).toEqual([true, true, false, false]);
 });
+
+test('a try that is still in trouble can beat waiting only by a shorter outage or a faster repair', () => {
+  const waiting = tried(0, 5_000, { withoutServiceMs: 2_000, wholeAfterMs: null });
+  const late = { recoveredAfterMs: 4_600, withoutServiceMs: 1_600, wholeAfterMs: null };
+  const cases = [{}, { recoveredAfterMs: 4_400 }, { withoutServiceMs: 1_400 }, { wholeAfterMs: 0 }];
+  expect(cases.map((each) => canBeBeaten(waiting, 'none', ELECTION_MS, { ...late, ...each }))).toEqual([
+    false,
+    true,
+    true,
+    true,
+  ]);
+});

@@ -199,10 +199,13 @@ export function gainsOver(each: Contender, rival: Contender, electionMs: number)
   return best === 1 && order[0] === each;
 }
 
-/** True if an ideal try that recovers at once, using `force`, would outrank `each`. If not, the search can skip such tries. */
-export function canBeBeaten(each: Contender, force: Force, electionMs: number): boolean {
+/** The best figures that a try can still reach. Each is 0 if it is left out. */
+export type BestCase = Partial<Pick<Contender, 'recoveredAfterMs' | 'wholeAfterMs' | 'withoutServiceMs'>>;
+
+/** True if an ideal try that uses `force` and reaches the figures `best` would outrank `each`. If not, the search can skip such tries. */
+export function canBeBeaten(each: Contender, force: Force, electionMs: number, best: BestCase = {}): boolean {
   const perfect: Contender = {
-    ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0 },
+    ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0, ...best },
     ...{ worstLagMs: each.worstLagMs, prices: [], remaining: [], barred: null, needsAction: false },
   };
   return gainsOver(perfect, each, electionMs);

@@ -1,4 +1,3 @@
-import { must } from '../../base/assert.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TRIES_MAX, type SearchCounts, type SearchScope } from '../../model/tries.ts';
@@ -46,7 +45,7 @@ class Search {
     private readonly given: readonly JudgedTry[],
   ) {
     const { fork, judge, until } = comparison;
-    this.nothing = must(given[0], 'doing nothing');
+    this.nothing = judge.nothing;
     this.electionMs = judge.electionMs;
     const isWorthIt = fork.isReached && canBeBeaten(this.nothing, 'none', this.electionMs);
     this.singles = (isWorthIt ? candidatesOf(fork.start.run) : []).filter((plan) =>
@@ -114,10 +113,10 @@ class Search {
     for (const plan of left) {
       const commands = this.commandsOf(plan);
       const isSettled = (each: JudgedTry | null) =>
-        each?.barred === null && !canBeBeaten(each, forceOf(commands), electionMs);
+        each?.barred === null && !comparison.judge.canBeat(each, commands);
       if (only !== undefined && [this.nothing, ...results.values()].some(isSettled)) continue;
-      const isPlayedWhole = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
-      const result = yield* isPlayedWhole ? comparison.play(commands) : comparison.playUnlessIdle(commands);
+      const mayActLate = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
+      const result = yield* comparison.playWhileHopeful(commands, mayActLate);
       const beatsParts = (each: JudgedTry) =>
         this.partsOf(plan).every((part) => gainsOver(each, part, electionMs));
       results.set(plan, result !== null && !result.isRefused && beatsParts(result) ? result : null);

@@ -18,10 +18,9 @@ import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf } from '../servers/stores.ts';
 import type { Candidate } from './candidates.ts';
-import { REPAIR } from './suspects.ts';
+import { REPAIR, REPAIR_RATE } from './suspects.ts';
 
 /** The factor by which a candidate remedy raises or lowers a setting. */
-
 const STEP_FACTOR = 8;
 
 /** For each limit, the root causes of waits that raising it is likely to relieve. */
@@ -29,9 +28,9 @@ const LIMIT_BEHIND: Partial<Record<StoreOption | PdOption, readonly string[]>> =
   'cdc.incremental-scan-speed-limit': ['cause.scan', 'cause.scan-queued'],
   'cdc.incremental-scan-concurrency': ['cause.scan-queued'],
   'cdc.sink-memory-quota': ['cause.congested'],
-  'server.snap-io-max-bytes-per-sec': [REPAIR],
-  'replica-schedule-limit': [REPAIR],
-  'store-limit': [REPAIR],
+  'server.snap-io-max-bytes-per-sec': [REPAIR_RATE],
+  'replica-schedule-limit': [REPAIR_RATE],
+  'store-limit': [REPAIR_RATE],
 };
 
 export function storeSettingCandidates({ world, scenario }: Run): Candidate[] {
@@ -77,7 +76,13 @@ function stepsOf(
   const step = (value: number, about: readonly string[]): Candidate[] =>
     value === now || value === original
       ? []
-      : [{ steps: [set(value)], about, ...(about.includes(REPAIR) && { isSlow: true }) }];
+      : [
+          {
+            steps: [set(value)],
+            about,
+            ...(about.some((each) => each === REPAIR || each === REPAIR_RATE) && { isSlow: true }),
+          },
+        ];
   return [
     ...(now === original ? [] : [{ steps: [set(original)], about: [], lifts: true } as const]),
     ...step(up, LIMIT_BEHIND[name] ?? []),

@@ -4,6 +4,8 @@ import type { World } from '../../sim/world.ts';
 
 /** The name in a list of suspects (see `suspectsOf`) for Regions that lack a replica. */
 export const REPAIR = 'repair';
+/** The name in a list of suspects for the limits on a repair that PD has begun. */
+export const REPAIR_RATE = 'repair-rate';
 
 /** The root causes which mean that a sink is too slow for its load. */
 export const BACKLOG = ['cause.backlog', 'cause.sink-too-slow'];
@@ -14,6 +16,7 @@ export interface Symptoms {
   readonly waits: readonly WaiterWithCause[];
   readonly lags: boolean;
   readonly isShortOfReplicas: boolean;
+  readonly isRepairing: boolean;
 }
 
 /**
@@ -21,7 +24,7 @@ export interface Symptoms {
  * its commands. The search for remedies starts with these.
  */
 export function suspectsOf(
-  { waits, lags, isShortOfReplicas }: Symptoms,
+  { waits, lags, isShortOfReplicas, isRepairing }: Symptoms,
   incident: readonly ScenarioCommand[],
   world: World,
 ): string[] {
@@ -34,7 +37,11 @@ export function suspectsOf(
   const waiting = waits.flatMap(({ what }) => (what[0] === 'waiter.changefeed' ? what[1] : []));
   const touched = incident.toReversed().flatMap(targetsOf);
   // A backlog that grows slowly raises the lag long before it counts as a wait.
-  const unnamed = [...(lags && waiting.length === 0 ? BACKLOG : []), ...(isShortOfReplicas ? [REPAIR] : [])];
+  const unnamed = [
+    ...(lags && waiting.length === 0 ? BACKLOG : []),
+    ...(isShortOfReplicas ? [REPAIR] : []),
+    ...(isRepairing ? [REPAIR_RATE] : []),
+  ];
   return [...new Set([...named, ...touched, ...waiting, ...unnamed])];
 }
 

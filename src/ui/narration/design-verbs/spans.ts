@@ -23,11 +23,15 @@ export function spanActionVerbs({
   ];
 }
 
-/** Returns the button that adds a capture, in the zone with the fewest live captures among the zones that have a store. */
+/** Returns the button that adds a capture, in the zone with the fewest live captures among those that have a store. A zone that is down comes last. */
 function addVerb(frame: Frame): ActionButtonVerb {
   const runningCapturesIn = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
-  const [zone] = zonesWithStores(frame).toSorted((a, b) => runningCapturesIn(a.id) - runningCapturesIn(b.id));
+  const isDown = (zone: string) =>
+    Number(frame.stores.every(({ az, health }) => az !== zone || health === 'down'));
+  const [zone] = zonesWithStores(frame).toSorted(
+    (a, b) => isDown(a.id) - isDown(b.id) || runningCapturesIn(a.id) - runningCapturesIn(b.id),
+  );
   if (zone === undefined || frame.captures.length >= LIMITS.captures)
     return disabledActionVerb('add-capture', say.story.verbs.why.captureLimit);
   return {
