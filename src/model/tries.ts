@@ -121,6 +121,8 @@ export interface IncidentHistory {
   readonly servedAgainMs: number | null;
   /** When lag, latency and throughput were back to normal. Equals `fromMs` if they were never abnormal. */
   readonly usualAgainMs: number | null;
+  /** True if all is normal when the run ends, but has not been so for long enough to count as a recovery. */
+  readonly isRecoveryUnconfirmed: boolean;
   readonly wholeAgainMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;

@@ -66,6 +66,33 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
   },
 );
 
+test('a write-up tells of missing replicas, and of a recovery that is too young to count', async () => {
+  const fault = ['--do', 'at=2s killAz az=az-2', '--at', '2.2s', '--try', 'resignOwner'];
+  const text = await printed('tries', ...QUIET, ...fault, '--until', '7s', '--write-up', 'html');
+  // Lag and writes are usual from 5.2 s on, and a recovery must last for 3 s.
+  expect(text).toContain('all looks usual after 5.0 s, but not yet for long enough to be sure.');
+  expect(text).toContain('After 5.0 s, Regions are still short of a replica.');
+  expect(text).toContain('The curves show: Lag.');
+  expect(text).not.toContain('still there');
+});
+
+test('the write-up of a run without writes does not vouch for them', async () => {
+  const fault = [
+    '--do',
+    'at=1s kill process=store-1',
+    '--at',
+    '1.2s',
+    '--until',
+    '6s',
+    '--try',
+    'resignOwner',
+  ];
+  const idle = ['a-store-dies', '--set', 'commands=[]', '--set', 'workload=[]'];
+  const text = await printed('tries', ...idle, ...fault, '--write-up', 'markdown');
+  expect(text).toContain('No client writes in this run');
+  expect(text).not.toContain('no write fails');
+});
+
 test('a name stays text in both formats', async () => {
   const name = '<img src=x> | [a](b) ```';
   const args = [

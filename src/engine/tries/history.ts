@@ -4,13 +4,14 @@ import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { IncidentHistory } from '../../model/tries.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
-import { recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
+import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf } from './curves.ts';
 import type { Fork } from './fork.ts';
 import type { PlayedTry } from './played-try.ts';
 import type { NoticedWait } from './recorded-run.ts';
 
 const CAUSES_MAX = 8;
+const SIMULTANEOUS_MAX = 3;
 
 const inMs = (us: number | null | undefined) => (typeof us === 'number' ? us / US_PER_MS : null);
 
@@ -32,6 +33,9 @@ export function historyOf(
   const earlierLags = new Map([...start.meter.changefeeds, ...start.meter.views]);
   const waits = [...start.waits, ...untouched.waits];
   const culprits = new Set(waits.flatMap(({ cause }) => (cause.fault === null ? [] : cause.who)));
+  const usualAgainAt = stoppedAtMs === null ? recoveredAt(samples, incidentAt, isAtRest, criteria) : null;
+  const { lagAt, serviceAt } = lastTroubleOf(samples, incidentAt, criteria);
+  const calmUs = (samples.at(-1)?.at ?? 0) - Math.max(lagAt ?? incidentAt, serviceAt ?? incidentAt);
   return {
     fromMs,
     servers: [...start.run.world.allProcesses()].map(({ id, zone, health }) => ({
@@ -43,7 +47,8 @@ export function historyOf(
       says: describeWait(wait),
     })),
     servedAgainMs: Number.isFinite(lastGapEndMs) ? lastGapEndMs : null,
-    usualAgainMs: stoppedAtMs === null ? inMs(recoveredAt(samples, incidentAt, isAtRest, criteria)) : null,
+    usualAgainMs: inMs(usualAgainAt),
+    isRecoveryUnconfirmed: usualAgainAt === null && calmUs >= criteria.electionUs,
     wholeAgainMs: wholeAfterMs ? at / US_PER_MS + wholeAfterMs : null,
     withoutServiceMs: service.withoutServiceMs,
     failedWrites: service.failed,
@@ -57,11 +62,17 @@ export function historyOf(
   };
 }
 
-/** Returns the first wait for each kind of waiter and cause, so that many Regions waiting for elections are listed once. */
+/**
+ * Returns the first waits of each kind, such as for an election, since the later ones repeat them. Waits for writes that begin at the same
+ * moment concern different Regions, so a few of those are kept.
+ */
 function firstOfEachKind(waits: readonly NoticedWait[]): NoticedWait[] {
   const known = waits.filter(
     ({ what, cause }) => what[0] !== 'waiter.command' && cause.says[0] !== 'cause.unknown',
   );
-  const kinds = Map.groupBy(known, ({ what, cause }) => `${what[0]} ${cause.says[0]}`);
-  return [...kinds.values()].flatMap((same) => same.slice(0, 1)).slice(0, CAUSES_MAX);
+  const kinds = Map.groupBy(known, ({ what, cause }) => `${what[0]} ${cause.says[0]} ${cause.end}`);
+  return [...kinds.values()].slice(0, CAUSES_MAX).flatMap((same) => {
+    const count = same[0]?.what[0] === 'waiter.changefeed' ? 1 : SIMULTANEOUS_MAX;
+    return same.filter(({ atMs }) => atMs === same[0]?.atMs).slice(0, count);
+  });
 }

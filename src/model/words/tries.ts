@@ -41,7 +41,10 @@ export const triesWordsEn = {
     `Raftide cannot tell what is usual for ${listed(subjects)}, which ${beFor(subjects)} in trouble even without the incident, and judges only the rest.`,
   stays: 'Nothing is amiss: all stays usual if nothing is done.',
   heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
-  lasts: (ms: number) => `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
+  lasts: (ms: number, isUnconfirmed: boolean) =>
+    isUnconfirmed
+      ? `If nothing is done, all looks usual after ${formatRoundedMs(ms)}, but not yet for long enough to be sure.`
+      : `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
   noneHelps: (ms: number) => `No try brings everything back to usual within ${formatRoundedMs(ms)}.`,
   noneFit: (ms: number) =>
     `No try that can be recommended brings everything back to usual within ${formatRoundedMs(ms)}.`,
@@ -77,6 +80,7 @@ export const triesWordsEn = {
     luck: (_system: string) => 'does not beat waiting in repeats',
   },
   onRealCluster: (name: string) => `“${name}” on a real cluster`,
+  plotted: { lag: 'Lag', latency: 'Slowest write', repair: 'Regions short of a replica' },
   runbook: runbookWordsEn,
   writeUp: writeUpWordsEn,
   isFree: 'The model shows no price.',
@@ -279,7 +283,7 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
     const cure = leaders.includes(untouched) ? [] : [words.speedsUp(nameOf(winner)), ...costsOf(verdict)];
     return [words.noWait, ...remains, ...cure];
   }
-  const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs)] : [];
+  const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs, report.history.isRecoveryUnconfirmed)] : [];
   const waiting = waitMs === null ? lasts : [words.heals(waitMs), ...remains];
   if (tries.length === 1 && (report.search?.inVain ?? 0) === 0) return waiting;
   if (winner.recoveredAfterMs === null) return noCureOf(verdict);

@@ -24,8 +24,13 @@ export const writeUpWordsEn = {
     remedies: 'Remedies',
     limits: 'The limits of the model',
   },
-  service: (withoutMs: number, failed: number) =>
-    `${withoutMs === 0 ? 'All keys keep their service' : `Some keys have no service for ${formatRoundedMs(withoutMs)}`}, and ${failed === 0 ? 'no write fails' : `${countWithNoun(failed, 'write')} ${failed === 1 ? 'fails' : 'fail'}`}.`,
+  service: (withoutMs: number, failed: number) => {
+    const failures = `${failed === 0 ? 'no write' : countWithNoun(failed, 'write')} ${failed > 1 ? 'fail' : 'fails'}`;
+    if (withoutMs > 0) return `Some keys have no service for ${formatRoundedMs(withoutMs)}, and ${failures}.`;
+    return failed === 0 ? 'All keys keep their service, and no write fails.' : `${failures}.`;
+  },
+  noWrites: 'No client writes in this run, so it says nothing about the service of writes.',
+  staysShort: (ms: number) => `After ${formatRoundedMs(ms)}, Regions are still short of a replica.`,
   timesCount: 'All times count from the first fault.',
   cluster: (counts: ClusterCounts) =>
     [
@@ -43,10 +48,12 @@ export const writeUpWordsEn = {
   wholeAgain: 'All Regions have their replicas again.',
   usualAgain: 'All is usual again.',
   endsInTrouble: 'The simulation ends, and the trouble is still there.',
+  endsUnconfirmed: 'The simulation ends too soon to tell whether the recovery lasts.',
   impactHeads: (beforeMs: number, afterMs: number) => [
     `From ${formatRoundedMs(beforeMs)} before the fault to ${formatRoundedMs(afterMs)} after it`,
     'Worst',
   ],
+  curves: (plotted: string) => `The curves show: ${plotted}.`,
   slowestWrite: 'Latency of writes',
   lagOf: (id: string) => `Lag of ${id}`,
   remediesBegin: (ms: number) =>

@@ -5,7 +5,13 @@ export type Block =
   | { readonly is: 'list'; readonly items: readonly string[] }
   | { readonly is: 'link'; readonly text: string; readonly url: string }
   | { readonly is: 'zones'; readonly zones: readonly ZoneBox[] }
-  | { readonly is: 'table'; readonly heads: readonly string[]; readonly rows: readonly TableRow[] };
+  | {
+      readonly is: 'table';
+      readonly heads: readonly string[];
+      readonly rows: readonly TableRow[];
+      /** Says what the rows' sparklines show, where their names do not. */
+      readonly curves?: string;
+    };
 
 export interface ZoneBox {
   readonly name: string;

@@ -7,6 +7,7 @@ const STYLES = {
   title: 'font-size:26px;line-height:1.2',
   code: 'font-size:12px;white-space:pre-wrap;overflow-wrap:anywhere;background:#f4f6f8;padding:10px',
   cell: 'padding:4px 12px 4px 0;border-bottom:1px solid #ccc;text-align:left;vertical-align:top',
+  caption: 'caption-side:bottom;padding-top:4px;text-align:left;font-size:13px',
   zone: 'flex:1 1 150px;border:1px solid #ccc;border-radius:8px;padding:6px 8px',
   server: 'display:inline-block;margin:3px 4px 0 0;padding:0 6px;border-radius:4px;font-size:13px',
 };
@@ -48,8 +49,9 @@ function htmlOf(block: Block): string {
     case 'table': {
       const heads = block.heads.map((head) => element('th', head, STYLES.cell)).join('');
       const minWidth = block.heads.length > NARROW_COLUMNS ? ';min-width:640px' : '';
+      const caption = block.curves === undefined ? '' : element('caption', block.curves, STYLES.caption);
       const table = `<table style="border-collapse:collapse;width:100%;font-size:14px${minWidth}">`;
-      return `<div style="overflow-x:auto">${table}<tr>${heads}</tr>\n${block.rows.map(rowOf).join('\n')}</table></div>`;
+      return `<div style="overflow-x:auto">${table}${caption}<tr>${heads}</tr>\n${block.rows.map(rowOf).join('\n')}</table></div>`;
     }
   }
 }

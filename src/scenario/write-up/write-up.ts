@@ -63,13 +63,20 @@ function titleOf({ scenario, toggled, report, words, nameOfCommand }: WriteUpSou
   return parts.length === 0 ? words.writeUp.noIncident : words.writeUp.title(words.shortList(parts));
 }
 
-function summaryOf({ report: { history, untilMs }, words }: WriteUpSource): string {
-  const { fromMs, usualAgainMs, withoutServiceMs, failedWrites } = history;
-  const course = usualAgainMs === null ? words.lasts(untilMs - fromMs) : words.heals(usualAgainMs - fromMs);
+function summaryOf({ report: { history, untilMs, tries }, words }: WriteUpSource): string {
+  const { fromMs, usualAgainMs, withoutServiceMs, failedWrites, writes } = history;
+  const { writeUp } = words;
+  const course =
+    usualAgainMs === null
+      ? words.lasts(untilMs - fromMs, history.isRecoveryUnconfirmed)
+      : words.heals(usualAgainMs - fromMs);
+  const staysShort = tries.some(({ index, wholeAfterMs }) => index === 0 && wholeAfterMs === null);
+  const hasWrites = writes.worstMs !== null || failedWrites > 0;
   return words.sentences([
     usualAgainMs === fromMs ? words.noWait : course,
-    words.writeUp.service(withoutServiceMs, failedWrites),
-    words.writeUp.timesCount,
+    hasWrites ? writeUp.service(withoutServiceMs, failedWrites) : writeUp.noWrites,
+    ...(staysShort ? [writeUp.staysShort(untilMs - fromMs)] : []),
+    writeUp.timesCount,
   ]);
 }
 
@@ -101,7 +108,7 @@ function isChangefeedOf({ cluster, commands }: ScenarioDoc, id: string): boolean
 }
 
 function timelineOf({ scenario, report, words: { writeUp }, tell, nameOfCommand }: WriteUpSource): Block {
-  const { fromMs, causes, servedAgainMs, usualAgainMs, wholeAgainMs } = report.history;
+  const { fromMs, causes, servedAgainMs, usualAgainMs, wholeAgainMs, isRecoveryUnconfirmed } = report.history;
   const commands = scenario.commands
     .filter((each) => !isContinueRunCommand(each) && !isTestWrite(each, scenario.commands))
     .map((each) => [each.at / US_PER_MS, nameOfCommand(each)] as const)
@@ -114,7 +121,7 @@ function timelineOf({ scenario, report, words: { writeUp }, tell, nameOfCommand 
     [servedAgainMs, writeUp.servedAgain],
     [wholeAgainMs, writeUp.wholeAgain],
     usualAgainMs === null
-      ? [report.untilMs, writeUp.endsInTrouble]
+      ? [report.untilMs, isRecoveryUnconfirmed ? writeUp.endsUnconfirmed : writeUp.endsInTrouble]
       : [usualAgainMs > fromMs ? usualAgainMs : null, writeUp.usualAgain],
   ];
   const rows = events
@@ -182,7 +189,12 @@ function remediesOf(source: WriteUpSource): Block[] {
   ];
   return [
     { is: 'paragraph', text: describeTries(report, nameOfTry, { ...words, costs }, tell) },
-    { is: 'table', heads: columnsOfTries(report, words), rows },
+    {
+      is: 'table',
+      heads: columnsOfTries(report, words),
+      rows,
+      curves: words.writeUp.curves(words.plotted[report.plotted]),
+    },
     { is: 'paragraph', text: words.sentences(notes) },
     ...tries.flatMap((each): Block[] => {
       const runbook = each.isRefused ? null : runbookOf(each.commands, scenario, words.runbook);

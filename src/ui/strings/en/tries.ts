@@ -7,7 +7,6 @@ export const triesEn = {
     'Act on the cluster, then go back and try another action. They are ranked here, beside doing nothing.',
   next: (at: string) => `Act again at ${at} to add a try.`,
   then: (names: readonly string[]) => names.join(', then '),
-  plotted: { lag: 'Lag', latency: 'Slowest write', repair: 'Regions short of a replica' },
   at: (action: string, time: string) => `${action} at ${time}`,
   incident: {
     explained: 'Usual is what the same run does without the incident. Routine commands happen there too.',

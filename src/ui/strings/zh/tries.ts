@@ -22,7 +22,8 @@ export const triesZh: TriesStrings = {
     `即使没有这起事故，${subjects.join('、')} 也有问题。Raftide 无法判断它怎样才算正常，只评判其余部分。`,
   stays: '没有异常：什么也不做，一切照常。',
   heals: (ms) => `若什么也不做，${usualAfter(ms)}。`,
-  lasts: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后问题仍在。`,
+  lasts: (ms, isUnconfirmed) =>
+    `若什么也不做，${formatRoundedMs(ms)} 后${isUnconfirmed ? '看似正常，但持续时间还不足以确认' : '问题仍在'}。`,
   noneHelps: (ms) => `没有哪次尝试能在 ${formatRoundedMs(ms)} 内让一切恢复正常。`,
   inPart: (name) => `${name}有部分效果。`,
   waitingWins: (ms) => `等待最好：无需干预，${usualAfter(ms)}。`,

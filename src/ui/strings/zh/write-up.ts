@@ -12,8 +12,13 @@ export const writeUpZh: WriteUpWords = {
     remedies: '处理办法',
     limits: '模型的局限',
   },
-  service: (withoutMs, failed) =>
-    `${withoutMs === 0 ? '所有 key 始终可用' : `部分 key 不可用 ${formatRoundedMs(withoutMs)}`}，${failed === 0 ? '没有写入失败' : `${failed} 次写入失败`}。`,
+  service: (withoutMs, failed) => {
+    const failures = failed === 0 ? '没有写入失败' : `${failed} 次写入失败`;
+    if (withoutMs > 0) return `部分 key 不可用 ${formatRoundedMs(withoutMs)}，${failures}。`;
+    return failed === 0 ? `所有 key 始终可用，${failures}。` : `${failures}。`;
+  },
+  noWrites: '这次运行中没有客户端写入，因此无法判断写入是否可用。',
+  staysShort: (ms) => `${formatRoundedMs(ms)} 后仍有 Region 缺少副本。`,
   timesCount: '所有时间都从第一个故障算起。',
   cluster: (counts) =>
     [
@@ -30,10 +35,12 @@ export const writeUpZh: WriteUpWords = {
   wholeAgain: '所有 Region 补齐副本。',
   usualAgain: '一切恢复正常。',
   endsInTrouble: '模拟结束，问题仍然存在。',
+  endsUnconfirmed: '模拟结束得太早，无法判断恢复是否持久。',
   impactHeads: (beforeMs, afterMs) => [
     `从故障前 ${formatRoundedMs(beforeMs)} 到故障后 ${formatRoundedMs(afterMs)}`,
     '最差',
   ],
+  curves: (plotted) => `曲线表示：${plotted}。`,
   slowestWrite: '写入延迟',
   lagOf: (id) => `${id} 的同步延迟`,
   remediesBegin: (ms) =>
