@@ -17,7 +17,6 @@ import { upstreamRegions } from '../../src/ui/base/lookup.ts';
 import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
 import { makeTestBar, makeTestMark, makeTestRaceHistory } from '../../src/ui/breaking/testing.ts';
 import { layoutFlags } from '../../src/ui/builder/layout-flags.ts';
-import { statusNotesInFrame } from '../../src/ui/causes/status-notes.ts';
 import { recordingCanvas, TEST_PALETTE } from '../../src/ui/chart/testing.ts';
 import thumbnails from '../../src/ui/course/gallery/thumbnails.json?raw';
 import { readRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
@@ -39,7 +38,7 @@ import { readClientsAt } from '../../src/ui/reads/readers.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { layoutArrows } from '../../src/ui/stage/layout-arrows.ts';
 import { layoutLabels } from '../../src/ui/stage/layout-labels.ts';
-import { layoutStatusNotes } from '../../src/ui/stage/layout-notes.ts';
+import { layoutOverlays } from '../../src/ui/stage/layout-overlays.ts';
 import { layoutStage } from '../../src/ui/stage/layout.ts';
 import { PageContext } from '../../src/ui/state/context.ts';
 import type { Page } from '../../src/ui/state/page.ts';
@@ -136,7 +135,7 @@ function stageOf({ scenario, engine, frame }: ReturnType<typeof runOf>) {
     return [
       layout.bands.map((band, i) => layoutLabels(layout, band, i === 0)),
       layoutArrows(painter.messages, layout),
-      layoutStatusNotes(statusNotesInFrame(frame), layout, axis, (end) => end),
+      layoutOverlays({ ...scene, txns: drawn, state, frame, scenario, lit: new Set(), previewed: undefined }),
       layoutLockWaitArrows(pills, drawn.drawn, locks, { layout, axis }),
       layoutReadClients(readClientsAt(frame, journal, frame.at), { layout, axis }),
       frame.changefeeds.map(({ id }) => layoutSorter(engine.sorter(id, ''), size, axis, layout.header, true)),
@@ -232,7 +231,8 @@ test('the curves of a trade-off', async () => {
 /** The layouts that the tests above reach through another function, and those that take no size. */
 const NOT_CALLED_HERE = {
   layoutStage: 'layoutChart',
-  StagePainter: 'layOutChart placeDisruptionLabels',
+  StagePainter: 'layOutChart placeChartTexts placeDisruptionLabels',
+  layoutOverlays: 'layoutStatusNotes',
   drawPicture:
     'layoutCommitHistories layoutDdlBarriers layoutMaxTsTag layoutReplicationRoutes layoutSink layoutSpans',
   layoutFlow: 'placeColumns',

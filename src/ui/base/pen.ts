@@ -1,5 +1,4 @@
 import type { Palette } from '../theme/palette.ts';
-import { roundRect } from './canvas.ts';
 import type { CanvasContext } from './canvas.ts';
 import type { Point } from './geometry.ts';
 import { cssFont, fitTextToWidth, textWidth } from './text-width.ts';
@@ -62,18 +61,6 @@ export function drawText(pen: CanvasPen, words: string, x: number, y: number, te
   }
   ctx.fillStyle = textStyle.colour;
   ctx.fillText(words, x, y);
-}
-
-/** Draws text on a filled pill whose right edge is at `right`. */
-export function drawPill(pen: CanvasPen, words: string, right: number, y: number): void {
-  const { ctx, colours, unit } = pen;
-  const textStyle = { colour: colours.onInk, weight: 600, align: 'right' } as const;
-  const h = Math.max(17, 22 * unit);
-  const w = penTextWidth(pen, words, textStyle) + h;
-  roundRect(ctx, { x: right - w, y: y - h / 2, w, h }, h);
-  ctx.fillStyle = colours.accent;
-  ctx.fill();
-  drawText(pen, words, right - h / 2, y, textStyle);
 }
 
 export function tracePath({ ctx }: CanvasPen, points: readonly Point[]): void {

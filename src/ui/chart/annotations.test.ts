@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { playheadValueShapes, eventMarkLayers, selectedRangeLayers } from './annotations.ts';
-import { TEST_TIME_AXIS, testPaintContext, plotLayersOfKind, ONE_SECOND_IN_US } from './testing.ts';
+import {
+  TEST_TIME_AXIS,
+  testPaintContext,
+  plotLayersOfKind,
+  ONE_SECOND_IN_US,
+  UPPER_PLOT_BOX,
+} from './testing.ts';
 import type { DeepPartial } from './testing.ts';
 import type { UiState } from '../state/store.ts';
 
@@ -45,18 +51,16 @@ test('a figure stands right of the playhead above its meaning, and left of it ne
     playheadValueShapes(
       testPaintContext({ now, layout: { isCompact } }),
       TEST_TIME_AXIS,
-      100,
-      '12',
-      'failed',
-      colour,
+      { box: UPPER_PLOT_BOX },
+      [{ y: 100, words: '12', captions: ['failed'], colour }],
     );
-  // The number is 23 px wide, and may extend 4 px beyond the axis.
-  expect(notesAt(4.72 * ONE_SECOND_IN_US, 'ink')).toMatchObject([
-    { words: '12', x: 480, y: 100, align: 'left', colour: 'ink' },
-    { words: 'failed', x: 480, y: 118, colour: 'ink2' },
+  // The number is 23 px wide.
+  expect(notesAt(4.68 * ONE_SECOND_IN_US, 'ink')).toMatchObject([
+    { words: '12', x: 476, y: 100, align: 'left', colour: 'ink' },
+    { words: 'failed', x: 476, y: 118, colour: 'ink2' },
   ]);
-  expect(notesAt(4.75 * ONE_SECOND_IN_US, 'accent')).toMatchObject([
-    { x: 467, align: 'right' },
+  expect(notesAt(4.7 * ONE_SECOND_IN_US, 'accent')).toMatchObject([
+    { x: 462, align: 'right' },
     { colour: 'accent' },
   ]);
   expect(notesAt(4 * ONE_SECOND_IN_US, 'ink', true)).toHaveLength(1);

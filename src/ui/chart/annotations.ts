@@ -1,5 +1,6 @@
 import { penTextWidth } from '../base/pen.ts';
-import type { PlotLayer, TimeAxis } from './chart.ts';
+import { stackRows } from '../base/place-labels.ts';
+import type { PlotLayer, TimeAxis, ValueAxis } from './chart.ts';
 import { text } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { xOfTime } from './time-scale.ts';
@@ -49,27 +50,39 @@ export function selectedRangeLayers({ state, colours }: PaintContext): PlotLayer
   return [{ is: 'band', ...range, colour: colours.water, opacity: 0.12 }, ...edgeLayers];
 }
 
-/** Returns a large number drawn beside the playhead, with its caption below unless the layout is compact. */
+/** A large number beside the playhead, ideally at `y`. */
+export interface PlayheadValue {
+  readonly y: number;
+  readonly words: string;
+  /** The alternative captions below the number, longest first. */
+  readonly captions: readonly string[];
+  readonly colour: string;
+}
+
+/** Stacks as many numbers beside the playhead as fit in a plot, in the given order from the top down. A compact layout has no captions. */
 export function playheadValueShapes(
   context: PaintContext,
   axis: TimeAxis,
-  y: number,
-  figure: string,
-  meaning: string,
-  colour: string,
+  { box, padding }: Pick<ValueAxis, 'box' | 'padding'>,
+  values: readonly PlayheadValue[],
 ): Shape[] {
   const { layout, colours, unit, now } = context;
   const x = xOfTime(axis, now);
-  const largeTextStyle = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
-  // While the timeline is dragged, the playhead can come so close to the right edge that the number must go on its left.
-  const fitsOnRight = x + 8 + penTextWidth(context, figure, largeTextStyle) <= axis.box.x + axis.box.w + 4;
-  const [left, align] = fitsOnRight ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
-  const first = text(figure, left, y, { ...largeTextStyle, align });
-  if (layout.isCompact) return [first];
-  const smallTextStyle = {
-    colour: colour === colours.accent ? colour : colours.ink2,
-    size: 12.5,
-    halo: colours.panel,
-  };
-  return [first, text(meaning, left, y + Math.max(14, 18 * unit), { ...smallTextStyle, align })];
+  const rowH = layout.isCompact ? 18 : Math.max(32, 42 * unit);
+  const shown = values.slice(0, Math.max(1, Math.floor(box.h / rowH)));
+  const rows = stackRows(shown, rowH, box.y + (padding?.top ?? 0) + rowH / 3, box.y + box.h - 0.7 * rowH);
+  return rows.flatMap(({ y, words, captions: [caption = '', ...shorter], colour }) => {
+    const style = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
+    // While the timeline is dragged, the playhead can come so close to the right edge that the number must go on its left.
+    const fitsOnRight = x + 8 + penTextWidth(context, words, style) <= axis.box.x + axis.box.w;
+    const [left, align] = fitsOnRight ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
+    const number = text(words, left, y, { ...style, align });
+    if (layout.isCompact) return [number];
+    const captionStyle = {
+      colour: colour === colours.accent ? colour : colours.ink2,
+      size: 12.5,
+      halo: colours.panel,
+    };
+    return [number, text(caption, left, y + Math.max(14, 18 * unit), { ...captionStyle, align, shorter })];
+  });
 }

@@ -3,7 +3,7 @@ import type { Point, Rect } from '../base/geometry.ts';
 import type { TextStyle, Stroke } from '../base/pen.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import type { Scale } from './scales.ts';
-import type { ShapeStyle, Shape } from './shapes.ts';
+import type { ShapeStyle, Shape, TextShape } from './shapes.ts';
 
 /** Vertically stacked plots on one time axis. The plots and the axis have the same left and right edges. */
 export interface Chart {
@@ -113,7 +113,7 @@ interface Level extends ShapeStyle, Stroke {
   readonly value: number;
 }
 
-interface Label extends ShapeStyle, TextStyle {
+interface Label extends ShapeStyle, TextStyle, Pick<TextShape, 'shorter'> {
   readonly is: 'label';
   readonly sample: Sample;
   /** The label's offset from its sample, in pixels. */

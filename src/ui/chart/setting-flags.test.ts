@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
-import type { Plot } from './chart.ts';
-import { withSettingFlags } from './setting-flags.ts';
+import { settingFlagShapes } from './setting-flags.ts';
 import { ONE_SECOND_IN_US, TEST_TIME_AXIS, testPaintContext } from './testing.ts';
 
 test('each change of a setting that has happened has a flag, and flags that would overlap are stacked', () => {
@@ -12,11 +11,10 @@ test('each change of a setting that has happened has a flag, and flags that woul
     { at: 4.5 * ONE_SECOND_IN_US, do: 'pdConfig', name: 'max-replicas', value: '5' },
   ] as const;
   const marks = commands.map(({ at }, command) => ({ at, command }));
-  const plot = { box: rect(0, 0, 500, 100), layers: [] as Plot['layers'] } as Plot;
-  const [flagged] = withSettingFlags(testPaintContext({ state: { commands, marks } }), TEST_TIME_AXIS, [
-    plot,
-  ]);
-  expect(flagged?.notes?.filter(({ is }) => is === 'text')).toMatchObject([
+  const context = testPaintContext({ state: { commands, marks } });
+  expect(
+    settingFlagShapes(context, TEST_TIME_AXIS, rect(0, 0, 500, 100)).filter(({ is }) => is === 'text'),
+  ).toMatchObject([
     { words: 'store-limit = 60', y: 90.5 },
     { words: 'min-ts-interval = 1s (store 2)', y: 75.5 },
   ]);
@@ -27,9 +25,8 @@ test('a name that is too long for the plot loses its first words', () => {
   const commands = [
     { at, do: 'storeConfig', name: 'cdc.incremental-scan-speed-limit', value: '1MB' },
   ] as const;
-  const plot = { box: rect(0, 0, 230, 100), layers: [] as Plot['layers'] } as Plot;
   const context = testPaintContext({ state: { commands, marks: [{ at, command: 0 }] } });
-  expect(withSettingFlags(context, TEST_TIME_AXIS, [plot])[0]?.notes?.at(-1)).toMatchObject({
+  expect(settingFlagShapes(context, TEST_TIME_AXIS, rect(0, 0, 230, 100)).at(-1)).toMatchObject({
     words: expect.stringMatching(/^….*limit = 1MB$/) as string,
   });
 });

@@ -33,6 +33,8 @@ interface Circles extends ShapeStyle {
 export interface TextShape extends ShapeStyle, TextStyle, Point {
   readonly is: 'text';
   readonly words: string;
+  /** Texts that the story's chart shows instead of `words` if those have no room, longest first. */
+  readonly shorter?: readonly string[];
 }
 
 /** A filled box that clips its shapes. */
@@ -43,7 +45,12 @@ export interface PanelShape extends ShapeStyle {
   readonly shapes: readonly Shape[];
 }
 
-export function text(words: string, x: number, y: number, textStyle: TextStyle): Shape {
+export function text(
+  words: string,
+  x: number,
+  y: number,
+  textStyle: TextStyle & Pick<TextShape, 'shorter'>,
+): TextShape {
   return { ...textStyle, is: 'text', words, x, y };
 }
 

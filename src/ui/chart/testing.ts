@@ -5,6 +5,7 @@ import { outcomeWith } from '../../model/testing.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { CanvasContext } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
+import { LabelPlacer } from '../base/place-labels.ts';
 import { testFrame } from '../base/testing.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
@@ -58,6 +59,7 @@ export function testPaintContext({
       changefeed: 'cf-1',
       isMarked: true,
       parts: [],
+      placer: new LabelPlacer(),
     },
     state: { ...(INITIAL_UI_STATE as object), ...state },
     frame: { ...testFrame(), ...frame },

@@ -1,7 +1,9 @@
+import { Fragment } from 'react';
 import { firstTrueKey } from '../base/first-true.ts';
 import { formatCount, secondsWithTenths } from '../strings/format.ts';
-import { clamp, rect } from '../base/geometry.ts';
+import { centre, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { LabelPlacer, slideInto } from '../base/place-labels.ts';
 import { say } from '../strings/index.ts';
 import type { DdlBarrier, TableLane, DdlBarrierPicture as Picture } from '../subjects/ddl-barrier.ts';
 import { Arrow, Box, SvgFigure, processTitle, Text, boldTextWidth } from './drawing.tsx';
@@ -105,9 +107,7 @@ export function DdlBarrierDiagram({ picture, area }: { picture: Picture; area: D
       <Jobs {...props} />
       {checkpointY !== null && <path d={`M${tide.x - (isWide ? 6 : 0)} ${checkpointY}H${area.w}`} />}
       <Gates {...props} />
-      {lanes.map((each, index) => (
-        <Pile key={index} lane={each} index={index} {...props} />
-      ))}
+      {area.hasLabels && <Tags {...props} />}
       {partitions !== null && <PartitionMessages partitions={partitions} box={foot} area={area} />}
       <Captures {...props} />
       {isWide && (
@@ -189,17 +189,7 @@ function Dots({
   ));
 }
 
-/**
- * A label that says how many rows of a lane are waiting, were lost or arrived early, or that the lane's replication is paused, failed or
- * idle.
- */
-function Pile({ lane, index, picture, layout, area }: Props & { lane: TableLane; index: number }) {
-  const box = layout.lane(index);
-  const text = pileWords(lane, index, picture);
-  const tone = lane.lost + lane.early > 0 ? 'accent' : 'hollow';
-  return text !== null && <Tag x={box.x + box.w / 2} y={box.y + 0.8 * area.em} {...{ text, tone, area }} />;
-}
-
+/** Says how many rows of a lane are waiting, were lost or arrived early, or that the lane's replication is paused, failed or idle. */
 function pileWords(
   { lost, early, waiting, resolvedMs, isLeftOut }: TableLane,
   index: number,
@@ -217,38 +207,72 @@ function pileWords(
   return resolvedMs === null ? say.pictures.spans.idle : null;
 }
 
-function Tag({
-  x,
-  y,
-  text,
-  tone,
-  area: { em, hasLabels },
-}: {
-  x: number;
-  y: number;
-  text: string;
-  tone: 'accent' | 'pale' | 'hollow';
-  area: DrawingArea;
-}) {
-  const w = boldTextWidth(text, 0.92 * em) + em;
-  const box = rect(x - w / 2, y - 0.68 * em, w, 1.36 * em);
-  return (
-    hasLabels && (
-      <>
-        {tone === 'pale' && <Box {...box} tone="hollow" round={6} />}
-        <Box {...box} tone={tone} round={6} />
-        <Text {...{ x, y }} align="middle" size={0.88} tone={tone === 'accent' ? 'on' : 'ink'} isBold>
-          {text}
-        </Text>
-      </>
-    )
+/**
+ * Draws the labels in the lanes that have room, the most important first: the lock, the gates by urgency, and the lanes' rows. An open gate
+ * is labelled only if no other gate in its lanes is.
+ */
+function Tags({ picture, layout, area: { em, w: areaW } }: Props) {
+  const { tide, yOf, lane, isWide } = layout;
+  const { jobs, gates, lanes, checkpointMs } = picture;
+  const words = say.pictures.gate;
+  const bounds = rect(0, tide.y - 0.4 * em, areaW, tide.h + 1.1 * em);
+  const placer = new LabelPlacer();
+  const tag = (text: string, x: number, ys: number[], tone: 'accent' | 'pale' | 'hollow') => {
+    const w = boldTextWidth(text, 0.92 * em) + em;
+    const boxesOf = () => ys.map((y) => slideInto(rect(x - w / 2, y - 0.68 * em, w, 1.36 * em), bounds));
+    const box = placer.place({ texts: [text], boxesOf, bounds })?.box;
+    return (
+      box && (
+        <Fragment key={placer.taken.length}>
+          {tone === 'pale' && <Box {...box} tone="hollow" round={6} />}
+          <Box {...box} tone={tone} round={6} />
+          <Text {...centre(box)} align="middle" size={0.88} tone={tone === 'accent' ? 'on' : 'ink'} isBold>
+            {text}
+          </Text>
+        </Fragment>
+      )
+    );
+  };
+  const below = (ageMs: number) => [Math.min(yOf(ageMs) + 0.85 * em, tide.y + tide.h - 0.3 * em)];
+  const urgencyOf = ({ is }: DdlBarrier) => STATES_BY_URGENCY.indexOf(is);
+  const ranked = gates.toSorted(
+    (a, b) => urgencyOf(a) - urgencyOf(b) || (a.ageMs - b.ageMs) * (a.is === 'open' ? 1 : -1),
   );
+  const sharesLane = (a: DdlBarrier, b: DdlBarrier) => a.barsAll || b.barsAll || a.lane === b.lane;
+  const lockX = (tide.x + layout.jobs.x) / 2;
+  return [
+    jobs.isLocked &&
+      tag(
+        isWide ? words.lockHolds : words.lock,
+        lockX,
+        below(jobs.resolvedMs ?? checkpointMs ?? 0),
+        'accent',
+      ),
+    ...ranked
+      .filter((gate) => gate.is !== 'open' || ranked.find((other) => sharesLane(gate, other)) === gate)
+      .map((gate) => {
+        const box = gateBoxOf(gate, picture, layout);
+        const tone = firstTrueKey(
+          { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
+          'accent',
+        );
+        return tag(labelOf(gate, box.w - 2 * em, em), centre(box).x, below(gate.ageMs), tone);
+      }),
+    ...lanes.map((each, index) => {
+      const text = pileWords(each, index, picture);
+      const ys = [0.8, 2.3, 3.8].map((lines) => tide.y + lines * em);
+      return (
+        text !== null &&
+        tag(text, centre(lane(index)).x, ys, each.lost + each.early > 0 ? 'accent' : 'hollow')
+      );
+    }),
+  ];
 }
 
 function Jobs(props: Props) {
   const { picture, layout, area } = props;
   const { resolvedMs, isLocked } = picture.jobs;
-  const { jobs: box, tide, cardH, yOf, isWide } = layout;
+  const { jobs: box, tide, cardH, yOf } = layout;
   const { em } = area;
   const words = say.pictures.gate;
   const y = yOf(resolvedMs ?? picture.checkpointMs ?? 0);
@@ -280,100 +304,52 @@ function Jobs(props: Props) {
             d={`M${x - 0.5 * em} ${y - 1.3 * em}v${-0.4 * em}a${0.5 * em} ${0.5 * em} 0 0 1 ${em} 0v${0.4 * em}`}
           />
           <Box {...rect(x - 0.85 * em, y - 1.35 * em, 1.7 * em, 1.35 * em)} tone="accent" round={3} />
-          <Tag
-            x={(tide.x + box.x) / 2}
-            y={y + 0.85 * em}
-            text={isWide ? words.lockHolds : words.lock}
-            tone="accent"
-            area={area}
-          />
         </>
       )}
     </>
   );
 }
 
-/**
- * Draws the schema changes as gates, with labels below them. Of overlapping labels the most important is kept; an open gate is labelled
- * only if no other gate in its lanes is.
- */
-function Gates({ picture: { gates, lanes }, layout, area }: Props) {
+/** Returns the lanes that a gate bars, as one box. */
+function gateBoxOf(gate: DdlBarrier, { lanes }: Picture, { lane, tide }: Layout): Rect {
+  const last = lane(lanes.length - 1);
+  return gate.barsAll ? { ...last, x: tide.x, w: last.x + last.w - tide.x } : lane(gate.lane);
+}
+
+/** Draws the schema changes as gates. */
+function Gates({ picture, layout, area: { em } }: Props) {
   const { lane, yOf, foot, tide } = layout;
-  const { em } = area;
-  const placedBarriers = gates.map((gate) => {
-    const laneBox = lane(gate.lane);
-    const last = lane(lanes.length - 1);
-    const box = gate.barsAll ? { ...laneBox, x: tide.x, w: last.x + last.w - tide.x } : laneBox;
-    const y = yOf(gate.ageMs);
-    return { gate, own: laneBox, box, y, labelY: Math.min(y + 0.85 * em, tide.y + tide.h - 0.3 * em) };
-  });
-  const labelledBarriers: typeof placedBarriers = [];
-  for (const each of placedBarriers.toSorted(
-    (a, b) =>
-      STATES_BY_URGENCY.indexOf(a.gate.is) - STATES_BY_URGENCY.indexOf(b.gate.is) ||
-      (a.gate.is === 'open' ? a.y - b.y : b.y - a.y),
-  ))
-    if (
-      !labelledBarriers.some(
-        ({ box, labelY }) =>
-          (each.gate.is === 'open' || Math.abs(labelY - each.labelY) < 1.4 * em) &&
-          box.x < each.box.x + each.box.w &&
-          each.box.x < box.x + box.w,
-      )
-    )
-      labelledBarriers.push(each);
-  return (
-    <>
-      {placedBarriers.map(({ gate: { is }, own, box, y }, i) => {
-        const bar = rect(box.x, y - 0.2 * em, box.w, 0.4 * em);
-        const postWidth = Math.min(1.6 * em, box.w / 6);
-        const x = own.x + own.w - 0.8 * em;
-        return (
-          <g key={i} data-gate={is}>
-            {is === 'open' || is === 'replayed' ? (
-              <>
-                <Box {...bar} w={postWidth} tone="ink" round={2} />
-                <Box {...bar} x={box.x + box.w - postWidth} w={postWidth} tone="ink" round={2} />
-              </>
-            ) : (
-              <Box {...bar} tone={is === 'skipped' ? 'pale' : 'accent'} round={2} />
-            )}
-            {(is === 'running' || is === 'twice') && (
-              <Arrow from={[x, y]} to={[x, foot.y - 2]} tone="accent" />
-            )}
-            {/* A rollback's arrow points down to older moments, and redo's points up. */}
-            {is === 'refused' && (
-              <Arrow
-                from={[own.x + own.w / 2, tide.y + 2 * em]}
-                to={[own.x + own.w / 2, y - 0.4 * em]}
-                tone="accent"
-              />
-            )}
-            {is === 'replayed' && (
-              <Arrow from={[own.x + own.w / 2, y]} to={[own.x + own.w / 2, tide.y + 2 * em]} tone="ink" />
-            )}
-            {is === 'twice' && <Arrow from={[x - em, y]} to={[x - em, foot.y - 2]} tone="accent" />}
-          </g>
-        );
-      })}
-      {labelledBarriers.map(({ gate, box, labelY }, i) => {
-        const text = labelOf(gate, box.w - 2 * em, em);
-        const halfTextWidth = boldTextWidth(text, em) / 2;
-        const tone = firstTrueKey(
-          { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
-          'accent',
-        );
-        return (
-          <Tag
-            key={i}
-            x={clamp(box.x + box.w / 2, halfTextWidth, area.w - halfTextWidth)}
-            y={labelY}
-            {...{ text, tone, area }}
+  return picture.gates.map((gate, i) => {
+    const [is, own, box, y] = [gate.is, lane(gate.lane), gateBoxOf(gate, picture, layout), yOf(gate.ageMs)];
+    const bar = rect(box.x, y - 0.2 * em, box.w, 0.4 * em);
+    const postWidth = Math.min(1.6 * em, box.w / 6);
+    const x = own.x + own.w - 0.8 * em;
+    return (
+      <g key={i} data-gate={is}>
+        {is === 'open' || is === 'replayed' ? (
+          <>
+            <Box {...bar} w={postWidth} tone="ink" round={2} />
+            <Box {...bar} x={box.x + box.w - postWidth} w={postWidth} tone="ink" round={2} />
+          </>
+        ) : (
+          <Box {...bar} tone={is === 'skipped' ? 'pale' : 'accent'} round={2} />
+        )}
+        {(is === 'running' || is === 'twice') && <Arrow from={[x, y]} to={[x, foot.y - 2]} tone="accent" />}
+        {/* A rollback's arrow points down to older moments, and redo's points up. */}
+        {is === 'refused' && (
+          <Arrow
+            from={[own.x + own.w / 2, tide.y + 2 * em]}
+            to={[own.x + own.w / 2, y - 0.4 * em]}
+            tone="accent"
           />
-        );
-      })}
-    </>
-  );
+        )}
+        {is === 'replayed' && (
+          <Arrow from={[own.x + own.w / 2, y]} to={[own.x + own.w / 2, tide.y + 2 * em]} tone="ink" />
+        )}
+        {is === 'twice' && <Arrow from={[x - em, y]} to={[x - em, foot.y - 2]} tone="accent" />}
+      </g>
+    );
+  });
 }
 
 const STATES_BY_URGENCY: readonly DdlBarrier['is'][] = [

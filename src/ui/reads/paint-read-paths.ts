@@ -6,7 +6,7 @@ import { zoneCutFault } from '../base/cut-zones.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { drawDot, truncateToWidth, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
+import { drawDot, truncateToWidth, stroke, tracePath } from '../base/pen.ts';
 import type { Stroke } from '../base/pen.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { StoreRowLayout } from '../stage/layout.ts';
@@ -31,6 +31,7 @@ export function paintReadPaths(context: PaintContext): void {
   const { frame, state, axis, now } = context;
   for (const clientLayout of layoutReadClients(readClientsAt(frame, state.journal, now), context)) {
     const { pill, reader } = clientLayout;
+    context.placer.taken.push(pill);
     const nearbyRegions = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
     const read = readToDraw(reader, nearbyRegions, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
     if (read !== undefined) new WayPainter(context, clientLayout, read).paint();
@@ -188,15 +189,15 @@ class WayPainter {
     if (width >= 6)
       for (let px = dotOffsetPx; px < shaftLength; px += 12)
         drawDot(context, pointAlong(px), 1.4, colours.panel);
-    const textStyle = { colour: colours.accent, weight: 600, size: 12.5 };
-    const x = this.pillX + 0.5 * width + 5;
-    const size = bytes(read.bytes);
-    if (
-      isCrossZone &&
-      read.bytes >= LARGE_BYTES &&
-      x + penTextWidth(context, size, textStyle) < placedClient.slot.x + placedClient.slot.w + 14
-    )
-      drawText(context, size, x, placedClient.wordsY - 4, textStyle);
+    if (!isCrossZone || read.bytes < LARGE_BYTES) return;
+    const x = this.pillX + 0.5 * width + 4;
+    context.labels.push({
+      kind: 'note',
+      texts: [bytes(read.bytes)],
+      style: { colour: colours.accent, weight: 600, size: 12.5 },
+      at: [{ x, y: placedClient.wordsY - 4 }],
+      bounds: { ...placedClient.zone, x, w: placedClient.slot.x + placedClient.slot.w + 14 - x },
+    });
   }
 
   /** Writes a label left of one of a read's arrows, shortened or omitted to fit the read client's share of the axis. */
@@ -210,15 +211,13 @@ class WayPainter {
     const textStyle = { colour, weight: 600, size: 12.5, align: 'right' } as const;
     const x = point.x - track * this.pitch - 8;
     const availableW = x - placedClient.slot.x;
-    const isLabelFitting = penTextWidth(context, words, textStyle) <= availableW;
-    if (isLabelFitting || availableW > 100)
-      drawText(
-        context,
-        isLabelFitting ? words : truncateToWidth(context, words, availableW, textStyle),
-        x,
-        point.y,
-        textStyle,
-      );
+    context.labels.push({
+      kind: 'figure',
+      texts: [availableW > 100 ? truncateToWidth(context, words, availableW, textStyle) : words],
+      style: textStyle,
+      at: [{ x, y: point.y }],
+      bounds: { x: placedClient.slot.x - 1, y: 0, w: availableW + 2, h: context.layout.height },
+    });
   }
 }
 

@@ -1,15 +1,7 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import {
-  drawDot,
-  withOpacity,
-  horizontalLine,
-  stroke,
-  verticalLine,
-  penTextWidth,
-  drawText,
-} from '../base/pen.ts';
+import { drawDot, withOpacity, horizontalLine, verticalLine, penTextWidth } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
@@ -19,7 +11,8 @@ import { xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { paintLineToRootCause } from '../tide/paint-cause-line.ts';
+import { nameLevels } from '../tide/level-names.ts';
+import { paintLineToRootCause, tideWithStripAbove } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
 import {
   requestedStalenessUs,
@@ -78,9 +71,8 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   );
   const stalenessUs = requestedStalenessUs(reader);
   if (stalenessUs !== null) paintStaleReads(context, box, reader, columns, yOf(stalenessUs), stalenessUs);
-  const tagBoxes: Rect[] = [];
   for (const start of causes.slice(0, CAUSE_LINES_MAX))
-    paintLineToRootCause(context, box, [start], start.hold, tagBoxes);
+    paintLineToRootCause(context, box, [start], start.hold);
   paintNames(context, box, reader, columns, stalenessUs === null ? null : yOf(stalenessUs));
 }
 
@@ -119,7 +111,14 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   drawHatching(ctx, boxBelow, 0, colours.hatch);
   horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
   const textStyle = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
-  if (boxBelow.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, textStyle);
+  const at = [{ x: box.x + box.w - 24, y: y + 11 }];
+  context.labels.push({
+    kind: 'note',
+    texts: [say.reads.tide.collected],
+    style: textStyle,
+    at,
+    bounds: boxBelow,
+  });
 }
 
 /** Paints a dot for each acknowledged write in the journal that a stuck safe ts does not cover, unless the dot would touch the safe ts line. */
@@ -138,7 +137,10 @@ function paintUnvouched(
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
     const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    drawDot(context, point, Math.max(1.8, 2.4 * unit), null, colours.deep);
+    context.dots.push({
+      ...point,
+      paint: () => drawDot(context, point, Math.max(1.8, 2.4 * unit), null, colours.deep),
+    });
   }
 }
 
@@ -176,7 +178,8 @@ function paintStaleReads(
   const wordsY = y - Math.max(12, 16 * unit);
   if (askedUs <= ageUs)
     writeIn(context, column, words.above, wordsY, { ...textStyle, colour: colours.accent });
-  else if (leftUs !== null) paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
+  else if (leftUs !== null)
+    paintTimeLeft(context, tideWithStripAbove(context, box), column, safeY, y, leftUs);
   else if (reader.state === 'answered' && reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
     writeIn(context, column, words.under, wordsY, { ...textStyle, colour: colours.deep });
 }
@@ -184,14 +187,14 @@ function paintStaleReads(
 /** Paints how long stale reads will keep working while a safe ts is stuck. */
 function paintTimeLeft(
   context: PaintContext,
-  x: number,
+  bounds: Rect,
+  column: Pick<Rect, 'x' | 'w'>,
   top: number,
   bottom: number,
   leftUs: number,
-  room: number,
 ): void {
   const { ink: colour } = context.colours;
-  const h = bottom - top;
+  const [x, h] = [column.x + 14, bottom - top];
   if (h >= 20) {
     verticalLine(context, x, top + 4, bottom - 4, { colour, width: 1.3 });
     paintArrowhead(context, x, top + 2, 3, colour, -1);
@@ -202,9 +205,11 @@ function paintTimeLeft(
   const remainingText = secondsWithTenths(leftUs);
   const figureW = penTextWidth(context, remainingText, largeTextStyle);
   const { left } = say.reads.tide;
-  drawText(context, remainingText, x + 9, y, largeTextStyle);
-  if (figureW + 6 + penTextWidth(context, left, { colour }) < room)
-    drawText(context, left, x + 15 + figureW, y + 1, { colour });
+  const rest = { ...bounds, x: x + 14 + figureW, w: column.w - 35 - figureW };
+  context.labels.push(
+    { kind: 'wait', texts: [remainingText], style: largeTextStyle, at: [{ x: x + 9, y }], bounds },
+    { kind: 'wait', texts: [left], style: { colour }, at: [{ x: rest.x, y: y + 1 }], bounds: rest },
+  );
 }
 
 function writeIn(
@@ -214,11 +219,17 @@ function writeIn(
   y: number,
   textStyle: TextStyle,
 ): void {
-  if (penTextWidth(context, words, textStyle) < w - 8)
-    drawText(context, words, x + w / 2, y, { ...textStyle, align: 'center' });
+  const bounds = { x: x + 3, w: w - 6, y: 0, h: context.layout.height };
+  context.labels.push({
+    kind: 'wait',
+    texts: [words],
+    style: textStyle,
+    at: [{ x: x + w / 2, y, align: 'center' }],
+    bounds,
+  });
 }
 
-/** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin, in order and without overlap. */
+/** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin. */
 function paintNames(
   context: PaintContext,
   box: Rect,
@@ -226,8 +237,7 @@ function paintNames(
   columns: readonly Levels[],
   askedY: number | null,
 ): void {
-  const { colours, layout, frame, unit } = context;
-  const { isCompact } = layout;
+  const { colours, layout, frame } = context;
   const words = say.reads.tide;
   const [first] = columns;
   const names = [
@@ -247,23 +257,9 @@ function paintNames(
       ? []
       : [{ name: words.staleReads, means: words.staleMeans, colour: colours[reader.colour], at: askedY }]),
   ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
-  const lineH = Math.max(13, 17 * unit);
-  const hasMeanings = !isCompact && box.h > names.length * (2 * lineH + 6);
-  const blockH = hasMeanings ? 2 * lineH + 6 : lineH + 3;
-  const left = isCompact ? 4 : 12 * unit;
-  let aboveY = box.y + 6 - blockH;
-  for (const [i, { name, means, colour, at }] of names.entries()) {
-    const y = clamp(at ?? 0, aboveY + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
-    const textStyle = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    aboveY = y;
-    drawText(context, name, left, y, textStyle);
-    if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
-    if (at === null || isCompact) continue;
-    const leader = [
-      { x: left + penTextWidth(context, name, textStyle) + 10, y },
-      { x: box.x - 22, y },
-      { x: box.x - 4, y: at },
-    ];
-    withOpacity(context, 0.55, () => stroke(context, leader, { colour }));
-  }
+  nameLevels(
+    context,
+    box,
+    names.map((each) => ({ ...each, y: each.at ?? 0, note: layout.isCompact ? '' : each.means })),
+  );
 }

@@ -2,7 +2,6 @@ import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { readOutageThresholdUs } from '../../model/read-rows.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
@@ -226,7 +225,7 @@ function latencyLabel(
   values: ValueAxis,
   readers: readonly ShownReadClient[],
 ): Shape[] {
-  const { colours, layout, unit, now } = context;
+  const { colours, layout, now } = context;
   const { box } = values;
   const words = say.reads;
   const unansweredReaders = readers.filter(isReadClientUnanswered);
@@ -238,8 +237,8 @@ function latencyLabel(
       : [
           {
             y: box.y,
-            figure: secondsWithTenths(waitUs),
-            means: words.state[isFailing ? 'failing' : 'silent'],
+            words: secondsWithTenths(waitUs),
+            captions: [words.state[isFailing ? 'failing' : 'silent']],
             colour: colours.bad,
           },
         ]),
@@ -248,9 +247,9 @@ function latencyLabel(
       const latencyUs = readLatencyUs(reader.typical);
       return [
         {
-          y: yOfValue(values, latencyUs),
-          figure: briefDuration(latencyUs),
-          means: readPolicyName(reader, true),
+          y: yOfValue(values, latencyUs) - 4,
+          words: briefDuration(latencyUs),
+          captions: [readPolicyName(reader, true)],
           colour: colours[reader.colour],
         },
       ];
@@ -263,17 +262,7 @@ function latencyLabel(
       ? []
       : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, textStyle)];
   }
-  const rowH = layout.isCompact ? 16 : Math.max(32, 42 * unit);
-  const shownFigures = valueLabels.slice(0, Math.max(1, Math.floor(box.h / rowH)));
-  let previousLabelY = box.y + 0.4 * rowH - rowH;
-  return shownFigures.flatMap(({ y, figure, means, colour }, i) => {
-    previousLabelY = clamp(
-      y - 4,
-      previousLabelY + rowH,
-      box.y + box.h - (shownFigures.length - i - 0.35) * rowH,
-    );
-    return playheadValueShapes(context, axis, previousLabelY, figure, means, colour);
-  });
+  return playheadValueShapes(context, axis, values, valueLabels);
 }
 
 /** Plots the age of the safe ts in a read client's zone, with age increasing downwards as in the resolved-ts view (tide). */
@@ -307,8 +296,10 @@ function agePlot(
     },
   );
   const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOfValue(values, ageUs);
-  const figureY = clamp(y - 24 * unit, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
   const missingText = replica === undefined ? words.tide.noReplica : words.tide.none;
+  const figure = Number.isNaN(ageUs)
+    ? { words: '–', captions: [missingText], colour: colours.ink2 }
+    : { words: secondsWithTenths(ageUs), captions: [words.chart.behind], colour: colours.deep };
   return {
     ...values,
     hasPanel: true,
@@ -343,19 +334,7 @@ function agePlot(
         ? []
         : [{ is: 'dots', samples: samples.slice(-1), radius: 4, colour: colours.deep } as const]),
     ],
-    notes: [
-      title,
-      ...(Number.isNaN(ageUs)
-        ? playheadValueShapes(context, axis, figureY, '–', missingText, colours.ink2)
-        : playheadValueShapes(
-            context,
-            axis,
-            figureY,
-            secondsWithTenths(ageUs),
-            words.chart.behind,
-            colours.deep,
-          )),
-    ],
+    notes: [title, ...playheadValueShapes(context, axis, values, [{ ...figure, y: y - 24 * unit }])],
   };
 }
 

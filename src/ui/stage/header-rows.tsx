@@ -8,7 +8,7 @@ import { clamp, rect } from '../base/geometry.ts';
 import { regionsFrozenByMerge, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingWritesIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { shiftsToAvoidLabelOverlap } from './header-labels.ts';
+import { LabelPlacer, slideInto } from '../base/place-labels.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
@@ -130,9 +130,18 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
       keysW,
     };
   });
-  const rankedHeaders = columnHeaders.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
-  const shifts = shiftsToAvoidLabelOverlap(rankedHeaders);
-  return columnHeaders.map((head) => ({ ...head, shift: shifts[rankedHeaders.indexOf(head)] ?? null }));
+  const placer = new LabelPlacer();
+  const shifts = new Map<number, number>();
+  for (const { id, x, w, isNamed } of columnHeaders
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank)) {
+    // The number of a Region that the sentence names moves by up to half its width rather than be left out.
+    const boxesOf = () =>
+      (isNamed ? [0, 1, -1, 2, -2] : [0]).map((by) => rect(x - w / 2 + (by * w) / 4, 0, w, 1));
+    const box = placer.place({ texts: [`${id}`], boxesOf, bounds: rect(x - w, 0, 2 * w, 1) })?.box;
+    if (box !== undefined) shifts.set(id, Math.round(box.x + w / 2 - x));
+  }
+  return columnHeaders.map((head) => ({ ...head, shift: shifts.get(head.id) ?? null }));
 }
 
 type RegionHead = ReturnType<typeof headsOf>[number];
@@ -226,8 +235,24 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
   const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
-  const boxAt = (x: number, w: number) =>
-    rect(clamp(x - w / 2, client.x, client.x + client.w - w), client.y + 1, w, client.h - 5);
+  const placer = new LabelPlacer();
+  const pillAt = (label: string, x: number, w: number, isWrite = false) => {
+    const boxesOf = () => [slideInto(rect(x - w / 2, client.y + 1, w, client.h - 5), client)];
+    const box = placer.place({ texts: [label], boxesOf, bounds: client })?.box;
+    return (
+      box && (
+        <span
+          key={`${isWrite || x}`}
+          className="stage-pill"
+          data-lit=""
+          data-write={isWrite ? '' : undefined}
+          style={rectStyle(box)}
+        >
+          {label}
+        </span>
+      )
+    );
+  };
   const words = say.story.stage;
   const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
   const waitingW = widthOf(waitWords(10));
@@ -248,42 +273,18 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
     else groups.push({ x, count: 1 });
   }
   const { followed } = narrative;
-  const labelledWrite =
-    followed !== null && followed.write.at <= cursor
-      ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
-      : undefined;
-  const text =
-    labelledWrite === undefined
-      ? ''
-      : words.write(
-          labelledWrite.op,
-          isCompact ? '' : shortKey(labelledWrite.key),
-          labelledWrite.ts === TS_ZERO ? '' : shortTs(labelledWrite.ts),
-        );
-  const box = labelledWrite === undefined ? null : boxAt(xOfWrite(labelledWrite, axis), widthOf(text));
-  const frozenColumns = regionsFrozenByMerge(frame)
+  const waits = groups.map(({ x, count }) => pillAt(waitWords(count), x, waitingW));
+  if (followed !== null && followed.write.at <= cursor) {
+    const { write, stampedAt, ts } = followed;
+    const stamp = stampedAt <= cursor && ts !== TS_ZERO ? shortTs(ts) : '';
+    const text = words.write(write.op, isCompact ? '' : shortKey(write.key), stamp);
+    return [...waits, pillAt(text, xOfWrite(write, axis), widthOf(text), true)];
+  }
+  if (waits.length > 0) return waits;
+  return regionsFrozenByMerge(frame)
     .flatMap((region) => axis.columnOf(region) ?? [])
-    .filter(({ w }) => groups.length === 0 && box === null && w >= widthOf(words.takesNoWrites));
-  return (
-    <>
-      {frozenColumns.map(({ x, w }) => (
-        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x + w / 2, w - 6))}>
-          {words.takesNoWrites}
-        </span>
-      ))}
-      {groups.map(({ x, count }) => (
-        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x, waitingW))}>
-          {waitWords(count)}
-        </span>
-      ))}
-      {box !== null &&
-        groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2 + 6) && (
-          <span className="stage-pill" data-write="" data-lit="" style={rectStyle(box)}>
-            {text}
-          </span>
-        )}
-    </>
-  );
+    .filter(({ w }) => w >= widthOf(words.takesNoWrites))
+    .map(({ x, w }) => pillAt(words.takesNoWrites, x + w / 2, w - 6));
 }
 
 function PdRow({ layout, frame, lit }: StageRowProps) {

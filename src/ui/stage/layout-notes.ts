@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { clamp, overlaps, rect } from '../base/geometry.ts';
+import { inflateRect, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { LabelPlacer, slideInto } from '../base/place-labels.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { noteTextWithLocation, type StatusNote } from '../causes/status-notes.ts';
 import type { KeyAxis } from './key-axis.ts';
@@ -10,6 +11,8 @@ import type { StoreRowLayout, StageLayout } from './layout.ts';
 const PILL_LEAST_PX = 14;
 const ICON_PX = 13;
 const SEARCH_STEP_PX = 12;
+/** The space that a note keeps free at each side. */
+const MARGIN_PX = 2;
 
 export interface PlacedStatusNote {
   readonly note: StatusNote;
@@ -51,7 +54,7 @@ export function layoutStatusNotes(
   taken: readonly Rect[] = [],
   lanes: readonly ProcessNoteRow[] = [],
 ): PlacedStatusNote[] {
-  const room: Room = { layout, axis, taken: [...taken, ...lanes.flatMap((lane) => lane.taken)] };
+  const room: Room = { layout, axis, placer: new LabelPlacer(taken) };
   const spanOf = ({ ends }: StatusNote) => {
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
     return a === undefined || b === undefined ? 0 : Math.abs(a - b);
@@ -64,8 +67,9 @@ export function layoutStatusNotes(
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
       );
-      const noteInPlace = inPlace(room, note, textWithLocation) ?? inLane(room, note, textWithLocation, lane);
-      if (noteInPlace !== null && noteInPlace.words !== '') return [noteInPlace];
+      const noteInPlace =
+        inPlace(room, note, textWithLocation) ?? (lane && inLane(room, note, textWithLocation, lane));
+      if (noteInPlace && noteInPlace.words !== '') return [noteInPlace];
       const noteInStrip = put(room, note, textWithLocation, freeStripBelowZones(layout), 0);
       const icon = noteInPlace ?? (noteInStrip === null ? iconOf(room, note, lane) : null);
       return [icon, noteInStrip].filter((each) => each !== null);
@@ -75,7 +79,7 @@ export function layoutStatusNotes(
 interface Room {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
-  readonly taken: Rect[];
+  readonly placer: LabelPlacer;
 }
 
 const pillHeight = ({ unit }: StageLayout): number => Math.max(17, 20 * unit);
@@ -104,19 +108,13 @@ function inPlace(room: Room, note: StatusNote, named: string): PlacedStatusNote 
     put(room, note, isLocationClear ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
   if (placedNote === null || !isLink) return placedNote;
   const link = linkOf(lines, from, to, placedNote.box.x + placedNote.box.w / 2, note.isOneWay);
-  room.taken.push(...link.pieces);
+  room.placer.taken.push(...link.pieces);
   return { ...placedNote, link };
 }
 
-function inLane(
-  room: Room,
-  note: StatusNote,
-  named: string,
-  lane: ProcessNoteRow | undefined,
-): PlacedStatusNote | null {
-  if (lane === undefined) return null;
-  const isAboutThisLane = note.ends.every((end) => end === lane.process);
-  return put(room, note, isAboutThisLane ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
+function inLane(room: Room, note: StatusNote, named: string, { process, strip, taken }: ProcessNoteRow) {
+  const words = note.ends.every((end) => end === process) ? note.words : named;
+  return put(room, note, words, strip, strip.x + strip.w, taken);
 }
 
 /**
@@ -126,38 +124,33 @@ function inLane(
 function iconOf(room: Room, note: StatusNote, lane: ProcessNoteRow | undefined): PlacedStatusNote | null {
   if (lane === undefined) return put(room, note, '', freeStripBelowZones(room.layout), 0);
   const { strip } = lane;
-  const noteInFreeSpace = put(room, note, '', strip, strip.x);
-  if (noteInFreeSpace !== null) return noteInFreeSpace;
-  const occupiedBoxes = room.taken.filter((box) => !lane.taken.includes(box));
-  const iconOnlyNote = put({ ...room, taken: occupiedBoxes }, note, '', strip, strip.x + strip.w);
-  if (iconOnlyNote !== null) room.taken.push(iconOnlyNote.box);
-  return iconOnlyNote;
+  return put(room, note, '', strip, strip.x, lane.taken) ?? put(room, note, '', strip, strip.x + strip.w);
 }
 
-/** Places a note at the free position in a strip that is nearest to `x`, and reserves that space; null if there is no room. */
+/** Places a note at the free position in a strip that is nearest to `x`; null if there is no room. */
 function put(
-  { layout, taken }: Room,
+  { layout, placer }: Room,
   note: StatusNote,
   words: string,
   strip: Rect,
   x: number,
+  avoids: readonly Rect[] = [],
 ): PlacedStatusNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
-  const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
-  if ((words !== '' && h < PILL_LEAST_PX) || w > strip.w || (layout.bands.length === 0 && strip.h < h))
-    return null;
-  const preferredX = clamp(x - w / 2, strip.x, strip.x + strip.w - w);
-  const box = Array.from(
-    { length: Math.floor((strip.w - w) / SEARCH_STEP_PX) + 1 },
-    (_, i) => strip.x + i * SEARCH_STEP_PX,
-  )
-    .concat(preferredX)
-    .sort((a, b) => Math.abs(a - preferredX) - Math.abs(b - preferredX))
-    .map((left) => rect(left, strip.y + (strip.h - h) / 2, w, h))
-    .find((free) => taken.every((other) => !overlaps({ ...free, x: free.x - 3, w: free.w + 6 }, other)));
-  if (box === undefined) return null;
-  taken.push(box);
-  return { note, box, words, link: null };
+  const w = (words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36) + 2 * MARGIN_PX;
+  if ((words !== '' && h < PILL_LEAST_PX) || (layout.bands.length === 0 && strip.h < h)) return null;
+  const bounds = { ...inflateRect(strip, MARGIN_PX), y: strip.y + (strip.h - h) / 2, h };
+  const best = slideInto({ ...bounds, x: x - w / 2, w }, bounds);
+  const boxes = Array.from({ length: bounds.w / SEARCH_STEP_PX }, (_, i) => ({
+    ...best,
+    x: bounds.x + i * SEARCH_STEP_PX,
+  }))
+    .concat(best)
+    .sort((a, b) => Math.abs(a.x - best.x) - Math.abs(b.x - best.x));
+  const box = placer.place({ texts: [words], boxesOf: () => boxes, bounds, avoids })?.box;
+  return box === undefined
+    ? null
+    : { note, words, link: null, box: { ...box, x: box.x + MARGIN_PX, w: w - 2 * MARGIN_PX } };
 }
 
 function lineOf({ bands }: StageLayout, end: ProcessId): StoreRowLayout | undefined {
@@ -195,7 +188,7 @@ function stripBelow(
 }
 
 /** The width kept free for the switch between the picture and the resolved-ts view (tide), at the right end of the strip below the zones. */
-const VIEW_SWITCH_WIDTH_PX = 150;
+export const VIEW_SWITCH_WIDTH_PX = 150;
 
 /** Returns the free strip below the zones or, if there is none, the bottom edge of the last zone. */
 export function freeStripBelowZones({

@@ -1,11 +1,11 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
-import { clamp } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { arrowDurationUs, isReplyLabel, messageKindOf } from '../state/exchanges.ts';
 import type { MessageArrow } from '../state/exchanges.ts';
 import type { StoreRowLayout } from './layout.ts';
-import { withOpacity, horizontalLine, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
+import { withOpacity, horizontalLine, stroke, tracePath } from '../base/pen.ts';
 import type { PaintContext } from './render-state.ts';
 import { cellExtentOf } from './key-axis.ts';
 import { thinArrows } from './thin-arrows.ts';
@@ -100,7 +100,6 @@ function routeOf(
   // An arrow begins with its head clear of the sender's cell.
   const minShare = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
-    // A message's label is drawn between two replica cells, and must not cover their text.
     hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
     least: minShare,
     at: (share: number): Point => ({
@@ -154,12 +153,17 @@ function paintArrow(
     horizontalLine(context, x - 1.6 * defaultSize, x + 1.6 * defaultSize, y, { colour, width: 3 });
   }
   if (name === '') return;
-  const textStyle = { colour, weight: 600, halo: colours.sea };
-  const fitsOnRight =
-    head.x + 2 * size + penTextWidth(context, name, textStyle) < layout.header.x + layout.header.w;
-  drawText(context, name, head.x + (fitsOnRight ? 2 : -2) * size, pointAt(0.5).y, {
-    ...textStyle,
-    align: fitsOnRight ? 'left' : 'right',
+  const { y } = pointAt(0.5);
+  context.labels.push({
+    kind: 'hint',
+    texts: [name],
+    style: { colour, weight: 600, halo: colours.sea },
+    at: [
+      { x: head.x + 2 * size, y },
+      { x: head.x - 2 * size, y, align: 'right' },
+    ],
+    bounds: { ...layout.header, h: layout.height },
+    avoids: [rect(head.x - size, y, 2 * size, 1)],
   });
 }
 

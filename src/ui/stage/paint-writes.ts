@@ -1,11 +1,12 @@
-import { clamp } from '../base/geometry.ts';
+import { clamp, inflateRect, rect } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsFrozenByMerge, regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { arrowDurationUs } from '../state/exchanges.ts';
-import { drawDot, withOpacity, tracePath, verticalLine, drawText } from '../base/pen.ts';
+import { drawDot, withOpacity, tracePath, verticalLine } from '../base/pen.ts';
 import { xOfWrite } from './render-state.ts';
 import type { PaintContext } from './render-state.ts';
+import type { Anchor } from './canvas-labels.ts';
 
 /** At most this many writes are drawn as falling dots at once; more would blur together. */
 const FALLING_MAX = 14;
@@ -92,9 +93,21 @@ function paintFollowedWriteDot(context: PaintContext, point: Point, isResolved: 
   drawDot(context, point, 10, accentSoft);
   if (isResolved) drawDot(context, point, 5, accent, panel);
   else drawDot(context, point, 5, panel, accent);
+  const { tide, isCompact } = context.layout;
+  context.placer.taken.push(inflateRect(rect(point.x, point.y, 0, 0), 7));
   // A test write gets no label, which would cross the line that marks a split.
-  if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
-    drawText(context, say.story.stage.hereNow, point.x + 15, point.y + 8, { colour: accent, weight: 600 });
+  if (tide === null || isCompact || context.narrative.followed?.isTest === true) return;
+  context.labels.push({
+    kind: 'figure',
+    id: 'followed write',
+    texts: [say.story.stage.hereNow],
+    style: { colour: accent, weight: 600 },
+    at: [8, -8].flatMap((dy): Anchor[] => [
+      { x: point.x + 15, y: point.y + dy },
+      { x: point.x - 15, y: point.y + dy, align: 'right' },
+    ]),
+    bounds: tide,
+  });
 }
 
 export function paintArrowhead(

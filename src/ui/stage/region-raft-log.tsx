@@ -2,7 +2,6 @@ import { CircleCheck } from 'lucide-react';
 import { useMemo } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
-import { textWidth } from '../base/text-width.ts';
 import {
   indexesThatFit,
   LogEntries,
@@ -91,25 +90,6 @@ export function RegionRaftLog({
         })}
     </>
   );
-}
-
-const BACKLOG_PX = 14;
-
-/** How many entries each of the `late` replicas has yet to apply, where there is room for that under its log. */
-export function applyBacklogLabels(
-  late: readonly PeerRow[],
-  column: KeyAxisColumn,
-  { bands }: StageRowProps['layout'],
-) {
-  const lines = bands.flatMap((band) => band.lines);
-  return late.flatMap(({ store, commit, applied }) => {
-    const line = lines.find(({ stores }) => stores.length === 1 && stores[0]?.id === store);
-    if (line === undefined) return [];
-    const backlogLabel = say.causes.log.backlog(commit - applied);
-    const w = textWidth(backlogLabel, { px: 11, weight: 600 }) + 4;
-    const box = rect(column.x + column.w - w - 8, line.cellY + line.cellH + 2, w, BACKLOG_PX);
-    return box.y + box.h <= line.y + line.h && 3 * w < column.w ? { store, words: backlogLabel, box } : [];
-  });
 }
 
 /**

@@ -14,6 +14,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { TxnDrawOptions, DrawnTxn } from '../subjects/transactions.ts';
 import type { StoryViewContents } from '../state/story-view-contents.ts';
 import type { Rect } from '../base/geometry.ts';
+import type { Lettering } from './canvas-labels.ts';
 
 /** The cluster diagram's state as React computes it, a few times a second. The canvas adds the animated parts. */
 export interface StageRenderState extends StoryViewContents {
@@ -25,6 +26,8 @@ export interface StageRenderState extends StoryViewContents {
   readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
   readonly readLocks?: readonly BlockingLock[] | undefined;
+  /** The boxes of the DOM text that lies among the canvas's labels, which give way to it. */
+  readonly domText?: readonly Rect[];
   /** The transactions to draw; absent in a run without transactions. */
   readonly txns?: TxnRenderState | undefined;
   /** True if the latest commands are recent enough for their effects to be highlighted. */
@@ -37,6 +40,8 @@ export interface TxnRenderState extends Pick<TxnDrawOptions, 'timelines' | 'foll
   readonly drawn: readonly DrawnTxn[];
   /** For each replica's cell, the x ranges that the transactions' locks cover. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
+  /** The boxes of the labels on the arrows of lock waits. */
+  readonly waitLabels: readonly Rect[];
   /** The followed transaction's rows that are with a capture, from left to right. */
   readonly carried: readonly { readonly x: number; readonly isCommitted: boolean }[];
   /** Text about how much of the followed transaction the changefeed's target has; null if that is not shown. */
@@ -44,7 +49,7 @@ export interface TxnRenderState extends Pick<TxnDrawOptions, 'timelines' | 'foll
 }
 
 /** Everything that a function needs to paint one frame of the cluster diagram or its chart. */
-export interface PaintContext extends StageRenderState, CanvasPen {
+export interface PaintContext extends StageRenderState, CanvasPen, Lettering {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;

@@ -1,19 +1,21 @@
-import { inflateRect, overlaps, rect } from '../base/geometry.ts';
+import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextHeight, penTextWidth } from '../base/pen.ts';
 import type { CanvasPen } from '../base/pen.ts';
-import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
+import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { yOfValue } from '../chart/plot.ts';
 import type { Shape, TextShape } from '../chart/shapes.ts';
+import { text } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
+import { hasRangeButtonsBesideTitle, type PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
-
-/** Keeps the titles, legends and numbers of the main chart from overlapping. */
 
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
 const GAP_PX = 6;
+/** How far a plot's notes may reach above its box, into the row of the chart's title. */
+const HEADROOM_PX = 60;
 
 /** Returns the text and position of the chart's title button: above the first plot, or inside that plot on a phone. */
 export function chartTitleLayout(layout: StageLayout) {
@@ -27,60 +29,78 @@ export function chartTitleLayout(layout: StageLayout) {
   };
 }
 
-/**
- * Moves each text in the chart that would overlap an earlier one to the right of that one. Right-aligned texts stay: they are the numbers
- * that follow the playhead, which passes the titles early in a run. The returned `boxes` are the final positions of the title and the
- * texts.
- */
-export function separateOverlappingNotes(pen: CanvasPen, layout: StageLayout, plots: readonly Plot[]) {
-  const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
-  const placeNote = (note: Shape): Shape => {
-    if (note.is !== 'text') return note;
-    const box = textBoxOf(pen, note);
-    const overlappedBox = note.align === 'right' ? undefined : boxes.find((each) => overlaps(each, box));
-    const shift = overlappedBox === undefined ? 0 : overlappedBox.x + overlappedBox.w + GAP_PX - box.x;
-    boxes.push({ ...box, x: box.x + shift });
-    return { ...note, x: note.x + shift };
-  };
-  return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(placeNote) ?? [] })), boxes };
+/** Returns the legend at the right end of the row of the chart's title. A phone has no such row, and a range's buttons take the legend's place. */
+export function legendNote(context: PaintContext, box: Rect, words: string, ...shorter: string[]): Shape[] {
+  const { layout, colours } = context;
+  const style = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper, shorter } as const;
+  if (layout.isStacked || hasRangeButtonsBesideTitle(context)) return [];
+  return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, style)];
 }
 
 /**
- * Moves a label to the other side of its point if it would be clipped, or overlap a note or an earlier label. If it fits on neither side,
- * it is dropped.
+ * Places the texts of the chart's plots: first their notes, which move sideways past what is in their way, and then the labels of samples,
+ * which change sides. Returns the placed texts, and the plots without any.
  */
-export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
-  const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
-  const occupiedBoxes = [...notes];
-  const fitLayer = (layer: PlotLayer): PlotLayer | [] => {
-    if (layer.is !== 'label') return layer;
-    const align = layer.align === 'right' ? 'left' : 'right';
-    const mirroredLabel: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
-    const fittingLabel = (layer.align === 'center' ? [layer] : [layer, mirroredLabel]).find((label) => {
-      const box = labelBox(pen, label, plot, axis);
-      return (
-        [box.x, box.x + box.w].every(isInside) &&
-        !occupiedBoxes.some((note) => overlaps(inflateRect(note, 2), box))
-      );
-    });
-    if (fittingLabel !== undefined) occupiedBoxes.push(labelBox(pen, fittingLabel, plot, axis));
-    return fittingLabel ?? [];
-  };
-  return { ...plot, layers: plot.layers.flatMap(fitLayer) };
+export function placeChartTexts(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]) {
+  const { layout, placer } = context;
+  if (!layout.showsReads) placer.taken.push(titleBox(context, layout));
+  const notes = plots.flatMap(({ box: plot, notes: own = [] }) =>
+    own
+      .filter((note) => note.is === 'text')
+      .flatMap((note) =>
+        placeText(
+          context,
+          note,
+          { ...plot, y: plot.y - HEADROOM_PX, h: plot.h + HEADROOM_PX + GAP_PX },
+          (box) => [
+            box,
+            ...placer.taken
+              .filter((other) => overlaps(other, box))
+              .map(({ x, w }) => ({
+                ...box,
+                x: note.align === 'right' ? x - GAP_PX - box.w : x + w + GAP_PX,
+              })),
+          ],
+        ),
+      ),
+  );
+  const labels = plots.flatMap((plot) =>
+    plot.layers
+      .filter((layer) => layer.is === 'label')
+      .flatMap(({ sample, offset, words, ...style }) => {
+        const x = xOfTime(axis, sample.at);
+        const label = text(words, x + offset.x, yOfValue(plot, sample.value) + offset.y, style);
+        return placeText(context, label, plot.box, (box) => {
+          const y = clamp(box.y, plot.box.y, plot.box.y + plot.box.h - box.h);
+          return [box.x, 2 * x - box.x - box.w].map((left) => ({ ...box, x: left, y }));
+        });
+      }),
+  );
+  const barePlots = plots.map((plot) => ({
+    ...plot,
+    layers: plot.layers.filter(({ is }) => is !== 'label'),
+    notes: plot.notes?.filter(({ is }) => is !== 'text') ?? [],
+  }));
+  return { texts: [...notes, ...labels], barePlots };
 }
 
-export function labelBoxes(pen: CanvasPen, plot: Plot, axis: TimeAxis): Rect[] {
-  return plot.layers.flatMap((layer) => (layer.is === 'label' ? labelBox(pen, layer, plot, axis) : []));
-}
-
-function labelBox(pen: CanvasPen, label: PlotLayer & { is: 'label' }, plot: Plot, axis: TimeAxis): Rect {
-  const { sample, offset } = label;
-  return textBoxOf(pen, {
-    ...label,
-    is: 'text',
-    x: xOfTime(axis, sample.at) + offset.x,
-    y: yOfValue(plot, sample.value) + offset.y,
+/** Places a text in one of the boxes that `choicesOf` derives from its own box; empty if none is free. */
+function placeText(
+  context: PaintContext,
+  shape: TextShape,
+  bounds: Rect,
+  choicesOf: (box: Rect) => Rect[],
+): Shape[] {
+  const placed = context.placer.place({
+    // The digits of a number change from frame to frame.
+    id: `${bounds.y} ${shape.colour} ${shape.words.replaceAll(/\d/g, '')}`,
+    texts: [shape.words, ...(shape.shorter ?? [])],
+    boxesOf: (words) => choicesOf(textBoxOf(context, { ...shape, words })),
+    bounds,
   });
+  if (placed === null) return [];
+  const { words, box } = placed;
+  return [text(words, box.x, box.y + box.h / 2, { ...shape, align: 'left' })];
 }
 
 function titleBox(pen: CanvasPen, layout: StageLayout): Rect {

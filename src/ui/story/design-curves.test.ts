@@ -13,7 +13,7 @@ import {
   testSeries,
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
-import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
+import { seriesSamples, curveEndLabels, curveLayers, valueAxisFor } from './design-curves.ts';
 import type { DesignMetricCurve } from './design-curves.ts';
 
 const endingAt = (value: number, words = String(value)): DesignMetricCurve => ({
@@ -72,14 +72,4 @@ test('figures stand at the ends of their curves, 42 px apart and inside the plot
       { ...endingAt(2), samples: [] },
     ]),
   ).toEqual({});
-});
-
-test('the key stands above the right corner, if it fits beside the title and the chart is not stacked', () => {
-  const keyOf = (letters: number, isStacked = false) =>
-    Object.values(
-      textPositionsOf(
-        legendNote(testPaintContext({ layout: { isStacked } }), UPPER_PLOT_BOX, 'x'.repeat(letters)),
-      ),
-    );
-  expect([keyOf(37), keyOf(38), keyOf(5, true)]).toEqual([[[500, 36]], [], []]);
 });

@@ -1,26 +1,18 @@
 import { must } from '../../base/assert.ts';
 import type { ChartLineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
-import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { penTextWidth } from '../base/pen.ts';
 import type { PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
-import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes } from '../chart/annotations.ts';
 import { linearTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
-import { chartTitleOffset } from '../stage/layout.ts';
-import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { highestValueOf } from './optional-curves.ts';
 
 /** Helpers shared by the plots of all designs: a curve for each compared run, with its current value beside the playhead. */
-
-/** The width reserved for the chart's title, in pixels. */
-const TITLE_WIDTH_PX = 150;
 
 export interface DesignMetricCurve {
   readonly samples: readonly Sample[];
@@ -104,31 +96,13 @@ export function curveEndLabels(
   values: ValueAxis,
   curves: readonly DesignMetricCurve[],
 ): Shape[] {
-  const { box } = values;
-  const rowH = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);
-  const placedFigures = curves
+  const figures = curves
     .flatMap(({ samples, figure, colour }) => {
       const last = samples.at(-1);
       return figure === null || last === undefined
         ? []
-        : { ...figure, colour, y: yOfValue(values, last.value) - 4 };
+        : { words: figure.words, captions: [figure.meaning], colour, y: yOfValue(values, last.value) - 4 };
     })
-    .sort((a, b) => a.y - b.y)
-    .slice(0, Math.max(1, Math.floor(box.h / rowH)));
-  const minLabelY = box.y + (values.padding?.top ?? 0) + rowH / 3;
-  let previousLabelY = -Infinity;
-  return placedFigures.flatMap(({ words, meaning, colour, y }, i) => {
-    const maxLabelY = box.y + box.h - rowH * (placedFigures.length - i - 0.3);
-    previousLabelY = clamp(Math.max(y, previousLabelY + rowH), minLabelY, Math.max(minLabelY, maxLabelY));
-    return playheadValueShapes(context, axis, previousLabelY, words, meaning, colour);
-  });
-}
-
-/** Returns a note right of the chart's title that explains the plotted metric, if there is room. */
-export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
-  const { layout, colours, unit } = context;
-  const textStyle = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  const fitsInWidth = penTextWidth(context, words, textStyle) <= box.w - TITLE_WIDTH_PX * Math.max(0.9, unit);
-  if (layout.isStacked || !fitsInWidth || hasRangeButtonsBesideTitle(context)) return [];
-  return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, textStyle)];
+    .sort((a, b) => a.y - b.y);
+  return playheadValueShapes(context, axis, values, figures);
 }

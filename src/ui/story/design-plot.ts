@@ -19,8 +19,8 @@ import { bytes, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { comparisonSidesOf } from '../subjects/design-comparison.ts';
 import type { ComparisonSide } from '../subjects/design-comparison.ts';
-import { textBoxOf } from './chart-notes.ts';
-import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
+import { legendNote, textBoxOf } from './chart-notes.ts';
+import { seriesSamples, curveEndLabels, curveLayers, valueAxisFor } from './design-curves.ts';
 import type { DesignMetricCurve } from './design-curves.ts';
 import { drawsRunWithoutClick } from './optional-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
@@ -117,7 +117,7 @@ export function designMetricPlot(
   };
 }
 
-/** Names the leader transfers that the sentence no longer tells. Traffic follows the leader, so they explain the steps of its curve. */
+/** Labels the leader transfers before the narrated episode. Cross-zone traffic depends on the leader, so they explain steps in its curve. */
 function leaderMoveLabels(
   { state: { commands, episode, marks }, colours, now }: PaintContext,
   axis: TimeAxis,

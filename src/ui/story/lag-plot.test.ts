@@ -130,7 +130,6 @@ describe('after a click at 2 s', () => {
       },
     ]);
     expect(labelsOf(curve([2_500, 2_400], [3_000, 2_300]))).toEqual([]);
-    expect(labelsOf(curve([2_500, 4_000], [3_000, 3_000]))[0]?.offset.y).toBe(-8);
     expect(plotLayersOfKind(plotOf([spike], { state: clicked(900) }), 'label')).toEqual([]);
   });
 });
@@ -148,7 +147,7 @@ describe('the figure', () => {
       '1.2 s': [408, 346],
       [words.behind]: [408, 364],
     });
-    expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([312, 472]);
+    expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([314, 470.6]);
   });
 
   test('rests at the last peak during play, if the checkpoint’s steps are small', () => {

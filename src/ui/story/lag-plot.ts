@@ -2,7 +2,6 @@ import { must } from '../../base/assert.ts';
 import { lagAt } from '../../model/journal.ts';
 import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import {
   changefeedDeliveryOf,
@@ -129,12 +128,11 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const { colours, state } = context;
   const worstLagUs = highlightedWorstLagUs(context);
   if (worstLagUs === null) return [];
-  const { box } = values;
   const from = state.episode?.from ?? 0;
   const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
   const y = yOfValue(values, sample.value);
   if (y < yOfValue(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
-  const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
+  const offset = { x: -8, y: 8 };
   const textStyle = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
     { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },
@@ -149,10 +147,11 @@ function lagLabel(
   values: ValueAxis,
   curve: LagCurve | undefined,
 ): Shape[] {
-  const { colours, frame, now, unit, changefeed, state } = context;
+  const { colours, frame, now, changefeed, state } = context;
   const { box } = values;
   const words = say.story.chart;
-  const clampY = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
+  const figureAt = (y: number, figure: string, caption: string, colour: string) =>
+    playheadValueShapes(context, axis, values, [{ y: y - 4, words: figure, captions: [caption], colour }]);
   const currentLagUs = context.lagUs ?? changefeedLagUs(frame, changefeed);
   if (currentLagUs !== null && curve !== undefined && curve.checkpoint !== null) {
     const ageUs = lagAt(curve.checkpoint, now);
@@ -165,24 +164,10 @@ function lagLabel(
       : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
-      ...playheadValueShapes(
-        context,
-        axis,
-        clampY(yOfValue(values, shownLagUs)),
-        secondsWithTenths(currentLagUs),
-        captionText,
-        colours.deep,
-      ),
+      ...figureAt(yOfValue(values, shownLagUs), secondsWithTenths(currentLagUs), captionText, colours.deep),
     ];
   }
   if (frame.recovery === null || lacksNoTransaction(frame)) return [];
   const rpoText = briefDuration(frame.recovery.rpoMs * 1_000);
-  return playheadValueShapes(
-    context,
-    axis,
-    clampY(box.y + box.h / 2),
-    rpoText,
-    words[missingOrLostLabel(frame.recovery)],
-    colours.accent,
-  );
+  return figureAt(box.y + box.h / 2, rpoText, words[missingOrLostLabel(frame.recovery)], colours.accent);
 }

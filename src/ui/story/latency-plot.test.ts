@@ -86,32 +86,32 @@ describe('the scale', () => {
 });
 
 describe('the figures', () => {
-  test('have the median at its height right of the playhead, with the longer name where that fits', () => {
+  test('have the median at its height right of the playhead, with a shorter name for where there is little room', () => {
     expect(notesOf({ now: 3.9 * ONE_SECOND_IN_US })).toMatchObject({
       '3.0 ms': [398, 150],
       [words.medianInView]: [398, 168],
     });
-    expect(notesOf({ now: 4 * ONE_SECOND_IN_US })).toMatchObject({ [words.median]: [408, 168] });
+    expect(plotOf().notes?.at(-1)).toMatchObject({ shorter: [words.median] });
   });
 
   test('have the age of a waiting write at its height, and keep the median inside the plot', () => {
     const plot = plotOf({ frame: { outcome: testOutcomeWithWaitingWrite(1_000) } });
     expect(textPositionsOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOfValue(plot, ONE_SECOND_IN_US), 0);
-    expect(textPositionsOf(plot.notes)['3.0 ms']).toEqual([408, 221.4]);
+    expect(textPositionsOf(plot.notes)['3.0 ms']).toEqual([408, 220.6]);
   });
 
-  test('leave the median 44 px of room below a waiting write', () => {
+  test('leave the median 42 px of room below a waiting write', () => {
     const notes = notesOf({ frame: { outcome: testOutcomeWithWaitingWrite(2) } });
-    expect(notes).toMatchObject({ '2.0 ms': [408, 175.2], '3.0 ms': [408, 219.2] });
+    expect(notes).toMatchObject({ '2.0 ms': [408, 178.6], '3.0 ms': [408, 220.6] });
   });
 
   test('count failed writes at the top, and in a low plot drop the median unless figures have one line', () => {
     const state = withMedian(3, 7);
-    expect(notesOf({ state })).toMatchObject({ 7: [408, 64.7], '3.0 ms': [408, 150] });
+    expect(notesOf({ state })).toMatchObject({ 7: [408, 64], '3.0 ms': [408, 150] });
     const latency = rect(100, 50, 400, 60);
     expect(notesOf({ state, layout: { latency } })).not.toHaveProperty(['3.0 ms']);
     expect(notesOf({ state, layout: { latency, isCompact: true } })).toMatchObject({
-      [`7 ${words.failed}`]: [408, 56.7],
+      [`7 ${words.failed}`]: [408, 56],
       '3.0 ms': [408, 80],
     });
   });
@@ -128,14 +128,13 @@ describe('the key', () => {
   const dashed = words.dashed(words.ghost(true, true));
   const wide = { latency: rect(100, 50, 900, 200) };
 
-  test('stands above the right corner, is shorter in a narrow plot, and is left out on a phone', () => {
-    expect(notesOf({ layout: wide })[words.latencyKey]).toEqual([1_000, 36]);
-    const latency = rect(100, 50, 128 + 6.6 * words.dots.length + 1, 200);
-    expect(notesOf({ layout: { latency } })).toHaveProperty([words.dots]);
-    expect(notesOf({ layout: { latency: { ...latency, w: latency.w - 2 } } })).not.toHaveProperty([
-      words.dots,
-    ]);
-    expect(notesOf({ layout: { ...wide, isStacked: true } })).not.toHaveProperty([words.latencyKey]);
+  test('stands above the right corner, and has a shorter text', () => {
+    expect(plotOf({ layout: wide }).notes?.[0]).toMatchObject({
+      words: words.latencyKey,
+      shorter: [words.dots],
+      x: 1_000,
+      y: 36,
+    });
   });
 
   test('explains the dashes while a click is compared and marked', () => {

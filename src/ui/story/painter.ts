@@ -1,6 +1,8 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import type { CanvasContext } from '../base/canvas.ts';
 import { clamp, contains, inflateRect } from '../base/geometry.ts';
+import { LabelPlacer } from '../base/place-labels.ts';
+import { paintLettering } from '../stage/canvas-labels.ts';
 import type { UiState } from '../state/store.ts';
 import { playbackRateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -14,10 +16,11 @@ import { paintFollowedWrite, paintWriteTraffic } from '../stage/paint-writes.ts'
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
-import { withSettingFlags } from '../chart/setting-flags.ts';
+import { settingFlagShapes } from '../chart/setting-flags.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
 import { lagAxisMaxFor, downwardLagScale } from '../chart/scales.ts';
+import type { TextShape } from '../chart/shapes.ts';
 import type { Scale } from '../chart/scales.ts';
 import { lagCurveOf } from '../stage/render-state.ts';
 import type { PaintContext, StageRenderState } from '../stage/render-state.ts';
@@ -27,7 +30,7 @@ import { latencySampleOfWrite } from '../chart/latency.ts';
 import { placeDisruptionLabels } from './place-disruption-labels.ts';
 import type { LagSpikeHitArea } from './place-disruption-labels.ts';
 import { changefeedLagCurves, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, labelBoxes, separateOverlappingNotes } from './chart-notes.ts';
+import { placeChartTexts, textBoxOf } from './chart-notes.ts';
 import { designMetricPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { shortagePlots } from './shortage-plot.ts';
@@ -84,6 +87,7 @@ export class StagePainter {
   private lagSpots: readonly LagSpikeHitArea[] = [];
   private readonly arrows = new MessageArrowAnimator();
   private readonly easing = new Easing();
+  private placer = new LabelPlacer();
   private lastMs: number | null = null;
 
   paint(
@@ -97,13 +101,16 @@ export class StagePainter {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
     // Animate value changes only during playback: a paused frame must be exact.
-    const ease = this.easing.after(
-      playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
-    );
+    const elapsedMs = playing && this.lastMs !== null ? wallMs - this.lastMs : null;
+    const ease = this.easing.after(reducedMotion ? null : elapsedMs);
+    this.placer = this.placer.next(scene.domText, elapsedMs);
     this.lastMs = playing ? wallMs : null;
     this.parts = partsOf(scene);
     const context: PaintContext = {
       parts: this.parts,
+      placer: this.placer,
+      labels: [],
+      dots: [],
       ...scene,
       ctx,
       colours,
@@ -139,6 +146,7 @@ export class StagePainter {
       // Draw the followed write only if the first changefeed is shown, since the engine follows a write through that changefeed alone.
       const isOfFirst = frame.changefeeds.findIndex(({ id }) => id === scene.changefeed) <= 0;
       if (layout.bands.length > 0 && isOfFirst) paintFollowedWrite(context, followedY);
+      paintLettering(context, context);
     }
     if (layout.hasChart)
       this.lagSpots = paintChart(context, window, (axis) => {
@@ -267,7 +275,7 @@ function paintChart(
   window: TimeWindow,
   plotsOn: (axis: TimeAxis) => Plot[],
 ): LagSpikeHitArea[] {
-  const { layout, colours, state, now, unit } = context;
+  const { layout, colours, state, now, unit, placer } = context;
   const axis: TimeAxis = {
     box: layout.timeline,
     window,
@@ -275,23 +283,26 @@ function paintChart(
     filledTo: state.newest,
     coveredPx: layout.timelineCoveredPx ?? 0,
   };
-  const { plots, boxes } = separateOverlappingNotes(
-    context,
-    layout,
-    withSettingFlags(context, axis, plotsOn(axis)),
-  );
-  const fittedPlots = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const disruptionLabels = placeDisruptionLabels(context, axis, fittedPlots, [
-    ...boxes,
-    ...fittedPlots.flatMap((plot) => labelBoxes(context, plot, axis)),
-  ]);
-  const boxesToAvoid = [...boxes, ...disruptionLabels.boxes];
-  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxesToAvoid };
-  const shadedPlots = fittedPlots.map((plot) => ({
+  const plots = plotsOn(axis);
+  const { texts, barePlots } = placeChartTexts(context, axis, plots);
+  const flags = plots.slice(0, 1).flatMap(({ box }) => settingFlagShapes(context, axis, box));
+  const causes = placeDisruptionLabels(context, axis, plots);
+  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: placer.taken };
+  const shadedPlots = barePlots.map((plot) => ({
     ...plot,
     layers: [...selectedRangeLayers(context), ...plot.layers],
   }));
-  paintShapes(context, layOutChart({ plots: shadedPlots, axis, cursor }, colours));
-  paintShapes(context, disruptionLabels.shapes);
-  return disruptionLabels.spots;
+  // The only texts left in the plots are the ticks of the axes, which matter least.
+  const hasRoom = (tick: TextShape) => {
+    const box = textBoxOf(context, tick);
+    return placer.place({ texts: [tick.words], boxesOf: () => [box], bounds: box }) !== null;
+  };
+  const shapes = layOutChart({ plots: shadedPlots, axis, cursor }, colours);
+  paintShapes(context, [
+    ...shapes.filter((shape) => shape.is !== 'text' || hasRoom(shape)),
+    ...texts,
+    ...flags,
+    ...causes.shapes,
+  ]);
+  return causes.spots;
 }

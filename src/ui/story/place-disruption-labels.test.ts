@@ -5,6 +5,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
+import { LabelPlacer } from '../base/place-labels.ts';
 import { downwardLagScale, linearScale } from '../chart/scales.ts';
 import {
   TEST_TIME_AXIS,
@@ -99,14 +100,17 @@ function notesOn(
   box = LOWER_PLOT_BOX,
 ) {
   const context = testPaintContext({ state: { journal: testJournalWindow({ costs }) }, ...parts });
-  const notes = placeDisruptionLabels(
-    context,
-    TEST_TIME_AXIS,
-    [{ box, scale: downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US), layers: [] }],
-    taken,
-  );
+  context.placer.taken.push(...taken);
+  const notes = placeDisruptionLabels(context, TEST_TIME_AXIS, [
+    { box, scale: downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US), layers: [] },
+  ]);
   const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
-  return { ...notes, dots, places: textPositionsOf(notes.shapes) };
+  return {
+    ...notes,
+    dots,
+    boxes: context.placer.taken.slice(taken.length),
+    places: textPositionsOf(notes.shapes),
+  };
 }
 const PD_1 = spike(2, 3, down('pd-1'));
 
@@ -211,8 +215,9 @@ test('a label covers no write: it goes beside the plot’s name or its outage, o
     const samples = ats.flatMap((at) => heights.map((value) => ({ at, value })));
     const layers = [{ is: 'dots', samples, radius: 2, colour: '' }] as const;
     const plot = { box: UPPER_PLOT_BOX, scale: linearScale(1), layers };
-    const { boxes } = placeDisruptionLabels(context, TEST_TIME_AXIS, [plot], [below, ...taken]);
-    return boxes.map(({ x, y }) => [Math.round(x), y]);
+    const placer = new LabelPlacer([below, ...taken]);
+    placeDisruptionLabels({ ...context, placer }, TEST_TIME_AXIS, [plot]);
+    return placer.taken.slice(1 + taken.length).map(({ x, y }) => [Math.round(x), y]);
   };
   expect(placeAmong([0.88], 1)).toEqual([[202, 52]]);
   expect(placeAmong([0.95], 1)).toEqual([[202, 67]]);

@@ -1,10 +1,11 @@
 import { haveSameRoot } from '../../model/cause.ts';
 import type { Disruption } from '../../model/disruption.ts';
 import type { LagSampleRef } from '../../model/waterfall.ts';
-import { clamp, contains, inflateRect, overlaps, rect } from '../base/geometry.ts';
-import type { Point, Rect } from '../base/geometry.ts';
+import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
 import { truncateToWidth, penTextWidth } from '../base/pen.ts';
-import type { Plot, TimeAxis } from '../chart/chart.ts';
+import { slideInto, type PlacedLabel } from '../base/place-labels.ts';
+import type { Plot, Sample, TimeAxis } from '../chart/chart.ts';
 import { samplesFromTime } from '../chart/lag.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { roundedPanelShape, text } from '../chart/shapes.ts';
@@ -28,18 +29,11 @@ export interface LagSpikeHitArea {
   readonly lag: LagSampleRef;
 }
 
-interface Placed extends Pick<DisruptionCauseLabel, 'cost' | 'words'> {
-  readonly box: Rect;
-}
+type Placed = PlacedLabel & Pick<DisruptionCauseLabel, 'cost'>;
 
-/** Labels outages and lag spikes with their causes, as far as the labels fit without covering a request or the boxes in `taken`. */
-export function placeDisruptionLabels(
-  context: PaintContext,
-  axis: TimeAxis,
-  plots: readonly Plot[],
-  taken: readonly Rect[],
-) {
-  const { colours, state, frame, now } = context;
+/** Labels outages and lag spikes with their causes, as far as the labels fit without covering a request. */
+export function placeDisruptionLabels(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]) {
+  const { colours, state, frame, now, placer } = context;
   const textStyle = { colour: colours.accent, size: 12.5, weight: 600 };
   const [placedLabels, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
   for (const [place, plot] of plots.entries()) {
@@ -48,43 +42,41 @@ export function placeDisruptionLabels(
       quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)
     ).filter(({ from, to }) => to > axis.window.from && from < axis.window.to);
     const labels = disruptionCauseLabels(disruptions, frame, state.commands);
-    const curvePoints =
-      labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
-        ? requestPointsOf(plot, axis)
-        : [];
-    const lagPoints = labels.length > 0 && curvePoints.length === 0 ? pointsAlongCurves(plot, axis) : [];
-    const placeLabel = (label: DisruptionCauseLabel, siblingLabels: readonly Placed[]): Placed[] => {
+    if (labels.length === 0) continue;
+    const isOfRequests = quantity === 'latency' || quantity === 'reads';
+    const avoids = (isOfRequests ? requestSamplesOf(plot) : samplesAlongCurves(plot, axis)).map(
+      ({ at, value }) => inflateRect(rect(xOfTime(axis, at), yOfValue(plot, value), 0, 0), DOT_PX),
+    );
+    const placeLabel = (label: DisruptionCauseLabel): Placed[] => {
       const { cost, from } = label;
       const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, textStyle);
       const w = penTextWidth(context, words, textStyle) + 2 * PADDING_PX;
-      const texts = [...taken, ...[...placedLabels, ...siblingLabels].map((each) => each.box)];
-      const freeArea = roomOf(cost, disruptions, plot.box, axis);
+      const bounds = inflateRect(roomOf(cost, disruptions, plot.box, axis), -2);
       const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
-      const placeAt = (xs: readonly number[]) => placeOf(freeArea, w, xs, texts, curvePoints);
+      const ys = Array.from({ length: (bounds.h + 2) / ROW_PX }, (_, row) => bounds.y + row * ROW_PX);
+      const boxesAt = (...xs: number[]) =>
+        ys.flatMap((y) => xs.map((x) => slideInto(rect(x, y, w, ROW_PX - 1), bounds)));
       // A label starts where its cause starts, or ends where its outage or spike ends. Among requests it may have to stand next to them.
-      const ownXs = [start, Math.min(start, end - w)];
-      // A low plot may have no row that its curve leaves free.
-      const box =
-        placeOf(freeArea, w, ownXs, texts, [...curvePoints, ...lagPoints]) ??
-        placeAt(ownXs) ??
-        (curvePoints.length === 0
-          ? undefined
-          : placeAt([
-              ...texts.map(({ x, w: width }) => x + width + 2).filter((x) => start - w <= x && x <= end),
-              start - w - 4,
-              end + 4,
-            ]));
-      return box === undefined ? [] : [{ cost, words, box }];
+      const own = boxesAt(start, Math.min(start, end - w));
+      const afterTexts = placer.taken
+        .filter((box) => overlaps(box, plot.box))
+        .map((box) => box.x + box.w + 2)
+        .filter((x) => start - w <= x && x <= end);
+      const boxes = isOfRequests ? [...own, ...boxesAt(...afterTexts, start - w - 4, end + 4)] : own;
+      const wish = { id: `${place} ${words} ${from}`, texts: [words], boxesOf: () => boxes, bounds };
+      // A low plot may have no row that its curve leaves free. A label may then cover the curve, but never a request.
+      const placed =
+        placer.place({ ...wish, avoids }) ??
+        (isOfRequests ? null : placer.place({ ...wish, id: `${wish.id} on curve` }));
+      return placed === null ? [] : [{ cost, ...placed }];
     };
     const labelsInView = labels.filter((label) => appliesInWindow(label, axis.window, now));
     for (const cause of new Set(labelsInView.map((label) => label.cause))) {
       const causeLabels = labels.filter((label) => label.cause === cause);
-      const fittedLabels = causeLabels.reduce<Placed[]>(
-        (labelsSoFar, label) => [...labelsSoFar, ...placeLabel(label, labelsSoFar)],
-        [],
-      );
+      const fittedLabels = causeLabels.flatMap(placeLabel);
       // Show all labels of one cause or none. If several failures together cost a majority, no single one may be blamed alone.
       if (fittedLabels.length === causeLabels.length) placedLabels.push(...fittedLabels);
+      else placer.taken.length -= fittedLabels.length;
     }
     // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.
     if (quantity === 'rpo') continue;
@@ -107,11 +99,7 @@ export function placeDisruptionLabels(
   const links = placedLabels.flatMap(({ cost: { id, peak }, box }) =>
     peak === null ? [] : { box, lag: { id, at: peak.at } },
   );
-  return {
-    shapes: [...shapes, ...dots],
-    boxes: placedLabels.map(({ box }) => box),
-    spots: [...links, ...spots],
-  };
+  return { shapes: [...shapes, ...dots], spots: [...links, ...spots] };
 }
 
 function quantityOf({ layout }: PaintContext, { box, isOverlay }: Plot): PlotMetric | null {
@@ -146,38 +134,17 @@ function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: 
   return { ...plot, x: left, w: right - left };
 }
 
-/** Finds a box for a label that starts at one of `xs`, in the highest row where it covers no text and no point of `data`. */
-function placeOf(
-  room: Rect,
-  w: number,
-  xs: readonly number[],
-  texts: readonly Rect[],
-  data: readonly Point[],
-): Rect | undefined {
-  if (w > room.w - 4) return undefined;
-  const isFree = (box: Rect) => {
-    const paddedBox = inflateRect(box, DOT_PX);
-    return !texts.some((other) => overlaps(other, box)) && !data.some((point) => contains(paddedBox, point));
-  };
-  return Array.from({ length: Math.floor((room.h - 2) / ROW_PX) }, (_, row) => room.y + 2 + row * ROW_PX)
-    .flatMap((y) => xs.map((x) => rect(clamp(x, room.x + 2, room.x + room.w - w - 2), y, w, ROW_PX - 1)))
-    .find(isFree);
-}
-
-/** Returns points all along a plot's curves, whose samples may be far apart. */
-function pointsAlongCurves(plot: Plot, axis: TimeAxis): Point[] {
+/** Returns samples all along a plot's curves, whose own samples may be far apart. */
+function samplesAlongCurves(plot: Plot, axis: TimeAxis): Sample[] {
   const { from, to } = axis.window;
   const steps = Math.ceil(plot.box.w / CURVE_STEP_PX);
   const times = Array.from({ length: steps }, (_, i) => from + ((to - from) * i) / steps);
   return plot.layers
     .flatMap((layer) => (layer.is === 'curve' ? [samplesFromTime(from, layer.samples)] : []))
-    .flatMap((samples) => [...samples, ...times.flatMap((at) => samplesFromTime(at, samples).slice(0, 1))])
-    .map(({ at, value }) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) }));
+    .flatMap((samples) => [...samples, ...times.flatMap((at) => samplesFromTime(at, samples).slice(0, 1))]);
 }
 
-/** Returns where a plot draws the dots of requests, and the rising curves of those that wait. */
-function requestPointsOf(plot: Plot, axis: TimeAxis): Point[] {
-  return plot.layers
-    .flatMap((layer) => (layer.is === 'dots' || layer.is === 'curve' ? layer.samples : []))
-    .map(({ at, value }) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) }));
+/** Returns the samples of a plot's dots of requests, and of the rising curves of those that wait. */
+function requestSamplesOf(plot: Plot): Sample[] {
+  return plot.layers.flatMap((layer) => (layer.is === 'dots' || layer.is === 'curve' ? layer.samples : []));
 }

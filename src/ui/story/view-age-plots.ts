@@ -11,7 +11,8 @@ import type { PaintContext } from '../stage/render-state.ts';
 import { currentBaselineComparison } from '../state/baseline.ts';
 import { seconds, sentenceCase, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
+import { legendNote } from './chart-notes.ts';
+import { seriesSamples, curveEndLabels, curveLayers, valueAxisFor } from './design-curves.ts';
 import type { DesignMetricCurve } from './design-curves.ts';
 import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
 

@@ -1,9 +1,8 @@
 import type { StoreRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { roundRect } from '../base/canvas.ts';
-import { clamp, overlaps, rect } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { drawDot, stroke, penTextWidth, drawText, type TextStyle } from '../base/pen.ts';
+import { drawDot, stroke } from '../base/pen.ts';
 import type { RootCauseLine } from '../causes/root-cause-line.ts';
 import { isTargetOf } from '../base/sink-trouble.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
@@ -12,9 +11,7 @@ import { pdMemberBoxes } from '../stage/layout.ts';
 import type { StoreRowLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
-
-/** The width of the strip for timestamps at the left edge of the resolved-ts view (tide). */
-export const TIMESTAMP_STRIP_PX = 108;
+import { freeStripBelowZones } from '../stage/layout-notes.ts';
 
 interface Start {
   readonly column: KeyAxisColumn;
@@ -23,15 +20,15 @@ interface Start {
 
 /**
  * Paints a line from each of `starts` to the root cause, and to the lock involved; only the first start gets a line if the cause is at PD.
- * The line's label avoids the boxes in `taken`, and is added to them.
+ * Returns a thin box around each line's vertical part. The label stays off the starts' levels and off the lines at `levelYs`.
  */
 export function paintLineToRootCause(
   context: PaintContext,
   tide: Rect,
   starts: readonly Start[],
   hold: RootCauseLine,
-  taken: Rect[],
-): void {
+  levelYs: readonly number[] = [],
+): Rect[] {
   const colour = context.colours.accent;
   // If the root cause is at PD, draw only one line to it: further lines would cross all zones and hide them.
   const endsAtPd = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
@@ -40,41 +37,44 @@ export function paintLineToRootCause(
     return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
   });
   const lockLine = storeLine(context, ({ id }) => id === hold.lock?.store);
+  const lines: Rect[] = [];
   for (const from of points) {
     for (const path of hold.ends.map((process) => pathTo(process, from.x, context))) {
       const end = path.at(-1);
       if (end === undefined) continue;
       stroke(context, [from, ...path], { colour, width: 2 });
+      lines.push(rect(from.x - 1, Math.min(from.y, end.y), 2, Math.abs(end.y - from.y)));
       for (const point of [from, end]) drawDot(context, point, 3.5, colour);
     }
     if (lockLine?.stores.some(({ process }) => hold.ends.includes(process)))
       paintLockLeg(context, hold, lockLine, from.x);
   }
   const [first] = points;
-  if (first === undefined) return;
-  // Put the label on the line where there is room. The space just above a resolved ts is taken by its age.
-  const goesDown = hold.ends.every((process) => (pathTo(process, first.x, context)[0]?.y ?? 0) > first.y);
-  const isBelow = (first.y - tide.y <= 42 || goesDown) && tide.y + tide.h - first.y >= 20;
-  const y = isBelow
-    ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
-    : Math.min(tide.y + 12, first.y - 30);
-  const inset = context.layout.isCompact ? 0 : TIMESTAMP_STRIP_PX * Math.max(0.9, context.unit);
-  const tag = tagOf(context, hold.names, { x: first.x, y }, { x: tide.x + inset, w: tide.w - inset });
-  if (tag === null) return;
-  const box = clearOf(taken, tag.box, tide);
-  taken.push(box);
-  paintTag(context, { ...tag, box });
+  if (first === undefined) return lines;
+  const bounds = tideWithStripAbove(context, tide);
+  const [top, bottom] = [tide.y + 12, tide.y + tide.h - 11];
+  const above = [top, (bounds.y + tide.y) / 2];
+  const below = [Math.min(bottom, first.y + 34), first.y + 14, bottom];
+  const goesUp = lines.some(({ y }) => y < first.y);
+  context.labels.push({
+    ...pillOf(context, hold.names),
+    id: `cause ${hold.names[0]}`,
+    at: (goesUp ? [...above, ...below] : [...below, ...above]).flatMap((y) =>
+      (['center', 'left', 'right'] as const).map((align) => ({ x: first.x, y, align })),
+    ),
+    bounds,
+    avoids: [
+      ...starts.map(({ column, y }) => rect(column.x, y - 3, column.w, 6)),
+      ...levelYs.map((y) => rect(tide.x, y - 1, tide.w, 2)),
+    ],
+  });
+  return lines;
 }
 
-/** Moves a box up or down to the nearest free place, preferably inside the resolved-ts view (`tide`). */
-function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
-  const isOutside = (y: number) => y < Math.min(box.y, tide.y) || y + box.h > tide.y + tide.h;
-  const costOf = (y: number) => Math.abs(y - box.y) + (isOutside(y) ? tide.h : 0);
-  const candidateYs = taken
-    .flatMap(({ y, h }) => [y + h + 5, y - box.h - 1])
-    .sort((a, b) => costOf(a) - costOf(b));
-  const candidateBoxes = [box, ...candidateYs.map((y) => ({ ...box, y }))];
-  return candidateBoxes.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
+/** Returns the area for the labels of the resolved-ts view (tide): the view itself, and the free strip above it. */
+export function tideWithStripAbove({ layout }: PaintContext, tide: Rect): Rect {
+  const y = Math.min(tide.y, freeStripBelowZones(layout).y);
+  return { ...tide, y, h: tide.y + tide.h - y };
 }
 
 /** Returns the path from the resolved-ts view at `x` to a process in the cluster's drawing; empty if the process is not drawn. */
@@ -127,41 +127,20 @@ function paintLockLeg(
     { colour, width: 2 },
   );
   drawDot(context, { x: to, y: bottom }, 3.5, colour);
-  // Keep the label between the line's two ends: notes about faults are drawn in the same strip, at its left end and below the lock.
-  const gapSpan = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
-  const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, gapSpan);
-  if (tag !== null && y - bottom >= 11) paintTag(context, tag);
+  const bounds = rect(
+    Math.min(from, to) + 8,
+    bottom,
+    Math.abs(to - from) - 16,
+    28 * Math.max(1, context.unit),
+  );
+  context.labels.push({
+    ...pillOf(context, [say.causes.line.storeLock]),
+    at: [{ x: (from + to) / 2, y }],
+    bounds,
+  });
 }
 
-interface Tag {
-  readonly words: string;
-  readonly textStyle: TextStyle;
-  readonly box: Rect;
-}
-
-/** Lays out a pill-shaped label around `at`, with the longest of `names` that fits `within`; null if none fits. */
-function tagOf(
-  context: PaintContext,
-  names: readonly string[],
-  point: Point,
-  within: Pick<Rect, 'x' | 'w'>,
-): Tag | null {
-  const { colours, unit } = context;
-  const textStyle = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
-  const label = names.find((each) => penTextWidth(context, each, textStyle) + 12 <= within.w);
-  if (label === undefined) return null;
-  const [w, h] = [Math.min(within.w, penTextWidth(context, label, textStyle) + 16), Math.max(17, 20 * unit)];
-  const left = Math.max(within.x, Math.min(point.x - w / 2, within.x + within.w - w));
-  return { words: label, textStyle, box: rect(left, point.y - h / 2, w, h) };
-}
-
-function paintTag(context: PaintContext, { words, textStyle, box }: Tag): void {
-  const { ctx, colours } = context;
-  roundRect(ctx, box, box.h);
-  ctx.fillStyle = colours.panel;
-  ctx.fill();
-  ctx.lineWidth = 1.3;
-  ctx.strokeStyle = colours.accent;
-  ctx.stroke();
-  drawText(context, words, box.x + box.w / 2, box.y + box.h / 2, textStyle);
+function pillOf({ colours }: PaintContext, texts: readonly string[]) {
+  const style = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
+  return { kind: 'cause', texts, style, pill: colours.panel } as const;
 }

@@ -12,19 +12,11 @@ import { isNonSentinelTs, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { columnGapFor } from '../stage/layout.ts';
-import {
-  drawDot,
-  withOpacity,
-  horizontalLine,
-  drawPill,
-  stroke,
-  tracePath,
-  penTextWidth,
-  drawText,
-} from '../base/pen.ts';
+import { drawDot, withOpacity, horizontalLine, stroke, tracePath } from '../base/pen.ts';
 import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
-import { paintLineToRootCause, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
+import { paintLineToRootCause, tideWithStripAbove } from './paint-cause-line.ts';
+import { nameLevels } from './level-names.ts';
 import { lineToRootCause } from '../causes/root-cause-line.ts';
 import { waitsForTargetFault } from '../base/sink-trouble.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
@@ -92,28 +84,32 @@ export function paintResolvedTsView(
   // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
   // long.
   const heldRegionIds = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
-  const labels = stuckColumns
-    .filter(({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)))
-    .flatMap((column) => nameStuck(context, box, column, yOf(column.ageUs)) ?? []);
+  const causeLines = paintLines(context, box, stuckColumns, yOf, checkpointY);
+  for (const stuck of stuckColumns)
+    if (!stuck.column.regions.some((id) => heldRegionIds.includes(id)))
+      nameStuck(context, box, stuck, yOf(stuck.ageUs), causeLines);
   const first = columns.find(({ ts }) => ts !== TS_ZERO);
-  paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
-  paintLines(context, box, stuckColumns, yOf, checkpointY, labels);
-  // Show the hint about the sinking write only while the strip above the resolved-ts view is free: notes about faults and timers use the
-  // same strip.
-  if (
-    context.narrative.followed !== null &&
-    state.episode === null &&
-    !layout.isCompact &&
-    layout.choice === null
-  )
-    drawText(context, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
+  nameTimestamps(
+    context,
+    box,
+    first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) },
+    checkpoint,
+  );
+  if (context.narrative.followed !== null && state.episode === null && !layout.isCompact)
+    context.labels.push({
+      kind: 'hint',
+      texts: [say.story.stage.sinks],
+      style: { colour: colours.ink2, size: 12.5 },
+      at: [{ x: box.x + 10, y: box.y - 10 }],
+      bounds: tideWithStripAbove(context, box),
+    });
   if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
   return checkpointY;
 }
 
 /**
  * Paints lines to the root cause of the shown changefeed's lag. They start at each resolved ts that the cause holds back, or else at the
- * checkpoint.
+ * checkpoint. Returns the lines' boxes.
  */
 function paintLines(
   context: PaintContext,
@@ -121,16 +117,15 @@ function paintLines(
   stuck: readonly ResolvedTsColumn[],
   yOf: (us: number) => number,
   checkpointY: number | null,
-  labels: Rect[],
-): void {
+): Rect[] {
   // The line to a root cause ends at a server, so draw none while the servers are hidden.
-  if (context.hidden.has('cluster')) return;
+  if (context.hidden.has('cluster')) return [];
   const { frame, changefeed } = context;
   const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
   // If a committing transaction holds back the resolved ts, draw no line to that cause: its locks and its name are already drawn at the
   // resolved ts.
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
-  if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
+  if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return [];
   const hasSameRootCause = (id: RegionId) => {
     const regionCause = regionsById(frame.regions).get(id)?.cause;
     return regionCause !== undefined && haveSameRoot(regionCause, cause);
@@ -148,12 +143,12 @@ function paintLines(
   // A fault of the target is named by its own note, except on a phone, where that is only an icon.
   const showsCauseLabel = !hasLocks && (context.layout.isCompact || !waitsForTargetFault(frame, changefeed));
   const causeLine = lineToRootCause(frame, cause);
-  paintLineToRootCause(
+  return paintLineToRootCause(
     context,
     box,
     startPoints,
     showsCauseLabel ? causeLine : { ...causeLine, names: [] },
-    labels,
+    checkpointY === null ? [] : [checkpointY],
   );
 }
 
@@ -207,16 +202,21 @@ function paintWorstLag(
   yOf: (us: number) => number,
   checkpointY: number,
 ): void {
-  const { frame, changefeed } = context;
-  // Do not mark the worst lag while the lag has a current cause, whose label takes the same place. The chart still shows the peak.
+  const { frame, changefeed, colours } = context;
+  // While the lag has a cause, the view shows that cause. The chart still shows the peak.
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
   const worstLagUs = highlightedWorstLagUs(context);
   if (worstLagUs === null || yOf(worstLagUs) < checkpointY + 12) return;
-  horizontalLine(context, box.x, box.x + box.w, yOf(worstLagUs), {
-    colour: context.colours.accent,
-    width: 1.6,
+  const y = yOf(worstLagUs);
+  horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.accent, width: 1.6 });
+  context.labels.push({
+    kind: 'figure',
+    texts: [say.story.stage.lagReached(worstLagUs)],
+    style: { colour: colours.onInk, weight: 600, align: 'right' },
+    pill: colours.accent,
+    at: [y, y - 12].map((each) => ({ x: box.x + box.w - 8, y: each })),
+    bounds: box,
   });
-  drawPill(context, say.story.stage.lagReached(worstLagUs), box.x + box.w - 8, yOf(worstLagUs));
 }
 
 export function paintResolvedTsColumn(
@@ -269,7 +269,6 @@ function paintSinking(
 ): void {
   const { state, axis, colours, layout, frame, now } = context;
   const nowMs = pdNowMs(frame, now);
-  const stampY = yOf(columns.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
   const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
   for (const write of state.journal?.writes ?? []) {
     if (write.ts === TS_ZERO || write.outcome !== 'acked') continue;
@@ -278,18 +277,14 @@ function paintSinking(
     const x = xOfWrite(write, axis);
     const tsColumn = columns.findLast(({ column }) => column.x <= x);
     if (tsColumn === undefined || tsColumn.ts === TS_ZERO) continue;
-    // Skip dots that would cover the first column's timestamp label.
-    if (
-      !layout.isCompact &&
-      x < layout.header.x + TIMESTAMP_STRIP_PX * layout.unit &&
-      Math.abs(y - stampY) < 11 * layout.unit
-    )
-      continue;
     const { column } = tsColumn;
     const inset = Math.min(column.w / 2, radius + 3);
     const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    if (write.ts > tsColumn.ts) drawDot(context, point, radius, null, colours.deep);
-    else withOpacity(context, 0.75, () => drawDot(context, point, radius, colours.deep));
+    const paint = () =>
+      write.ts > tsColumn.ts
+        ? drawDot(context, point, radius, null, colours.deep)
+        : withOpacity(context, 0.75, () => drawDot(context, point, radius, colours.deep));
+    context.dots.push({ ...point, paint });
   }
 }
 
@@ -322,98 +317,61 @@ function paintHolders(
       );
 }
 
-/** Labels a stuck resolved ts with its age. Returns the label's box, or null if there is no room. */
+/** Labels a stuck resolved ts with its age, above its level and beside the lines to its cause. */
 function nameStuck(
-  context: PaintContext,
+  { labels, colours, unit }: PaintContext,
   box: Rect,
-  { column, ageUs }: ResolvedTsColumn,
+  { column: { x, w, regions }, ageUs }: ResolvedTsColumn,
   y: number,
-): Rect | null {
-  const textStyle = {
-    colour: context.colours.accent,
-    size: 14,
-    weight: 600,
-    align: 'center',
-  } as const;
-  const stuckLabel = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
-    (each) => penTextWidth(context, each, textStyle) < column.w - 2,
-  );
-  if (stuckLabel === undefined || y < box.y + 20) return null;
-  // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
-  const w = penTextWidth(context, stuckLabel, textStyle) + 4;
-  context.ctx.fillStyle = context.colours.paper;
-  const h = 16 * Math.max(1, context.unit);
-  const labelBackground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
-  context.ctx.fillRect(labelBackground.x, labelBackground.y, w, h);
-  drawText(context, stuckLabel, column.x + column.w / 2, y - 3 - h / 2, textStyle);
-  return labelBackground;
+  causeLines: readonly Rect[],
+): void {
+  labels.push({
+    kind: 'wait',
+    id: `stuck ${regions[0]}`,
+    texts: [say.story.stage.stuck(ageUs), briefDuration(ageUs)],
+    style: { colour: colours.accent, size: 14, weight: 600, align: 'center', halo: colours.paper },
+    at: [x + w / 2, x].map((each) => ({ x: each, y: y - 3 - 8 * Math.max(0.8, unit) })),
+    bounds: { ...box, x: x + 1, w: w - 2 },
+    avoids: causeLines,
+  });
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;
 
-/** Paints the labels of the resolved ts and the checkpoint in the margin, without overlap, with thin lines to their levels. */
-function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
-  const { colours, layout, frame, changefeed } = context;
-  const { isCompact, unit } = layout;
+/** Names the resolved ts and the checkpoint in the margin. Each timestamp stands under its line, or in a narrow diagram under its name. */
+function nameTimestamps(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
+  const { colours, layout, frame, changefeed, unit } = context;
   const words = say.story.stage;
-  const lineH = Math.max(13, 17 * unit);
-  const blockH = lineH * (box.h > (isCompact ? 64 : 110) ? 2 : 1) + 6;
-  const top = clamp(resolved?.y ?? box.y + 14, box.y + 6, box.y + box.h - 2 * blockH + lineH);
-  const [checkpointY, bottomY] = [checkpoint?.y ?? Infinity, box.y + box.h];
-  const bottom = clamp(checkpointY, top + blockH, box.y + box.h - blockH + lineH);
-  const left = isCompact ? 4 : 12 * unit;
+  const bottom = box.y + box.h;
   const stampOf = (mark: Mark) =>
     context.staging.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
-  for (const [part, mark, y, floor, name, meaning, colour] of [
-    [
-      'tide:resolved-ts',
-      resolved,
-      top,
-      Math.min(checkpointY, bottomY),
-      words.resolvedTs,
-      isResolvedTsProvenWrong(frame.outcome) ? '' : words.resolvedMeans,
-      colours.s1,
-    ],
-    [
-      'tide:checkpoint',
-      checkpoint,
-      bottom,
-      bottomY,
-      words.checkpoint,
-      isCompleteToCheckpoint(frame.outcome, changefeedDeliveryOf(frame, changefeed))
-        ? words.checkpointMeans
-        : '',
-      colours.deep,
-    ],
-  ] as const) {
-    const textStyle = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    drawText(context, name, left, y, textStyle);
-    context.parts.push([part, rect(left - 2, y - 0.6 * lineH, box.x - left - 8, blockH)]);
-    const stamp = stampOf(mark);
-    if (isCompact && blockH > 2 * lineH)
-      drawText(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
-    else if (blockH > 2 * lineH)
-      drawText(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
-    if (mark === null || isCompact) continue;
-    const from = left + penTextWidth(context, name, textStyle) + 10;
-    withOpacity(context, 0.55, () =>
-      stroke(
-        context,
-        [
-          { x: from, y },
-          { x: box.x - 22, y },
-          { x: box.x - 4, y: mark.y },
-        ],
-        { colour },
-      ),
-    );
-    // Write the timestamp below its line, if the next line or the bottom edge leaves room.
-    if (floor - mark.y > lineH + 2)
-      drawText(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
-        colour: colours.ink,
-        mono: true,
-        size: 12.5,
-        weight: 500,
+  const levelOf = (mark: Mark, y: number, meaning: string) => ({
+    at: mark?.y ?? null,
+    y: mark?.y ?? y,
+    note: layout.isCompact ? stampOf(mark).replace(' · ', '·') : meaning,
+  });
+  const isComplete = isCompleteToCheckpoint(frame.outcome, changefeedDeliveryOf(frame, changefeed));
+  const resolvedLevel = levelOf(
+    resolved,
+    box.y + 14,
+    isResolvedTsProvenWrong(frame.outcome) ? '' : words.resolvedMeans,
+  );
+  const checkpointLevel = levelOf(checkpoint, bottom, isComplete ? words.checkpointMeans : '');
+  nameLevels(context, box, [
+    { part: 'tide:resolved-ts', name: words.resolvedTs, colour: colours.s1, ...resolvedLevel },
+    { part: 'tide:checkpoint', name: words.checkpoint, colour: colours.deep, ...checkpointLevel },
+  ]);
+  for (const [id, mark, floor] of [
+    ['resolved ts', resolved, checkpointLevel.y],
+    ['checkpoint', checkpoint, bottom],
+  ] as const)
+    if (mark !== null && !layout.isCompact)
+      context.labels.push({
+        kind: 'timestamp',
+        id,
+        texts: [stampOf(mark)],
+        style: { colour: colours.ink, mono: true, size: 12.5, weight: 500 },
+        at: [{ x: box.x + 10, y: mark.y + Math.max(9, 12 * unit) }],
+        bounds: { ...box, h: floor - box.y },
       });
-  }
 }

@@ -8,8 +8,6 @@ import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { txnColour } from './padlock.ts';
-import type { Rect } from '../base/geometry.ts';
-import { penTextWidth } from '../base/pen.ts';
 
 /**
  * Adds to the charts a shaded band for each long period in which prewritten locks held the resolved ts back, and a dot for the followed
@@ -42,7 +40,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   // Label the last period in which a transaction held back the resolved ts. The label goes at the bottom of the latency plot or, for an
   // unnamed transaction, at the top of the lag plot.
   const last = separateHolds.at(-1);
-  const noteIn = (box: Rect, words: string, y: number) => {
+  const noteAt = (words: string, y: number) => {
     const x = xOfTime(axis, last?.to ?? 0) - 4;
     const textStyle = {
       colour: last?.colour ?? '',
@@ -51,29 +49,26 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
       align: 'right',
       halo: colours.panel,
     } as const;
-    return layout.isCompact || x - penTextWidth(context, words, textStyle) < box.x
-      ? []
-      : [text(words, x, y, textStyle)];
+    return layout.isCompact ? [] : [text(words, x, y, textStyle)];
   };
   const name = last?.timeline.name;
   return plots.map((plot) => {
     const { box, layers, notes = [] } = plot;
     if (box === layout.latency) {
-      const holderNote =
-        typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
+      const holderNote = typeof name === 'string' ? noteAt(say.txn.tide.holds(name), box.y + box.h - 12) : [];
       return {
         ...plot,
-        layers: [...ofNamed, ...layers, ...followedDot(context, axis)],
+        layers: [...ofNamed, ...layers, ...followedDot(context)],
         notes: [...notes, ...holderNote],
       };
     }
     if (box !== layout.lag) return plot;
-    const noteShapes = name === null ? noteIn(box, say.txn.tide.locksHold, box.y + 10) : [];
+    const noteShapes = name === null ? noteAt(say.txn.tide.locksHold, box.y + 10) : [];
     return { ...plot, layers: [...bands, ...layers], notes: [...notes, ...noteShapes] };
   });
 }
 
-function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
+function followedDot(context: PaintContext): PlotLayer[] {
   const { txns, colours, now, layout } = context;
   const timeline = txns?.timelines.find((each) => txnHasId(each, txns.followed));
   if (txns === undefined || timeline?.end?.is !== 'committed' || timeline.end.at > now) return [];
@@ -82,12 +77,11 @@ function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const textStyle = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
-  const availableW = xOfTime(axis, sample.at) - axis.box.x - 10;
-  const fullLabel = say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs));
-  const label =
-    [fullLabel, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < availableW) ??
-    '';
+  const texts = {
+    words: say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs)),
+    shorter: [briefDuration(busyUs)],
+  };
   return layout.isCompact
     ? [dot]
-    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words: label, ...textStyle }];
+    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, ...texts, ...textStyle }];
 }

@@ -1,9 +1,10 @@
 import type { Frame } from '../../model/frame.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { LockRow } from '../../model/txn.ts';
-import { clamp } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { LabelPlacer } from '../base/place-labels.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { KeyAxisColumn, KeyAxis } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
@@ -75,9 +76,8 @@ export function layoutLocks(
       ];
     }),
   );
-  // Place the labels one at a time, since each takes space that the next cannot use.
-  for (const [i, mark] of marks.entries()) marks[i] = withLabel(mark, marks, layout, axis);
-  return marks;
+  const placer = new LabelPlacer(marks.map(({ extent: [from, to], y }) => rect(from, y, to - from, 1)));
+  return marks.map((mark) => withLabel(mark, placer, layout, axis));
 }
 
 /**
@@ -126,20 +126,12 @@ function lostRowsOf({ timeline, open, locks, startTs }: DrawnTxn, frame: Frame):
 }
 
 /** Adds the row's name as a label to a single lock that is on a leader or lost, on whichever side has room. */
-function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayout, axis: KeyAxis): LockMark {
-  const {
-    row,
-    bar,
-    isOnLeader,
-    radius,
-    extent: [from, to],
-  } = mark;
+function withLabel(mark: LockMark, placer: LabelPlacer, { unit }: StageLayout, axis: KeyAxis): LockMark {
+  const { row, bar, isOnLeader, radius, y } = mark;
+  const [from, to] = mark.extent;
   const column = axis.columnOf(row.region);
   if (bar !== null || column === undefined || radius < 8 || !(isOnLeader || row.kind === 'lost')) return mark;
   const { x: left, w: cellW } = cellExtentOf(column);
-  const others = all.filter((other) => other !== mark && other.y === mark.y).map(({ extent }) => extent);
-  const isFree = (x: number, w: number) =>
-    x >= left + 6 && x + w <= left + cellW - 6 && others.every(([start, end]) => end <= x || start >= x + w);
   const name = rowName(row.firstKey);
   const { inMemory, lost } = say.txn.lock;
   const labelChoices = {
@@ -148,11 +140,15 @@ function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayo
     logged: [name],
     prewritten: [name],
   };
-  for (const label of labelChoices[row.kind]) {
-    const w = txnLabelWidth(label, unit) + 4;
-    const x = [from - w, to].find((each) => isFree(each, w));
-    if (x !== undefined)
-      return { ...mark, label: { words: label, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };
-  }
-  return mark;
+  const placed = placer.place({
+    texts: labelChoices[row.kind],
+    boxesOf: (words) => {
+      const w = txnLabelWidth(words, unit) + 4;
+      return [from - w, to].map((x) => rect(x, y, w, 1));
+    },
+    bounds: rect(left + 6, y, cellW - 12, 1),
+  });
+  if (placed === null) return mark;
+  const { x, w } = placed.box;
+  return { ...mark, label: { words: placed.words, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };
 }

@@ -1,4 +1,4 @@
-import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
+import { clamp, inflateRect, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
@@ -8,6 +8,7 @@ import { pointOfLock } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import type { TxnPill } from './layout-pills.ts';
 import { txnLabelWidth } from './text.ts';
+import { LabelPlacer } from '../base/place-labels.ts';
 
 export interface LockWaitArrow {
   readonly txn: DrawnTxn;
@@ -23,26 +24,25 @@ export interface LockWaitArrow {
 
 type Stage = Pick<StageRowProps, 'axis' | 'layout'>;
 
-/** Returns an arrow for each transaction that waits for a drawn lock. A label that would cover a padlock or another label is left out. */
+/** Returns an arrow for each transaction that waits for a drawn lock. Its label stands between two rows, if it has room there. */
 export function layoutLockWaitArrows(
   pills: readonly TxnPill[],
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
   stage: Stage,
 ): LockWaitArrow[] {
-  const placedArrows: LockWaitArrow[] = [];
   const padlocks = marks.flatMap(({ x, y, radius }) =>
     x === null ? [] : inflateRect(rect(x, y, 0, 0), radius),
   );
-  for (const arrow of pills.flatMap((pill) => arrowOf(pill, drawn, marks, stage) ?? [])) {
-    const { label } = arrow;
-    const occupiedBoxes = [...padlocks, ...placedArrows.flatMap((each) => each.label ?? [])];
+  const { header, bands } = stage.layout;
+  const cellTexts = bands.flatMap(({ lines }) =>
+    lines.map(({ y, h }) => ({ ...header, y: y + h / 2 - 6, h: 12 })),
+  );
+  const placer = new LabelPlacer([...padlocks, ...cellTexts, header]);
+  return pills
+    .flatMap((pill) => arrowOf(pill, drawn, marks, stage, placer) ?? [])
     // Arrows without a label are drawn first, so that they pass under the labels.
-    if (label === null || occupiedBoxes.some((box) => overlaps(box, label)))
-      placedArrows.unshift({ ...arrow, label: null });
-    else placedArrows.push(arrow);
-  }
-  return placedArrows;
+    .sort((a, b) => Number(a.label !== null) - Number(b.label !== null));
 }
 
 /**
@@ -54,6 +54,7 @@ function arrowOf(
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
   { axis, layout }: Stage,
+  placer: LabelPlacer,
 ): LockWaitArrow | null {
   const { wait } = txn;
   const holder = drawn.find(({ startTs }) => startTs === wait?.holderTs);
@@ -88,7 +89,14 @@ function arrowOf(
   const w = txnLabelWidth(words, layout.unit) + 10;
   const middle = { x: (from.x + 2 * controlPoint.x + to.x) / 4, y: (from.y + 2 * controlPoint.y + to.y) / 4 };
   const hasRoom = waiterMark !== undefined && Math.abs(holderLockPoint.x - start.x) > w + 44;
-  const label = hasRoom ? rect(middle.x - w / 2, middle.y - 9, w, 18) : null;
+  const ys = layout.bands
+    .flatMap(({ lines }) => lines.map(({ y, h }) => y + h + 1))
+    .slice(0, -1)
+    .filter((y) => Math.abs(y - middle.y) < 36)
+    .sort((a, b) => Math.abs(a - middle.y) - Math.abs(b - middle.y));
+  const boxesOf = () => (hasRoom ? ys.map((y) => rect(middle.x - w / 2, y - 8, w, 16)) : []);
+  const label =
+    placer.place({ texts: [words], boxesOf, bounds: { ...layout.header, h: layout.height } })?.box ?? null;
   return { txn, isDeadlock: wait.isDeadlock, path, tip, angle, words, label };
 }
 

@@ -1,13 +1,15 @@
 import type { LockRow } from '../../model/txn.ts';
 import { roundRect } from '../base/canvas.ts';
-import { clamp, overlaps, rect } from '../base/geometry.ts';
+import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { drawDot, stroke, penTextWidth, drawText } from '../base/pen.ts';
-import type { TextStyle } from '../base/pen.ts';
+import { slideInto } from '../base/place-labels.ts';
+import { drawDot, stroke } from '../base/pen.ts';
+import type { Anchor } from '../stage/canvas-labels.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
+import { tideWithStripAbove } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
 import type { ResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
 import { xInColumn } from './layout-locks.ts';
@@ -20,8 +22,6 @@ interface Tide {
   readonly yOf: (us: number) => number;
   readonly checkpointY: number | null;
   readonly radius: number;
-  /** The areas already drawn on, which labels must avoid. */
-  readonly taken: Rect[];
 }
 
 interface Lying extends Point {
@@ -42,7 +42,7 @@ export function paintLocksOnResolvedTsView(
 ): void {
   const drawnTxns = context.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
+  const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit) };
   const locksByTxn = drawnTxns.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
   for (const { txn, locks } of locksByTxn) paintLocks(context, txn, locks, tide);
   for (const { txn, locks } of locksByTxn)
@@ -67,12 +67,7 @@ function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide
   });
 }
 
-function paintLocks(
-  context: PaintContext,
-  txn: DrawnTxn,
-  locks: readonly Lying[],
-  { radius, taken }: Tide,
-): void {
+function paintLocks(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[], { radius }: Tide): void {
   const { ctx, colours, axis } = context;
   const colour = txnColour(txn.colour, colours);
   if (locks.every(({ row }) => row.count === 1))
@@ -96,36 +91,8 @@ function paintLocks(
     ctx.stroke(new Path2D(PADLOCK_SHACKLE_PATH + PADLOCK_BODY_PATH));
     ctx.fill(new Path2D(PADLOCK_BODY_PATH));
     ctx.restore();
-    taken.push(rect(x - radius, y - radius, 2 * radius, 2 * radius));
+    context.placer.taken.push(rect(x - radius, y - radius, 2 * radius, 2 * radius));
   }
-}
-
-/** Draws the first of `choices` that fits at a free place, and reserves its area. Returns false if none fits. */
-function writeFree(
-  context: PaintContext,
-  tide: Tide,
-  choices: readonly string[],
-  textStyle: TextStyle,
-  placesFor: (w: number) => readonly Point[],
-): boolean {
-  const { box, taken } = tide;
-  const h = (textStyle.size ?? 13) * Math.max(0.85, context.unit) + 3;
-  for (const label of choices) {
-    const w = penTextWidth(context, label, textStyle) + 6;
-    const freeBox = placesFor(w)
-      .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
-      .find(
-        (each) =>
-          each.y >= box.y - (context.layout.isStacked ? 8 : 24) &&
-          each.y + h <= box.y + box.h &&
-          taken.every((other) => !overlaps(each, other)),
-      );
-    if (freeBox === undefined) continue;
-    taken.push(freeBox);
-    drawText(context, label, freeBox.x + w / 2, freeBox.y + h / 2, { ...textStyle, align: 'center' });
-    return true;
-  }
-  return false;
 }
 
 /** Labels a Region whose resolved ts is held back: for how long, and by which transaction's locks. */
@@ -139,7 +106,7 @@ function nameHold(
     ({ region, kind }) => region === row.region && kind === 'prewritten',
   );
   if (prewrittenLocks[0] !== row) return;
-  const { colours, now, unit, layout } = context;
+  const { colours, now, unit, layout, labels } = context;
   const words = say.txn.tide;
   const colour = txnColour(txn.colour, colours);
   const owner = say.txn.quoted(titleOfDrawnTxn(txn));
@@ -148,41 +115,48 @@ function nameHold(
   const lineH = Math.max(15, 22 * unit);
   const availableH = y - tide.radius - tide.box.y;
   const top = tide.box.y + Math.max(0, availableH / 2 - lineH) + lineH / 2;
-  const spotsInColumn = (baseline: number) => (w: number) =>
-    w < Math.max(column.w, 150) ? [{ x: middle, y: baseline }] : [];
   const heldForText = words.heldFor(
     txn.timeline?.hold === undefined || txn.timeline.hold === null
       ? tsColumn.ageUs
       : now - txn.timeline.hold.from,
   );
-  const smallTextStyle = { colour: colours.ink, size: 13.5, halo: colours.paper };
-  if (availableH >= 2 * lineH - 6) {
-    const largeTextStyle = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
-    writeFree(context, tide, [heldForText], largeTextStyle, spotsInColumn(top));
-    if (
-      writeFree(
-        context,
-        tide,
-        [words.by(countPrewritten(prewrittenLocks), owner), words.byShort(owner)],
-        smallTextStyle,
-        spotsInColumn(top + lineH + 1),
-      )
-    )
-      return;
+  const style = { colour: colours.ink, size: 13.5, align: 'center', halo: colours.paper } as const;
+  const label = {
+    kind: 'wait',
+    id: `hold ${txn.startTs} ${row.region}`,
+    bounds: tideWithStripAbove(context, tide.box),
+  } as const;
+  if (availableH < 2 * lineH - 6) {
+    const texts = [`${heldForText} ${words.byShort(owner)}`, owner];
+    labels.push({
+      ...label,
+      texts,
+      style: { ...style, colour, weight: 600 },
+      at: besides({ x, y: y - 7 }, tide),
+    });
+    return;
   }
-  writeFree(
-    context,
-    tide,
-    [`${heldForText} ${words.byShort(owner)}`, owner],
-    { ...smallTextStyle, colour, weight: 600 },
-    (w) => besides({ x, y: y - 7 }, w, tide),
+  const w = Math.max(column.w, 150);
+  const bounds = slideInto({ ...label.bounds, x: middle - w / 2, w }, tide.box);
+  const largeStyle = { ...style, colour, size: layout.isCompact ? 13 : 21, weight: 700 };
+  const texts = [words.by(countPrewritten(prewrittenLocks), owner), words.byShort(owner), owner];
+  labels.push(
+    { ...label, bounds, texts: [heldForText], style: largeStyle, at: [{ x: middle, y: top }] },
+    {
+      ...label,
+      id: `${label.id} by`,
+      bounds,
+      texts,
+      style,
+      at: [{ x: middle, y: top + lineH + 1 }, ...besides({ x, y }, tide)],
+    },
   );
 }
 
-function besides({ x, y }: Point, w: number, { radius }: Tide): Point[] {
+function besides({ x, y }: Point, { radius }: Tide): Anchor[] {
   return [
-    { x: x + radius + w / 2 + 1, y },
-    { x: x - radius - w / 2 - 1, y },
+    { x: x + radius + 4, y, align: 'left' },
+    { x: x - radius - 4, y, align: 'right' },
     { x, y: y - radius - 10 },
     { x, y: y + radius + 18 },
   ];
@@ -193,11 +167,17 @@ function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[]
   const owner = say.txn.quoted(titleOfDrawnTxn(txn));
   const xs = locks.map(({ x }) => x);
   const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
-  const textStyle = { colour: txnColour(txn.colour, colours), weight: 600, halo: colours.paper };
-  writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], textStyle, (w) => [
-    ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
-    ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
-  ]);
+  context.labels.push({
+    kind: 'figure',
+    id: `owner ${txn.startTs}`,
+    texts: [say.txn.tide.cannotPass(owner), owner],
+    style: { colour: txnColour(txn.colour, colours), weight: 600, align: 'center', halo: colours.paper },
+    at: [
+      { x: (left + right) / 2, y: y - 11 },
+      ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, tide),
+    ],
+    bounds: tideWithStripAbove(context, tide.box),
+  });
 }
 
 /** Adds a note if the resolved ts has passed a named transaction's pessimistic lock, which does not hold it back. */
@@ -208,22 +188,16 @@ function namePassed(
 ): void {
   const tsColumn = lock === undefined ? undefined : waterOf(lock, tide);
   if (name === null || tsColumn === undefined || tsColumn.ts <= startTs) return;
-  const { column } = tsColumn;
-  const textStyle = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
-  const lines = say.txn.tide.passed(say.txn.quoted(name));
-  const w = Math.max(...lines.map((line) => penTextWidth(context, line, textStyle)));
-  // Place the note clear of the checkpoint's line and, if possible, of the writes above that line.
+  const { x, w } = tsColumn.column;
   const surfaceY = tide.yOf(tsColumn.ageUs);
   const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
-  const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;
-  if (y < surfaceY + 12) return;
-  const box = rect(column.x + column.w - w - 14, y - 8, w, 34);
-  if (
-    box.x < column.x + 4 ||
-    box.y + box.h > tide.box.y + tide.box.h ||
-    tide.taken.some((other) => overlaps(box, other))
-  )
-    return;
-  tide.taken.push(box);
-  for (const [i, line] of lines.entries()) drawText(context, line, box.x + w / 2, y + 17 * i, textStyle);
+  context.labels.push({
+    kind: 'note',
+    id: `passed ${startTs}`,
+    texts: [say.txn.tide.passed(say.txn.quoted(name)).join('\n')],
+    style: { colour: context.colours.ink, weight: 500, align: 'right' },
+    // The note stands below the checkpoint's line, where no writes are drawn, or else above that line.
+    at: [lineY + 32, (surfaceY + lineY) / 2 + 2].map((y) => ({ x: x + w - 14, y })),
+    bounds: rect(x + 4, surfaceY + 4, w - 8, tide.box.y + tide.box.h - surfaceY - 4),
+  });
 }

@@ -11,6 +11,8 @@ import { followedTxnOf } from '../state/txn-strip.ts';
 import { say } from '../strings/index.ts';
 import { drawnTxns, titleOfTxn, txnNamesOf } from '../subjects/transactions.ts';
 import { layoutLocks } from './layout-locks.ts';
+import { layoutTxnPills } from './layout-pills.ts';
+import { layoutLockWaitArrows } from './layout-waits.ts';
 import { rowName } from './text.ts';
 
 export function txnRenderStateOf(
@@ -34,7 +36,9 @@ export function txnRenderStateOf(
     showsAll: layout.hasLocks && layout.txnStrip === null,
   });
   const occupiedExtents = new Map<string, (readonly [number, number])[]>();
-  for (const { row, extent } of layoutLocks(txnsToDraw, frame, layout, axis)) {
+  const marks = layoutLocks(txnsToDraw, frame, layout, axis);
+  const pills = layoutTxnPills(txnsToDraw, marks, layout, axis, state.cursor);
+  for (const { row, extent } of marks) {
     const ref = refTo.peer(row.region, row.store);
     occupiedExtents.set(ref, [...(occupiedExtents.get(ref) ?? []), extent]);
   }
@@ -54,6 +58,9 @@ export function txnRenderStateOf(
     followed: followedTxn,
     names,
     taken: occupiedExtents,
+    waitLabels: layoutLockWaitArrows(pills, txnsToDraw, marks, { layout, axis }).flatMap(
+      ({ label }) => label ?? [],
+    ),
     carried: carriedRows,
     atTarget,
   };
