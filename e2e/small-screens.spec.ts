@@ -11,6 +11,18 @@ test('the verbs stay on screen in a low window', async ({ page }) => {
   }
 });
 
+test('on a phone on its side a tool opens with the whole height, and the stage comes back', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await open(page, '#/a-store-dies?t=2s&tool=log');
+  await expect(page.locator('.stage')).toBeHidden();
+  for (const part of ['[data-caption]', '.story-play', '.dock-tool'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Use the whole height' }).click();
+  await expect(page.locator('.stage')).toBeVisible();
+});
+
 for (const [width, height] of [
   [375, 553],
   [390, 720],

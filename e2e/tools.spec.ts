@@ -51,6 +51,14 @@ test('on a laptop a tool opens with half the height, and can have all but the se
   await expect(page.locator('.stage')).toBeInViewport({ ratio: 1 });
 });
 
+test('on a laptop the zones stay in view above a tool, even beside a note', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openAt(page, 'wrong-remedy', '4.5s');
+  await page.getByRole('button', { name: 'What would help?', exact: true }).click();
+  for (const part of ['.story-caveat .btn', '.stage [data-ref="peer:1@3"]'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
+});
+
 test('a sentence beside three buttons stays in its box', async ({ page }) => {
   await open(page, '#/design/undo/5');
   await page.getByRole('button', { name: 'Show everything' }).click();

@@ -1,13 +1,17 @@
+import { useLayoutEffect } from 'react';
 import { isWhatIf, tabOf } from '../base/tool-keys.ts';
-import { useUi } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
-import { cssScaleUnitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
+import { cssScaleUnitStyle, useDockPx, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
 import { tabNameOf, Tabs } from './tabs.tsx';
 import { DockToolPane } from './tool.tsx';
 import { ViewChoices } from './view-choices.tsx';
+
+/** In a window lower than this, no row of stores would be in view above a tool, so a tool opens with the whole height. */
+const SHARED_HEIGHT_MIN_PX = 540;
 
 /**
  * The panel of tools (the dock) under the drawing of the cluster. When closed, it is a bar of their tabs. On a wide screen, the inspector
@@ -17,6 +21,15 @@ export function Dock() {
   const openTool = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);
   const isTall = useUi((state) => state.isDockTall);
+  const { store } = usePage();
+  const isLow = useWindowSize().h < SHARED_HEIGHT_MIN_PX;
+  // A trade-off is drawn on the stage, which must then stay.
+  const opensTall = useUi(({ tool, tradeOff }) => tool !== null && tradeOff === null) && isLow;
+  useLayoutEffect(() => {
+    if (!opensTall) return undefined;
+    store.setState({ isDockTall: true });
+    return () => store.setState({ isDockTall: false });
+  }, [store, opensTall]);
   const height = useDockPx();
   const displayMode = useDisplayMode(height);
   const { isPhone } = displayMode;
