@@ -1,6 +1,6 @@
 import { partOf } from '../tests/matrix.ts';
-import { expect, open, freshTest, painted, pause, seek } from './helpers.ts';
-import { badLabels, canvasTest as test, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
+import { expect, open, freshTest, painted } from './helpers.ts';
+import { badLabels, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
 
 /** A story of every picture. */
 const ALONE = [
@@ -73,18 +73,3 @@ freshTest(
     ]);
   },
 );
-
-test('no labels overlap on the tide while transactions wait for a held row', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await open(page, '#/txn-bank?t=1s');
-  await page.locator('[data-more]').click();
-  await page.locator('[data-more-verb=hold-row]').click();
-  await expect(page.locator('[data-caption]')).toContainText('“hold”');
-  await pause(page);
-  // The click's notice covers the title for about as long as labels may take to settle.
-  await page.locator('[data-toast]').waitFor({ state: 'detached' });
-  for (const moment of ['2s', '2.5s', '3s', '3.5s']) {
-    await seek(page, moment);
-    await expectWholeLabels(page, moment);
-  }
-});

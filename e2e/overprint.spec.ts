@@ -21,7 +21,13 @@ const STORIES = {
   transactions: ['txn-bank?t=4.5s', 'txn-follow?t=2.2062s', 'txn-locks-move?t=6.3s'],
   histories: ['dr-undo?t=8.5s', 'dr-undo?t=1.5s', 'dr-redo?t=8.5s'],
   log: ['incomplete-log?t=3.2s', 'old-term-entry?t=7s'],
-  tide: ['resolved-ts?t=7s', 'slow-capture?t=3.9s', 'one-lock-holds-all?t=6s', 'many-changefeeds?t=3s'],
+  tide: [
+    'resolved-ts?t=7s',
+    'slow-capture?t=3.9s',
+    'one-lock-holds-all?t=6s',
+    'many-changefeeds?t=3s',
+    'wrong-remedy?t=4.5s',
+  ],
   lease: ['lost-lease?t=4.8s', 'forgotten-lease?t=5.6s'],
   load: ['ycsb-a?t=2s', 'first-light?t=6s'],
   sorter: ['three-streams?t=5.35s'],
@@ -84,6 +90,20 @@ async function expectReadable(
   }
 }
 
+async function switchToChinese(page: Page): Promise<void> {
+  // A missing font draws the same narrow placeholder for every character, and any label would fit.
+  const hasFont = await page.evaluate(() => {
+    const ruler = document.createElement('canvas').getContext('2d');
+    const [low, tall] = ['一', '国'].map((each) => ruler?.measureText(each).actualBoundingBoxAscent);
+    return low !== tall;
+  });
+  const missing = 'no Chinese font is installed (Debian: fonts-noto-cjk)';
+  test.skip(!hasFont && process.env['NEEDS_PROGRAMS'] === undefined, missing);
+  expect(hasFont, missing).toBe(true);
+  await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+}
+
 /** A notice lies over the header on purpose. */
 async function closeNotices(page: Page): Promise<void> {
   await page
@@ -121,11 +141,9 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
     }) => {
       test.slow();
       await open(page, `#/${link}`);
-      await expect(page.locator('[data-lesson]:not([data-stop]), main progress')).toHaveCount(0);
-      if (isChinese) {
-        await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
-        await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
-      }
+      if (link.startsWith('design/')) await expect(page.locator('[data-lesson][data-stop]')).toBeVisible();
+      await expect(page.locator('main progress')).toHaveCount(0);
+      if (isChinese) await switchToChinese(page);
       await expectReadable(page, rng, AS_OPENED, kind in STORIES ? 1 : 5);
       if (!(kind in STORIES)) return;
       const clicked = await click(page, rng);

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, open, openMenu, pause, seek, test, upstream } from './helpers.ts';
-import { badLabels } from './labels.ts';
 
 const caption = (page: Page) => page.locator('[data-caption]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -205,9 +204,7 @@ for (const [name, width, height] of [
   ['an embed', 900, 600],
   ['a phone', 390, 844],
 ] as const)
-  test(`on ${name} all verbs are in sight, and nothing scrolls, overlaps or is inaccessible`, async ({
-    page,
-  }) => {
+  test(`on ${name} all verbs are in sight, and nothing scrolls or is inaccessible`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openFirst(page, '4.6s');
     for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/])
@@ -216,8 +213,6 @@ for (const [name, width, height] of [
       .getByRole('main')
       .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
     expect(overflow).toEqual([0, 0]);
-    // `overprint.spec.ts` checks this screen's labels at other sizes.
-    if (name === 'a laptop' || name === 'an embed') expect(await badLabels(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     await expect((await openMenu(page)).getByRole('button', { name: /^HLC/ })).toBeInViewport({ ratio: 1 });

@@ -99,6 +99,7 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
           >
             <button
               type="button"
+              title={`${name} · ${where}`}
               data-step={is}
               data-state={firstTrueKey({ ahead: from === null, running: to === null }, 'done')}
               disabled={from === null}
