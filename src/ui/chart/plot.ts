@@ -8,7 +8,7 @@ import { xOfTime } from './time-scale.ts';
 
 const NO_PADDING = { top: 0, bottom: 0 };
 
-/** The relative heights within which shapes stay: just outside the plot, whose panel clips them. */
+/** Shapes are clamped to these heights, where 0 is a plot's bottom and 1 its top. They lie just outside, so the panel hides what is clamped. */
 const [HEIGHT_MIN, HEIGHT_MAX] = [-0.02, 1.05];
 const RISING_EDGES = [HEIGHT_MIN, HEIGHT_MAX];
 const FALLING_EDGES = [HEIGHT_MAX, HEIGHT_MIN];
@@ -23,7 +23,7 @@ function yOfHeight({ box, padding = NO_PADDING }: ValueAxis, height: number): nu
   );
 }
 
-/** Returns the points of a line through samples. A segment that leaves the plot gets a point where it does, and so keeps its slope. */
+/** Returns the points of a line through samples. A segment that leaves the plot gets a point at the edge, so that clamping keeps its slope. */
 function pathOf(samples: readonly Sample[], plot: Plot, axis: TimeAxis): Point[] {
   const points: Point[] = [];
   let [lastX, lastHeight] = [0, Number.NaN];

@@ -12,7 +12,7 @@ const FloatingCard = lazyWithPrefetch(
   async () => (await import('../widgets/floating-card.tsx')).FloatingCard,
 );
 
-/** The first screen's ways to what people come for: the five designs, the real bugs, a cluster of their own, and Layouts. */
+/** The first screen's links to the five designs, the real bugs, the builder and Layouts. */
 export function Destinations() {
   const { store } = usePage();
   const [isOpen, setOpen] = useState(false);

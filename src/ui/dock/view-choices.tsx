@@ -7,7 +7,7 @@ import { isTradeOffPlotAvailable } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 
-/** Puts the choice among a tab's views beside the open one: the three questions of What if?, or the Inspector's views of the cluster. */
+/** Adds buttons that switch among the open tab's views: the three questions of What if?, or the Inspector's views of the cluster. */
 export function ViewChoices({ shown, children }: { shown: ToolId; children: ReactNode }) {
   const { controller } = usePage();
   const hasSelection = useUi(({ selection }) => selection !== null);

@@ -245,7 +245,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const font = labelFont(12.5, layout.unit, 600, 12);
   const roomW = (layout.isCompact ? box.x + box.w : box.w) / 2;
   const namesW = tabs.reduce((sum, { id }) => sum + 26 + textWidth(id, font), 0);
-  // The tabs keep one width, or they would move under the pointer as the lags change.
+  // Measure the changefeeds' tabs with a fixed lag, or they would move under the pointer as the lags change.
   const withLagsW = namesW + tabs.length * textWidth('00.0 s', font);
   const showsLags = withLagsW <= roomW;
   const tabsW = showsLags ? withLagsW : Math.min(roomW, namesW);

@@ -13,7 +13,7 @@ import {
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
-/** In less height than this the stage scrolls whatever it leaves out, and is packed so that the zones show at once. */
+/** Below this height no layout fits. The tight one is then used, so that all zones are in view without scrolling. */
 const SLIT_PX = 260;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
@@ -23,7 +23,7 @@ const RECOVERY_LEAST_PX = 270;
 const CHART_LEAST_PX = 136;
 /** The height that the panel of materialized views needs on a phone: two clusters of four views, with their chart. */
 const PHONE_BOARD_PX = 600;
-/** The height that the two plots beside that panel need. */
+/** The height that the two plots beside the panel of materialized views need. */
 const BOARD_LEAST_PX = 170;
 
 /** The metric that the main chart plots. The ids must not change: they are the chart's `data-chart` attribute. */
@@ -224,7 +224,7 @@ function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageC
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
 
-/** Chooses between a smaller and a tight layout, neither of which fits; undefined to keep the full one. */
+/** Chooses the layout to scroll when neither the one without PD's row (`smaller`) nor the tight one fits; undefined for the full one. */
 function scrollingLayout<S>(
   [smaller, tight]: readonly StageLayout<S>[],
   { h }: Size,

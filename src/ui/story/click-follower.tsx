@@ -6,8 +6,8 @@ import type { UiState } from '../state/store.ts';
 import { clickedRowsOf } from './stage-content.ts';
 
 /**
- * Scrolls a stage that does not fit, once for each click, to where that click shows: the zones and the latency, or the rows below the zones
- * and the lag.
+ * After each action of the user, scrolls a cluster diagram that does not fit to where the effect is drawn: the zones and the latency plot,
+ * or the captures and the lag plot.
  */
 export function ClickFollower({ layout, state }: { layout: StageLayout; state: UiState }) {
   const rows = clickedRowsOf(state);

@@ -102,8 +102,8 @@ export function disruptionCauseLabels(
 }
 
 /**
- * True if a cause's label would be read rightly in this window. The label of a cause that began before the window lies at its left edge, and
- * over what came after the cause unless that lasts for a good part of the window.
+ * True if a cause began in the chart's window, or lasts for at least `SHARE_IN_VIEW_MIN` of it. Any other cause's label would stand at the
+ * left edge, above data that it did not affect.
  */
 export function appliesInWindow(
   { cost, cause, from }: DisruptionCauseLabel,

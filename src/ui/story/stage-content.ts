@@ -69,8 +69,8 @@ export function stageContentOptionsOf(
 }
 
 /**
- * Returns the rows in which the visitor's latest click shows: the zones, or those below them. Null without a click, and for a write, which
- * passes through them all.
+ * Returns where the effect of the user's latest action is drawn: in the zones, or in the rows below them. Null without an action, and for
+ * a write, which passes through all rows.
  */
 export function clickedRowsOf({ episode, frame }: UiState): 'zones' | 'below' | null {
   const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;

@@ -19,7 +19,7 @@ const CAPTIONS_MAX = 9;
 const DOT_PX = 24;
 /** The width of a step's dot and of the line before it, in em. `story.css` draws them. */
 const STEP_EM = 3.3;
-/** The dots give way before the current step's words have less room than this. */
+/** The steps' dots are hidden if they would leave the current step's name less room than this. */
 const WORDS_LEAST_PX = 110;
 
 /** Under the sentence: the protocol's steps with their times, or a dot for each of the latest captions. Each is a button that seeks. */
@@ -73,7 +73,7 @@ export function ProtocolStepsNav({
       {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
     </span>
   );
-  // Steps that have no room for their words are dots, and the current one is named.
+  // If the steps' names do not all fit, the steps are drawn as dots, and only the current one is named.
   const font = labelFont(14.5, unit, 600, 12);
   const widthOf = (step: ProtocolStep) =>
     textWidth(`${step.words} ${isDone(step) ? formatStepTime(step, steps, stepsFrom) : ''}`, font) +

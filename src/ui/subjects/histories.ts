@@ -56,7 +56,7 @@ export interface CommitHistoriesPicture {
   readonly isLost: boolean;
   readonly way: UndoMode | 'flashback' | 'redo' | null;
   readonly undo: UndoRecoveryRow | null;
-  /** Set while an undo must wait for a lock, before it can read all changes. */
+  /** Set while a lock in the downstream cluster keeps the undo from reading the changes that it must revert. */
   readonly awaitsLock?: true;
   readonly refusal: RecoveryToolError | null;
 }

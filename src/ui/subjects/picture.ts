@@ -24,7 +24,7 @@ export type PictureDataOfKind<Is extends PictureData['is']> = Extract<PictureDat
 
 /**
  * Returns the data of a story's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
- * Without a `changefeed` or a `region`, a picture of one draws the first.
+ * A picture about one changefeed or Region shows `changefeed` or `region`, and by default the first.
  */
 export function pictureDataAt(
   subject: StoryDiagramSubject,

@@ -118,7 +118,7 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
 
 /**
  * Returns the lock wait that closed a deadlock cycle. The store refuses such a request at once, but the cycle is shown until the victim's
- * locks are gone, or its client is.
+ * locks are gone or its client has died.
  */
 function closingWaitOf(timeline: TxnTimeline | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
   const wait = timeline?.waits.find(({ deadlockAt }) => deadlockAt !== null);
