@@ -205,7 +205,7 @@ function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   return (
     <g data-parts={`spans:held spans:${holding}`}>
       <Box {...box} tone={isSolid ? solidTone : outlineTone} round={6} />
-      {box.w > 4.5 * em && (
+      {box.w > 4.5 * em && box.h > 0.9 * em && (
         <Text
           x={box.x + box.w / 2}
           y={box.y + box.h / 2}
