@@ -4,10 +4,10 @@ import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
 import { measureLoad, measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
-import { measureHelp } from './bench-page/help.mjs';
 import { measureNext } from './bench-page/next.mjs';
 import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
+import { measureSizes } from './bench-page/sizes.ts';
 import { line } from './bench-page/table.mjs';
 import { measureWhy } from './bench-page/why.mjs';
 import { browserPath } from '../src/playwright/chromium.mjs';
@@ -30,7 +30,7 @@ const SECTIONS = {
   next: measureNext,
   why: measureWhy,
   link: measureLink,
-  help: measureHelp,
+  sizes: measureSizes,
   switch: measureSwitch,
   visit: measureVisit,
   load: measureLoad,
@@ -79,7 +79,14 @@ const browser = await chromium.launch({
 });
 const server = spawn(
   process.execPath,
-  [path.join(root, 'node_modules/vite/bin/vite.js'), 'preview', '--port', String(PORT), '--strictPort'],
+  [
+    path.join(root, 'node_modules/vite/bin/vite.js'),
+    'preview',
+    '--port',
+    String(PORT),
+    '--strictPort',
+    '--bypass-lock',
+  ],
   { cwd: root, stdio: 'ignore' },
 );
 try {

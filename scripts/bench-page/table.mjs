@@ -17,11 +17,16 @@ export function line(what, value, unit, { max, min } = {}) {
 }
 
 /** @param {string} name @param {Awaited<ReturnType<typeof import('./trace.mjs').traced>>} found */
-export function traceLines(name, found) {
+export function frameLines(name, found) {
   line(`${name}: script per frame, p50`, found.p50, 'ms');
   line(`${name}: script per frame, p95`, found.p95, 'ms', { max: FRAME_MS });
   line(`${name}: tasks over 50 ms`, found.longTasks, '', { max: 0 });
   line(`${name}: longest task`, found.longestTaskMs, 'ms');
+}
+
+/** Prints `frameLines`, and how often the stage was painted. @type {typeof frameLines} */
+export function traceLines(name, found) {
+  frameLines(name, found);
   line(`${name}: frames painted per second`, found.paintedPerS, '');
   line(`${name}: frames that paint`, (100 * found.painted) / found.frames, '%');
 }
