@@ -1,6 +1,6 @@
 import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { claimsHref } from '../src/scenario/library/paths.ts';
-import { claimLinksOf } from '../src/scenario/claims/links.ts';
+import { CLAIM_LINKS, claimLinksOf } from '../src/scenario/claims/links.ts';
 import { expect, freshTest } from './helpers.ts';
 import { expectStop } from './lessons.ts';
 
@@ -19,6 +19,15 @@ freshTest(
     await page.reload();
     await page.getByRole('main').getByRole('button', { name: /^Next/ }).click();
     await expect(page.locator('[data-path]')).toHaveAttribute('data-path', 'partial-checkpoints');
+  },
+);
+
+freshTest(
+  'on a phone, which has no table under the chart, the link of undo’s RTO shows that figure',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`./${CLAIM_LINKS.undo.rto}`);
+    await expect(page.getByText(/\(RTO\)/).filter({ visible: true })).toContainText('2.3');
   },
 );
 

@@ -56,7 +56,7 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
   expect((await openRun(page)).config.raft.tickUs).toBe(500_000);
   expect((await momentOf(page)).at).toBe(4_500_000);
   await page.goBack();
-  // While the original opens there is no run, so asking for its link throws.
+  // Poll, since the page has no run while the original scenario opens, and asking for its link then throws.
   await expect(async () => expect((await openRun(page)).config.raft.tickUs).toBe(100_000)).toPass();
 });
 

@@ -154,11 +154,11 @@ export interface TriesReport {
   readonly leftOut: readonly string[];
   /** True if no try recovers, but the best one beats doing nothing in some figure and is worse in none. */
   readonly helpsInPart: boolean;
-  /** Null if no remedies were searched for. */
+  /** Counts of the candidates that a search for remedies does not list; null if there was no search. */
   readonly search: SearchCounts | null;
   /** The waits that explain the incident; empty if the run is healthy or no cause is known. */
   readonly causes: readonly WaitStatement[];
-  /** What is broken at the end if nothing is done. */
+  /** The faults and stopped servers that remain at the end of the run without a remedy. */
   readonly broken: readonly (FaultStatement | RootCauseStatement)[];
   /** Why PD cannot replace missing replicas or empty a deleted store in the run without a remedy; null if PD is not stuck. */
   readonly repairObstacle: PdIdleReason | null;
@@ -184,7 +184,7 @@ export interface TriesComparison extends Pick<
   readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
   /** A sentence on why the run is unhealthy, or that no cause is known; '' if it is healthy. */
   readonly cause: string;
-  /** Which try is best and what it costs. */
+  /** Sentences on which try is best and what it costs. */
   readonly verdict: string;
   /** The tries, best first. Doing nothing is always among them. */
   readonly tries: readonly ComparedTry[];

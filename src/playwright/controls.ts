@@ -286,7 +286,7 @@ export class Controls {
       { known: commandsBefore, toasts: oldToasts, timeoutMs: this.timeoutMs },
     );
     if (typeof clickOutcome !== 'string') return clickOutcome;
-    // The palette stays open after a refusal.
+    // Close the command palette, which stays open after a refused action.
     if ((await this.page.locator('[data-refusal]').count()) > 0) await this.page.keyboard.press('Escape');
     throw new DemoError(`${step}: ${clickOutcome}`);
   }

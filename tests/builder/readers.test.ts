@@ -85,7 +85,7 @@ test('readers stay through a load with a bank, and refuse one without', () => {
   const before = story('reads-three-ways');
   for (const load of ['none', 'mixed', 'ycsb'] as const)
     expect(editRefusalOf(before, { do: 'load', load })).toBe('readers-need-bank');
-  // Three tables need a thread each.
+  // Raise the thread count first, since each of the three tables needs a thread.
   const { after, also } = made(edited(before, { do: 'threads', value: 4 }), { do: 'load', load: 'tables' });
   expect([readWorkloadsOf(after), also]).toEqual([readWorkloadsOf(before), null]);
 });

@@ -183,7 +183,7 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   });
   const { controller } = page;
   const { address } = opener;
-  // Only a failure that the test has planted is expected.
+  // Fail the test on any crash of the page that the test did not inject itself.
   store.subscribe((state) => {
     const crash = crashOf(state);
     if (crash !== null) expect.soft(crash.error).toMatch(/planted|ended without a word/);

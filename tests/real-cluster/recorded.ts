@@ -10,9 +10,9 @@ export interface RecordedFigure {
   /** The experiment's id, a dot, and the figure's name. */
   readonly id: string;
   readonly type: FigureType;
-  /** One value for each pass on the real cluster. */
+  /** The figure's value in each repetition of the experiment on the real cluster. */
   readonly real: readonly Value[];
-  /** One value for each seed of the release that made the prediction; empty if there was none. */
+  /** The figure's predicted value for each seed, from the release before the real runs; empty if there was no prediction. */
   readonly predicted: readonly Value[];
 }
 

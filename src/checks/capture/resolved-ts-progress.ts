@@ -342,7 +342,7 @@ class ResolvedTsProgress extends CheckBase {
     }
   }
 
-  /** How much longer than with the defaults a stall that began at `since` may last, given the store's settings. */
+  /** Returns the extra time, beyond the default limit, that a store's settings allow a resolved-ts stall that began at `since` to last. */
   private extraUs(store: StoreId, since: SimTime): number {
     return (
       Math.max(0, this.intervals.longestSince(since, store) - INTERVAL_US) +

@@ -31,7 +31,7 @@ export class DurationInForce {
     ]);
   }
 
-  /** The shortest value that any store has now. */
+  /** The shortest value of the duration that any store has now. */
   get shortest(): number {
     return this.present.size === 0 ? this.initialUs : Math.min(...this.present.values());
   }

@@ -34,7 +34,7 @@ const STEP_US = 331 * US_PER_MS;
 const NOT_COPIED: readonly string[] = [
   // Caches, and counters that only decide when memory is tidied.
   ...['CheckRunner.readers', 'CopyOnWriteTriples.open', 'InFlightMap.sets'],
-  // Used only while one event is handled, or by the constructor.
+  // Fields that are used only while one event is handled, or by the constructor.
   ...[
     'AckedVersions.newest',
     'AckedVersions.pending',

@@ -166,7 +166,7 @@ const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate
   kill: ({ run, servers }) => servers.flatMap((server) => stopsOf('kill', server, run)),
 };
 
-/** Returns all candidates whose first action the run accepts now. */
+/** Returns all candidate remedies whose first action the run would accept now. */
 export function candidatesOf(run: Run): Candidate[] {
   const { world, schedule, scenario } = run;
   const state = schedule.preconditionState(scenario, world);

@@ -89,7 +89,7 @@ class Search {
     const winner = plans.find((plan) => this.results.get(plan) === cures[0]);
     const shown = new Set([
       ...cures.slice(0, CURES_SHOWN),
-      // The parts of a winning pair show why one step is not enough.
+      // List both parts of a winning pair of remedies, to show why one step is not enough.
       ...(winner?.parts ?? []).flatMap((part) => this.results.get(part) ?? []),
       ...firstBarred('no-command'),
       ...(cures.length > 0 ? [] : firstBarred('last-resort')),

@@ -2,7 +2,7 @@ import { US_PER_S } from '../time.ts';
 import { integerSetting } from './setting.ts';
 import type { Setting } from './setting.ts';
 
-/** The SQL databases that changefeeds write to. */
+/** The settings of the SQL databases that changefeeds write to. */
 export const DATABASE_SETTINGS = {
   /**
    * How long a core of a downstream database takes to execute one row. Above 0 the database can be a changefeed's bottleneck. Modelled: it

@@ -247,7 +247,7 @@ function divideTables(scenario: ScenarioDoc, count: number): ScenarioDoc {
   return withClusterChanges(next, { splitKeys: startKeys.slice(1) });
 }
 
-/** Gives a bank or a journal at least one row for each of `count` Regions. */
+/** Enlarges a bank or journal workload so that each of `count` Regions has at least one row. */
 function withKeysFor(spec: WorkloadSpec, count: number): WorkloadSpec {
   if (spec.kind === 'journal') return { ...spec, rows: Math.max(spec.rows, count) };
   return spec.kind === 'bank' ? { ...spec, accounts: Math.max(spec.accounts, count) } : spec;

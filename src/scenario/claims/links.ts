@@ -27,7 +27,7 @@ export const CLAIM_LINKS = {
     rollBack: '#/design/undo/3?stop=6',
     undoSql: '#/design/undo/3?stop=2',
     rpo: '#/design/undo/5?stop=2',
-    rto: '#/dr-undo?t=9s',
+    rto: '#/dr-undo?t=12s',
   },
   'partial-checkpoints': {
     slowView: '#/design/partial-checkpoints/5?stop=2',

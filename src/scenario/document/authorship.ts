@@ -6,7 +6,7 @@ type Commands = readonly ScenarioCommand[];
 
 /** Records which commands of a document the user added, and which are the scenario's own. Links carry it, so that they open alike. */
 export interface Authorship {
-  /** The indexes of the visitor's commands. All others are the script's. */
+  /** The indexes of the commands that the user added. All others belong to the scenario's script. */
   readonly clicks: readonly number[];
   /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
   readonly captioned: readonly number[];

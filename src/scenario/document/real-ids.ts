@@ -19,7 +19,7 @@ import { renamedCommand } from './renaming.ts';
  */
 export class RealIdUpgrade {
   private readonly cluster: ClusterSpec;
-  /** The new id of each store: upstream, then downstream. */
+  /** The stores' upgraded ids, by their former position: the upstream stores, then the downstream ones. */
   private readonly stores: readonly StoreId[];
   private readonly names: ReadonlyMap<string, string>;
 
@@ -65,7 +65,7 @@ export class RealIdUpgrade {
   readonly command = (command: ScenarioCommand): ScenarioCommand =>
     renamedCommand(command, this.names, this.region) ?? command;
 
-  /** Upgrades a reference, such as `store:2`, `peer:3@2` or `process:store-2`. */
+  /** Converts the positional ids in a reference, such as `store:2`, `peer:3@2` or `process:store-2`, to real ids. */
   readonly ref = (ref: string): string => {
     const [kind, name = ''] = ref.split(':');
     const [first = 0, second = 0] = name.split('@').map(Number);

@@ -38,7 +38,7 @@ export interface TriesRequest {
   readonly tries: readonly Commands[];
   /** The commands that are reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: Commands | undefined;
-  /** Whether to look for more remedies, and how far. */
+  /** If set, further remedies are searched for, within this scope. */
   readonly search?: SearchScope | undefined;
 }
 

@@ -38,7 +38,7 @@ function markdownOf(block: Block): string {
 }
 
 function mermaidOf(zones: readonly ZoneBox[]): string {
-  // Mermaid reads `#34;` as the character with that code.
+  // Quotes text as a Mermaid label, with special characters as entity codes such as `#34;`.
   const label = (text: string) =>
     `["${text.replaceAll(/["#<>`&\n]/g, (char) => `#${char.charCodeAt(0)};`)}"]`;
   return [

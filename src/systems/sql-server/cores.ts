@@ -13,7 +13,7 @@ export interface Execution extends QueuedWork {
 export interface Cores {
   /** The numbers of the cores that are executing. */
   readonly busy: readonly number[];
-  /** The executions that wait for a core, in order of arrival. */
+  /** The transactions whose statements wait for a core, in order of arrival. */
   readonly waiting: readonly Execution[];
 }
 

@@ -48,7 +48,7 @@ const TIMEOUTS_S = {
   watch: 10,
   healthInterval: 10,
   monitorInterval: 3,
-  /** How long the monitor waits for a probe. */
+  /** How long the client's health monitor waits for an etcd member to answer a probe. */
   probe: 5,
   /** How long a capture that shuts down tries to delete its key (tiflow: cdc/capture/capture.go, cleanMetaDuration). */
   leave: 10,
@@ -63,7 +63,7 @@ export function etcdTimeoutUs(name: keyof typeof TIMEOUTS_S, { env }: Pick<Captu
 interface Call {
   readonly purpose: Purpose;
   readonly request: Extract<EtcdRequest, { id: number }>;
-  /** The member that has the request, or null while it waits to be sent. */
+  /** The etcd member that the request was sent to; null while it waits to be sent. */
   readonly member: ProcessId | null;
   readonly sentAtUs: number;
 }
@@ -89,12 +89,12 @@ const SESSION_SETUP: readonly Purpose['for'][] = ['grant', 'register', 'load', '
 export class EtcdClient {
   private endpoints: EtcdEndpoints;
   private calls = new Map<number, Call>();
-  /** By member, the time since which it has not answered, once the network has reported its silence. */
+  /** By etcd member, the time since which it has not answered. It is set once the network has reported the member as silent. */
   private silentSinceUs = new Map<ProcessId, number>();
   /** The etcd members that have answered since they last failed. Only these have an open connection that can go silent. */
   private connected: readonly ProcessId[] = [];
   private leaseMember: ProcessId | null = null;
-  /** The lease to renew as soon as a member is usable, or 0. */
+  /** The id of a lease whose keep-alive must be sent as soon as an etcd member is usable; 0 if there is none. */
   private unsentLease = 0;
   private watchMember: ProcessId | null = null;
   private watchNow = 0;

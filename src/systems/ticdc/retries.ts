@@ -21,7 +21,7 @@ interface Errors {
   readonly restarts: number;
   /** The changefeed's epoch in which it last restarted. */
   readonly epoch: number;
-  /** The earliest time of the next restart. */
+  /** The earliest time of the changefeed's next restart. */
   readonly untilUs: number;
 }
 

@@ -36,7 +36,7 @@ export class StatusWriter {
     return this.saving.has(changefeed);
   }
 
-  /** True while any write is unanswered. */
+  /** True while any write of a changefeed's status to etcd is unanswered. */
   get isBusy(): boolean {
     return this.saving.size > 0;
   }

@@ -22,7 +22,7 @@ export interface RawExperiment {
   readonly victims?: readonly string[];
   /** The capture that must be replicating a span when the experiment starts. */
   readonly holder?: 'owner' | 'worker';
-  /** The connection whose first break is timed. */
+  /** The connection for which the experiment measures the time until it first breaks. */
   readonly link?: readonly [caller: string, called: string];
   /** The interval, in seconds, over which Raft messages are counted. TiKV publishes those counters every 10 s. */
   readonly counted?: readonly [from: number, to: number];
@@ -63,7 +63,7 @@ function killed(id: string, victims: readonly string[], details: Details): RawEx
   return { id, victims, steps, ...details };
 }
 
-/** One experiment each for SIGKILL, SIGTERM and SIGSTOP. */
+/** Returns three experiments that hit `victim` with SIGKILL, SIGTERM and SIGSTOP. */
 function signalled(name: string, victim: string, details: Details): RawExperiment[] {
   const victims = [victim];
   const stopped = [...toEach(victims, 0, 'terminate'), ...toEach(victims, details.hold, 'restart')];

@@ -40,7 +40,7 @@ interface Stamp {
 interface EventFields {
   /** A Region error that the client retried. */
   retry: { readonly name: string };
-  /** A write can be read downstream. */
+  /** An upstream write became readable in the downstream cluster. */
   visible: { readonly key: string };
   /** The changefeed's status was saved in etcd. Its timestamps are in the experiment's seconds. */
   status: { readonly state: string; readonly checkpoint: number; readonly resolved: number };

@@ -34,7 +34,7 @@ function realSecondsOf(experiment: string): number {
   );
 }
 
-// Each case plays about fifteen runs of 90 s.
+// These cases run only with TEST_ALL, since each plays about fifteen runs of 90 s.
 test.runIf(TEST_ALL).each(INCIDENTS)(
   '%s: the winner was about the best on the real cluster',
   async (incident, written, real) => {

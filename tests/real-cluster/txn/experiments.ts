@@ -39,7 +39,7 @@ const NEAR = { zone: 'az-1' };
 /** A transaction that must use two-phase commit, since it has too many keys for async commit. Its primary is account 12. */
 const TWO_PHASES = txn('a', OPTIMISTIC, [0, transfer(119, 120), update(12, 216), COMMIT]);
 
-/** Two-phase, async and one-phase commits, each by a client of its own. */
+/** Returns the steps of a two-phase, an async and a one-phase commit, each by its own client. */
 const threeProtocols = (at: number, mode: Mode, [twoPhase, async, onePhase]: [string, string, string]) => [
   bank(at, twoPhase, mode, 119, { asyncCommit: false, onePc: false }),
   bank(at, async, mode, 239),
@@ -319,7 +319,7 @@ export const TXN_EXPERIMENTS: readonly TxnExperiment[] = [
   slowMerge('merge-wide-feed', ['store-1', 'store-2'], 240, 12),
   slowMerge('merge-one-slow', ['store-2'], 120, 12),
 
-  // The variations, which were added after a first real pass.
+  // The experiments from here on are variations that were added after the first runs on the real cluster.
   { id: 'queue', ...QUEUE },
   { id: 'queue-fair', ...QUEUE, hasFairLocking: true },
   { id: 'few', ...crowd(PESSIMISTIC, 4) },

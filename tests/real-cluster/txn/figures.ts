@@ -106,7 +106,7 @@ export const CONFLICT: TxnFigures = {
   atOlderLock: commitAtLock('g'),
 };
 
-/** The transactions behind `a`, in the order in which they got their row. */
+/** Returns the transactions that queued behind transaction `a`, in the order in which they got the row's lock. */
 const servedOrder = (run: TxnRun) =>
   run.statements.filter(({ txn, what }) => what === 'update' && txn !== 'a').map(({ txn }) => txn);
 
@@ -288,7 +288,7 @@ export function slowMerge(writes: number): TxnFigures {
   return {
     written: (run) =>
       indexes.filter((i) => run.outcome(`w-${i}`) === 'committed' && isReadable(run, 2 * i)).length,
-    /** A digit for each write: 1 if the subscriber got it. */
+    /** One digit for each write: 1 if the CDC subscriber received it, and otherwise 0. */
     arrived: (run) => indexes.map((i) => Number(hasArrived(run, `w-${i}`, 2 * i))).join(''),
     laterArrives: (run) => hasArrived(run, 'w-later', 100),
     /** How often the old leader advances the resolved ts of the Region that was merged away. */

@@ -74,7 +74,7 @@ function documentOf(experiment: TxnExperiment, steps: readonly Step[], seed: num
       ...story.config,
       txn: { ...story.config.txn, fairLocking: experiment.hasFairLocking ?? false },
     },
-    // TiCDC resolves stuck locks, but the real subscriber did not.
+    // Switch lock resolving off, since the real experiment's CDC subscriber, unlike TiCDC, did not resolve stuck locks.
     rules: { ...story.rules, off: ['R-RESOLVE-STUCK-LOCKS'] },
     workload: workloadOf(steps, zero),
   };

@@ -17,7 +17,7 @@ interface Bank {
   readonly onePc: boolean;
 }
 
-/** With a `zone`, a read asks the closest replica. With a `staleness`, it is a stale read. */
+/** The options of a read: with a `zone` it asks the closest replica, and with a `staleness` it is a stale read. */
 interface ReadOptions {
   readonly zone?: string;
   readonly staleness?: number;

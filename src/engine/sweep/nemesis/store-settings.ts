@@ -41,7 +41,7 @@ export function storeOptionsAtDefault(config: SystemConfig): readonly StoreOptio
   });
 }
 
-/** Draws a change of one of `options`, on one store or on all. */
+/** Draws a random `storeConfig` action for one of `options`, on one store or on all. */
 export function drawStoreSetting(
   config: SystemConfig,
   frame: Frame,

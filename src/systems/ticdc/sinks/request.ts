@@ -15,7 +15,7 @@ import { rollBack } from './sql/transaction.ts';
 export interface RetryPolicy {
   readonly tries: LimitId | number;
   readonly backoff: Backoff;
-  /** How long any answer may take. */
+  /** How long the sink waits for any answer from the server. */
   readonly timeoutUs: number;
   /** For a database, how long a new connection may take. */
   readonly dialTimeoutUs?: number;
