@@ -1,6 +1,6 @@
 import type { EventOf } from '../../model/trace.ts';
-import { matchViolation, violationCase } from '../../model/words/violations/cases.ts';
-import type { ViolationMatchCase } from '../../model/words/violations/cases.ts';
+import { matchViolation, forViolations } from '../../model/words/violations/cases.ts';
+import type { ViolationTable } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import {
   appliedDdlFinder,
@@ -25,135 +25,131 @@ import {
   type EvidenceFinder,
 } from './evidence-finders.ts';
 
-const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
-  violationCase(['tso-monotonic.granted-again'], (statement) => {
+const EVIDENCE_FINDERS: ViolationTable<readonly EvidenceFinder[]> = {
+  'tso-monotonic.granted-again': (statement) => {
     const [, pd, to, from, before, last] = statement;
     return [
       lastEventFinder('tso.granted', (event) => event.pd === before && event.last === last),
       lastEventFinder('tso.granted', (event) => event.pd === pd && event.to === to && event.last >= from),
     ];
-  }),
-  violationCase(['linearizability.read', 'read-your-writes.never-written'], ([, key]) => [
+  },
+  ...forViolations(['linearizability.read', 'read-your-writes.never-written'], ([, key]) => [
     invertedTsWritesFinder(key),
     lastReadFinder(key),
   ]),
-  violationCase(['causality.earlier', 'cas-chain.earlier', 'cas-chain.broken'], ([, key]) => [
+  ...forViolations(['causality.earlier', 'cas-chain.earlier', 'cas-chain.broken'], ([, key]) => [
     invertedTsWritesFinder(key),
   ]),
-  violationCase(['linearizability.swapped'], ([, key]) => [
+  'linearizability.swapped': ([, key]) => [
     invertedTsWritesFinder(key, 2),
     lastEventFinder('client.acked', (event) => event.key === key && event.op === 'cas'),
-  ]),
-  violationCase(['read-your-writes.older'], ([, key, , , , ts]) => [
+  ],
+  'read-your-writes.older': ([, key, , , , ts]) => [
     lastEventFinder('client.acked', (event) => event.key === key && event.op !== 'get' && event.ts === ts),
     lastReadFinder(key),
-  ]),
-  violationCase(['linearizability.not-swapped'], ([, key, value]) => [
+  ],
+  'linearizability.not-swapped': ([, key, value]) => [
     lastEventFinder('client.invoked', (event) => event.key === key && event.value === value),
     lastEventFinder('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key),
     lastEventFinder('client.acked', (event) => event.key === key && event.op === 'cas'),
-  ]),
-  violationCase(['bank-sum.other-sum'], ([, , ts]) => [
-    lastEventFinder('txn.read', (event) => event.startTs === ts),
-  ]),
-  violationCase(['state-machine-safety.other-command'], ([, region, store, index, , other]) =>
+  ],
+  'bank-sum.other-sum': ([, , ts]) => [lastEventFinder('txn.read', (event) => event.startTs === ts)],
+  'state-machine-safety.other-command': ([, region, store, index, , other]) =>
     [other, store].map((each) =>
       lastEventFinder(
         'raft.applied',
         (event) => event.region === region && event.store === each && index - event.from in event.terms,
       ),
     ),
-  ),
-  violationCase(['stream-content.differs'], (statement) => [
+  'stream-content.differs': (statement) => [
     lastViewEventFinder('stream.committed', statement[1], statement[2]),
-  ]),
-  violationCase(['stream-alignment.took'], ([, stream, view, epoch, input]) => [
+  ],
+  'stream-alignment.took': ([, stream, view, epoch, input]) => [
     lastEventFinder(
       'stream.arrived',
       (event) => event.view === view && event.epoch === epoch && event.input === input,
     ),
     lastViewEventFinder('stream.took', stream, view),
-  ]),
-  violationCase(['stream-one-epoch.differs'], (statement) => [
+  ],
+  'stream-one-epoch.differs': (statement) => [
     lastViewEventFinder('stream.opening', statement[1], statement[2]),
     lastViewEventFinder('stream.committed', statement[1], statement[2]),
-  ]),
-  violationCase(['stream-epoch-order.not-next'], (statement) => [
+  ],
+  'stream-epoch-order.not-next': (statement) => [
     lastViewEventFinder('stream.opening', statement[1], statement[2]),
     lastViewEventFinder('stream.committed', statement[1], statement[2]),
-  ]),
-  violationCase(['stream-upstream-first.ahead', 'stream-created-below.ahead'], (statement) => [
+  ],
+  ...forViolations(['stream-upstream-first.ahead', 'stream-created-below.ahead'], (statement) => [
     lastViewEventFinder('stream.committed', statement[1], statement[4]),
     lastViewEventFinder('stream.committed', statement[1], statement[2]),
   ]),
-  violationCase(['stream-log-kept.truncated'], (statement) => [
+  'stream-log-kept.truncated': (statement) => [
     lastViewEventFinder('stream.defined', statement[1], statement[4]),
     lastViewEventFinder('stream.truncated', statement[1], statement[2]),
-  ]),
-  violationCase(['point-in-time.differs'], (statement) => [
+  ],
+  'point-in-time.differs': (statement) => [
     firstEventFinder('syncpoint.written', (event) => event.primaryTs === statement[1]),
     ...lastDownstreamWriteFinder(statement[2]),
     lastEventFinder('syncpoint.written', (event) => event.primaryTs === statement[1]),
-  ]),
-  violationCase(['store-id.outdated'], (statement) => [
+  ],
+  'store-id.outdated': (statement) => [
     lastEventFinder('raft.role-changed', (event) => event.region === statement[1] && event.role === 'leader'),
     lastEventFinder(
       'cdc.subscribed',
       (event) => event.region === statement[1] && event.store === statement[4],
     ),
     lastEventFinder('region.store-not-match', (event) => event.region === statement[1]),
-  ]),
-  violationCase(['no-loop.came-back'], (statement) =>
+  ],
+  'no-loop.came-back': (statement) =>
     [statement[2], statement[3]].map((ts) =>
       lastEventFinder(
         'txn.commit-proposed',
         (event) => event.key === statement[1] && event.ts === ts && event.sourceTs > 0,
       ),
     ),
-  ),
-  violationCase(['redo-coverage.outrun', 'redo-coverage.lacks'], (statement) => [
+  ...forViolations(['redo-coverage.outrun', 'redo-coverage.lacks'], (statement) => [
     ...upstreamWriteFinders(statement[2], statement[3]),
     lastEventFinder('redo.durable', () => true),
     ...lastDownstreamWriteFinder(statement[2]),
   ]),
-  violationCase(['tso-window.bound-fell'], (statement) => {
+  'tso-window.bound-fell': (statement) => {
     const [, pd, savedMs, before, beforeMs] = statement;
     return [
       lastEventFinder('tso.window-saved', (event) => event.pd === before && event.savedMs === beforeMs),
       lastEventFinder('tso.window-saved', (event) => event.pd === pd && event.savedMs === savedMs),
     ];
-  }),
-  violationCase(['tso-window.not-saved'], (statement) => {
+  },
+  'tso-window.not-saved': (statement) => {
     const [, pd, last] = statement;
     return [
       lastEventFinder('tso.window-saved', () => true),
       lastEventFinder('tso.granted', (event) => event.pd === pd && event.last === last),
     ];
-  }),
-  violationCase(['provider-order.went-back'], (statement) => {
+  },
+  'provider-order.went-back': (statement) => {
     const [, store, ts] = statement;
     return [
       lastEventFinder('ts.flush-failed', (event) => event.store === store),
       lastEventFinder('raw.locked', (event) => event.store === store && event.ts === ts),
       lastEventFinder('raw.stamped', (event) => event.store === store && event.ts === ts),
     ];
-  }),
-  violationCase(['write-availability.refused'], (statement) => {
+  },
+  'write-availability.refused': (statement) => {
     const [, store] = statement;
     return [
       lastEventFinder('process.crashed', (event) => event.process.startsWith('pd-')),
       lastEventFinder('raw.refused', (event) => event.store === store),
     ];
-  }),
-  violationCase(['resolved-ts-safety.late-write'], (statement) => {
+  },
+  'resolved-ts-safety.late-write': (statement) => {
     const [, , key, ts, , publisher, resolved] = statement;
     return [
       lastEventFinder('cdc.resolved', (event) => event.store === publisher && event.ts === resolved),
       lastEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts),
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
     ];
-  }),
-  violationCase(['resolved-ts-safety.sent'], (statement) => {
+  },
+  'resolved-ts-safety.sent': (statement) => {
     const [, , store, key, ts, request] = statement;
     return [
       lastEventFinder('cdc.error', (event) => event.requestId === request),
@@ -161,12 +157,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('cdc.resolved', (event) => event.requestIds.includes(request) && event.ts >= ts),
       lastEventFinder('cdc.sent', (event) => event.store === store && event.key === key && event.ts === ts),
     ];
-  }),
-  violationCase(['resolved-ts-safety.published'], (statement) => [
+  },
+  'resolved-ts-safety.published': (statement) => [
     lastEventFinder('cdc.subscribed', (event) => event.requestId === statement[4]),
     lastEventFinder('cdc.resolved', (event) => event.requestIds.includes(statement[4])),
-  ]),
-  violationCase(['resolved-ts-quorum.no-majority'], (statement) => {
+  ],
+  'resolved-ts-quorum.no-majority': (statement) => {
     const [, region, store, ts] = statement;
     return [
       lastEventFinder(
@@ -175,8 +171,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
       lastEventFinder('cdc.resolved', (event) => event.store === store && event.ts === ts),
     ];
-  }),
-  violationCase(['resolved-ts-progress.stands-still', 'resolved-ts-progress.never-told'], (statement) => [
+  },
+  ...forViolations(['resolved-ts-progress.stands-still', 'resolved-ts-progress.never-told'], (statement) => [
     lastEventFinder(
       'region.destroyed',
       (event) => event.region === statement[1] && event.store === statement[2],
@@ -186,22 +182,22 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       (event) => event.store === statement[2] && event.regions.includes(statement[1]),
     ),
   ]),
-  violationCase(['resolved-ts-progress.dead-lock'], (statement) => {
+  'resolved-ts-progress.dead-lock': (statement) => {
     const [, region, startTs, key] = statement;
     return [
       lastEventFinder('txn.prewrite-proposed', (event) => event.key === key && event.startTs === startTs),
       lastEventFinder('cdc.resolved', (event) => event.regions.includes(region)),
     ];
-  }),
-  violationCase(['snapshot-cut.out-of-order'], (statement) => {
+  },
+  'snapshot-cut.out-of-order': (statement) => {
     const [, , , , key, ts, skipped, skippedTs] = statement;
     return [
       lastEventFinder('raw.proposed', (event) => event.key === skipped && event.ts === skippedTs),
       lastEventFinder('cdc.sent', (event) => event.key === skipped && event.ts === skippedTs),
       lastEventFinder('cdc.sent', (event) => event.key === key && event.ts === ts),
     ];
-  }),
-  violationCase(['snapshot-cut.not-sent'], (statement) => {
+  },
+  'snapshot-cut.not-sent': (statement) => {
     const [, , request, store, resolved, key, ts] = statement;
     return [
       lastEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts),
@@ -212,8 +208,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
         (event) => event.store === store && event.ts === resolved && event.requestIds.includes(request),
       ),
     ];
-  }),
-  violationCase(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (statement) => {
+  },
+  ...forViolations(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (statement) => {
     const [, changefeed, checkpoint, key, ts] = statement;
     return [
       finderWithFallback(downstreamOverwriteFinders(key, ts), upstreamWriteFinders(key, ts)),
@@ -225,14 +221,14 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['downstream-equality.differs', 'downstream-equality.spoiled'], (statement) => {
+  ...forViolations(['downstream-equality.differs', 'downstream-equality.spoiled'], (statement) => {
     const [name, key, ts] = statement[0] === 'downstream-equality.differs' ? statement[6] : statement[2];
     if (name === 'difference.extra') return lastDownstreamWriteFinder(key);
     // A batch may write a key twice with one timestamp, so the first write is shown too.
     const proposalFinder = firstEventFinder('raw.proposed', (event) => event.key === key && event.ts === ts);
     return [proposalFinder, ...upstreamWriteFinders(key, ts), ...lastDownstreamWriteFinder(key)];
   }),
-  violationCase(['ddl-order.row-early', 'ddl-order.row-late'], (statement) => {
+  ...forViolations(['ddl-order.row-early', 'ddl-order.row-late'], (statement) => {
     const [, , key, ts, , , jobTs] = statement;
     return [
       lastEventFinder('ddl.done', (event) => event.ts === jobTs),
@@ -241,26 +237,26 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       appliedDdlFinder(jobTs),
     ];
   }),
-  violationCase(['ddl-once.again'], ([, , , , jobTs, , rowTs]) => [
+  'ddl-once.again': ([, , , , jobTs, , rowTs]) => [
     firstEventFinder('ddl.applied', (event) => event.ts === jobTs),
     ...SINK_WRITE_EVENT_KINDS.map((kind) => lastEventFinder(kind, ({ tss }) => tss.includes(rowTs))),
     appliedDdlFinder(jobTs),
-  ]),
-  violationCase(['ddl-once.piled-up'], ([, , , table, jobTs]) => [
+  ],
+  'ddl-once.piled-up': ([, , , table, jobTs]) => [
     lastEventFinder('ddl.sent', (event) => event.table === table && event.ts < jobTs),
     firstEventFinder('ddl.queued', (event) => event.ts === jobTs),
     lastEventFinder('ddl.sent', (event) => event.ts === jobTs),
     lastEventFinder('ddl.queued', (event) => event.ts === jobTs),
-  ]),
-  violationCase(['ddl-complete.lost'], (statement) => {
+  ],
+  'ddl-complete.lost': (statement) => {
     const [, , checkpoint, , , jobTs] = statement;
     return [
       lastEventFinder('ddl.done', (event) => event.ts === jobTs),
       lastEventFinder('ddl.sent', (event) => event.ts === jobTs),
       checkpointAtTsFinder(checkpoint),
     ];
-  }),
-  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => [
+  },
+  ...forViolations(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => [
     lastEventFinder('ddl.done', (event) => event.ts <= statement[2]),
     firstEventFinder(
       'txn.commit-proposed',
@@ -270,7 +266,7 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ? lastEventFinder('redo.durable', () => true)
       : checkpointAtTsFinder(statement[2]),
   ]),
-  violationCase(['target-contents.untrue'], ([, , , key]) => [
+  'target-contents.untrue': ([, , , key]) => [
     findOutOfOrderDdl,
     ...SINK_WRITE_EVENT_KINDS.map((kind) =>
       chainFinders(
@@ -282,11 +278,11 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
             .flatMap((ts) => upstreamWriteFinders(key, ts)),
       ),
     ),
-  ]),
-  violationCase(['sink-memory.over-quota'], (statement) => [
+  ],
+  'sink-memory.over-quota': (statement) => [
     lastEventFinder('cdc.sink-memory', (event) => event.store === statement[1]),
-  ]),
-  violationCase(['sink-order.older', 'sink-order.beyond-resolved'], (statement) => {
+  ],
+  ...forViolations(['sink-order.older', 'sink-order.beyond-resolved'], (statement) => {
     const [, capture, key, ts, span] = statement;
     return [
       lastEventFinder(
@@ -299,7 +295,7 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ];
   }),
-  violationCase(['single-writer.former-holder'], ([, former, key, ts, span, holder]) => [
+  'single-writer.former-holder': ([, former, key, ts, span, holder]) => [
     ...[former, holder].map((capture) =>
       lastEventFinder(
         'span.table-state',
@@ -309,8 +305,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
     ...WRITE_EVENT_KINDS.map((kind) =>
       lastEventFinder(kind, (event) => event.key === key && event.sourceTs === ts),
     ),
-  ]),
-  violationCase(['owner-writes.former-owner'], (statement) => {
+  ],
+  'owner-writes.former-owner': (statement) => {
     const [, process, checkpoint, , owner] = statement;
     return [
       lastEventFinder('owner.elected', (event) => event.process === owner),
@@ -320,12 +316,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
         (event) => event.process === process && event.checkpoint === checkpoint,
       ),
     ];
-  }),
-  violationCase(['gc-safe-point.collected'], (statement) => [
+  },
+  'gc-safe-point.collected': (statement) => [
     lastEventFinder('gc.collected', () => true),
     lastEventFinder('cdc.subscribed', (event) => event.region === statement[1]),
-  ]),
-  violationCase(['txn-atomicity.carried-in-part'], (statement) => {
+  ],
+  'txn-atomicity.carried-in-part': (statement) => {
     const [, , key, sourceTs, missing] = statement;
     return [
       ...upstreamWriteFinders(key, sourceTs),
@@ -333,8 +329,8 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('txn.commit-proposed', (event) => event.sourceTs === sourceTs && event.key === key),
       lastEventFinder('txn.commit-proposed', (event) => event.sourceTs === sourceTs && event.key === missing),
     ];
-  }),
-  violationCase(['txn-atomicity.half'], (statement) => {
+  },
+  'txn-atomicity.half': (statement) => {
     const [, cluster, startTs, committed, , rolledBack] = statement;
     return [
       lastEventFinder(
@@ -346,44 +342,43 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
         (event) => event.cluster === cluster && event.startTs === startTs && event.key === rolledBack,
       ),
     ];
-  }),
-  violationCase(['snapshot-isolation.past-changed'], (statement) => {
+  },
+  'snapshot-isolation.past-changed': (statement) => {
     const [, key, ts, reader, readTs] = statement;
     return [
       lastEventFinder('txn.read', (event) => event.client === reader && event.startTs === readTs),
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
     ];
-  }),
-  violationCase(['snapshot-isolation.lost-update'], ([, key, startTs, ts, , otherTs]) => [
+  },
+  'snapshot-isolation.lost-update': ([, key, startTs, ts, , otherTs]) => [
     ...(['txn.read', 'txn.read-for-update'] as const).map((kind) =>
       lastEventFinder(kind, (event) => event.startTs === startTs && event.keys.includes(key)),
     ),
     ...[otherTs, ts].map((each) =>
       lastEventFinder('txn.commit-proposed', (event) => event.key === key && event.ts === each),
     ),
-  ]),
-  violationCase(['lock-exclusive.taken'], ([, , key, startTs, holderTs]) => [
+  ],
+  'lock-exclusive.taken': ([, , key, startTs, holderTs]) => [
     lastEventFinder('txn.locked', (event) => event.key === key && event.startTs === holderTs),
     lastEventFinder('txn.locks-lost', () => true),
     lastEventFinder('txn.locked', (event) => event.key === key && event.startTs === startTs),
-  ]),
-  violationCase(['deadlock-ends.lasts'], ([, startTs, , holderTs]) =>
+  ],
+  'deadlock-ends.lasts': ([, startTs, , holderTs]) =>
     [holderTs, startTs].flatMap((each) =>
       (['txn.locked', 'txn.waits'] as const).map((kind) =>
         firstEventFinder(kind, (event) => event.startTs === each),
       ),
     ),
-  ),
-  violationCase(['old-value.wrong'], ([, , key, ts, , , rightTs]) => [
+  'old-value.wrong': ([, , key, ts, , , rightTs]) => [
     ...upstreamWriteFinders(key, rightTs),
     ...upstreamWriteFinders(key, ts),
     lastEventFinder('cdc.sent', (event) => event.key === key && event.ts === ts),
-  ]),
-  violationCase(['snapshot-isolation.wrong-version'], ([, reader, key, readTs, , , ts]) => [
+  ],
+  'snapshot-isolation.wrong-version': ([, reader, key, readTs, , , ts]) => [
     ...upstreamWriteFinders(key, ts),
     lastEventFinder('txn.read', (event) => event.client === reader && event.startTs === readTs),
-  ]),
-  violationCase(['safe-ts-sound.lacks'], ([, region, store, safeTs, key, ts]) => [
+  ],
+  'safe-ts-sound.lacks': ([, region, store, safeTs, key, ts]) => [
     ...(['safe-ts.advanced', 'safe-ts.reset'] as const).map((kind) =>
       lastEventFinder(
         kind,
@@ -391,12 +386,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       ),
     ),
     ...upstreamWriteFinders(key, ts),
-  ]),
-  violationCase(['gc-safe-point.read'], ([, reader, , readTs]) => [
+  ],
+  'gc-safe-point.read': ([, reader, , readTs]) => [
     lastEventFinder('gc.collected', () => true),
     lastEventFinder('read.served', (event) => event.reader === reader && event.readTs === readTs),
-  ]),
-  violationCase(['election-safety.two-leaders'], (statement) =>
+  ],
+  'election-safety.two-leaders': (statement) =>
     [statement[3], statement[2]].map((store) =>
       lastEventFinder(
         'raft.role-changed',
@@ -407,8 +402,7 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
           event.role === 'leader',
       ),
     ),
-  ),
-  violationCase(['election-safety.other-leader'], (statement) => {
+  'election-safety.other-leader': (statement) => {
     const [, region, store, follows, term, , winner] = statement;
     const inTerm = (event: EventOf<'raft.role-changed'>) => event.region === region && event.term === term;
     return [
@@ -421,12 +415,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
         (event) => inTerm(event) && event.store === store && event.lead === follows,
       ),
     ];
-  }),
-  violationCase(['merge-completeness.late-write'], (statement) => [
+  },
+  'merge-completeness.late-write': (statement) => [
     lastEventFinder('region.merge-prepared', (event) => event.region === statement[1]),
     lastEventFinder('raw.proposed', (event) => event.region === statement[1] && event.index === statement[4]),
-  ]),
-  violationCase(['merge-completeness.source-gone', 'merge-completeness.source-behind'], (statement) => {
+  ],
+  ...forViolations(['merge-completeness.source-gone', 'merge-completeness.source-behind'], (statement) => {
     const [, store, region, source, index] = statement;
     const isLast = (event: EventOf<'region.merge-prepared'>) =>
       event.region === source && event.index === index;
@@ -440,7 +434,7 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       lastEventFinder('region.merge-committed', (event) => event.region === region && event.store === store),
     ];
   }),
-  violationCase(['merge-rollback.both'], (statement) => {
+  'merge-rollback.both': (statement) => {
     const [, region, , committed, rolledBack] = statement;
     return [
       lastEventFinder(
@@ -452,19 +446,17 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
         (event) => event.region === region && event.store === rolledBack,
       ),
     ];
-  }),
-  violationCase(['leader-completeness.leader-lacks'], ([, region, store]) => [
-    lastElectionFinder(region, store),
-  ]),
-  violationCase(['lease-disjoint.later-term'], ([, region, store, , other]) => [
+  },
+  'leader-completeness.leader-lacks': ([, region, store]) => [lastElectionFinder(region, store)],
+  'lease-disjoint.later-term': ([, region, store, , other]) => [
     lastElectionFinder(region, store),
     lastElectionFinder(region, other),
-  ]),
-  violationCase(['region-max-ts.clock-behind'], ([, region, store, , key, ts]) => [
+  ],
+  'region-max-ts.clock-behind': ([, region, store, , key, ts]) => [
     ...upstreamWriteFinders(key, ts),
     lastEventFinder('ts.led', (event) => event.region === region && event.store === store),
-  ]),
-  violationCase(['leader-calm.lonely'], (statement) => [
+  ],
+  'leader-calm.lonely': (statement) => [
     firstEventFinder(
       'raft.role-changed',
       (event) =>
@@ -476,13 +468,12 @@ const EVIDENCE_FINDERS: readonly ViolationMatchCase<readonly EvidenceFinder[]>[]
       'raft.role-changed',
       (event) => event.region === statement[1] && event.store === statement[2],
     ),
-  ]),
-  violationCase(['leader-calm.still-leads'], (statement) =>
+  ],
+  'leader-calm.still-leads': (statement) =>
     [statement[2], statement[3]].map((store) =>
       lastEventFinder('raft.role-changed', (event) => event.region === statement[1] && event.store === store),
     ),
-  ),
-];
+};
 
 /** Returns the lookups for the events that together prove a violation; empty for a kind of violation that has none. */
 export function evidenceFindersOf(statement: ViolationStatement): readonly EvidenceFinder[] {

@@ -1,21 +1,17 @@
 import type { TimedViolation } from '../../model/fork.ts';
-import {
-  matchViolation,
-  violationCase,
-  type ViolationMatchCase,
-} from '../../model/words/violations/cases.ts';
+import { matchViolation, forViolations, type ViolationTable } from '../../model/words/violations/cases.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
 /** For each kind of schema violation, the schema change or table that it is about. */
-const SCHEMA_SUBJECTS: readonly ViolationMatchCase<string>[] = [
-  violationCase(['ddl-once.again', 'ddl-once.piled-up'], ([, , verb, table]) => `${verb} ${table}`),
-  violationCase(['ddl-complete.lost'], ([, , , verb, table]) => `${verb} ${table}`),
-  violationCase(
+const SCHEMA_SUBJECTS: ViolationTable<string> = {
+  ...forViolations(['ddl-once.again', 'ddl-once.piled-up'], ([, , verb, table]) => `${verb} ${table}`),
+  'ddl-complete.lost': ([, , , verb, table]) => `${verb} ${table}`,
+  ...forViolations(
     ['ddl-order.row-early', 'ddl-order.row-late'],
     (statement) => `${statement[4]} ${statement[5]}`,
   ),
-  violationCase(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => statement[3]),
-];
+  ...forViolations(['tables-covered.checkpoint', 'tables-covered.redo'], (statement) => statement[3]),
+};
 
 /**
  * True if a violation in a rerun with fewer commands is the same failure as the original (`violation`). It must be of the same kind, and name

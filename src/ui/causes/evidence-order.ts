@@ -4,8 +4,8 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { matchViolation, violationCase } from '../../model/words/violations/cases.ts';
-import type { ViolationMatchCase } from '../../model/words/violations/cases.ts';
+import { matchViolation } from '../../model/words/violations/cases.ts';
+import type { ViolationTable } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { inconclusiveEvidence } from './evidence-data.ts';
 import type { EvidenceValue, EvidenceValueLabel, ValueComparisonEvidence } from './evidence-data.ts';
@@ -40,55 +40,53 @@ const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
     event.ts,
 });
 
-const ORDERS: readonly ViolationMatchCase<Order | null>[] = [
-  violationCase(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
+const ORDERS: ViolationTable<Order | null> = {
+  'tso-monotonic.granted-again': ([_id, _pd, _to, from, _before, last]) => ({
     labels: ['granted', 'next'],
     reported: [last, from],
     kinds: ['tso.granted'],
     next: (event) => event.kind === 'tso.granted' && event.last,
-  })),
-  violationCase(['tso-window.bound-fell'], ([_id, _pd, savedMs, _before, beforeMs]) => ({
+  }),
+  'tso-window.bound-fell': ([_id, _pd, savedMs, _before, beforeMs]) => ({
     labels: ['saved', 'next'],
     reported: [beforeMs, savedMs],
     kinds: ['tso.window-saved'],
     next: (event) => event.kind === 'tso.window-saved' && event.savedMs,
     isPlain: true,
-  })),
-  violationCase(['causality.earlier'], ([_id, key, ts, _store, acknowledged]) => ({
+  }),
+  'causality.earlier': ([_id, key, ts, _store, acknowledged]) => ({
     labels: ['stamped', 'nextWrite'],
     reported: [acknowledged, ts],
     kinds: ['client.acked'],
     next: (event) =>
       event.kind === 'client.acked' && event.key === key && event.op !== 'get' && event.ts > 0 && event.ts,
-  })),
-  violationCase(['provider-order.went-back'], ([_id, store, ts, [_reason, floor]]) => ({
+  }),
+  'provider-order.went-back': ([_id, store, ts, [_reason, floor]]) => ({
     labels: ['granted', 'nextWrite'],
     reported: [floor, ts],
     kinds: ['raw.stamped'],
     next: (event) => event.kind === 'raw.stamped' && event.store === store && event.ts,
-  })),
-  violationCase(['resolved-ts-safety.late-write'], ([_id, region, _key, ts, _store, _publisher, resolved]) =>
+  }),
+  'resolved-ts-safety.late-write': ([_id, region, _key, ts, _store, _publisher, resolved]) =>
     belowResolved(region, resolved, ts),
-  ),
-  violationCase(['resolved-ts-safety.sent'], ([_id, region, _store, _key, ts, _request, state]) =>
+  'resolved-ts-safety.sent': ([_id, region, _store, _key, ts, _request, state]) =>
     state[0] === 'subscription.resolved' ? belowResolved(region, state[1], ts) : null,
-  ),
-  violationCase(['sink-order.beyond-resolved'], ([_id, _capture, _key, ts, span, resolved]) => ({
+  'sink-order.beyond-resolved': ([_id, _capture, _key, ts, span, resolved]) => ({
     labels: ['resolved', 'copied'],
     reported: [resolved, ts],
     kinds: ['puller.resolved', 'sink.wrote'],
     bound: (event) => event.kind === 'puller.resolved' && event.span === span && event.ts,
     next: (event) => event.kind === 'sink.wrote' && event.span === span && event.ts,
     isLimit: true,
-  })),
-  violationCase(['owner-writes.went-back'], ([_id, changefeed, before, checkpoint]) => ({
+  }),
+  'owner-writes.went-back': ([_id, changefeed, before, checkpoint]) => ({
     labels: ['checkpoint', 'next'],
     reported: [before, checkpoint],
     kinds: ['changefeed.persisted'],
     next: (event) =>
       event.kind === 'changefeed.persisted' && event.changefeed === changefeed && event.checkpoint,
-  })),
-  violationCase(['sink-memory.over-quota'], ([_id, store, used, quota]) => ({
+  }),
+  'sink-memory.over-quota': ([_id, store, used, quota]) => ({
     labels: ['quota', 'used'],
     reported: [quota, used],
     kinds: ['cdc.sink-memory'],
@@ -96,8 +94,8 @@ const ORDERS: readonly ViolationMatchCase<Order | null>[] = [
     next: (event) => event.kind === 'cdc.sink-memory' && event.store === store && event.used,
     isLimit: true,
     isPlain: true,
-  })),
-];
+  }),
+};
 
 /** Every kind of trace record that `ORDERS` reads. */
 export const ORDER_CHECK_TRACE_KINDS: readonly TraceKind[] = [

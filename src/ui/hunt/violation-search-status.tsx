@@ -1,6 +1,7 @@
 import type { FailingRun, HuntState } from '../../hunt/index.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 interface HarmProps {
   readonly state: HuntState;
@@ -29,9 +30,7 @@ export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmP
             {words.found(violatingRun.scenario.commands.length, formatTimeToMs(violatingRun.finding.at))}{' '}
             <b>{tell(violatingRun.finding.says ?? violatingRun.finding.words)}</b>
           </p>
-          <button type="button" className="btn" onClick={() => onOpen(violatingRun)}>
-            {words.watch}
-          </button>
+          <Button onClick={() => onOpen(violatingRun)}>{words.watch}</Button>
         </>
       )}
     </section>

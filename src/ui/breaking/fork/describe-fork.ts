@@ -63,7 +63,7 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
   };
   const cards = fork.cards.map(tellCard);
   const describeViolation = ({ says }: TimedViolation) =>
-    sentence(matchViolation(forkStrings().harms, says)?.(names) ?? formatter.tell(says));
+    sentence(matchViolation(forkStrings().harms, says, names) ?? formatter.tell(says));
   const aftermathText = laterIn(both, fork.origin, describeViolation);
   return {
     cards,

@@ -1,25 +1,21 @@
 import type { ForkExplanation } from '../../../model/fork.ts';
 import type { Ts } from '../../../model/ts.ts';
-import {
-  matchViolation,
-  violationCase,
-  type ViolationMatchCase,
-} from '../../../model/words/violations/cases.ts';
+import { matchViolation, forViolations, type ViolationTable } from '../../../model/words/violations/cases.ts';
 import { shortTs } from '../../strings/format.ts';
 
 type Pair = readonly [number, number];
 
-const TIMESTAMP_CASES: readonly ViolationMatchCase<Pair | null>[] = [
-  violationCase(
+const TIMESTAMP_CASES: ViolationTable<Pair | null> = {
+  ...forViolations(
     ['tso-monotonic.granted-again', 'sink-order.beyond-resolved', 'safe-ts-sound.lacks'],
     (statement) => [statement[3], statement[5]],
   ),
-  violationCase(['provider-order.went-back'], (statement) => [statement[2], statement[3][1]]),
-  violationCase(
+  'provider-order.went-back': (statement) => [statement[2], statement[3][1]],
+  ...forViolations(
     ['causality.earlier', 'checkpoint-soundness.lacks', 'snapshot-isolation.past-changed'],
     (statement) => [statement[2], statement[4]],
   ),
-  violationCase(
+  ...forViolations(
     [
       'resolved-ts-safety.late-write',
       'snapshot-isolation.wrong-version',
@@ -28,22 +24,24 @@ const TIMESTAMP_CASES: readonly ViolationMatchCase<Pair | null>[] = [
     ],
     (statement) => [statement[3], statement[6]],
   ),
-  violationCase(['resolved-ts-safety.sent'], (statement) =>
+  'resolved-ts-safety.sent': (statement) =>
     statement[6][0] === 'subscription.resolved' ? [statement[4], statement[6][1]] : null,
-  ),
-  violationCase(['snapshot-cut.not-sent', 'ddl-once.again'], (statement) => [statement[4], statement[6]]),
-  violationCase(['snapshot-cut.out-of-order'], (statement) => [statement[5], statement[7]]),
-  violationCase(['redo-coverage.outrun', 'gc-safe-point.read'], (statement) => [statement[3], statement[4]]),
-  violationCase(['ddl-complete.lost'], (statement) => [statement[2], statement[5]]),
-];
+  ...forViolations(['snapshot-cut.not-sent', 'ddl-once.again'], (statement) => [statement[4], statement[6]]),
+  'snapshot-cut.out-of-order': (statement) => [statement[5], statement[7]],
+  ...forViolations(['redo-coverage.outrun', 'gc-safe-point.read'], (statement) => [
+    statement[3],
+    statement[4],
+  ]),
+  'ddl-complete.lost': (statement) => [statement[2], statement[5]],
+};
 
-const EPOCH_CASES: readonly ViolationMatchCase<Pair>[] = [
-  violationCase(
+const EPOCH_CASES: ViolationTable<Pair> = {
+  ...forViolations(
     ['stream-one-epoch.differs', 'stream-upstream-first.ahead', 'stream-log-kept.truncated'],
     (statement) => [statement[3], statement[5]],
   ),
-  violationCase(['stream-epoch-order.not-next'], (statement) => [statement[3], statement[4]]),
-];
+  'stream-epoch-order.not-next': (statement) => [statement[3], statement[4]],
+};
 
 /**
  * Returns the two values whose order is the bug, formatted as on the cards, the smaller first. Null if neither the violation nor the cards
