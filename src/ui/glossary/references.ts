@@ -6,94 +6,49 @@ export interface TermReference {
   readonly see: readonly TermId[];
 }
 
+const PERCOLATOR_PAPER = 'Percolator paper (Peng and Dabek, OSDI 2010)';
+const RAWKV_CDC_RFC = 'TiKV RFC 0083, “RawKV Change Data Capture”';
+const RAFT_PAPER = 'Raft paper (Ongaro and Ousterhout, extended version)';
+
 export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
-  raft: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version)',
-    see: ['leader', 'election', 'quorum'],
-  },
+  raft: { source: RAFT_PAPER, see: ['leader', 'election', 'quorum'] },
   tikv: { source: 'TiKV’s README', see: ['store', 'region', 'pd'] },
   tidb: { source: 'TiKV’s README', see: ['tikv', 'percolator'] },
   ticdc: { source: 'tiflow’s README of TiCDC', see: ['capture', 'changefeed', 'cdc'] },
-  mvcc: { source: 'Percolator paper (Peng and Dabek, OSDI 2010)', see: ['start-ts', 'safe-point'] },
-  leader: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
-    see: ['follower', 'term', 'election'],
-  },
-  follower: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.1',
-    see: ['leader', 'learner'],
-  },
-  candidate: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
-    see: ['vote', 'pre-vote'],
-  },
+  mvcc: { source: PERCOLATOR_PAPER, see: ['start-ts', 'safe-point'] },
+  leader: { source: `${RAFT_PAPER}, §5.2`, see: ['follower', 'term', 'election'] },
+  follower: { source: `${RAFT_PAPER}, §5.1`, see: ['leader', 'learner'] },
+  candidate: { source: `${RAFT_PAPER}, §5.2`, see: ['vote', 'pre-vote'] },
   learner: {
     source: 'Raft thesis (Ongaro), §4.2.1; etcd-io/raft: confchange/confchange.go',
     see: ['voter', 'joint-consensus'],
   },
-  voter: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §6',
-    see: ['quorum', 'learner'],
-  },
-  role: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.1',
-    see: ['leader', 'follower', 'candidate', 'learner'],
-  },
-  term: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.1',
-    see: ['leader', 'election'],
-  },
-  election: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
-    see: ['vote', 'election-timeout', 'pre-vote'],
-  },
+  voter: { source: `${RAFT_PAPER}, §6`, see: ['quorum', 'learner'] },
+  role: { source: `${RAFT_PAPER}, §5.1`, see: ['leader', 'follower', 'candidate', 'learner'] },
+  term: { source: `${RAFT_PAPER}, §5.1`, see: ['leader', 'election'] },
+  election: { source: `${RAFT_PAPER}, §5.2`, see: ['vote', 'election-timeout', 'pre-vote'] },
   'election-timeout': {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2; TiKV raft-election-timeout-ticks',
+    source: `${RAFT_PAPER}, §5.2; TiKV raft-election-timeout-ticks`,
     see: ['election', 'lease'],
   },
-  vote: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2 and §5.4.1',
-    see: ['election', 'candidate'],
-  },
+  vote: { source: `${RAFT_PAPER}, §5.2 and §5.4.1`, see: ['election', 'candidate'] },
   'pre-vote': {
     source: 'Raft thesis (Ongaro), §9.6',
     see: ['election', 'term'],
   },
-  quorum: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.3',
-    see: ['voter', 'committed'],
-  },
-  committed: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.3 and §5.4.2',
-    see: ['quorum', 'applied'],
-  },
-  applied: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.3',
-    see: ['committed', 'persisted'],
-  },
+  quorum: { source: `${RAFT_PAPER}, §5.3`, see: ['voter', 'committed'] },
+  committed: { source: `${RAFT_PAPER}, §5.3 and §5.4.2`, see: ['quorum', 'applied'] },
+  applied: { source: `${RAFT_PAPER}, §5.3`, see: ['committed', 'persisted'] },
   persisted: {
     source: 'etcd-io/raft: doc.go, “Usage with Asynchronous Storage Writes”',
     see: ['fsync', 'committed'],
   },
-  progress: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.3; etcd-io/raft: tracker/progress.go',
-    see: ['match', 'snapshot'],
-  },
-  match: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.3',
-    see: ['progress', 'committed'],
-  },
-  snapshot: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §7',
-    see: ['progress', 'applied'],
-  },
-  heartbeat: {
-    source: 'Raft paper (Ongaro and Ousterhout, extended version), §5.2',
-    see: ['election-timeout', 'lease'],
-  },
+  progress: { source: `${RAFT_PAPER}, §5.3; etcd-io/raft: tracker/progress.go`, see: ['match', 'snapshot'] },
+  match: { source: `${RAFT_PAPER}, §5.3`, see: ['progress', 'committed'] },
+  snapshot: { source: `${RAFT_PAPER}, §7`, see: ['progress', 'applied'] },
+  heartbeat: { source: `${RAFT_PAPER}, §5.2`, see: ['election-timeout', 'lease'] },
   'joint-consensus': {
-    source:
-      'Raft paper (Ongaro and Ousterhout, extended version), §6; etcd-io/raft: confchange/confchange.go',
+    source: `${RAFT_PAPER}, §6; etcd-io/raft: confchange/confchange.go`,
     see: ['learner', 'voter'],
   },
   'transfer-leader': {
@@ -131,7 +86,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
     see: ['tso-window', 'pd'],
   },
   'tso-window': { source: 'pd: pkg/tso/tso.go; pd#9171', see: ['tso', 'lease'] },
-  'causal-ts': { source: 'TiKV RFC 0083, “RawKV Change Data Capture”', see: ['causal-provider', 'flush'] },
+  'causal-ts': { source: RAWKV_CDC_RFC, see: ['causal-provider', 'flush'] },
   'causal-provider': {
     source: 'tikv: components/causal_ts/src/tso.rs; tikv#12970',
     see: ['causal-ts', 'flush', 'tso'],
@@ -149,10 +104,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
     see: ['resolved-ts', 'causal-ts'],
   },
   latch: { source: 'tikv: src/storage/txn/latch.rs', see: ['memory-lock'] },
-  percolator: {
-    source: 'Percolator paper (Peng and Dabek, OSDI 2010)',
-    see: ['primary', 'start-ts'],
-  },
+  percolator: { source: PERCOLATOR_PAPER, see: ['primary', 'start-ts'] },
   primary: { source: 'Percolator paper (Peng and Dabek, OSDI 2010), §2.2', see: ['percolator'] },
   'start-ts': { source: 'Percolator paper (Peng and Dabek, OSDI 2010), §2.2', see: ['percolator', 'ts'] },
   'async-commit': { source: 'TiKV sig-transaction, “Async Commit”', see: ['percolator', 'primary'] },
@@ -166,10 +118,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
     see: ['pessimistic-lock', 'start-ts'],
   },
   ttl: { source: 'TiKV RFC 0069, “API V2”', see: ['rawkv', 'clock-skew'] },
-  cdc: {
-    source: 'TiKV RFC 0083, “RawKV Change Data Capture”',
-    see: ['resolved-ts', 'endpoint', 'changefeed'],
-  },
+  cdc: { source: RAWKV_CDC_RFC, see: ['resolved-ts', 'endpoint', 'changefeed'] },
   endpoint: { source: 'tikv: components/cdc/src/endpoint.rs', see: ['cdc', 'observe-id'] },
   'observe-id': {
     source: 'tikv: components/raftstore/src/coprocessor/mod.rs (ObserveId)',
@@ -212,7 +161,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
   watermark: { source: 'tiflow: cdc/processor/sourcemanager/sorter', see: ['resolved-ts', 'sorter'] },
   sorter: { source: 'tiflow: cdc/processor/sourcemanager/sorter', see: ['resolved-ts', 'sink'] },
   sink: { source: 'tiflow: cdc/sink', see: ['checkpoint', 'sorter'] },
-  checkpoint: { source: 'TiKV RFC 0083, “RawKV Change Data Capture”', see: ['resolved-ts', 'rpo'] },
+  checkpoint: { source: RAWKV_CDC_RFC, see: ['resolved-ts', 'rpo'] },
   'checkpoint-lag': { source: 'TiKV RFC 0083, “RPO”', see: ['rpo', 'checkpoint'] },
   rpo: { source: 'TiKV RFC 0083', see: ['checkpoint-lag'] },
   rto: { source: 'tiflow#2352', see: ['rpo', 'undo', 'redo-log'] },
