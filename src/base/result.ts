@@ -19,3 +19,6 @@ export function ok<T>(value: T): Success<T> {
 export function fail<const E>(error: E): Failure<E> {
   return { ok: false, error };
 }
+
+/** Returns the message of whatever was thrown. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -34,9 +34,7 @@ export function ActionMenuItems({ offers }: { offers: readonly OfferedMenuAction
     const previousRow = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
     return (
       <Fragment key={row.key}>
-        {!row.isOmitted && previousRow.offer.group !== row.offer.group && (
-          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
-        )}
+        {!row.isOmitted && previousRow.offer.group !== row.offer.group && <MenuSeparator />}
         <ActionMenuItem row={row} />
       </Fragment>
     );

@@ -60,7 +60,6 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
       {verbs.map((verb) => (
         <MenuItem
           key={verb.id}
-          className="menu-item"
           data-more-verb={verb.id}
           data-action={JSON.stringify(verb.action)}
           title={verb.action === null ? verb.why : undefined}
@@ -71,13 +70,12 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
           <small className="text-2xs text-ink-3">{verb.action === null ? verb.why : verb.target}</small>
         </MenuItem>
       ))}
-      {verbs.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
+      {verbs.length > 0 && <MenuSeparator />}
       <MenuLabel className="menu-subject px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">
         {name}
       </MenuLabel>
       {!isZoneRef(target) && (
         <MenuItem
-          className="menu-item"
           onSelect={() => {
             seekToMessageFlight(controller, messageOfRef(target));
             controller.select(target);
@@ -89,7 +87,6 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
       )}
       {hasSorter(frame, target) && (
         <MenuItem
-          className="menu-item"
           onSelect={() => {
             controller.select(target);
             showView(controller, 'sorter');
@@ -99,11 +96,11 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
         </MenuItem>
       )}
       {store.getState().embed === null && (
-        <MenuItem className="menu-item" onSelect={() => store.setState({ paletteOpen: true })}>
+        <MenuItem onSelect={() => store.setState({ paletteOpen: true })}>
           {say.story.verbs.everything}
         </MenuItem>
       )}
-      {offers.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
+      {offers.length > 0 && <MenuSeparator />}
       {isGrouped ? (
         <GroupedActionMenuItems offers={offers} frame={frame} />
       ) : (

@@ -26,6 +26,7 @@ import {
 import { PAUSED } from '../state/playback.ts';
 import type { ForkExplanation } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
+import { Button } from '../widgets/controls.tsx';
 import { FailureForkView } from './fork/fork-view.tsx';
 import { forkStrings } from './fork/describe-fork.ts';
 import { failureHeadline } from './headline.ts';
@@ -107,16 +108,10 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
           </p>
           <span className="story-offers">
             <BackToRunButton rule={givenRule} />
-            {playableSides !== null && (
-              <button type="button" className="btn" onClick={again}>
-                {say.breaking.again}
-              </button>
-            )}
+            {playableSides !== null && <Button onClick={again}>{say.breaking.again}</Button>}
             {onward ?? (
               <>
-                <button
-                  type="button"
-                  className="btn"
+                <Button
                   disabled={comparison === null}
                   onClick={() =>
                     comparison !== null &&
@@ -124,15 +119,10 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
                   }
                 >
                   {say.hunt.shrinkThis}
-                </button>
-                <button
-                  type="button"
-                  className="btn"
-                  disabled={comparison === null}
-                  onClick={() => void lookAround(stepAt)}
-                >
+                </Button>
+                <Button disabled={comparison === null} onClick={() => void lookAround(stepAt)}>
                   {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
-                </button>
+                </Button>
                 <NextButton rule={givenRule} />
               </>
             )}

@@ -8,6 +8,7 @@ import type { RealBug } from '../state/real-bugs.ts';
 import { nextBreakableRule } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { NextBugButton, PlayWithBugFixButton } from '../widgets/real-bug.tsx';
 
 /**
@@ -32,9 +33,9 @@ export function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
   if (bug !== null && (openedFromRule === rule?.id || isDeepEqual(document, libraryDoc(bug.story))))
     return <PlayWithBugFixButton bug={bug} />;
   return (
-    <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">
+    <Button onClick={() => showBrokenRule(store, null)} title="Esc">
       {rule === null ? say.breaking.backToRun : say.breaking.back}
-    </button>
+    </Button>
   );
 }
 
@@ -44,12 +45,8 @@ export function NextButton({ rule }: { rule: RuleSpec | null }) {
   if (rule === null) return null;
   if (bug !== null) return <NextBugButton bug={bug} />;
   return (
-    <button
-      type="button"
-      className="btn btn-ink"
-      onClick={() => showBrokenRule(store, nextBreakableRule(rule).id)}
-    >
+    <Button look="ink" onClick={() => showBrokenRule(store, nextBreakableRule(rule).id)}>
       {say.breaking.next}
-    </button>
+    </Button>
   );
 }

@@ -22,7 +22,12 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
     onClose();
   };
   return (
-    <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={close}>
+    <ModalDialog
+      title={say.builder.distances}
+      intro={say.builder.distancesIntro}
+      width="text"
+      onClose={close}
+    >
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
         {zonePairs.map(([a, b]) => {
           const roundTripMs = serverRoundTripUs(scenario, a.id, b.id) / US_PER_MS;
@@ -64,7 +69,7 @@ export function ScenarioJsonDialog({ onClose }: { onClose: () => void }) {
   const { clicks, captioned } = useUi(({ history }) => history?.present ?? NO_CLICKS);
   const [file, json] = scenarioFileOf({ document: useBuilder().scenario, clicks, captioned });
   return (
-    <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
+    <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} width="text" onClose={onClose}>
       <textarea
         readOnly
         value={json}

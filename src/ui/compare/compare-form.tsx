@@ -10,6 +10,7 @@ import { addFieldPathHintToError, fieldText, type VariableField } from '../../sc
 import { say, translateRule } from '../strings/index.ts';
 import { SettingSearch } from '../widgets/setting-search.tsx';
 import { withoutFlags } from '../base/without-flags.ts';
+import { Select, CodeInput, Button } from '../widgets/controls.tsx';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
@@ -30,10 +31,15 @@ export function CompareForm({
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const opposites = oppositesOf(scenario);
-  const rules = RULES.filter(({ id }) => ruleHolds(scenario.rules, id) === (kind === 'off'));
+  const rules = new Map(
+    RULES.filter(({ id }) => ruleHolds(scenario.rules, id) === (kind === 'off')).map((each) => [
+      each.id as string,
+      translateRule(each),
+    ]),
+  );
   const byRule = kind === 'off' || kind === 'on';
   const [rule, setRule] = useState('');
-  const chosenRuleId = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
+  const chosenRuleId = rules.has(rule) ? rule : ([...rules.keys()][0] ?? '');
   const isModeSetting = kind === 'generation' || kind === 'replication';
   const enteredText = byRule ? chosenRuleId : text.trim();
   const changeText = kind === 'seed' ? `seed=${enteredText || otherSeed(scenario)}` : enteredText;
@@ -55,50 +61,38 @@ export function CompareForm({
   };
   return (
     <form onSubmit={addChange} className="contents" noValidate>
-      <select
+      <Select
         aria-label={say.compare.what}
         className="field"
         value={kind}
-        onChange={(event) => setKind(KINDS.find((id) => id === event.target.value) ?? 'seed')}
-      >
-        {KINDS.map((id) => (
-          <option key={id} value={id}>
-            {say.compare.kinds[id]}
-          </option>
-        ))}
-      </select>
+        options={KINDS}
+        labelOf={(id) => say.compare.kinds[id]}
+        onChange={setKind}
+      />
       {byRule && (
-        <select
+        <Select
           aria-label={say.compare.rule}
           className="field max-w-full min-w-0 flex-1 basis-[150px]"
           value={chosenRuleId}
-          onChange={(event) => setRule(event.target.value)}
-        >
-          {rules.map(({ id, words }) => (
-            <option key={id} value={id}>
-              {`${id} · ${translateRule({ id, words })}`}
-            </option>
-          ))}
-        </select>
+          options={[...rules.keys()]}
+          labelOf={(id) => `${id} · ${rules.get(id)}`}
+          onChange={setRule}
+        />
       )}
       {isModeSetting && (
         <span className="min-w-0 flex-1 basis-[150px] text-xs text-ink-2">{opposites[kind].words}</span>
       )}
       {kind === 'set' && <SettingInput scenario={scenario} text={text} onChange={setText} />}
       {kind === 'seed' && (
-        <input
+        <CodeInput
           aria-label={say.compare.value.seed}
           className="field num w-[80px] min-w-0"
           placeholder={String(otherSeed(scenario))}
           value={text}
-          onChange={(event) => setText(event.target.value)}
-          spellCheck={false}
-          autoComplete="off"
+          onChange={setText}
         />
       )}
-      <button type="submit" className="btn">
-        {say.compare.add}
-      </button>
+      <Button type="submit">{say.compare.add}</Button>
       {problem !== '' && (
         <p className="order-last basis-full text-2xs text-warn" role="alert">
           {problem}
@@ -181,16 +175,16 @@ function ChangeList({
               className="flex items-center gap-1 rounded-full border border-line bg-raised py-[2px] pr-[3px] pl-[10px] text-xs"
             >
               <span className="num">{changeLabel}</span>
-              <button
-                type="button"
-                className="btn btn-ghost min-h-[20px] rounded-full px-1"
+              <Button
+                look="ghost"
+                className="min-h-[20px] rounded-full px-1"
                 aria-label={say.compare.remove(changeLabel)}
                 onClick={() =>
                   onChange({ ...changes, [field]: changes[field].filter((one) => one !== each) })
                 }
               >
                 <X size={12} />
-              </button>
+              </Button>
             </li>
           );
         }),

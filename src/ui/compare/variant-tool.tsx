@@ -16,6 +16,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { startComparison } from '../state/start-comparison.ts';
 import { say, tell } from '../strings/index.ts';
+import { CodeInput, Button } from '../widgets/controls.tsx';
 import { CompareForm } from './compare-form.tsx';
 import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
@@ -91,31 +92,24 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
         <CompareForm scenario={scenario} changes={changes} onChange={change} />
         <label className="flex items-center gap-2 text-xs text-ink-2">
           {say.compare.until}
-          <input
-            className="field num w-[64px]"
-            value={until}
-            onChange={(event) => setUntil(event.target.value)}
-            spellCheck={false}
-            autoComplete="off"
-          />
+          <CodeInput className="field num w-[64px]" value={until} onChange={setUntil} />
         </label>
-        <button
+        <Button
           ref={runButton}
-          type="button"
-          className="btn btn-ink"
+          look="ink"
           disabled={hasNoChanges}
           style={hasNoChanges ? { opacity: 0.45 } : {}}
           onClick={() => runComparison(changes, until)}
         >
           {say.tradeOff.card.run}
-        </button>
+        </Button>
       </div>
       {hasNoChanges && (
         <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
           {say.compare.nothing}
-          <button type="button" className="btn whitespace-normal" data-example="" onClick={runExample}>
+          <Button className="whitespace-normal" data-example="" onClick={runExample}>
             {example.question}
-          </button>
+          </Button>
         </p>
       )}
       <Answer progress={progress} linkError={linkError} />

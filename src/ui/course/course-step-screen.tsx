@@ -15,6 +15,7 @@ import { isLessonFinished, lessonAfterPath } from '../state/lesson-progress.ts';
 import type { Screen } from '../state/screen.ts';
 import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
@@ -64,16 +65,9 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
       data-row={!isInHeader || undefined}
     >
       <Steps {...{ design, step, steps }} />
-      <button
-        type="button"
-        className="btn btn-ghost"
-        data-path-next=""
-        aria-label={next.label}
-        title={next.label}
-        onClick={next.open}
-      >
+      <Button look="ghost" data-path-next="" aria-label={next.label} title={next.label} onClick={next.open}>
         <ChevronRight size={15} aria-hidden="true" />
-      </button>
+      </Button>
     </div>
   );
   return (

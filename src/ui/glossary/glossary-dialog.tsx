@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { GLOSSARY_AREAS, termName } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { TERM_REFERENCES } from './references.ts';
@@ -9,18 +9,11 @@ import { searchTerms } from './search.ts';
 
 /** The glossary dialog: a searchable list of technical terms that the page uses. */
 export function GlossaryDialog() {
-  const { store } = usePage();
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const matchingTerms = searchTerms(text);
   return (
-    <ModalDialog
-      title={say.glossary.title}
-      intro={say.glossary.intro}
-      wide
-      focus={field}
-      onClose={() => store.setState({ dialog: null })}
-    >
+    <ModalDialog title={say.glossary.title} intro={say.glossary.intro} focus={field}>
       <div className="sticky top-0 z-10 flex items-center gap-3 bg-panel pb-2">
         <input
           ref={field}

@@ -3,6 +3,7 @@ import { termName } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { TERM_REFERENCES } from './references.ts';
@@ -28,25 +29,20 @@ function Meaning({ first, close }: { first: TermId; close: () => void }) {
       <p className="mt-2 text-2xs text-ink-3">{source}</p>
       <div className="mt-2 flex flex-wrap items-center gap-[5px]">
         {see.map((other) => (
-          <button
-            key={other}
-            type="button"
-            className="btn min-h-[24px] px-2 text-2xs"
-            onClick={() => setId(other)}
-          >
+          <Button key={other} className="min-h-[24px] px-2 text-2xs" onClick={() => setId(other)}>
             {termName(other, language)}
-          </button>
+          </Button>
         ))}
-        <button
-          type="button"
-          className="btn btn-ghost ml-auto min-h-[24px] px-2 text-2xs text-ink-2"
+        <Button
+          look="ghost"
+          className="ml-auto min-h-[24px] px-2 text-2xs text-ink-2"
           onClick={() => {
             close();
             store.setState({ dialog: 'glossary' });
           }}
         >
           {say.glossary.all}
-        </button>
+        </Button>
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-import { memo, useState } from 'react';
+import { memo } from 'react';
 import type { ReactNode } from 'react';
 import { NoBreakText } from '../widgets/no-break-text.tsx';
 import type { TextOrTermPiece } from './split.ts';
@@ -10,15 +10,8 @@ const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).
 
 /** A technical term in a sentence, as a button that opens its glossary card. */
 export const Term = memo(function Term({ id, children }: { id: TermId; children: ReactNode }) {
-  const [open, setOpen] = useState(false);
   return (
-    <PopoverButton
-      open={open}
-      setOpen={setOpen}
-      card={(place) => <TermCard {...place} first={id} />}
-      className="term"
-      data-term={id}
-    >
+    <PopoverButton card={(place) => <TermCard {...place} first={id} />} className="term" data-term={id}>
       {children}
     </PopoverButton>
   );

@@ -8,7 +8,7 @@ import type { HeatCellIndex } from './layout-heat.ts';
 import { heatCellAt, layoutHeatMap, moveCellFocus, cellIndexAt } from './layout-heat.ts';
 import { heatColour, heatGradient, paintHeatMap } from './paint-heat.ts';
 import { formatTimeRange } from '../narration/range-table.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUiFields } from '../state/context.ts';
 import type { HeatmapMetric, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
@@ -39,11 +39,7 @@ export function HeatMapTool() {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
   const [focus, setFocus] = useState<HeatCellIndex | null>(null);
-  const { heat, by, theme } = useUi((state) => ({
-    heat: state.heat,
-    by: state.heatBy,
-    theme: state.theme,
-  }));
+  const { heat, heatBy: by, theme } = useUiFields('heat', 'heatBy', 'theme');
   const layout = useMemo(
     () => (heat === null || size.w < 120 ? null : layoutHeatMap(heat, by, size.w, size.h)),
     [heat, by, size],

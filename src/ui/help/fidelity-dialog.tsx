@@ -1,17 +1,14 @@
-import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 
 export function FidelityDialog() {
-  const { store } = usePage();
-
   const columns = [
     { title: say.fidelity.modelled, kind: 'modelled' },
     { title: say.fidelity.simplified, kind: 'simplified' },
     { title: say.fidelity.ignored, kind: 'ignored' },
   ] as const;
   return (
-    <ModalDialog title={say.fidelity.about} wide onClose={() => store.setState({ dialog: null })}>
+    <ModalDialog title={say.fidelity.about}>
       <p className="max-w-[52em] text-sm">{say.fidelity.is}</p>
       <p className="mt-2 max-w-[52em] text-sm text-ink-2">{say.fidelity.isNot}</p>
       <p className="mt-5 mb-2 text-sm font-semibold">{say.fidelity.title}</p>

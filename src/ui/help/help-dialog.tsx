@@ -7,6 +7,7 @@ import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { TextPiecesWithTerms } from '../glossary/term.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { KEYBOARD_SHORTCUTS } from './key-list.ts';
 
 export function HelpDialog() {
@@ -14,12 +15,7 @@ export function HelpDialog() {
   const hasLetterKeys = useUi((state) => state.hasLetterKeys);
   const seenTerms = new Set<TermId>();
   return (
-    <ModalDialog
-      title={say.help.title}
-      intro={say.guide.intro}
-      wide
-      onClose={() => store.setState({ dialog: null })}
-    >
+    <ModalDialog title={say.help.title} intro={say.guide.intro}>
       <div className="grid grid-cols-1 gap-x-10 gap-y-6 md:grid-cols-[1fr_1.2fr]">
         <section>
           <h3 className="mb-2 text-xs font-semibold">{say.help.legend}</h3>
@@ -36,12 +32,8 @@ export function HelpDialog() {
             ))}
           </ul>
           <div className="mt-5 flex flex-wrap gap-2">
-            <button type="button" className="btn" onClick={() => store.setState({ dialog: 'glossary' })}>
-              {say.glossary.title}
-            </button>
-            <button type="button" className="btn" onClick={() => store.setState({ dialog: 'fidelity' })}>
-              {say.fidelity.open}
-            </button>
+            <Button onClick={() => store.setState({ dialog: 'glossary' })}>{say.glossary.title}</Button>
+            <Button onClick={() => store.setState({ dialog: 'fidelity' })}>{say.fidelity.open}</Button>
           </div>
         </section>
         <section>

@@ -3,6 +3,7 @@ import { unreachedCoveragePoints } from '../../hunt/index.ts';
 import type { HuntCoverage } from '../../hunt/index.ts';
 import { COVERAGE_POINT_IDS } from '../../model/coverage-points.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 const subsystemOf = (mark: string) => mark.slice(0, mark.indexOf('.'));
 
@@ -25,9 +26,9 @@ export function CoverageChart({ tried }: { tried: HuntCoverage }) {
       <header>
         <h2>{words.name}</h2>
         <p>{words.note(tried.judged, tried.runs, pointCount - unreachedPoints.length, pointCount)}</p>
-        <button type="button" className="btn" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? words.hide : words.show}
-        </button>
+        </Button>
       </header>
       <div className="hunt-marks" hidden={!isOpen}>
         <div>

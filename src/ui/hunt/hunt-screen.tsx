@@ -17,6 +17,7 @@ import type { HuntSession, HuntSessionState } from './session.ts';
 import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
@@ -110,29 +111,22 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
             )}
           </p>
           <span className="story-offers">
-            <button type="button" className="btn" onClick={leave}>
-              {say.breaking.back}
-            </button>
-            <button
-              type="button"
-              className="btn"
-              onClick={() => (isWorking ? session.stop() : session.huntOn())}
-            >
+            <Button onClick={leave}>{say.breaking.back}</Button>
+            <Button onClick={() => (isWorking ? session.stop() : session.huntOn())}>
               {isWorking ? say.hunt.stop : say.hunt.huntOn}
-            </button>
+            </Button>
             {known === null ? (
-              <button
-                type="button"
-                className="btn btn-ink"
+              <Button
+                look="ink"
                 disabled={failing === null}
                 onClick={() => failing !== null && void watchFailure(failing)}
               >
                 {say.hunt.watch}
-              </button>
+              </Button>
             ) : (
-              <button type="button" className="btn btn-ink" onClick={() => void watch(known, 0, plan.off[0])}>
+              <Button look="ink" onClick={() => void watch(known, 0, plan.off[0])}>
                 {say.hunt.watchKnown}
-              </button>
+              </Button>
             )}
           </span>
         </footer>
@@ -225,14 +219,9 @@ function HuntHeader({ title, failing }: { title: string; failing: FailingRun | n
       runAddress(scenario, { at: finding.seenAt, selection: null, look: 'story' }, linkFingerprint),
     );
   const link = (
-    <button
-      type="button"
-      className="btn btn-ink"
-      disabled={failing === null}
-      onClick={() => failing !== null && void copyLink(failing)}
-    >
+    <Button look="ink" disabled={failing === null} onClick={() => failing !== null && void copyLink(failing)}>
       {say.header.copyLink}
-    </button>
+    </Button>
   );
   return <HeaderBar title={title} hasLink={false} link={link} />;
 }

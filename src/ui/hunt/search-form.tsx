@@ -5,9 +5,10 @@ import { usePage } from '../state/context.ts';
 import { huntFailuresInOpenScenario, openFailureHunt } from '../state/navigate.ts';
 import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 import type { HuntSearchOptions } from './session.ts';
 
-const SECONDS_OPTIONS = [1, 2, 5, 10, 30, 60];
+const LAG_LIMITS_MS = [1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 const DEFAULT_LAG_LIMIT_MS = 5_000;
 
 /** The form that chooses in which scenarios to search for a failing run, and what counts as a failure. */
@@ -31,18 +32,17 @@ export function SearchForm({
       />
       <label>
         {words.in}
-        <select
+        <Select
           aria-label={words.where}
           value={scenario === null ? 'drawn' : 'open'}
-          onChange={({ target }) =>
-            target.value === 'drawn'
+          options={['open', 'drawn']}
+          labelOf={(id) => words[id]}
+          onChange={(id) =>
+            id === 'drawn'
               ? openFailureHunt(page.store, RANDOM_SCENARIO_HUNT)
               : huntFailuresInOpenScenario(page.store)
           }
-        >
-          <option value="open">{words.open}</option>
-          <option value="drawn">{words.drawn}</option>
-        </select>
+        />
       </label>
       {scenario === null && <SeedField seed={seed} onChange={(other) => onChange({ seed: other })} />}
     </span>
@@ -82,40 +82,27 @@ interface GoalProps {
 
 function GoalFields({ goal, lags, onChange }: GoalProps) {
   const words = say.hunt.goal;
-  const chooseGoal = (value: string) => {
-    const lagMetric = lags.find((lag) => lag === value);
-    const aboveMs = goal.on === 'lag' ? goal.aboveMs : DEFAULT_LAG_LIMIT_MS;
-    onChange(lagMetric === undefined ? { on: 'violation' } : { on: 'lag', of: lagMetric, aboveMs });
-  };
+  const aboveMs = goal.on === 'lag' ? goal.aboveMs : DEFAULT_LAG_LIMIT_MS;
   return (
     <>
       <label>
         {words.name}
-        <select
+        <Select
           value={goal.on === 'lag' ? goal.of : 'violation'}
-          onChange={({ target }) => chooseGoal(target.value)}
-        >
-          <option value="violation">{words.violation}</option>
-          {lags.map((lag) => (
-            <option key={lag} value={lag}>
-              {words.lags[lag]}
-            </option>
-          ))}
-        </select>
+          options={['violation', ...lags]}
+          labelOf={(id) => (id === 'violation' ? words.violation : words.lags[id])}
+          onChange={(id) => onChange(id === 'violation' ? { on: id } : { on: 'lag', of: id, aboveMs })}
+        />
       </label>
       {goal.on === 'lag' && (
         <label>
           {words.above}
-          <select
+          <Select
             value={goal.aboveMs}
-            onChange={({ target }) => onChange({ ...goal, aboveMs: Number(target.value) })}
-          >
-            {SECONDS_OPTIONS.map((seconds) => (
-              <option key={seconds} value={seconds * 1_000}>
-                {say.hunt.futures.seconds(String(seconds))}
-              </option>
-            ))}
-          </select>
+            options={LAG_LIMITS_MS}
+            labelOf={(ms) => say.hunt.futures.seconds(String(ms / 1_000))}
+            onChange={(ms) => onChange({ ...goal, aboveMs: ms })}
+          />
         </label>
       )}
     </>

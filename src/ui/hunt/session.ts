@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { messageOf } from '../../base/result.ts';
 import {
   addCoverage,
   DEFAULT_EVENT_BUDGET,
@@ -178,7 +179,7 @@ export class HuntSession {
 
   private fail(error: unknown): void {
     this.pool?.close();
-    this.store.setState({ error: error instanceof Error ? error.message : String(error) });
+    this.store.setState({ error: messageOf(error) });
   }
 
   private async run(plan: HuntPlan, earlier: TrialsSoFar): Promise<void> {

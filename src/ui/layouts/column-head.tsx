@@ -6,7 +6,7 @@ import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
+import { MenuItem, MenuSeparator, MenuButton } from '../widgets/menu.tsx';
 import { countFinishedRunsOfColumn } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { ClusterLayoutMap } from './layout-map.tsx';
@@ -56,7 +56,6 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
 
 function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
   const page = usePage();
-  const [isOpen, setOpen] = useState(false);
   const isPasted = isImportedLayout(column.layout);
   const [asksPlaces, setAsksPlaces] = useState(
     isPasted && column.layout.cluster.azs.some(({ city }) => city === undefined),
@@ -79,42 +78,35 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
     );
   };
   const menuItem = (name: string, run: () => unknown) => (
-    <MenuItem key={name} className="menu-item" onSelect={() => void run()}>
+    <MenuItem key={name} onSelect={() => void run()}>
       {name}
     </MenuItem>
   );
   return (
     <span className="relative">
-      <button
-        type="button"
-        className="layouts-change"
-        aria-haspopup="menu"
-        aria-label={`${words.title}: ${layoutTitle(column)}`}
-        onClick={() => setOpen(true)}
+      <MenuButton
+        button={{ className: 'layouts-change', 'aria-label': `${words.title}: ${layoutTitle(column)}` }}
+        face={words.title}
+        label={words.title}
       >
-        {words.title}
-      </button>
-      {isOpen && (
-        <Menu label={words.title} place={{ position: 'absolute', inset: 0 }} onClose={() => setOpen(false)}>
-          {PRESET_IDS.filter((id) => id !== column.preset).map((id) =>
-            menuItem(presets[id], () => showLayouts(request.of.with(index, id))),
+        {PRESET_IDS.filter((id) => id !== column.preset).map((id) =>
+          menuItem(presets[id], () => showLayouts(request.of.with(index, id))),
+        )}
+        {scenario !== null &&
+          menuItem(words.openRun(layoutTitle({ preset: null, layout: scenario })), () =>
+            showLayouts(request.of.with(index, scenario)),
           )}
-          {scenario !== null &&
-            menuItem(words.openRun(layoutTitle({ preset: null, layout: scenario })), () =>
-              showLayouts(request.of.with(index, scenario)),
-            )}
-          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
-          {column.problem === null &&
-            (isPasted
-              ? menuItem(words.places, () => setAsksPlaces(true))
-              : menuItem(words.edit, editInBuilder))}
-          {menuItem(words.paste, () => page.store.setState({ dialog: 'inspect' }))}
-          {request.of.length < LAYOUTS_MAX &&
-            unusedPreset !== undefined &&
-            menuItem(words.add, () => showLayouts(request.of.toSpliced(index + 1, 0, unusedPreset)))}
-          {request.of.length > 1 && menuItem(words.remove, () => showLayouts(request.of.toSpliced(index, 1)))}
-        </Menu>
-      )}
+        <MenuSeparator />
+        {column.problem === null &&
+          (isPasted
+            ? menuItem(words.places, () => setAsksPlaces(true))
+            : menuItem(words.edit, editInBuilder))}
+        {menuItem(words.paste, () => page.store.setState({ dialog: 'inspect' }))}
+        {request.of.length < LAYOUTS_MAX &&
+          unusedPreset !== undefined &&
+          menuItem(words.add, () => showLayouts(request.of.toSpliced(index + 1, 0, unusedPreset)))}
+        {request.of.length > 1 && menuItem(words.remove, () => showLayouts(request.of.toSpliced(index, 1)))}
+      </MenuButton>
       {asksPlaces && (
         <ZoneCitiesDialog
           layout={column.layout}

@@ -10,7 +10,7 @@ import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { DEFAULT_LAYOUTS_REQUEST } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS } from '../../scenario/layouts/runs.ts';
 import { parseMarkup } from '../narration/markup.ts';
-import { usePage } from '../state/context.ts';
+import { usePage, usePauseOnMount } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Switch } from '../widgets/switch.tsx';
@@ -26,6 +26,7 @@ import { comparisonSentence } from './sentence.ts';
 import { failurePlaceName, layoutTitle } from './text.ts';
 import './layouts.css';
 import { customTimersOf } from '../../scenario/layouts/layout.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** The least window width for the full table. A narrower window shows one kind of failure at a time. */
 const TABLE_MIN_WIDTH_PX = 900;
@@ -60,9 +61,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
   const [showsPublished, showPublished] = useState(false);
   const isWide = useWindowSize().w >= TABLE_MIN_WIDTH_PX;
   const words = say.layouts;
-  useEffect(() => {
-    page.controller.pause();
-  }, [page]);
+  usePauseOnMount();
   const view = { request, columns, opened, open };
   const loadSwitch = (
     <Switch
@@ -73,13 +72,9 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
     />
   );
   const copy = (
-    <button
-      type="button"
-      className="btn btn-ink"
-      onClick={() => void page.copyLink({ kind: 'layouts', request })}
-    >
+    <Button look="ink" onClick={() => void page.copyLink({ kind: 'layouts', request })}>
       {say.header.copyLink}
-    </button>
+    </Button>
   );
   const failures = columns.reduce(
     (sum, { layout, problem }) => sum + (problem === null ? possibleFailuresOf(layout).length : 0),

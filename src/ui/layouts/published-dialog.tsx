@@ -6,6 +6,7 @@ import type { PublishedId } from '../../scenario/published/rows.ts';
 import { simulatedRangeText } from '../../scenario/published/simulated.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 
 /**
@@ -14,7 +15,7 @@ import { ModalDialog } from '../widgets/dialog.tsx';
  */
 export function PublishedResultsDialog({ onClose }: { onClose: () => void }) {
   return (
-    <ModalDialog title={say.published.title} wide onClose={onClose}>
+    <ModalDialog title={say.published.title} onClose={onClose}>
       <p className="mb-3 text-xs text-ink-2">{say.published.intro}</p>
       <ul>
         {PUBLISHED_IDS.map((id) => (
@@ -58,14 +59,9 @@ function Row({ id }: { id: PublishedId }) {
         <div className="text-2xs text-ink-2">{say.published.here}</div>
         <b className={differs === undefined ? '' : 'text-warn'}>{simulatedRangeText(id)}</b>
       </div>
-      <button
-        type="button"
-        className="btn"
-        aria-label={`${say.layouts.watch}: ${title}`}
-        onClick={() => void openRun()}
-      >
+      <Button aria-label={`${say.layouts.watch}: ${title}`} onClick={() => void openRun()}>
         {say.layouts.watch}
-      </button>
+      </Button>
       {differs !== undefined && <p className="col-span-full text-2xs text-warn">{differs}</p>}
     </li>
   );

@@ -9,6 +9,7 @@ import {
   withCityMap,
 } from '../../scenario/layouts/city-map.ts';
 import { say } from '../strings/index.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { zoneNameInLayout } from './text.ts';
 
@@ -36,24 +37,18 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
     );
   };
   return (
-    <ModalDialog title={words.title} intro={words.intro} onClose={onClose}>
+    <ModalDialog title={words.title} intro={words.intro} width="text" onClose={onClose}>
       <form className="layouts-places" action={submit}>
         {azs.map((zone) => (
           <label key={zone.id}>
             <span className="truncate">{zoneNameInLayout(layout.cluster, zone.id)}</span>
-            <select
+            <Select
               className="field"
-              value={cityOf.get(zone.id)}
-              onChange={({ target }) => setCityOf(new Map(cityOf).set(zone.id, target.value))}
-            >
-              {[...azs.keys()]
-                .map((i) => String.fromCharCode(97 + i))
-                .map((id) => (
-                  <option key={id} value={id}>
-                    {nameOf(id.toUpperCase())}
-                  </option>
-                ))}
-            </select>
+              value={cityOf.get(zone.id) ?? ''}
+              options={azs.map((_, i) => String.fromCharCode(97 + i))}
+              labelOf={(id) => nameOf(id.toUpperCase())}
+              onChange={(id) => setCityOf(new Map(cityOf).set(zone.id, id))}
+            />
           </label>
         ))}
         {cityPairs.map(([a, b]) => (
@@ -73,9 +68,9 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
             />
           </label>
         ))}
-        <button type="submit" className="btn btn-ink">
+        <Button type="submit" look="ink">
           {say.layouts.open}
-        </button>
+        </Button>
       </form>
     </ModalDialog>
   );

@@ -1,30 +1,28 @@
 import { ArrowRight, ChevronLeft } from 'lucide-react';
 import { focusIfFocusWasLost } from '../base/keep-focus.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import type { LessonNavigation } from './use-navigation.ts';
 
 export function ContinueButton({ navigation: { label, go, isOver } }: { navigation: LessonNavigation }) {
   return (
-    <button
+    <Button
       ref={focusIfFocusWasLost}
-      type="button"
-      className="btn btn-ink"
+      look="ink"
       data-lesson-go=""
       data-path-vary={isOver ? '' : undefined}
       onClick={go}
     >
       <span className="line-clamp-2 leading-tight wrap-anywhere whitespace-normal">{label}</span>
       <ArrowRight aria-hidden="true" />
-    </button>
+    </Button>
   );
 }
 
 /** The lesson's Back button. It uses `aria-disabled`, since a disabled button would lose the focus at the start of the lesson. */
 export function BackButton({ navigation: { back, canGoBack } }: { navigation: LessonNavigation }) {
   return (
-    <button
-      type="button"
-      className="btn"
+    <Button
       data-lesson-back=""
       data-repeats=""
       aria-label={say.lesson.back}
@@ -32,6 +30,6 @@ export function BackButton({ navigation: { back, canGoBack } }: { navigation: Le
       onClick={back}
     >
       <ChevronLeft aria-hidden="true" />
-    </button>
+    </Button>
   );
 }

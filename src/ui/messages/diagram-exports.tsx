@@ -1,4 +1,5 @@
 import type { RefObject } from 'react';
+import { messageOf } from '../../base/result.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
@@ -6,6 +7,7 @@ import { exportImage } from '../image/export-image.ts';
 import { usePage } from '../state/context.ts';
 import { formatCount } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import type { FlowDiagram } from './flow/columns.ts';
 import { flowToMermaid } from './flow/mermaid.ts';
 import { messageStrings } from './labels.ts';
@@ -48,21 +50,17 @@ export function DiagramExports({ name, diagram, figure }: Props) {
         }),
       );
     } catch (error) {
-      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+      controller.toast('problem', say.sharing.failed(messageOf(error)));
     }
   };
   return (
     <>
-      <button type="button" className="btn min-h-[25px]" onClick={() => void copy()}>
+      <Button className="min-h-[25px]" onClick={() => void copy()}>
         {strings.copy}
-      </button>
-      <button
-        type="button"
-        className="btn min-h-[25px]"
-        onClick={() => figure.current && void saveImage(figure.current)}
-      >
+      </Button>
+      <Button className="min-h-[25px]" onClick={() => figure.current && void saveImage(figure.current)}>
         {strings.save}
-      </button>
+      </Button>
     </>
   );
 }

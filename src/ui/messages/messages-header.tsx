@@ -1,11 +1,12 @@
 import { ChevronLeft, Download, Eye, Minus, Plus } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
@@ -33,23 +34,22 @@ export function MessagesHeader({ note, exports, children }: Props) {
     hidden,
     isCut: spaceTime?.cut === true,
   }));
-  const [isChoosing, setChoosing] = useState(false);
   const words = say.spacetime;
   const remark = diagram.isCut ? words.cut : note;
   const spanAt = DIAGRAM_TIME_SPANS_US.indexOf(diagram.spanUs);
   const zoom = (by: 1 | -1) => {
     const spanUs = DIAGRAM_TIME_SPANS_US[spanAt + by];
     return (
-      <button
-        type="button"
-        className="btn btn-ghost min-h-[24px] px-[5px]"
+      <Button
+        look="ghost"
+        className="min-h-[24px] px-[5px]"
         data-repeats=""
         aria-label={by === 1 ? words.longer : words.shorter}
         disabled={spanUs === undefined}
         onClick={() => spanUs !== undefined && controller.setDiagram({ spanUs })}
       >
         {by === 1 ? <Plus size={13} /> : <Minus size={13} />}
-      </button>
+      </Button>
     );
   };
   return (
@@ -57,48 +57,38 @@ export function MessagesHeader({ note, exports, children }: Props) {
       {children}
       <SelectionFilterChips all={children === undefined ? words.all : say.log.wholeCluster} />
       <span className="story-joined" data-repeats="">
-        <button
-          type="button"
-          className="btn min-h-[25px] px-1"
+        <Button
+          className="min-h-[25px] px-1"
           aria-label={words.earlier}
           title={words.earlier}
           onClick={() => void seekToAdjacentMessage(controller, -1)}
         >
           <ChevronLeft size={14} />
-        </button>
+        </Button>
         <span>
-          <button
-            type="button"
-            className="btn min-h-[25px]"
-            onClick={() => void seekToAdjacentMessage(controller, 1)}
-          >
+          <Button className="min-h-[25px]" onClick={() => void seekToAdjacentMessage(controller, 1)}>
             {words.later}
-          </button>
+          </Button>
         </span>
       </span>
       {diagram.hidden.map((id) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          className="btn btn-ghost min-h-[24px] px-[6px] text-ink-3"
+          look="ghost"
+          className="min-h-[24px] px-[6px] text-ink-3"
           aria-label={words.unhide(id)}
           onClick={() => controller.setDiagram({ hidden: diagram.hidden.filter((other) => other !== id) })}
         >
           <Eye size={11} aria-hidden="true" />
           {serverName(id)}
-        </button>
+        </Button>
       ))}
       <span
         className={`min-w-0 flex-1 text-xs text-ink-2 ${remark === null ? '' : 'max-[700px]:order-last max-[700px]:basis-full'}`}
       >
         {remark ?? <span className="max-[1379px]:hidden">{words.hint}</span>}
       </span>
-      <PopoverButton
-        open={isChoosing}
-        setOpen={setChoosing}
-        card={(place) => <MessageFamiliesCard {...place} />}
-        className="btn min-h-[25px]"
-      >
+      <PopoverButton card={(place) => <MessageFamiliesCard {...place} />} className="btn min-h-[25px]">
         {words.kinds}
       </PopoverButton>
       {range === null ? (
@@ -118,11 +108,8 @@ export function MessagesHeader({ note, exports, children }: Props) {
 }
 
 function ExportButton({ children }: { children: ReactNode }) {
-  const [isExporting, setExporting] = useState(false);
   return (
     <PopoverButton
-      open={isExporting}
-      setOpen={setExporting}
       card={(place) => (
         <FloatingCard {...place} label={say.spacetime.export} className="flex flex-col gap-1 p-2">
           {children}

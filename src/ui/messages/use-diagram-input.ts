@@ -37,8 +37,7 @@ export function useDiagramInput(
   const goTo = (seq: number) => {
     const at = diagram === null ? undefined : momentOf(diagram, seq);
     if (at === undefined) return;
-    controller.pause();
-    void controller.seek(at);
+    controller.pauseAt(at);
   };
   const goToItem = (seq: number) => {
     selectMessage(seq);

@@ -3,7 +3,7 @@ import type { CheckRow } from '../../model/frame.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { formatCount } from '../strings/format.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUiFields } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-labels.ts';
 import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
@@ -12,6 +12,7 @@ import { say, tell, translateCheck } from '../strings/index.ts';
 import { OutcomeSectionList } from '../widgets/outcome-card.tsx';
 import { AlertsList } from './alerts-list.tsx';
 import { TextPiecesWithTerms } from '../glossary/term.tsx';
+import { Button } from '../widgets/controls.tsx';
 
 /** Makes a scrolling area focusable. If nothing inside it can take the focus, the keyboard could not scroll it otherwise. */
 function reachable(area: HTMLElement | null): void {
@@ -24,11 +25,7 @@ function reachable(area: HTMLElement | null): void {
  */
 export function ChecksPanel() {
   const { controller } = usePage();
-  const { shown, marks, scenario } = useUi((state) => ({
-    scenario: state.scenario,
-    shown: state.shown,
-    marks: state.marks,
-  }));
+  const { shown, marks, scenario } = useUiFields('shown', 'marks', 'scenario');
   const checks = shown?.checks ?? [];
   const seenTerms = new Set<TermId>();
   const faults = shown?.faults ?? [];
@@ -72,13 +69,12 @@ export function ChecksPanel() {
             <div key={fault.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               <span className="flex-1">{tell(fault.says)}</span>
               <span className="num text-2xs text-ink-3">{formatTimeToMs(fault.since)}</span>
-              <button
-                type="button"
-                className="btn min-h-[24px]"
+              <Button
+                className="min-h-[24px]"
                 onClick={() => void applyActionKeepingScript(controller, { do: 'heal', id: fault.id })}
               >
                 {say.checks.heal}
-              </button>
+              </Button>
             </div>
           ))}
         </>

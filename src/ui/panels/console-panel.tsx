@@ -8,6 +8,7 @@ import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
+import { CodeInput, Button } from '../widgets/controls.tsx';
 import { runConsoleExample } from './console-example.ts';
 
 const RAW_ACTION_NAMES: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
@@ -79,9 +80,9 @@ function Example({ onStart }: { onStart: () => void }) {
   return (
     <p className="flex flex-wrap items-center gap-2 text-ink-2">
       {say.console.nothing}
-      <button type="button" className="btn whitespace-normal" data-example="" onClick={start}>
+      <Button className="whitespace-normal" data-example="" onClick={start}>
         {say.console.examples[hasBank ? 'bank' : 'raw']}
-      </button>
+      </Button>
     </p>
   );
 }
@@ -137,15 +138,12 @@ function Prompt() {
       }}
     >
       <div className="flex gap-2">
-        <input
-          type="text"
+        <CodeInput
           aria-label={say.console.line}
           aria-describedby="console-hint"
-          autoComplete="off"
-          spellCheck={false}
           value={line}
           placeholder={RAW_ACTIONS.put.example ?? ''}
-          onChange={(event) => setLine(event.target.value)}
+          onChange={setLine}
           onKeyDown={(event) => {
             if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
             event.preventDefault();

@@ -3,6 +3,7 @@ import { zipFiles } from '../base/archive.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** A button that downloads everything that changefeeds have written up to the playhead, as one ZIP archive. */
 export function DownloadFilesButton() {
@@ -13,9 +14,9 @@ export function DownloadFilesButton() {
     else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await zipFiles(files));
   };
   return (
-    <button type="button" className="btn self-start" onClick={() => void downloadFiles().catch(crashed)}>
+    <Button className="self-start" onClick={() => void downloadFiles().catch(crashed)}>
       <Download size={13} aria-hidden="true" />
       {say.written.take}
-    </button>
+    </Button>
   );
 }

@@ -1,5 +1,4 @@
-import { ChevronDown, X } from 'lucide-react';
-import { useState } from 'react';
+import { ChevronDown } from 'lucide-react';
 import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
@@ -10,9 +9,9 @@ import type { OfferedMenuAction } from '../offers/offer.ts';
 import { offeredActionsFor } from '../offers/offers.ts';
 import { diffInspections } from '../offers/inspection-changes.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { useUiFields } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
-import { Menu } from '../widgets/menu.tsx';
+import { MenuButton } from '../widgets/menu.tsx';
 import { LagCause } from './lag-cause.tsx';
 import { InspectorFacts } from './facts.tsx';
 import './inspector.css';
@@ -20,17 +19,17 @@ import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
 import { ActionMenuItems } from '../actions/action-menu-items.tsx';
+import { DeselectButton } from '../widgets/deselect-button.tsx';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
 export function InspectorPanel() {
-  const { controller } = usePage();
-  const { selection, inspection, before, frame, playing } = useUi((state) => ({
-    playing: state.playing,
-    selection: state.selection,
-    inspection: state.inspection,
-    before: state.inspectionBefore,
-    frame: state.shown,
-  }));
+  const {
+    selection,
+    inspection,
+    inspectionBefore: before,
+    shown: frame,
+    playing,
+  } = useUiFields('selection', 'inspection', 'inspectionBefore', 'shown', 'playing');
   if (selection === null || frame === null) return null;
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
@@ -52,15 +51,7 @@ export function InspectorPanel() {
         <Actions
           offers={offeredActionsFor(frame, selection).toSorted((a, b) => selectionRank(b) - selectionRank(a))}
         />
-        <button
-          type="button"
-          className="btn btn-ghost min-h-[24px] self-start px-1"
-          aria-label={say.inspector.close}
-          title={say.inspector.close}
-          onClick={() => controller.select(null)}
-        >
-          <X size={14} />
-        </button>
+        <DeselectButton />
       </div>
       {previousInspection !== null && <Changes before={previousInspection} now={now} />}
       <div className="inspector-grid">
@@ -124,32 +115,23 @@ function Changes({ before, now }: { before: Inspection<string>; now: Inspection<
 
 /** A button that opens the menu of actions available on the selection. */
 function Actions({ offers }: { offers: readonly OfferedMenuAction[] }) {
-  const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   if (offers.length === 0) return null;
   return (
     <span className="relative self-start">
-      <button
-        type="button"
-        className="btn min-h-[24px]"
-        aria-haspopup="menu"
-        aria-expanded={menu !== null}
-        onClick={({ detail }) => setMenu({ byKeyboard: detail === 0 })}
+      <MenuButton
+        button={{ className: 'btn min-h-[24px]' }}
+        face={
+          <>
+            {say.story.verbs.title}
+            <ChevronDown size={13} aria-hidden="true" />
+          </>
+        }
+        label={say.inspector.actions}
+        side="top"
+        className="offer-menu"
       >
-        {say.story.verbs.title}
-        <ChevronDown size={13} aria-hidden="true" />
-      </button>
-      {menu !== null && (
-        <Menu
-          {...menu}
-          label={say.inspector.actions}
-          place={{ position: 'absolute', inset: 0 }}
-          side="top"
-          className="offer-menu"
-          onClose={() => setMenu(null)}
-        >
-          <ActionMenuItems offers={offers} />
-        </Menu>
-      )}
+        <ActionMenuItems offers={offers} />
+      </MenuButton>
     </span>
   );
 }

@@ -12,7 +12,7 @@ import { refTo } from '../base/refs.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { formatAge } from '../strings/format.ts';
 import { changefeedDeliveryOf } from '../base/lookup.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUiFields } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -37,7 +37,7 @@ export function LagCause({ frame, changefeed }: { frame: Frame; changefeed: Chan
 
 function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: EntityRef }) {
   const { controller } = usePage();
-  const { commands, original } = useUi((state) => ({ commands: state.commands, original: state.original }));
+  const { commands, original } = useUiFields('commands', 'original');
   const {
     chain,
     says,
@@ -64,10 +64,7 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
       {command !== undefined && (
         <Step
           words={`${say.lane[isUserAdded(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
-          onClick={() => {
-            controller.pause();
-            void controller.seek(command.at);
-          }}
+          onClick={() => controller.pauseAt(command.at)}
         />
       )}
     </p>

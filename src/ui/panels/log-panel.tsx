@@ -13,6 +13,7 @@ import { formatCount } from '../strings/format.ts';
 import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
@@ -63,8 +64,7 @@ function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { i
   const { controller, store } = usePage();
   const line = withTxnNames(lineOfRecord(record, store.getState()), record.event, txnNames);
   const goToEvent = () => {
-    controller.pause();
-    void controller.seek(record.at);
+    controller.pauseAt(record.at);
     const ref = refOfEvent(record.event);
     const { frame } = store.getState();
     if (ref !== null && frame !== null && existsInFrame(ref, frame)) controller.select(ref);
@@ -140,19 +140,14 @@ function Filters() {
       />
       <SelectionFilterChips all={words.wholeCluster} />
       {range !== null && <TimeRangeFilterChip range={range} />}
-      <select
+      <Select
         aria-label={words.families}
         value={filter.family}
-        onChange={(event) => controller.setLogFilter({ family: event.target.value })}
+        options={['', ...EVENT_FAMILIES]}
+        labelOf={(family) => family || words.anyKind}
+        onChange={(family) => controller.setLogFilter({ family })}
         className="field ml-auto w-[92px] px-1"
-      >
-        <option value="">{words.anyKind}</option>
-        {EVENT_FAMILIES.map((family) => (
-          <option key={family} value={family}>
-            {family}
-          </option>
-        ))}
-      </select>
+      />
       <input
         type="search"
         aria-label={words.filter}

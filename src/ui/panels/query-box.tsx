@@ -1,9 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Result } from '../../base/result.ts';
+import { messageOf, fail } from '../../base/result.ts';
 import type { QueryResult, Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { CodeInput, Button } from '../widgets/controls.tsx';
 
 const DEFAULT_QUERY = 'SELECT count(*), sum(balance) FROM bank.accounts';
 
@@ -21,18 +23,15 @@ export function QueryBox({ process }: { process: ProcessId }) {
           setText(line);
         }}
       >
-        <input
-          type="text"
+        <CodeInput
           aria-label={say.database.query}
-          autoComplete="off"
-          spellCheck={false}
           value={line}
-          onChange={(event) => setLine(event.target.value)}
+          onChange={setLine}
           className="num h-[28px] min-w-0 flex-1 rounded-md border border-line bg-panel px-2 text-xs"
         />
-        <button type="submit" className="btn h-[28px] px-3 text-xs">
+        <Button type="submit" className="h-[28px] px-3 text-xs">
           {say.database.ask}
-        </button>
+        </Button>
       </form>
       <div aria-live="polite" className="mt-[6px] max-h-[260px] overflow-auto text-2xs">
         {answer === null && <p className="text-ink-3">{say.database.waiting}</p>}
@@ -103,7 +102,11 @@ function useAnswer(process: ProcessId, text: string): Result<QueryResult> | null
     const runQuery = async (): Promise<void> => {
       for (let done = ''; done !== request.wanted;) {
         done = request.wanted;
-        setAnswer(await database.query(done.slice(done.indexOf(' ') + 1)).catch(failure));
+        setAnswer(
+          await database
+            .query(done.slice(done.indexOf(' ') + 1))
+            .catch((error: unknown) => fail(messageOf(error))),
+        );
       }
     };
     request.busy = true;
@@ -112,8 +115,4 @@ function useAnswer(process: ProcessId, text: string): Result<QueryResult> | null
     });
   }, [database, text, at]);
   return answer;
-}
-
-function failure(error: unknown): Result<QueryResult> {
-  return { ok: false, error: error instanceof Error ? error.message : String(error) };
 }

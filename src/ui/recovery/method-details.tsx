@@ -5,6 +5,7 @@ import { formatAge } from '../strings/format.ts';
 import { setCommands } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** A recovery is played from this long before the disaster. */
 const RUN_UP_US = 300 * US_PER_MS;
@@ -47,9 +48,9 @@ export function RecoveryMethodDetails({
       {rehearsal !== null && report !== null && (
         <>
           <p className="flex flex-wrap items-center gap-2">
-            <button type="button" className="btn btn-ink" onClick={() => void playRecovery(rehearsal)}>
+            <Button look="ink" onClick={() => void playRecovery(rehearsal)}>
               {words.play}
-            </button>
+            </Button>
             <code className="num rounded-md bg-shade px-2 py-1">{line}</code>
           </p>
           {report.claimedTs !== null && report.equal !== null && (

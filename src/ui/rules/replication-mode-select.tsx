@@ -1,6 +1,7 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
 import { say } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 
 export type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
 
@@ -25,17 +26,7 @@ export function ReplicationModeSelect({
     <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1 pb-3 text-xs">
       <label className="flex items-baseline gap-2">
         <span>{words.name}</span>
-        <select
-          className="field"
-          value={mode}
-          onChange={(event) => onChange(MODES.find((each) => each === event.target.value) ?? 'leader')}
-        >
-          {MODES.map((each) => (
-            <option key={each} value={each}>
-              {each}
-            </option>
-          ))}
-        </select>
+        <Select className="field" value={mode} options={MODES} onChange={onChange} />
       </label>
       <output className="min-w-0 flex-1 basis-[240px] text-ink-2">
         {words.modes[mode]} {savedPercent !== null && words.saved(savedPercent)}

@@ -14,7 +14,8 @@ import { ruleById } from '../state/rules.ts';
 import { stateWithToolOpen } from '../state/tools.ts';
 import { say, translateRule } from '../strings/index.ts';
 import type { TermId } from '../strings/terms.ts';
-import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
+import { Button } from '../widgets/controls.tsx';
+import { MenuItem, MenuLabel, MenuButton } from '../widgets/menu.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { areaOfRule, RULE_AREAS } from './areas.ts';
 import type { RuleArea } from './areas.ts';
@@ -112,7 +113,6 @@ interface RuleRowProps {
 
 function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
   const { store } = usePage();
-  const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   const words = say.rules;
   const compare = () =>
     store.setState({
@@ -135,43 +135,29 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
       <span className="ml-auto flex items-center gap-1">
         <span className="num mr-2 text-2xs text-ink-3">{rule.id}</span>
         {ruleById(rule.id) !== null && (rule.story !== '' || !on) && (
-          <button type="button" className="btn min-h-[24px]" onClick={() => showBrokenRule(store, rule.id)}>
+          <Button className="min-h-[24px]" onClick={() => showBrokenRule(store, rule.id)}>
             {words.breakIt}
-          </button>
+          </Button>
         )}
         <span className="relative">
-          <button
-            type="button"
-            className="btn min-h-[24px] px-[5px]"
-            aria-label={words.actions(rule.id)}
-            aria-haspopup="menu"
-            onClick={({ detail }) => setMenu({ byKeyboard: detail === 0 })}
+          <MenuButton
+            button={{ className: 'btn min-h-[24px] px-[5px]', 'aria-label': words.actions(rule.id) }}
+            face={<ChevronDown size={13} aria-hidden="true" />}
+            label={words.actions(rule.id)}
+            side="top"
           >
-            <ChevronDown size={13} aria-hidden="true" />
-          </button>
-          {menu !== null && (
-            <Menu
-              {...menu}
-              label={words.actions(rule.id)}
-              place={{ position: 'absolute', inset: 0 }}
-              side="top"
-              onClose={() => setMenu(null)}
-            >
-              {rule.guards.length > 0 && (
-                <MenuLabel className="px-[9px] py-1 text-2xs text-ink-3">
-                  {words.guards} {rule.guards.join(', ')}
-                </MenuLabel>
-              )}
-              <MenuItem className="menu-item" onSelect={compare}>
-                {words.compareOne}
+            {rule.guards.length > 0 && (
+              <MenuLabel className="px-[9px] py-1 text-2xs text-ink-3">
+                {words.guards} {rule.guards.join(', ')}
+              </MenuLabel>
+            )}
+            <MenuItem onSelect={compare}>{words.compareOne}</MenuItem>
+            {rule.guards.length > 0 && (
+              <MenuItem onSelect={() => openFailureHunt(store, { rule: rule.id })}>
+                {say.header.hunt}
               </MenuItem>
-              {rule.guards.length > 0 && (
-                <MenuItem className="menu-item" onSelect={() => openFailureHunt(store, { rule: rule.id })}>
-                  {say.header.hunt}
-                </MenuItem>
-              )}
-            </Menu>
-          )}
+            )}
+          </MenuButton>
         </span>
       </span>
     </li>

@@ -11,6 +11,7 @@ import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from
 import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, translateStory } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
@@ -104,15 +105,15 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
         </label>
         <Rebind id={id} number={number} bindings={bindings} />
       </div>
-      <button
-        type="button"
-        className="btn btn-ghost px-[6px] text-ink-3"
+      <Button
+        look="ghost"
+        className="px-[6px] text-ink-3"
         aria-label={say.author.remove(number)}
         title={say.author.remove(number)}
         onClick={remove}
       >
         <Trash2 size={14} />
-      </button>
+      </Button>
     </li>
   );
 }
@@ -140,27 +141,26 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
   };
   return (
     <>
-      <button
+      <Button
         ref={toggle}
-        type="button"
-        className="btn btn-ghost text-2xs"
+        look="ghost"
+        className="text-2xs"
         aria-label={say.author.rebindCaption(number)}
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
         {say.author.rebind}
-      </button>
+      </Button>
       {isOpen && (
         <fieldset aria-label={say.author.bind} className="flex w-full min-w-0 flex-wrap items-center gap-1">
           {[moment, ...events].map((offer) => (
-            <button
+            <Button
               key={offer.words}
-              type="button"
-              className="btn h-auto max-w-full py-1 text-left text-2xs whitespace-normal"
+              className="h-auto max-w-full py-1 text-left text-2xs whitespace-normal"
               onClick={() => void bindTrigger(offer)}
             >
               {offer.words}
-            </button>
+            </Button>
           ))}
           {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
         </fieldset>

@@ -3,6 +3,7 @@ import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionTargetOf } from './authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 
 interface Props {
   readonly points: EntityRef | undefined;
@@ -24,18 +25,13 @@ export function CaptionTargetField({ points, onChange }: Props) {
   return (
     <label className="flex items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
       {say.author.points}
-      <select
+      <Select
         className="field max-w-[190px] text-2xs"
         value={points ?? ''}
-        onChange={({ target }) => onChange(choices.find((ref) => ref === target.value))}
-      >
-        <option value="">{say.author.nothing}</option>
-        {choices.map((ref) => (
-          <option key={ref} value={ref}>
-            {parts.get(ref) ?? capitaliseWithServerNames(nameOf(ref))}
-          </option>
-        ))}
-      </select>
+        options={['', ...choices]}
+        labelOf={(ref) => parts.get(ref) ?? (capitaliseWithServerNames(nameOf(ref)) || say.author.nothing)}
+        onChange={(ref) => onChange(ref || undefined)}
+      />
     </label>
   );
 }

@@ -10,6 +10,7 @@ import { editCommand, removeCommand } from '../state/command-edits.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** The form that changes the action and the time of one of the run's commands. */
 export function EditCommand() {
@@ -40,17 +41,13 @@ export function EditCommand() {
   return (
     <ActionForm question={{ action: former }} at={formerAt} onSubmit={save} onClose={close}>
       {activeFault !== undefined && screen.kind !== 'builder' && (
-        <button
-          type="button"
-          className="btn"
-          onClick={withClose(() => applyClickedAction(controller, { do: 'heal', id: activeFault.id }))}
-        >
+        <Button onClick={withClose(() => applyClickedAction(controller, { do: 'heal', id: activeFault.id }))}>
           {formStrings().healNow}
-        </button>
+        </Button>
       )}
-      <button type="button" className="btn" onClick={withClose(() => removeCommand(controller, editing))}>
+      <Button onClick={withClose(() => removeCommand(controller, editing))}>
         {say.timeline.edit.remove}
-      </button>
+      </Button>
     </ActionForm>
   );
 }

@@ -3,8 +3,9 @@ import { ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { captionTargetOf, insertCaption } from './authoring.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUi, useUiFields } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-triggers.ts';
@@ -21,10 +22,7 @@ export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
   const { moment, events, whyNot } = bindings;
   const [picked, pick] = useState<CaptionTriggerOption['on'] | null>(null);
   const chosenTrigger = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
-  const { playing, selection } = useUi((state) => ({
-    playing: state.playing,
-    selection: state.selection,
-  }));
+  const { playing, selection } = useUiFields('playing', 'selection');
   // The caption's target as chosen from the menu. The choice holds until the selection changes.
   const [chosen, choose] = useState<{ selection: EntityRef | null; points: EntityRef | undefined } | null>(
     null,
@@ -89,14 +87,9 @@ export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
           {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
         </div>
         <CaptionTargetField points={points} onChange={(ref) => choose({ selection, points: ref })} />
-        <button
-          type="button"
-          className="btn"
-          disabled={isOpening || caption.trim() === ''}
-          onClick={() => void submit()}
-        >
+        <Button disabled={isOpening || caption.trim() === ''} onClick={() => void submit()}>
           {say.author.addButton}
-        </button>
+        </Button>
       </div>
     </fieldset>
   );

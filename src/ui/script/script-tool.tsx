@@ -15,6 +15,7 @@ import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
 import { SuggestedActionButton } from './suggested-action-button.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** The dock's Script tool: the run's commands and its captions. */
 export function ScriptTool() {
@@ -111,22 +112,22 @@ function CommandList() {
                 )
               )}
             </button>
-            <button
-              type="button"
-              className="btn btn-ghost min-h-[24px] px-[6px]"
+            <Button
+              look="ghost"
+              className="min-h-[24px] px-[6px]"
               aria-label={say.script.edit(commandText)}
               onClick={() => store.setState({ editing: index })}
             >
               {say.header.edit}
-            </button>
-            <button
-              type="button"
-              className="btn btn-ghost min-h-[24px] px-[6px]"
+            </Button>
+            <Button
+              look="ghost"
+              className="min-h-[24px] px-[6px]"
               aria-label={say.script.remove(commandText)}
               onClick={() => void removeCommand(controller, index)}
             >
               {say.timeline.edit.remove}
-            </button>
+            </Button>
           </li>
         );
       })}

@@ -8,6 +8,7 @@ import { offerOneClickAction } from '../offers/offer.ts';
 import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** A button for the action that the story suggests trying next. It is shown only while the action is possible. */
 export function SuggestedActionButton({ text }: { text: string }) {
@@ -21,15 +22,14 @@ export function SuggestedActionButton({ text }: { text: string }) {
   );
   if (suggestedAction === undefined) return null;
   return (
-    <button
-      type="button"
-      className="btn max-w-full text-left whitespace-normal"
+    <Button
+      className="max-w-full text-left whitespace-normal"
       title={text}
       onClick={() => void applyActionKeepingScript(controller, suggestedAction.action)}
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>
       {withDisplayNames(tell(actionStatement(suggestedAction.action)))}
-    </button>
+    </Button>
   );
 }

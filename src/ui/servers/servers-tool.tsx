@@ -7,7 +7,7 @@ import { changefeedLagUs } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
-import { useUi } from '../state/context.ts';
+import { useUiFields } from '../state/context.ts';
 import { linkFaultText } from '../state/describe.ts';
 import { bytesPerS, formatCount, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -21,7 +21,7 @@ import { TargetCard } from './target-card.tsx';
 
 /** The dock's Servers tool: a row of server cards for each zone, then the changefeeds' targets, then the links between zones. */
 export function ServersTool() {
-  const { frame, at } = useUi((state) => ({ frame: state.shown, at: state.shownAt }));
+  const { shown: frame, shownAt: at } = useUiFields('shown', 'shownAt');
   if (frame === null) return null;
   const nowMs = pdNowMs(frame, at);
   const targets = new Set(frame.targets.map(({ process }) => process));

@@ -5,6 +5,7 @@ import { scenarioFileOf } from '../base/scenario-file.ts';
 import { usePage } from '../state/context.ts';
 import type { ShownRun } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { ShareSection } from './share-section.tsx';
 
 const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: string; readonly file: string }[] =
@@ -28,16 +29,14 @@ export function TraceExportSection({ run }: { run: ShownRun }) {
     <ShareSection title={say.sharing.trace} words={say.sharing.traceWords}>
       <div className="flex flex-wrap gap-2">
         {TRACE_FILES.map(({ format, name, file }) => (
-          <button
+          <Button
             key={format}
-            type="button"
-            className="btn"
             disabled={busy}
             aria-label={say.sharing.save(say.sharing.trace, name)}
             onClick={() => void save(format, file)}
           >
             {name}
-          </button>
+          </Button>
         ))}
       </div>
     </ShareSection>
@@ -53,13 +52,9 @@ export function DocumentSection({ run }: { run: ShownRun | null }) {
     <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>
       <div className="flex flex-wrap gap-2">
         {run !== null && (
-          <button type="button" className="btn" onClick={() => saveFile(...scenarioFileOf(run))}>
-            {say.sharing.saveDocument}
-          </button>
+          <Button onClick={() => saveFile(...scenarioFileOf(run))}>{say.sharing.saveDocument}</Button>
         )}
-        <button type="button" className="btn" onClick={() => input.current?.click()}>
-          {say.sharing.openDocument}
-        </button>
+        <Button onClick={() => input.current?.click()}>{say.sharing.openDocument}</Button>
         <input
           ref={input}
           type="file"

@@ -1,43 +1,33 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { VERSION } from '../../model/release.ts';
-import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
 import { useUnreachedCaptions } from '../script/use-unreached-captions.ts';
 import { usePage } from '../state/context.ts';
 import type { ShownRun } from '../state/shown.ts';
+import { useSpareEngine } from '../state/use-spare-engine.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
-import { ShareSection } from './share-section.tsx';
+import { ShareSection, copyAndTell } from './share-section.tsx';
 
 const SHELL_COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
 const SOURCE_BOX_CLASS = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
 
 /** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
 export function DemoScriptSection({ run }: { run: ShownRun }) {
-  const { controller, startSpareEngine, store, crashed } = usePage();
-  const [written, setWritten] = useState<{ run: ShownRun; script: string } | null>(null);
-  const script = written?.run === run ? written.script : '';
+  const { controller, store } = usePage();
+  const script =
+    useSpareEngine(run, (engine) => planDemo(engine, run, store.getState().theme).then(writeDemoScript)) ??
+    '';
   const buttons = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const owner = new AbortController();
-    const engine = startSpareEngine(owner.signal);
-    planDemo(engine, run, store.getState().theme)
-      .then((plan) => owner.signal.aborted || setWritten({ run, script: writeDemoScript(plan) }))
-      .catch((error: unknown) => owner.signal.aborted || crashed(error))
-      .finally(() => engine.close());
-    return () => owner.abort();
-  }, [run, startSpareEngine, store, crashed]);
   useEffect(() => {
     if (store.getState().dialog === 'demo')
       buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [store]);
   const unreached = useUnreachedCaptions(run.document);
   const words = say.sharing;
-  const copy = async () => {
-    if (await copyText(script)) controller.toast('info', words.scriptCopied(SCRIPT_FILE));
-    else controller.toast('problem', words.clipboard);
-  };
+  const copy = () => copyAndTell(controller, script, words.scriptCopied(SCRIPT_FILE));
   return (
     <ShareSection title={words.demo} words={words.demoWords}>
       <textarea
@@ -55,17 +45,12 @@ export function DemoScriptSection({ run }: { run: ShownRun }) {
         </p>
       ))}
       <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
-        <button type="button" className="btn" disabled={script === ''} onClick={() => void copy()}>
+        <Button disabled={script === ''} onClick={() => void copy()}>
           {words.copyScript}
-        </button>
-        <button
-          type="button"
-          className="btn"
-          disabled={script === ''}
-          onClick={() => saveFile(SCRIPT_FILE, script, 'text/javascript')}
-        >
+        </Button>
+        <Button disabled={script === ''} onClick={() => saveFile(SCRIPT_FILE, script, 'text/javascript')}>
           {words.saveScript(SCRIPT_FILE)}
-        </button>
+        </Button>
       </div>
       <pre className={`${SOURCE_BOX_CLASS} whitespace-pre-wrap`}>{SHELL_COMMANDS}</pre>
       <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>

@@ -1,3 +1,4 @@
+import { messageOf } from '../../base/result.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
@@ -6,6 +7,7 @@ import { say } from '../strings/index.ts';
 import { ShareSection } from './share-section.tsx';
 import { paneElement, exportImage, type PictureFormat } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
 type PaneName = 'story' | 'breaking' | 'details';
@@ -30,7 +32,7 @@ export function ImageSection() {
     try {
       saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, attribution));
     } catch (error) {
-      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+      controller.toast('problem', say.sharing.failed(messageOf(error)));
     }
   };
   return (
@@ -40,15 +42,14 @@ export function ImageSection() {
           <li key={name} className="flex items-center gap-2 border-t border-hairline py-[5px] text-xs">
             <span className="flex-1">{nameOf(name)}</span>
             {(['png', 'svg'] as const).map((format) => (
-              <button
+              <Button
                 key={format}
-                type="button"
-                className="btn num h-7 px-2 text-2xs uppercase"
+                className="num h-7 px-2 text-2xs uppercase"
                 aria-label={say.sharing.save(nameOf(name), format.toUpperCase())}
                 onClick={() => void save(name, format)}
               >
                 {format}
-              </button>
+              </Button>
             ))}
           </li>
         ))}

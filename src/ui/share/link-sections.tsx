@@ -1,14 +1,13 @@
 import { useState } from 'react';
 import { isTool } from '../../scenario/link/viewpoint.ts';
-import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
 import { editableCaptionsOf } from '../script/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
-import type { EmbedView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 import { embedSnippet } from './embed-snippet.ts';
-import { ShareSection } from './share-section.tsx';
+import { ShareSection, copyAndTell } from './share-section.tsx';
 import type { SharedLink } from './use-link.ts';
 
 /** The checkbox that shares the run as a lesson. Shown only for a plain run, since an open lesson is always shared as a lesson. */
@@ -63,13 +62,9 @@ export function LinkSection({ link }: { link: SharedLink }) {
           onFocus={(event) => event.target.select()}
           className="num h-[30px] min-w-0 flex-1 rounded-md border border-line bg-paper px-2 text-2xs"
         />
-        <button
-          type="button"
-          className="btn btn-ink"
-          onClick={() => void page.copyLink(link.isLesson ? link.make() : undefined)}
-        >
+        <Button look="ink" onClick={() => void page.copyLink(link.isLesson ? link.make() : undefined)}>
           {say.header.copyLink}
-        </button>
+        </Button>
       </div>
       <p className="num mt-1 text-2xs text-ink-3">{say.sharing.length(link.text.length)}</p>
     </ShareSection>
@@ -90,9 +85,9 @@ export function SingleFileSection({ link, name }: { link: SharedLink; name: stri
   };
   return (
     <ShareSection title={say.sharing.oneFile} words={say.sharing.oneFileWords}>
-      <button type="button" className="btn" disabled={busy} onClick={() => void save()}>
+      <Button disabled={busy} onClick={() => void save()}>
         {busy ? say.sharing.making : say.sharing.saveOneFile}
-      </button>
+      </Button>
     </ShareSection>
   );
 }
@@ -114,26 +109,22 @@ export function EmbedSection({ link, title }: { link: SharedLink; title: string 
   const { controller } = usePage();
   // Only the story view can show a lesson, or the runs with and without a rule.
   const needsStory = useUi(({ screen }) => brokenRuleOf(screen) !== null) || link.isLesson;
-  const [pane, setPane] = useState<EmbedView>('story');
+  const [pane, setPane] = useState<(typeof EMBED_VIEWS)[number]>('story');
   const snippet = link.text === '' ? '' : embedSnippet(link.text, needsStory ? 'story' : pane, title);
   return (
     <ShareSection
       title={say.sharing.embed}
       words={link.isLesson ? say.sharing.lessonEmbedWords : say.sharing.embedWords}
     >
-      <select
+      <Select
         className="field mb-1"
         aria-label={say.sharing.embedView}
         hidden={needsStory}
         value={pane}
-        onChange={({ target }) => setPane(EMBED_VIEWS.find((id) => id === target.value) ?? 'story')}
-      >
-        {EMBED_VIEWS.map((id) => (
-          <option key={id} value={id}>
-            {isTool(id) ? say.dock.tools[id] : say.sharing.views[id]}
-          </option>
-        ))}
-      </select>
+        options={EMBED_VIEWS}
+        labelOf={(id) => (isTool(id) ? say.dock.tools[id] : say.sharing.views[id])}
+        onChange={setPane}
+      />
       <textarea
         readOnly
         value={snippet}
@@ -142,20 +133,13 @@ export function EmbedSection({ link, title }: { link: SharedLink; title: string 
         onFocus={(event) => event.target.select()}
         className="num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs"
       />
-      <button
-        type="button"
-        className="btn mt-1"
+      <Button
+        className="mt-1"
         disabled={snippet === ''}
-        onClick={() =>
-          void copyText(snippet).then((copied) =>
-            copied
-              ? controller.toast('info', say.sharing.snippetCopied)
-              : controller.toast('problem', say.sharing.clipboard),
-          )
-        }
+        onClick={() => void copyAndTell(controller, snippet, say.sharing.snippetCopied)}
       >
         {say.sharing.copySnippet}
-      </button>
+      </Button>
     </ShareSection>
   );
 }

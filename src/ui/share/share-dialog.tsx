@@ -29,12 +29,7 @@ export function ShareDialog() {
   const [isLesson, setLesson] = useState(false);
   const link = useLink(isLesson, shown);
   return (
-    <ModalDialog
-      title={say.sharing.title}
-      intro={say.sharing.intro(RELEASE_NAME)}
-      wide
-      onClose={() => store.setState({ dialog: null })}
-    >
+    <ModalDialog title={say.sharing.title} intro={say.sharing.intro(RELEASE_NAME)}>
       <ShareAsLessonToggle link={link} onChange={setLesson} />
       <div className="gap-x-8 md:columns-2">
         <LinkSection link={link} />

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { messageOf } from '../../base/result.ts';
 import { parseDuration } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
 import { saveFile } from '../base/file.ts';
@@ -12,6 +13,7 @@ import { Progress } from '../widgets/progress.tsx';
 import { ShareSection } from './share-section.tsx';
 import { paneElement } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /**
  * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
@@ -66,7 +68,7 @@ export function VideoSection() {
       );
       if (videoBlob !== null) saveFile('raftide-story.webm', videoBlob);
     } catch (error) {
-      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+      controller.toast('problem', say.sharing.failed(messageOf(error)));
     }
     setShare(null);
     if (!signal.aborted) await controller.seek(previousCursor);
@@ -85,9 +87,9 @@ export function VideoSection() {
           <input className={fieldClass} value={to} onChange={(event) => setTo(event.target.value)} />
         </label>
         {share === null ? (
-          <button type="button" className="btn" disabled={problem !== ''} onClick={() => void record()}>
+          <Button disabled={problem !== ''} onClick={() => void record()}>
             {say.sharing.record}
-          </button>
+          </Button>
         ) : (
           <Progress
             done={share}

@@ -1,4 +1,4 @@
-import { Fragment, lazy, Suspense, useEffect } from 'react';
+import { Fragment, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { Dock } from '../dock/dock.tsx';
 import { brokenRuleOf, screenHidesRun, RUN_SCREEN } from '../state/screen.ts';
@@ -8,55 +8,49 @@ import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 import { installDoubleClickGuard } from './double-clicks.ts';
 import { installKeyboardShortcuts } from './keys.ts';
 import { installPresenterKeys } from './presenter-keys.ts';
-import { PageContext, usePage, useUi } from '../state/context.ts';
+import { PageContext, usePage, useUi, useUiFields } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { crashOf, type DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { prefetchWhenIdle, lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
+import { prefetchWhenIdle, lazyWithPrefetch, lazyComponent } from '../widgets/lazy-with-prefetch.ts';
 import { CrashAlert, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { lessonIfOpen } from '../state/lesson.ts';
+import { BreakScreen, LessonView, Path } from './lazy-screens.ts';
 
 // The command palette is prefetched, so that it receives the keys typed right after Ctrl K.
 const Palette = lazyWithPrefetch(async () => (await import('../actions/palette.tsx')).CommandPalette);
 // These screens are loaded lazily: a first visit opens a story, which needs none of them.
 
-const BreakScreen = lazyWithPrefetch(
-  async () => (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
+const HuntScreen = lazyComponent(async () => (await import('../hunt/hunt-screen.tsx')).HuntScreen);
+const LayoutsScreen = lazyComponent(
+  async () => (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,
 );
-const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
-const Path = lazy(async () => ({
-  default: (await import('../course/course-step-screen.tsx')).CourseStepScreen,
-}));
-const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
-const LayoutsScreen = lazy(async () => ({
-  default: (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,
-}));
-const BuilderScreen = lazy(async () => ({
-  default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
-}));
+const BuilderScreen = lazyComponent(
+  async () => (await import('../builder/builder-screen.tsx')).BuilderScreen,
+);
 const EditCommand = lazyWithPrefetch(async () => (await import('../script/edit-command.tsx')).EditCommand);
 const NewAction = lazyWithPrefetch(
   async () => (await import('../actions/form/new-action.tsx')).NewActionForm,
 );
-const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).EmbeddedPage }));
+const Embedded = lazyComponent(async () => (await import('./embedded.tsx')).EmbeddedPage);
 
-const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
-
-const Share = onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
-const Stories = onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog);
+const Share = lazyComponent(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
+const Stories = lazyComponent(
+  async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog,
+);
 
 const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
   share: Share,
   demo: Share,
-  author: onDemand(async () => (await import('../script/captions-form.tsx')).CaptionsDialog),
+  author: lazyComponent(async () => (await import('../script/captions-form.tsx')).CaptionsDialog),
   stories: Stories,
   bugs: Stories,
-  help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
-  glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
-  fidelity: onDemand(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
+  help: lazyComponent(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
+  glossary: lazyComponent(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
+  fidelity: lazyComponent(async () => (await import('../help/fidelity-dialog.tsx')).FidelityDialog),
 
-  inspect: onDemand(async () => (await import('../cluster/paste/paste-dialog.tsx')).PasteDialog),
+  inspect: lazyComponent(async () => (await import('../cluster/paste/paste-dialog.tsx')).PasteDialog),
 };
 
 export function AppShell({ page }: { page: Page }) {
@@ -73,11 +67,7 @@ export function AppShell({ page }: { page: Page }) {
 
 /** The whole page. It is remounted when the language changes, so that no pane keeps text in the old language. */
 function Everything() {
-  const { language, embed, screen } = useUi((state) => ({
-    language: state.language,
-    embed: state.embed,
-    screen: state.screen,
-  }));
+  const { language, embed, screen } = useUiFields('language', 'embed', 'screen');
   // React reports an error in a clean-up to the nearest boundary that stays mounted, so this one outlasts every screen and language.
   return (
     <>
@@ -223,10 +213,7 @@ function Dialogs() {
     const stop = isBusy ? undefined : prefetchWhenIdle();
     return stop;
   }, [isBusy]);
-  const { dialog, paletteOpen } = useUi((state) => ({
-    dialog: state.dialog,
-    paletteOpen: state.paletteOpen,
-  }));
+  const { dialog, paletteOpen } = useUiFields('dialog', 'paletteOpen');
   const Dialog = dialog === null ? null : DIALOGS[dialog];
   return (
     <ErrorBoundary name={say.errors.part.dialog} shows={dialog ?? paletteOpen} floats>

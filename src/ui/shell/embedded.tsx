@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import { Dock } from '../dock/dock.tsx';
 import { DockToolPane } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -16,15 +15,9 @@ import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { lessonIfOpen } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import { pageTitleOf } from '../state/title.ts';
+import { Button } from '../widgets/controls.tsx';
+import { BreakScreen, LessonView, Path } from './lazy-screens.ts';
 import './embedded.css';
-
-const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
-const BreakScreen = lazy(async () => ({
-  default: (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
-}));
-const Path = lazy(async () => ({
-  default: (await import('../course/course-step-screen.tsx')).CourseStepScreen,
-}));
 
 /** The page as embedded in another site: a story, one part of a story, one tool, a lesson, or the screen that breaks a rule. */
 export function EmbeddedPage({ view }: { view: EmbedView }) {
@@ -88,9 +81,9 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
         <TimestampSourceSwitch />
       </div>
       {!isFramed && <RunBadge inHeader />}
-      <button
-        type="button"
-        className="btn btn-ghost h-7 text-2xs"
+      <Button
+        look="ghost"
+        className="h-7 text-2xs"
         onClick={() =>
           void page.link().then((link) => {
             if (link.ok) window.open(link.value, '_blank', 'noopener');
@@ -98,7 +91,7 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
         }
       >
         {say.share.openHere}
-      </button>
+      </Button>
     </header>
   );
 }

@@ -5,6 +5,7 @@ import { copyText } from '../base/clipboard.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { crashOf } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { LessonPathLink } from '../widgets/path-link.tsx';
 
 /** The toasts, shown over the header. Anywhere lower, they would hide the result of the click that they answer. */
@@ -29,19 +30,19 @@ export function Toasts() {
           )}
           <span className="min-w-0 break-words">{toast.text}</span>
           {toast.tone === 'side-effect' && (
-            <button type="button" className="btn shrink-0" onClick={() => void controller.undo()}>
+            <Button className="shrink-0" onClick={() => void controller.undo()}>
               {say.timeline.undo}
-            </button>
+            </Button>
           )}
           {toast.leadsTo !== undefined && <LessonPathLink design={toast.leadsTo} className="btn shrink-0" />}
-          <button
-            type="button"
-            className="btn btn-ghost min-h-[22px] px-1"
+          <Button
+            look="ghost"
+            className="min-h-[22px] px-1"
             aria-label={say.errors.close}
             onClick={() => controller.dismiss(toast.id)}
           >
             <X size={13} />
-          </button>
+          </Button>
         </div>
       ))}
     </output>
@@ -83,14 +84,10 @@ export function CrashAlert() {
       </pre>
       {crash.kind === 'bug' && <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{link}</p>}
       <div className="mt-4 flex gap-2">
-        <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
+        <Button look="ink" onClick={() => page.restart()}>
           {crash.kind === 'unfetched' ? say.errors.crashReload : restartLabel}
-        </button>
-        {crash.kind === 'bug' && (
-          <button type="button" className="btn" onClick={() => void copy()}>
-            {say.errors.crashCopy}
-          </button>
-        )}
+        </Button>
+        {crash.kind === 'bug' && <Button onClick={() => void copy()}>{say.errors.crashCopy}</Button>}
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
-import { fail, ok } from '../../base/result.ts';
+import { fail, ok, messageOf } from '../../base/result.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
@@ -83,9 +83,7 @@ export async function compareRuns(
     );
     return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
   };
-  const sides = await compare().catch((error: unknown) =>
-    fail(error instanceof Error ? error.message : String(error)),
-  );
+  const sides = await compare().catch((error: unknown) => fail(messageOf(error)));
   if (!sides.ok) for (const engine of engines) engine.close();
   return sides;
 }

@@ -229,6 +229,12 @@ export class Controller {
     return this.seekTo(() => at);
   }
 
+  /** Pauses, and shows the moment `at`. */
+  pauseAt(at: SimTime): void {
+    this.pause();
+    void this.seek(at);
+  }
+
   seekBy(us: number): Promise<void> {
     return this.seekTo(() => this.run.moment + us);
   }

@@ -3,6 +3,7 @@ import { QUERY_POLICIES, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import { say, tell } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 import { usePerformAction } from './use-perform-action.ts';
 
 export const ACTION_FOR_HEALTH = { up: 'kill', down: 'restart', paused: 'resume' } as const;
@@ -26,16 +27,12 @@ export function StreamClusterHeader({
   ) => (
     <label>
       {label}{' '}
-      <select
+      <Select
         value={value}
-        onChange={(event) => performAction({ do: 'sql', text: statement(event.target.value), stream: id })}
-      >
-        {[...new Set([...all, value])].map((each) => (
-          <option key={each} value={each}>
-            {names[String(each)] ?? each}
-          </option>
-        ))}
-      </select>
+        options={[...new Set([...all, value])]}
+        labelOf={(each) => names[String(each)] ?? String(each)}
+        onChange={(each) => performAction({ do: 'sql', text: statement(String(each)), stream: id })}
+      />
     </label>
   );
   const alter = (name: string) => (value: string) => `ALTER SYSTEM SET ${name} = ${value}`;

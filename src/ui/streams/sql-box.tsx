@@ -7,6 +7,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { reveal } from '../base/reveal.ts';
 import { useUi } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
+import { CodeInput, Button } from '../widgets/controls.tsx';
 import { usePerformAction } from './use-perform-action.ts';
 
 /** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
@@ -46,20 +47,15 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
           if (parsed.ok) performAction({ do: 'sql', text });
         }}
       >
-        <input
-          type="text"
+        <CodeInput
           className="num"
           aria-label={say.streams.statement}
           placeholder={example}
           maxLength={LIMITS.textChars}
-          autoComplete="off"
-          spellCheck={false}
           value={line}
-          onChange={(event) => setLine(event.target.value)}
+          onChange={setLine}
         />
-        <button type="submit" className="btn">
-          {say.streams.run}
-        </button>
+        <Button type="submit">{say.streams.run}</Button>
       </form>
       {error !== null && (
         <p ref={reveal} role="alert" className="mt-1.5 text-bad">

@@ -6,6 +6,7 @@ import { formatDuration } from '../../model/time.ts';
 import { causeChainOfLateView } from '../base/cause-text.ts';
 import { isSlowView, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { ACTION_FOR_HEALTH } from './cluster-header.tsx';
 import { usePerformAction } from './use-perform-action.ts';
 
@@ -33,9 +34,9 @@ export function ViewDetails({
   const where = isInEveryStream ? {} : { stream: stream.id };
   const processAction = { do: ACTION_FOR_HEALTH[health], process };
   const actionButton = (words: string, action: Action, possible = health === 'up') => (
-    <button type="button" className="btn" disabled={!possible} onClick={() => performAction(action)}>
+    <Button disabled={!possible} onClick={() => performAction(action)}>
       {words}
-    </button>
+    </Button>
   );
   return (
     <section className="streams-details" aria-label={say.streams.view(name)}>

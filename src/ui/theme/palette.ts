@@ -1,37 +1,7 @@
 /** The colours of `tokens.css` as canvases need them: resolved once per theme. */
-export interface Palette {
-  readonly paper: string;
-  readonly sea: string;
-  readonly panel: string;
-  readonly ink: string;
-  readonly ink2: string;
-  readonly ink3: string;
-  readonly onInk: string;
-  readonly line: string;
-  readonly hairline: string;
-  readonly water: string;
-  readonly shallow: string;
-  readonly deep: string;
-  readonly waterTop: string;
-  readonly waterBottom: string;
-  readonly isobath: string;
-  readonly accent: string;
-  readonly accentSoft: string;
-  readonly s1: string;
-  readonly s2: string;
-  readonly s3: string;
-  readonly s4: string;
-  readonly s5: string;
-  readonly s6: string;
-  readonly warn: string;
-  readonly bad: string;
-  readonly ok: string;
-  readonly hatch: string;
-  readonly shade: string;
-  readonly chart: string;
-}
+export type Palette = Readonly<ReturnType<typeof readPalette>>;
 
-export function readPalette(element: Element): Palette {
+export function readPalette(element: Element) {
   const style = getComputedStyle(element);
   const value = (name: string) => style.getPropertyValue(name).trim();
   return {
@@ -49,7 +19,6 @@ export function readPalette(element: Element): Palette {
     deep: value('--deep'),
     waterTop: value('--water-top'),
     waterBottom: value('--water-bottom'),
-    isobath: value('--isobath'),
     accent: value('--accent'),
     accentSoft: value('--accent-soft'),
     s1: value('--s-1'),

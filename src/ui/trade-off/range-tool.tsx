@@ -23,6 +23,7 @@ import { seconds, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { SettingSearch } from '../widgets/setting-search.tsx';
 import { withoutFlags } from '../base/without-flags.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 import './trade-off.css';
 
 /** The third choice of What if?: the form that chooses the setting to vary, its values and the metrics to plot. It leads to Trade-off. */
@@ -60,6 +61,7 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
   );
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
+  const figureNames: Readonly<Record<string, string>> = say.tradeOff.figures;
   const dial = plan.ok && plan.value.dial !== null ? plan.value : null;
   const figures = request.figures?.split(',') ?? dial?.figures ?? defaultPlottedMetrics(scenario);
   return (
@@ -104,19 +106,13 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
       {[words.above, words.below].map((name, i) => (
         <label key={name}>
           {name}
-          <select
+          <Select
             className="field"
-            value={figures[i]}
-            onChange={({ target }) =>
-              setRequest({ ...request, figures: [...figures].with(i, target.value).join() })
-            }
-          >
-            {PLOTTED_FIGURE_IDS.map((id) => (
-              <option key={id} value={id}>
-                {say.tradeOff.figures[id]}
-              </option>
-            ))}
-          </select>
+            value={figures[i] ?? ''}
+            options={PLOTTED_FIGURE_IDS}
+            labelOf={(id) => figureNames[id] ?? id}
+            onChange={(id) => setRequest({ ...request, figures: [...figures].with(i, id).join() })}
+          />
         </label>
       ))}
       {!plan.ok && <p role="alert">{withoutFlags(plan.error)}</p>}
@@ -126,9 +122,9 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
         </p>
       )}
       <footer>
-        <button type="submit" className="btn btn-ink" disabled={!plan.ok}>
+        <Button type="submit" look="ink" disabled={!plan.ok}>
           {words.run}
-        </button>
+        </Button>
         <small>{plan.ok && words.cost(plan.value.runs.length, seconds(longestRunUs(plan.value)))}</small>
         {tradeOff !== null && <SaveCsv {...tradeOff} />}
       </footer>
@@ -192,8 +188,8 @@ function SaveCsv({ plan, answers }: TradeOffState) {
     saveFile('trade-off.csv', varyCsv(report), 'text/csv');
   };
   return (
-    <button type="button" className="btn" disabled={answers.includes(null)} onClick={() => void save()}>
+    <Button disabled={answers.includes(null)} onClick={() => void save()}>
       {say.tradeOff.card.csv}
-    </button>
+    </Button>
   );
 }

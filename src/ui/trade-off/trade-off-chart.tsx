@@ -24,6 +24,7 @@ import { showTool } from '../state/tools.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import { leaveTradeOff, type TradeOffState } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { colourOfLine, layoutCurves } from './layout-curves.ts';
 import './trade-off.css';
@@ -262,11 +263,7 @@ export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { 
   return (
     <p className="trade-off-note" data-status={warns}>
       {words}
-      {offer !== undefined && (
-        <button type="button" className="btn" onClick={acceptOffer}>
-          {offer.label}
-        </button>
-      )}
+      {offer !== undefined && <Button onClick={acceptOffer}>{offer.label}</Button>}
     </p>
   );
 }

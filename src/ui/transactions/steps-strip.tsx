@@ -103,10 +103,7 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
               data-step={is}
               data-state={firstTrueKey({ ahead: from === null, running: to === null }, 'done')}
               disabled={from === null}
-              onClick={() => {
-                controller.pause();
-                void controller.seek(to ?? from ?? now);
-              }}
+              onClick={() => controller.pauseAt(to ?? from ?? now)}
             >
               <i>{(to !== null || durationUsOf(each) > 0) && briefDuration(durationUsOf(each))}</i>{' '}
               <b>{name}</b> <small>{where}</small>

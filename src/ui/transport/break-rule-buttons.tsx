@@ -3,6 +3,7 @@ import { openFailureHunt, showBrokenRule } from '../state/navigate.ts';
 import { runHasFindings, ruleToExplain, ruleRunWasOpenedFrom } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /**
  * Buttons for a story about a safety rule: run it again without the rule, or search for another failing run. The first button is
@@ -22,15 +23,9 @@ export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
   return (
     <>
       {!isBack && !hasBroken && rule !== EXPLAIN_ANY_VIOLATION && (
-        <button
-          type="button"
-          className="btn"
-          data-secondary=""
-          data-break-offer=""
-          onClick={() => openFailureHunt(store, { rule })}
-        >
+        <Button data-secondary="" data-break-offer="" onClick={() => openFailureHunt(store, { rule })}>
           {say.header.hunt}
-        </button>
+        </Button>
       )}
       <button
         type="button"

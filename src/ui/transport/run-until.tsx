@@ -3,6 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { UntilCard } from '../causes/lazy-until-card.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {
@@ -10,15 +11,14 @@ export function RunUntil({ disabled }: { disabled: boolean }) {
   const { open, waiting } = useUi((state) => ({ open: state.untilOpen, waiting: state.waiting !== null }));
   if (waiting) {
     return (
-      <button
-        type="button"
-        className="btn text-accent"
+      <Button
+        className="text-accent"
         title={`${say.until.running} ${say.until.stop} (Space)`}
         onClick={() => controller.pause()}
       >
         <Square size={11} fill="currentColor" aria-hidden="true" />
         {say.until.stop}
-      </button>
+      </Button>
     );
   }
   return (

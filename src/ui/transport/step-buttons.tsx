@@ -2,6 +2,7 @@ import { ChevronDown, ChevronLeft } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { RunUntil } from './run-until.tsx';
 
@@ -14,9 +15,7 @@ export function StepButtons() {
   const words = say.timeline;
   return (
     <span className="story-stepping">
-      <button
-        type="button"
-        className="btn"
+      <Button
         data-repeats=""
         title={`${words.stepBack} (,)`}
         disabled={disabled}
@@ -24,18 +23,16 @@ export function StepButtons() {
       >
         <ChevronLeft size={13} aria-hidden="true" />
         {words.back}
-      </button>
+      </Button>
       <span className="story-joined">
-        <button
-          type="button"
-          className="btn"
+        <Button
           data-repeats=""
           title={`${words.stepEvent} (.)`}
           disabled={disabled}
           onClick={() => void controller.step('event')}
         >
           {words.nextEvent}
-        </button>
+        </Button>
         <StepMenu disabled={disabled} />
       </span>
       <RunUntil disabled={disabled} />
@@ -48,9 +45,7 @@ function StepMenu({ disabled }: { disabled: boolean }) {
   const [opened, setOpened] = useState<{ byKeyboard: boolean } | null>(null);
   return (
     <span className="relative inline-flex">
-      <button
-        type="button"
-        className="btn"
+      <Button
         aria-label={say.timeline.steps}
         aria-haspopup="menu"
         aria-expanded={opened !== null}
@@ -60,7 +55,7 @@ function StepMenu({ disabled }: { disabled: boolean }) {
         onClick={(event) => setOpened({ byKeyboard: event.detail === 0 })}
       >
         <ChevronDown size={13} />
-      </button>
+      </Button>
       {opened !== null && (
         <Suspense fallback={null}>
           <StepList {...opened} onClose={() => setOpened(null)} />

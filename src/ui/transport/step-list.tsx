@@ -20,7 +20,7 @@ export function StepList({ byKeyboard, onClose }: { byKeyboard: boolean; onClose
   return (
     <Menu
       label={say.timeline.steps}
-      place={{ position: 'absolute', inset: 0 }}
+
       byKeyboard={byKeyboard}
       side="top"
       onClose={onClose}

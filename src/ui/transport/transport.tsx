@@ -12,6 +12,7 @@ import type { Narrative } from '../narration/narrate.ts';
 import { playbackRateAt } from '../narration/pace.ts';
 import { hasDock, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
@@ -68,22 +69,16 @@ const Speed = memo(function Speed({ rate, now, own }: { rate: number; now: numbe
   const { controller, store } = usePage();
   const words = say.story.transport;
   return (
-    <select
+    <Select
       aria-label={words.speed}
       value={rate}
-      onChange={({ target }) => {
-        controller.setRate(Number(target.value));
+      options={[...new Set([...SPEEDS, rate, own])].sort((a, b) => a - b)}
+      labelOf={(speed) => words.at(speed === rate ? now : speed)}
+      onChange={(speed) => {
+        controller.setRate(speed);
         store.setState({ skipped: true });
       }}
-    >
-      {[...new Set([...SPEEDS, rate, own])]
-        .sort((a, b) => a - b)
-        .map((speed) => (
-          <option key={speed} value={speed}>
-            {words.at(speed === rate ? now : speed)}
-          </option>
-        ))}
-    </select>
+    />
   );
 });
 
@@ -98,9 +93,9 @@ function MessageFlowButton({ state, narrative }: Sentence) {
   const hasFlow = state.episode?.isMine === true && narrative.steps.length > 0;
   if (!hasFlow || !hasDock(state) || state.tool === 'messages') return null;
   return (
-    <button type="button" className="btn" data-flow-offer="" onClick={() => showView(controller, 'messages')}>
+    <Button data-flow-offer="" onClick={() => showView(controller, 'messages')}>
       {say.dock.tools.messages}
-    </button>
+    </Button>
   );
 }
 
@@ -117,14 +112,12 @@ export function NarrationButtons({ state, narrative }: Sentence) {
       </Suspense>
       <MessageFlowButton state={state} narrative={narrative} />
       {frame !== null && canContinueRun(frame) && (
-        <button
-          type="button"
-          className="btn"
+        <Button
           data-way-out=""
           onClick={() => void controller.playAfter(controller.act({ do: 'continueRun' }))}
         >
           {words.keepRunning}
-        </button>
+        </Button>
       )}
       <PaceButton state={state} steps={narrative.steps} />
     </span>
@@ -155,36 +148,20 @@ function PaceButton({ state, steps }: { state: UiState; steps: Narrative['steps'
     await controller.playFrom(at);
   };
   if (reducedMotion && next !== null)
-    return (
-      <button
-        type="button"
-        className="btn"
-        onClick={() => {
-          controller.pause();
-          void controller.seek(next);
-        }}
-      >
-        {words.next}
-      </button>
-    );
+    return <Button onClick={() => controller.pauseAt(next)}>{words.next}</Button>;
   const isSlowAhead = pace.some(
     (stretch) => stretch.rate > 0 && stretch.rate < rate && stretch.to > Math.max(stretch.from, cursor),
   );
   if (isSlowAhead && steps.length > 0)
     return (
-      <button
-        type="button"
-        className="btn"
-        data-optional=""
-        onClick={() => store.setState({ skipped: true })}
-      >
+      <Button data-optional="" onClick={() => store.setState({ skipped: true })}>
         {words.skip}
-      </button>
+      </Button>
     );
   if (episode?.isMine !== true) return null;
   return (
-    <button type="button" className="btn" data-optional="" onClick={() => void replay(episode.from)}>
+    <Button data-optional="" onClick={() => void replay(episode.from)}>
       {words.replay}
-    </button>
+    </Button>
   );
 }

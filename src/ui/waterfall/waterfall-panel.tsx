@@ -1,4 +1,3 @@
-import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import { withDisplayNames } from '../../model/log.ts';
@@ -9,6 +8,8 @@ import { lagSampleOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
+import { DeselectButton } from '../widgets/deselect-button.tsx';
 import { lagRowName, lagRowReason, lagSentence } from './lag-text.ts';
 import {
   waterfallRowName,
@@ -67,9 +68,9 @@ function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame 
         ))}
         <small>{words.began(write.request, formatTimeToMs(write.at))}</small>
         {hasStartTs && (
-          <button type="button" className="btn min-h-[24px]" onClick={() => void followWrite()}>
+          <Button className="min-h-[24px]" onClick={() => void followWrite()}>
             {words.follow}
-          </button>
+          </Button>
         )}
       </footer>
     </Panel>
@@ -114,20 +115,11 @@ function kindOf({ cause, isFailure }: LagRow): 'usual' | 'failure' | 'step' {
 }
 
 function Panel({ sentence, children }: { sentence: string; children?: ReactNode }) {
-  const { controller } = usePage();
   return (
     <div className="waterfall" data-view="inspector">
       <header>
         <h3>{sentence}</h3>
-        <button
-          type="button"
-          className="btn btn-ghost min-h-[24px] px-1"
-          aria-label={say.inspector.close}
-          title={say.inspector.close}
-          onClick={() => controller.select(null)}
-        >
-          <X size={14} />
-        </button>
+        <DeselectButton />
       </header>
       {children}
     </div>

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import type { ReactNode, RefObject } from 'react';
+import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 const WIDTHS = {
@@ -14,8 +15,7 @@ const WIDTHS = {
 export function ModalDialog({
   title,
   intro,
-  wide = false,
-  width = wide ? 'wide' : 'text',
+  width = 'wide',
   tools,
   focus,
   onClose,
@@ -23,23 +23,21 @@ export function ModalDialog({
 }: {
   title: string;
   intro?: string | undefined;
-  wide?: boolean;
+
   /** The dialog's width. `gallery` takes nearly the whole page, also on a large screen. */
   width?: keyof typeof WIDTHS;
   /** Controls shown beside the dialog's title, which do not scroll away. */
   tools?: ReactNode;
   /** The element that gets the focus when the dialog opens, instead of the dialog itself. */
   focus?: RefObject<HTMLElement | null>;
-  onClose: () => void;
+  /** By default, closing clears the state's `dialog`. */
+  onClose?: () => void;
   children: ReactNode;
 }) {
+  const { store } = usePage();
+  const close = onClose ?? (() => store.setState({ dialog: null }));
   return (
-    <Dialog.Root
-      open
-      onOpenChange={(open) => {
-        if (!open) onClose();
-      }}
-    >
+    <Dialog.Root open onOpenChange={(open) => !open && close()}>
       <Dialog.Portal>
         <Dialog.Overlay className="fixed inset-0 z-40 bg-black/35 backdrop-blur-[1px]" />
         <Dialog.Content

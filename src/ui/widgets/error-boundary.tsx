@@ -1,10 +1,12 @@
 import { Component } from 'react';
 import type { ReactNode } from 'react';
+import { messageOf } from '../../base/result.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import { crashOf } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import { isModuleLoadError } from './lazy-with-prefetch.ts';
 
 /** What the user had open when a part failed. Closing all of it shows the plain run. */
@@ -59,15 +61,11 @@ function Failure(props: { name: string; error: string; floats: boolean; retry: (
         <p className="mt-1 text-xs text-ink-2">{words.text}</p>
         <p className="num mt-2 line-clamp-3 text-2xs break-words">{error}</p>
         <div className="mt-3 flex flex-wrap gap-2">
-          <button type="button" className="btn btn-ink" onClick={retry}>
+          <Button look="ink" onClick={retry}>
             {words.retry}
-          </button>
-          <button type="button" className="btn" onClick={leave}>
-            {words.leave}
-          </button>
-          <button type="button" className="btn" onClick={() => void page.copyLink()}>
-            {say.header.copyLink}
-          </button>
+          </Button>
+          <Button onClick={leave}>{words.leave}</Button>
+          <Button onClick={() => void page.copyLink()}>{say.header.copyLink}</Button>
         </div>
       </div>
     </div>
@@ -82,8 +80,6 @@ interface CatcherProps extends Pick<Props, 'shows' | 'children'> {
 interface CatcherState extends Pick<Props, 'shows'> {
   readonly error: string | null;
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** React lets only a class catch the errors of its children. */
 class Catcher extends Component<CatcherProps, CatcherState> {

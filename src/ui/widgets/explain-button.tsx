@@ -4,6 +4,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { isLessonFinished, firstUnfinishedLesson } from '../state/lesson-progress.ts';
 import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import { LessonPathLink } from './path-link.tsx';
 
 /** The first screen's yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
@@ -13,16 +14,10 @@ export function ExplainButton() {
   const next = isLessonFinished('explain') ? firstUnfinishedLesson() : undefined;
   if (next !== undefined) return <NextLessonLink path={next.design} />;
   return (
-    <button
-      type="button"
-      className="btn explain"
-      data-explain=""
-      disabled={!isReady}
-      onClick={() => page.explainScreen()}
-    >
+    <Button className="explain" data-explain="" disabled={!isReady} onClick={() => page.explainScreen()}>
       {say.header.explain}
       <small className="max-[900px]:hidden">{say.header.explainTakes}</small>
-    </button>
+    </Button>
   );
 }
 

@@ -4,13 +4,18 @@ import type { ComponentType } from 'react';
 /** The loaders of lazy components that have not been prefetched yet. */
 const pendingLoaders: (() => Promise<unknown>)[] = [];
 
+/** Makes a component that is fetched when it is first shown. */
+export function lazyComponent<P extends object>(load: () => Promise<ComponentType<P>>) {
+  return lazy(async () => ({ default: await load() }));
+}
+
 /**
  * Makes a lazy component that the first paint does not need. It is fetched when it is first shown, or earlier when the page is idle ({@link
  * prefetchWhenIdle}), so that nobody waits for it after a click.
  */
 export function lazyWithPrefetch<P extends object>(load: () => Promise<ComponentType<P>>) {
   pendingLoaders.push(load);
-  return lazy(async () => ({ default: await load() }));
+  return lazyComponent(load);
 }
 
 /** True for the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */

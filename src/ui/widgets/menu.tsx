@@ -1,17 +1,17 @@
 import { DropdownMenu } from 'radix-ui';
-import { useEffect, useRef } from 'react';
-import type { CSSProperties, ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { CSSProperties, ReactNode, ComponentProps } from 'react';
 import { horizontalArrowKeyStep } from '../base/arrow-keys.ts';
 
 const ITEMS = '[role="menuitem"]:not([data-disabled])';
 
 /**
- * An open dropdown menu. `place` positions its invisible anchor: the point that was clicked, or the box of the button that opened it. On
+ * An open dropdown menu. `place` positions its invisible anchor: the point that was clicked, or by default the box of its parent. On
  * closing, the focus returns to where it was. If opened by keyboard, its first item has the focus.
  */
 export function Menu({
   label,
-  place,
+  place = { position: 'absolute', inset: 0 },
   byKeyboard = false,
   side = 'bottom',
   className = '',
@@ -19,7 +19,7 @@ export function Menu({
   children,
 }: {
   label: string;
-  place: CSSProperties;
+  place?: CSSProperties;
   byKeyboard?: boolean;
   side?: 'bottom' | 'top' | 'right';
   className?: string;
@@ -77,6 +77,33 @@ export function Menu({
   );
 }
 
-export const MenuItem = DropdownMenu.Item;
+interface MenuButtonProps extends Omit<ComponentProps<typeof Menu>, 'onClose'> {
+  readonly button: ComponentProps<'button'>;
+  /** What the button shows. The children are the menu's items. */
+  readonly face: ReactNode;
+}
+
+/** A button that opens a menu. Its parent must be positioned, since the menu is placed at the parent's box. */
+export function MenuButton({ button, face, ...menu }: MenuButtonProps) {
+  const [opened, setOpened] = useState<{ byKeyboard: boolean } | null>(null);
+  return (
+    <>
+      <button
+        type="button"
+        aria-haspopup="menu"
+        aria-expanded={opened !== null}
+        {...button}
+        onClick={({ detail }) => setOpened({ byKeyboard: detail === 0 })}
+      >
+        {face}
+      </button>
+      {opened !== null && <Menu {...menu} {...opened} onClose={() => setOpened(null)} />}
+    </>
+  );
+}
+
+export const MenuItem = (props: DropdownMenu.DropdownMenuItemProps) => (
+  <DropdownMenu.Item className="menu-item" {...props} />
+);
 export const MenuLabel = DropdownMenu.Label;
-export const MenuSeparator = DropdownMenu.Separator;
+export const MenuSeparator = () => <DropdownMenu.Separator className="mx-2 my-1 h-px bg-hairline" />;

@@ -6,6 +6,7 @@ import { raisedLoadAt } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 
 const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py-[6px] text-xs';
 const LINK_CLASS = 'cursor-pointer font-medium whitespace-nowrap text-ink underline underline-offset-2';
@@ -112,13 +113,8 @@ function Note({ onClose, children }: { onClose: () => void; children: ReactNode 
 
 function Close({ onClick }: { readonly onClick: () => void }) {
   return (
-    <button
-      type="button"
-      className="btn btn-ghost min-h-[22px] px-1"
-      aria-label={say.errors.close}
-      onClick={onClick}
-    >
+    <Button look="ghost" className="min-h-[22px] px-1" aria-label={say.errors.close} onClick={onClick}>
       <X size={14} />
-    </button>
+    </Button>
   );
 }

@@ -1,6 +1,5 @@
 import { Check, CircleDashed, Hourglass, OctagonX, TriangleAlert } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
-import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { RunWithOutcome } from '../narration/outcome-sections.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -38,14 +37,11 @@ export function OutcomeBadge({
   inHeader = false,
   onChecks = null,
 }: BadgeProps & { run: RunWithOutcome; onChecks?: (() => void) | null }) {
-  const [open, setOpen] = useState(false);
   const { outcome } = run;
   const { Icon, tone } = badgeStyleOf(outcome);
   const label = resultLabel(outcome);
   return (
     <PopoverButton
-      open={open}
-      setOpen={setOpen}
       card={(place) => <OutcomeCard {...place} run={run} onChecks={onChecks} />}
       className={`btn shrink-0 rounded-full ${inHeader ? 'max-lg:px-[7px]' : ''} ${tone}`}
       title={label}

@@ -1,6 +1,7 @@
 import { outcomeTextSectionsOf } from '../narration/outcome-sections.ts';
 import type { RunWithOutcome } from '../narration/outcome-sections.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import type { PopoverAnchorProps } from './popover-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { NoBreakText } from './no-break-text.tsx';
@@ -37,16 +38,15 @@ export function OutcomeCard({
       <div className="mt-3 flex items-center justify-between gap-3 border-t border-hairline pt-2 text-ink-2">
         {run.outcome.atRest ? words.atRest : words.notAtRest}
         {onChecks !== null && (
-          <button
-            type="button"
-            className="btn shrink-0"
+          <Button
+            className="shrink-0"
             onClick={() => {
               place.onClose();
               onChecks();
             }}
           >
             {words.toChecks}
-          </button>
+          </Button>
         )}
       </div>
     </FloatingCard>

@@ -1,4 +1,4 @@
-import { Suspense, useRef } from 'react';
+import { Suspense, useRef, useState } from 'react';
 import type { ComponentProps, ReactNode, RefObject } from 'react';
 
 /** The props that a popover card gets from the button that opens it. */
@@ -9,15 +9,18 @@ export interface PopoverAnchorProps {
 
 /** A button that toggles a popover card beside itself. The card is a `FloatingCard`, loaded lazily with its content. */
 export function PopoverButton({
-  open,
-  setOpen,
+  open: given,
+  setOpen: setGiven,
   card,
   ...button
 }: Omit<ComponentProps<'button'>, 'type' | 'ref' | 'onClick'> & {
-  open: boolean;
-  setOpen: (open: boolean) => void;
+  /** Whether the card is open, for a button that something else can open too. By default the button keeps this itself. */
+  open?: boolean;
+  setOpen?: (open: boolean) => void;
   card: (place: PopoverAnchorProps) => ReactNode;
 }) {
+  const [own, setOwn] = useState(false);
+  const [open, setOpen] = [given ?? own, setGiven ?? setOwn];
   const anchor = useRef<HTMLButtonElement>(null);
   return (
     <>

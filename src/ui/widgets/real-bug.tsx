@@ -5,6 +5,7 @@ import { nextRealBug, bugHref, realBugOf } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
 import { bugsEn } from '../strings/en/bugs.ts';
 import { lazyStrings } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import './real-bug.css';
 
 const bugStrings = () => lazyStrings('bugs', bugsEn);
@@ -43,13 +44,9 @@ export function UnreproducedBugNote({ story }: { story: string }) {
 export function NextBugButton({ bug }: { bug: RealBug }) {
   const page = usePage();
   return (
-    <button
-      type="button"
-      className="btn btn-ink"
-      onClick={() => page.openFragment(bugHref(nextRealBug(bug)))}
-    >
+    <Button look="ink" onClick={() => page.openFragment(bugHref(nextRealBug(bug)))}>
       {bugStrings().next}
-    </button>
+    </Button>
   );
 }
 
@@ -57,8 +54,8 @@ export function NextBugButton({ bug }: { bug: RealBug }) {
 export function PlayWithBugFixButton({ bug: { story, rule } }: { bug: RealBug }) {
   const page = usePage();
   return (
-    <button type="button" className="btn" onClick={() => page.openStory(story)}>
+    <Button onClick={() => page.openStory(story)}>
       {rule?.initially === 'off' ? bugStrings().playOwnFix : bugStrings().playFixed}
-    </button>
+    </Button>
   );
 }

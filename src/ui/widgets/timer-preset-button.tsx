@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { memo, useState } from 'react';
+import { memo } from 'react';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -15,14 +15,11 @@ const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx
  */
 export const TimerPresetButton = memo(function TimerPresetButton() {
   const scenario = useUi((state) => state.scenario);
-  const [isOpen, setOpen] = useState(false);
   if (scenario === null) return null;
   const { timers, changes, canSwitch } = timersInUseOf(scenario);
   if (!canSwitch) return <TimersLabel scenario={scenario} />;
   return (
     <PopoverButton
-      open={isOpen}
-      setOpen={setOpen}
       card={(place) => <TimersCard {...place} scenario={scenario} />}
       className="timers"
       data-timers={timers}

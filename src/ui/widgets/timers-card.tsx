@@ -4,6 +4,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { rerunWithTimerPreset } from '../state/rerun.ts';
 import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import type { PopoverAnchorProps } from './popover-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
@@ -33,11 +34,7 @@ export function TimersCard({ scenario, ...place }: PopoverAnchorProps & { scenar
     >
       <TimersSwitch scenario={scenario} onSwitch={(timers) => void chooseTimers(timers)} />
       <p className="text-ink-2">{words.hints.watchable}</p>
-      {hasInspector && (
-        <button type="button" className="btn" onClick={showValues}>
-          {words.about}
-        </button>
-      )}
+      {hasInspector && <Button onClick={showValues}>{words.about}</Button>}
     </FloatingCard>
   );
 }

@@ -1,6 +1,7 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 
 /**
  * Undo and Redo. A button with nothing to do stays, so that neither moves under the pointer or loses the focus. Where room is short,
@@ -13,9 +14,7 @@ export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
     redo: history !== null && history.future.length > 0,
   }));
   const button = (step: 'undo' | 'redo', Icon: typeof Undo2, keys: string) => (
-    <button
-      type="button"
-      className="btn"
+    <Button
       data-repeats=""
       title={`${say.timeline[step]} (${keys})`}
       aria-label={say.timeline[step]}
@@ -25,7 +24,7 @@ export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
       <Icon size={13} aria-hidden="true" className={isBrief && step === 'undo' ? 'min-[701px]:hidden' : ''} />
       {!isBrief && say.timeline[step]}
       {isBrief && step === 'undo' && <span className="max-[700px]:hidden">{say.timeline.undo}</span>}
-    </button>
+    </Button>
   );
   return (
     <>

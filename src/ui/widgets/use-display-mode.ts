@@ -3,7 +3,7 @@ import type { CSSProperties } from 'react';
 import { isFullScreen } from '../base/full-screen.ts';
 import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
-import { useUi } from '../state/context.ts';
+import { useUiFields } from '../state/context.ts';
 import { DOCK_TAB_BAR_PX, dockHeights } from '../state/dock-height.ts';
 
 const POINTER_IDLE_MS = 2_000;
@@ -39,7 +39,7 @@ export function useWindowSize(): Size {
 /** Returns the height in pixels that the tool panel (dock) takes from the window. */
 export function useDockPx(): number {
   const size = useWindowSize();
-  const { tool, dockPx } = useUi((state) => ({ tool: state.tool, dockPx: state.dockPx }));
+  const { tool, dockPx } = useUiFields('tool', 'dockPx');
   return tool === null ? DOCK_TAB_BAR_PX : dockHeights(dockPx, size, tool).px;
 }
 

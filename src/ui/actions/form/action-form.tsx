@@ -11,6 +11,7 @@ import { usePage } from '../../state/context.ts';
 import { frameWithMessage } from '../../state/messages.ts';
 import type { UiState } from '../../state/store.ts';
 import { say } from '../../strings/index.ts';
+import { CodeInput, Button } from '../../widgets/controls.tsx';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import {
   actionFromFieldTexts,
@@ -137,13 +138,13 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
         <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={handleTyping} />
         <FieldErrorMessage words={problems['']} />
         <footer>
-          <button type="submit" className="btn btn-ink">
+          <Button type="submit" look="ink">
             {at === undefined ? strings.submit : say.timeline.edit.save}
-          </button>
+          </Button>
           {children}
-          <button type="button" className="btn btn-ghost" onClick={onClose}>
+          <Button look="ghost" onClick={onClose}>
             {say.timeline.edit.cancel}
-          </button>
+          </Button>
         </footer>
       </form>
     </ModalDialog>
@@ -154,14 +155,12 @@ function CommandText({ text, onChange }: { text: string; onChange: (text: string
   return (
     <details>
       <summary>{formStrings().asText}</summary>
-      <input
+      <CodeInput
         className="field num"
         aria-label={say.timeline.edit.action}
         value={text}
-        spellCheck={false}
-        autoComplete="off"
         autoCapitalize="off"
-        onChange={({ target }) => onChange(target.value)}
+        onChange={onChange}
       />
     </details>
   );

@@ -9,6 +9,7 @@ import type { BrokenRuleResult } from '../run-both.ts';
 import { EventCardArrows } from './arrows.tsx';
 import { EARLIER_BARS_MARGIN_PX } from './history/extents.ts';
 import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
+import { Button } from '../../widgets/controls.tsx';
 import { RaceHistoryDiagram } from './history/race-history-diagram.tsx';
 import { misorderedValuesIn } from './misordered.ts';
 import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
@@ -123,26 +124,22 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
 function StepButtons({ shown, count, move }: { shown: number; count: number; move: (by: number) => void }) {
   return (
     <span className="fork-steps" data-repeats="" data-not-pictured="">
-      <button
-        type="button"
-        className="btn"
+      <Button
         aria-label={forkStrings().earlier}
         title={`${forkStrings().earlier} (←)`}
         aria-disabled={shown <= 1}
         onClick={() => move(-1)}
       >
         <ChevronLeft size={15} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className="btn"
+      </Button>
+      <Button
         aria-label={forkStrings().further}
         title={`${forkStrings().further} (→)`}
         aria-disabled={shown >= count}
         onClick={() => move(1)}
       >
         <ChevronRight size={15} aria-hidden="true" />
-      </button>
+      </Button>
     </span>
   );
 }

@@ -83,10 +83,7 @@ export function CountOverTimeChart(props: Props) {
           at={now}
           range={axis.window}
           stepUs={100 * US_PER_MS}
-          onSeek={(at) => {
-            controller.pause();
-            void controller.seek(at);
-          }}
+          onSeek={(at) => controller.pauseAt(at)}
         />
       </div>
     </section>

@@ -1,8 +1,8 @@
-import { useUi } from '../../state/context.ts';
+import { useUiFields } from '../../state/context.ts';
 
 /** Returns the scenario, the shown frame and that frame's counts of real Regions; null while no imported cluster is shown. */
 export function useImportedCluster() {
-  const { scenario, frame } = useUi((state) => ({ scenario: state.scenario, frame: state.shown }));
+  const { scenario, shown: frame } = useUiFields('scenario', 'shown');
   return scenario === null || frame === null || frame.census === null
     ? null
     : { scenario, frame, counts: frame.census };

@@ -5,6 +5,7 @@ import type { ClusterFact, Outage } from '../../../dump/questions/fact.ts';
 import type { Region } from '../../../dump/read/parsed-text.ts';
 import { formatInteger } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
+import { Button } from '../../widgets/controls.tsx';
 import { LocalizedSentences } from './sentences.tsx';
 import { RegionTable, ExpandableTable, StoreTable } from './tables.tsx';
 
@@ -31,22 +32,22 @@ export function ClusterFindingRow({ fact, imported, regionsById, run }: Props) {
   const regions = fact.regions.flatMap((id) => regionsById.get(id) ?? []);
   const stores = fact.stores.flatMap((id) => imported.stores.get(id) ?? []);
   const toggleButton = (what: typeof open, words: string) => (
-    <button
-      type="button"
-      className="btn btn-ghost gap-1 px-[6px] font-normal text-ink-2"
+    <Button
+      look="ghost"
+      className="gap-1 px-[6px] font-normal text-ink-2"
       aria-expanded={open === what}
       onClick={() => setOpen(open === what ? null : what)}
     >
       {words}
       <ChevronDown size={12} aria-hidden="true" className={open === what ? 'rotate-180' : ''} />
-    </button>
+    </Button>
   );
   const whatIf = (outage: Outage) =>
     run !== null && (
-      <button type="button" className="btn" onClick={() => run(outage)}>
+      <Button onClick={() => run(outage)}>
         <Play size={11} aria-hidden="true" />
         {say.paste.whatIf}
-      </button>
+      </Button>
     );
   return (
     <li className="relative border-t border-hairline py-[6px] pl-6">

@@ -7,6 +7,7 @@ import {
   pastedClusterStore,
 } from '../../state/pasted-cluster.ts';
 import { say } from '../../strings/index.ts';
+import { Button } from '../../widgets/controls.tsx';
 
 let pasteCount = 0;
 
@@ -49,21 +50,20 @@ export function PasteBox() {
       />
       <div className="mt-2 flex flex-wrap items-center gap-2">
         {typed !== '' && (
-          <button
-            type="button"
-            className="btn btn-ink"
+          <Button
+            look="ink"
             onClick={() => {
               addText(typed);
               setTyped('');
             }}
           >
             {say.paste.read}
-          </button>
+          </Button>
         )}
-        <button type="button" className="btn" onClick={() => fileInput.current?.click()}>
+        <Button onClick={() => fileInput.current?.click()}>
           <FolderOpen size={13} aria-hidden="true" />
           {say.paste.files}
-        </button>
+        </Button>
         <input
           ref={fileInput}
           type="file"
@@ -76,25 +76,23 @@ export function PasteBox() {
           }}
         />
         {isEmpty && (
-          <button type="button" className="btn" onClick={() => addExampleClusterDump(say.paste.exampleName)}>
-            {say.paste.example}
-          </button>
+          <Button onClick={() => addExampleClusterDump(say.paste.exampleName)}>{say.paste.example}</Button>
         )}
         {readings.map((reading, i) => (
           <span key={i} className="flex max-w-full items-center rounded-full bg-shade pl-3 text-xs">
             <span className="truncate">
               <b className="font-semibold">{reading.name}</b> {[...reading.kinds].join(', ')}
             </span>
-            <button
-              type="button"
-              className="btn btn-ghost rounded-full px-2"
+            <Button
+              look="ghost"
+              className="rounded-full px-2"
               aria-label={say.paste.remove(reading.name)}
               onClick={() =>
                 pastedClusterStore.setState({ readings: readings.filter((each) => each !== reading) })
               }
             >
               <X size={12} />
-            </button>
+            </Button>
           </span>
         ))}
         <output className="text-xs text-ink-2">{waiting > 0 && say.paste.reading}</output>

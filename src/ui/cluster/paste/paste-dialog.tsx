@@ -1,5 +1,5 @@
 import { Play } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../../base/assert.ts';
 import { scenarioOfImportedCluster } from '../../../dump/document/index.ts';
@@ -10,10 +10,11 @@ import type { Outage } from '../../../dump/questions/fact.ts';
 import { diagnoseCluster } from '../../../dump/questions/index.ts';
 import { trafficFacts, USD_PER_GB } from '../../../dump/questions/traffic.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { usePage } from '../../state/context.ts';
+import { usePage, usePauseOnMount } from '../../state/context.ts';
 import { pastedClusterStore } from '../../state/pasted-cluster.ts';
 import { showTool } from '../../state/tools.ts';
 import { say } from '../../strings/index.ts';
+import { Select, Button } from '../../widgets/controls.tsx';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import { ClusterFindingRow } from './finding-row.tsx';
 import { PasteBox } from './paste-box.tsx';
@@ -23,20 +24,12 @@ import { StoryLinks, SymptomList } from './symptoms.tsx';
 
 /** The dialog that reads pasted output of a real cluster, lists findings about the cluster, and offers to simulate it. */
 export function PasteDialog() {
-  const { store, controller } = usePage();
   const { readings, zoneLabel } = useStore(pastedClusterStore);
   const importedCluster = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
   // Pause the run: the dialog hides it, and parsing a large text needs the CPU.
-  useEffect(() => {
-    controller.pause();
-  }, [controller]);
+  usePauseOnMount();
   return (
-    <ModalDialog
-      title={say.header.inspect}
-      intro={say.paste.intro}
-      wide
-      onClose={() => store.setState({ dialog: null })}
-    >
+    <ModalDialog title={say.header.inspect} intro={say.paste.intro}>
       <PasteBox />
       {readings.length > 0 && <Facts imported={importedCluster} />}
       {importedCluster.kinds.size === 0 && <SymptomList />}
@@ -82,10 +75,10 @@ function Facts({ imported }: { imported: ImportedCluster }) {
           <ZoneLabelChoice imported={imported} />
         )}
         {simulation.scenario !== null && (
-          <button type="button" className="btn btn-ink" onClick={() => runSimulation()}>
+          <Button look="ink" onClick={() => runSimulation()}>
             <Play size={12} aria-hidden="true" />
             {say.paste.run}
-          </button>
+          </Button>
         )}
       </div>
       {problems.map((problem, i) => (
@@ -150,16 +143,13 @@ function ZoneLabelChoice({ imported }: { imported: ImportedCluster }) {
   return (
     <label className="flex items-center gap-2">
       {say.paste.zoneLabel}
-      <select
+      <Select
         className="field max-w-40"
         value={imported.zoneLabel ?? ''}
-        onChange={({ target }) => pastedClusterStore.setState({ zoneLabel: target.value })}
-      >
-        {imported.zoneLabel === null && <option value="">—</option>}
-        {imported.labels.map((label) => (
-          <option key={label}>{label}</option>
-        ))}
-      </select>
+        options={imported.zoneLabel === null ? ['', ...imported.labels] : imported.labels}
+        labelOf={(label) => label || '—'}
+        onChange={(zoneLabel) => pastedClusterStore.setState({ zoneLabel })}
+      />
     </label>
   );
 }

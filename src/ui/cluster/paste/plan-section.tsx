@@ -12,6 +12,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { pastedClusterStore } from '../../state/pasted-cluster.ts';
 import { say } from '../../strings/index.ts';
+import { CodeInput, Button } from '../../widgets/controls.tsx';
 import { ClusterFindingRow } from './finding-row.tsx';
 import { PlannedStoreSizeBars } from './plan-bars.tsx';
 import { LocalizedSentences, useImportStrings } from './sentences.tsx';
@@ -89,9 +90,7 @@ export function ClusterChangePlanSection(props: Props) {
             .filter((count) => count !== imported.settings.maxReplicas)
             .map((count) => [`replicas ${count}`, String(count)]),
         )}
-        <button type="button" className="btn" onClick={() => setPlanText('restart')}>
-          {words.restart}
-        </button>
+        <Button onClick={() => setPlanText('restart')}>{words.restart}</Button>
       </div>
       <form
         className="mt-2 flex gap-2"
@@ -100,22 +99,18 @@ export function ClusterChangePlanSection(props: Props) {
           setPlanText(text);
         }}
       >
-        <input
+        <CodeInput
           className="field num min-w-0 flex-1"
           aria-label={words.steps}
           placeholder="remove 1 4; add 2 zone=east; replicas 5; limit 60"
           value={text}
-          spellCheck={false}
-          autoComplete="off"
-          onChange={({ target }) => setText(target.value)}
+          onChange={setText}
         />
-        <button type="submit" className="btn">
-          {words.submit}
-        </button>
+        <Button type="submit">{words.submit}</Button>
         {planText !== '' && (
-          <button type="button" className="btn btn-ghost" onClick={() => setPlanText('')}>
+          <Button look="ghost" onClick={() => setPlanText('')}>
             {words.clear}
-          </button>
+          </Button>
         )}
       </form>
       {plan?.ok === false && (
@@ -168,10 +163,10 @@ function Answer({
           />
         </p>
         {scenario !== null && (
-          <button type="button" className="btn btn-ink" onClick={() => watch(scenario)}>
+          <Button look="ink" onClick={() => watch(scenario)}>
             <Play size={12} aria-hidden="true" />
             {say.paste.whatIf}
-          </button>
+          </Button>
         )}
       </div>
     </>

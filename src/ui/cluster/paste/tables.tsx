@@ -7,6 +7,7 @@ import type { Region, Store } from '../../../dump/read/parsed-text.ts';
 import { formatBytes, formatInteger, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
+import { Button } from '../../widgets/controls.tsx';
 import { HorizontalScroll } from '../../widgets/horizontal-scroll.tsx';
 
 const ROWS_STEP = 50;
@@ -42,9 +43,9 @@ export function ExpandableTable<T>({ rows, columns }: { rows: readonly T[]; colu
         </tbody>
       </table>
       {rows.length > shown && (
-        <button type="button" className="btn m-2" onClick={() => setShown(2 * shown)}>
+        <Button className="m-2" onClick={() => setShown(2 * shown)}>
           {say.paste.showMore(formatInteger(rows.length - shown))}
-        </button>
+        </Button>
       )}
     </HorizontalScroll>
   );

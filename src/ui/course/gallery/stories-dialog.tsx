@@ -12,6 +12,7 @@ import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/canvas-layer.tsx';
+import { Button } from '../../widgets/controls.tsx';
 import { GalleryOverview } from './overview.tsx';
 import { searchLessons } from './search-lessons.ts';
 import { StoryList } from './story-list.tsx';
@@ -73,15 +74,9 @@ export function StoriesDialog() {
         />
       </label>
       <fieldset className="gallery-own" aria-label={say.builder.makeYourOwn}>
-        <button type="button" className="btn" onClick={() => openBuilder(page.store, 'new')}>
-          {say.header.builder}
-        </button>
-        <button type="button" className="btn" onClick={() => openBuilder(page.store, 'open-run')}>
-          {say.header.editScenario}
-        </button>
-        <button type="button" className="btn" onClick={() => openLayoutComparison(page.store)}>
-          {say.header.layouts}
-        </button>
+        <Button onClick={() => openBuilder(page.store, 'new')}>{say.header.builder}</Button>
+        <Button onClick={() => openBuilder(page.store, 'open-run')}>{say.header.editScenario}</Button>
+        <Button onClick={() => openLayoutComparison(page.store)}>{say.header.layouts}</Button>
       </fieldset>
     </>
   );
@@ -97,9 +92,9 @@ export function StoriesDialog() {
             </div>
             <div className="flex flex-wrap gap-1.5">
               {lessons.map((lesson) => (
-                <button key={lesson.name} type="button" className="btn" onClick={() => openLesson(lesson)}>
+                <Button key={lesson.name} onClick={() => openLesson(lesson)}>
                   {lesson.name}
-                </button>
+                </Button>
               ))}
             </div>
           </section>

@@ -1,7 +1,8 @@
-import { useEffect, useState } from 'react';
+import { useMemo } from 'react';
 import { useSignalRuleScreenReady } from '../../breaking/use-break-result.ts';
-import { usePage, useUi } from '../../state/context.ts';
+import { useUi } from '../../state/context.ts';
 import { lessonStopForDrawing, timedLessonStopsOf, type Lesson } from '../../state/lesson.ts';
+import { useSpareEngine } from '../../state/use-spare-engine.ts';
 import type { RaftBasicsSceneInput } from './scene.ts';
 import { runToEndWithoutRule } from './without-rule.ts';
 
@@ -22,22 +23,13 @@ export function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
  * earlier parts.
  */
 function useBrokenEnd(lesson: Lesson): RaftBasicsSceneInput | null {
-  const page = usePage();
   const { run } = lesson;
   const { without: rule, at = 0 } =
     timedLessonStopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
-  const [end, setEnd] = useState<{ rule: string; moment: RaftBasicsSceneInput } | null>(null);
-  const moment = end !== null && end.rule === rule ? end.moment : null;
+  const wanted = useMemo(() => (rule === undefined ? null : { run, rule, at }), [run, rule, at]);
+  const moment = useSpareEngine(wanted, (engine, end) =>
+    runToEndWithoutRule(engine, end.run, end.rule, end.at),
+  );
   useSignalRuleScreenReady(rule ?? '', moment !== null);
-  useEffect(() => {
-    if (rule === undefined) return undefined;
-    const abortController = new AbortController();
-    const engine = page.startSpareEngine(abortController.signal);
-    void runToEndWithoutRule(engine, run, rule, at)
-      .then((found) => setEnd({ rule, moment: found }))
-      .catch((error: unknown) => abortController.signal.aborted || page.crashed(error))
-      .finally(() => engine.close());
-    return () => abortController.abort();
-  }, [page, run, rule, at]);
   return moment;
 }
