@@ -99,7 +99,7 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
       return [lines.allStores, names.rollingRestart];
     case 'updateChangefeed':
       return offer.detail === undefined ? null : [lines.workers, detail];
-    // A change of the workers begins with a pause, and has the count as its detail.
+    // The offer to change a sink's worker count begins by pausing the changefeed. Only that offer has a `detail`, the new count.
     case 'pauseChangefeed':
       return offer.detail === undefined ? ['', names[action.do]] : [lines.workers, detail];
     case 'resumeChangefeed':

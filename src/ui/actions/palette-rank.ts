@@ -9,7 +9,7 @@ const wordsOf = (text: string): string[] =>
 /** A number or a single letter names a target, such as store 1 or capture A. */
 const isTarget = (word: string): boolean => /^(\d+|[a-z])$/.test(word);
 
-/** A number or a letter in a text, with the noun that it belongs to and the preposition before that noun. */
+/** The id of an entity in a text: in "to store 2", the name is "2", the noun "store" and the preposition "to". */
 interface Target {
   readonly name: string;
   readonly noun: string | undefined;
@@ -18,7 +18,7 @@ interface Target {
 
 const prepositionOf = (word = '') => ['from', 'to', 'into'].find((each) => each === word);
 
-/** Returns the targets that a row's label or hint names. A remark in brackets, such as "(3 processes)", names none. */
+/** Returns the entities, such as "store 2", in a palette row's label or hint. A remark in brackets, such as "(3 processes)", is skipped. */
 function targetsOfRow(text: string): Target[] {
   const words = wordsOf(text.replaceAll(/[(（][^)）]*[)）]/g, ''));
   return words.flatMap((name, i) =>
@@ -28,7 +28,10 @@ function targetsOfRow(text: string): Target[] {
 
 const isNumber = ({ name }: Pick<Target, 'name'>): boolean => /^\d/.test(name);
 
-/** Returns the typed targets. Each belongs to the noun before it, or else to a noun after it that has no target of its own. */
+/**
+ * Finds the ids of entities in the search words. An id belongs to the noun before it ("store 2"), or else to a noun after it that has no
+ * id.
+ */
 function typedTargets(words: readonly string[], nouns: readonly string[]): Target[] {
   const asNoun = (word?: string) =>
     word !== undefined && !isTarget(word) && nouns.some((noun) => noun.startsWith(word)) ? word : undefined;
@@ -40,8 +43,8 @@ function typedTargets(words: readonly string[], nouns: readonly string[]): Targe
 }
 
 /**
- * Scores a row's targets: 1 if each typed one is the row's next of that noun, 0.5 if it is a later one, and 0 if the row lacks it. Targets
- * without a noun stand for the row's remaining ones, from the first on.
+ * Scores how well the entities in the search text match those in a palette row: 1 if each is the row's next entity with that noun, 0.5 if
+ * it is a later one, and 0 if the row lacks it. Ids typed without a noun are matched with the row's remaining entities, in order.
  */
 function targetScore(ofRow: readonly Target[], typed: readonly Target[]): number {
   const left = new Set(ofRow);
@@ -116,7 +119,7 @@ export function rankPaletteRows(
   ];
   if (sought.trim() === '')
     return [...commands.filter(({ isRedundant }) => isRedundant !== true), ...library];
-  // Rows of one kind differ only in their numbers, so a large cluster has few distinct texts.
+  // Replace the numbers before looking for nouns: a large cluster has thousands of rows that differ only in their numbers.
   const nouns = nounsOf([
     ...new Set(commands.map((row) => searchTextOfPaletteRow(row).replaceAll(/\d+/g, '1'))),
   ]);
@@ -139,8 +142,8 @@ function searchSettingRows(rows: readonly CommandPaletteRow[], sought: string): 
 }
 
 /**
- * True if Enter may take the best row unasked. A story replaces the run, and the library's search finds one for almost any words, so the
- * text must be its title or id. A setting must be found by its name or path, not by its description.
+ * True if the best matching palette row may be preselected, so that Enter runs it. Opening a story replaces the run, and almost any words
+ * find one, so the search text must be its title or id. A setting must match by its name or path, not by its description.
  */
 export function isMeant({ group, words, hint, setting }: CommandPaletteRow, sought: string): boolean {
   if (setting !== undefined)

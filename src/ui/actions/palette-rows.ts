@@ -28,7 +28,7 @@ export interface CommandPaletteRow {
   readonly isRedundant?: boolean;
   readonly group: keyof Strings['palette']['groups'];
   readonly offer?: OfferedMenuAction;
-  /** For the row of a setting: its field and the page's name for it, by which the search of settings finds it. */
+  /** Set on a setting's row, so that the row can be ranked by the search for settings. `name` is the setting's display name. */
   readonly setting?: { readonly field: VariableField; readonly name: string };
   readonly run: () => void;
 }

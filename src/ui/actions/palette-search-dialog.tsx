@@ -14,7 +14,7 @@ import { isMeant, rankPaletteRows } from './palette-rank.ts';
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
-/** The value of the row that holds the highlight, and does nothing, while only stories match. */
+/** The value of a palette row that does nothing. It comes first while only stories match, so that Enter opens none by accident. */
 const NO_COMMAND = 'no command';
 
 const takeFocus = (input: HTMLInputElement | null) => input?.focus();
@@ -154,7 +154,7 @@ function TypedRow({
   const run = async () => {
     if (!action.ok || onTyped === null || isAsking.current) return;
     isAsking.current = true;
-    // The action will follow the seeks that are under way, so it is judged after them.
+    // The action will be applied where the pending seeks end, so wait for them before asking whether the engine would refuse it.
     await page.controller.settled();
     const [refusal] = await fetchActionRefusals(page, [action.value]);
     isAsking.current = false;

@@ -9,7 +9,10 @@ import { formStrings } from './form/fields.ts';
 import { presentValueOf } from './form/present-value.ts';
 import type { CommandPaletteRow } from './palette-rows.ts';
 
-/** Returns a palette row for each setting. It opens the form that changes the setting in the running cluster, or else Trade-off. */
+/**
+ * Returns a palette row for each setting. A row opens the form that changes the setting during the run or, if the setting cannot change
+ * then, the trade-off chart over its values.
+ */
 export function paletteRowsForSettings(page: Page): CommandPaletteRow[] {
   const { store } = page;
   const { scenario, frame } = store.getState();

@@ -37,7 +37,8 @@ export function CommandPalette() {
     const { controller, store } = page;
     close();
     const applying = applyActionKeepingScript(controller, action);
-    // Like a click, it plays the run unless a tool is open. Shift leaves it paused, so that several actions can share a moment.
+    // A typed action resumes playback unless a tool is open. With Shift the run stays paused, so that several actions can have the same
+    // time.
     void (staysPaused || isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
   };
   return (

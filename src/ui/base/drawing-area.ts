@@ -13,7 +13,7 @@ export interface DrawingArea extends Size {
 export const LABEL_FONT_MAX_PX = 30;
 
 export function drawingAreaOf(size: Size, hasLabels: boolean): DrawingArea {
-  // Layouts divide by these.
+  // Layouts divide by the width and the height, so neither may be 0.
   const [w, h] = [Math.max(1, size.w), Math.max(1, size.h)];
   return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, LABEL_FONT_MAX_PX) : w / 30 };
 }

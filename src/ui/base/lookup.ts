@@ -91,7 +91,7 @@ export function missingOrLostLabel(recovery: RecoveryReport): 'missing' | 'lost'
   return hasRecoveryUnderWayOrDone(recovery) ? 'lost' : 'missing';
 }
 
-/** True if a disaster has cost a load of transactions nothing. The RPO can still be above 0, if none was committed in that time. */
+/** True if a disaster has lost or torn no transaction. The RPO can still be above 0, if nothing was committed in the time that was lost. */
 export function lacksNoTransaction({ recovery, transactions, outcome }: Frame): boolean {
   return (
     recovery !== null &&

@@ -3,7 +3,10 @@ import { authorshipAgainst } from '../../scenario/document/authorship.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { originalScenarioOf } from '../../scenario/library/original.ts';
 
-/** Returns the file that a run is saved as. It says whose the commands are, unless all are the script's and would also be taken for that. */
+/**
+ * Returns the name and JSON of a run's saved file. The file lists the user's commands (`clicks`), unless there are none and a reader would
+ * infer none.
+ */
 export function scenarioFileOf({
   document,
   clicks,

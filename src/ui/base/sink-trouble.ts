@@ -23,8 +23,8 @@ export function waitsForTargetFault(frame: Frame, changefeed: string | null): bo
 }
 
 /**
- * Returns a changefeed's backlog while its checkpoint is late, and changes wait. Those of a healthy changefeed are only on their way. The sink
- * is losing ground only if it is what holds them.
+ * Returns the changes that wait for a changefeed's sink, but only while its checkpoint is late, since some are always in flight. The trend
+ * is `losing` only if the sink is the cause of the lag.
  */
 export function lateBacklogOf(frame: Frame, changefeed: string | null): SinkBacklogRow | undefined {
   const backlog = frame.sinkBacklogs.find(

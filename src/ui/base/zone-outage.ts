@@ -4,8 +4,8 @@ import type { Statement } from '../../model/words/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
 /**
- * Names a zone in place of the processes in a cause, if it has several stores, and is cut off or has been left without power at `at`. Each
- * Region waits for another of its stores, which would give one fault many names.
+ * Rewrites a cause to name a zone instead of its processes, if the zone has several stores and is cut off or without power at `at`.
+ * Otherwise each Region would name a different store for the same fault.
  */
 export function asZoneOutage(
   says: Statement,

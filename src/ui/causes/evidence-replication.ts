@@ -82,7 +82,7 @@ function lackingWriteOf(claim: ClustersEqualClaim, records: readonly TraceRecord
     .at(-1);
 }
 
-/** A missing write may repeat its key's value, or delete the key again. Then only the versions show that it is missing. */
+/** Compares a key by its timestamps instead of its values, for a write that is missing downstream but left the value unchanged. */
 function rowOfVersions(
   { key, ts }: Pick<Write, 'key' | 'ts'>,
   copy: Write | undefined,
@@ -105,7 +105,7 @@ export function compareReplicatedKeys(
   now: SimTime,
 ): KeyComparisonRow[] {
   const lacking = lackingWriteOf(claim, records, now);
-  // When the check looks, the copy may be proposed, but not yet applied.
+  // Ignore the downstream copy of the missing write up to the time of the violation: it may have been proposed by then, but not applied.
   const isOnItsWay = ({ cluster, key, sourceTs }: Write) =>
     cluster === 'recovery' && key === lacking?.key && sourceTs >= lacking.ts && now <= lacking.at;
   const writes = writesOf(records, now).filter((write) => !isOnItsWay(write));

@@ -44,7 +44,7 @@ export function statusNotesInFrame(frame: Frame): StatusNote[] {
     const sentence = noteTextWithLocation({ ends, words: label }, (end) => endpointName(end, frame));
     return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words: label, sentence };
   });
-  // PD's waits for the stores of one zone share a note.
+  // Group PD's `max-store-down-time` countdowns by zone, so that a zone with several silent stores gets one note.
   const zoneOf = ({ what, of }: TimerRow) =>
     what === 'store-down' && frame.stores.find(({ process }) => process === of)?.az;
   const timers = Map.groupBy(timersOfProcesses(frame), (timer) => zoneOf(timer) || timer)

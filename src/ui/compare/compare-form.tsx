@@ -103,7 +103,7 @@ export function CompareForm({
   );
 }
 
-/** An input for `path=value`. Until it has an equals sign, its text is a search. */
+/** An input for a setting, as `path=value`. Until the text has an equals sign, it searches the settings. */
 function SettingInput({
   scenario,
   text,

@@ -33,7 +33,6 @@ const ClaimsTable = lazyWithPrefetch(async () => (await import('./claims/claims-
 
 type CourseScreen = Extract<Screen, { kind: 'path' | 'claims' }>;
 
-/** A button's label and action. */
 interface Way {
   readonly label: string;
   readonly open: () => void;
@@ -138,7 +137,7 @@ function Steps({ design, step, steps }: PathStepRef & { steps: readonly Way[] })
   );
 }
 
-/** Returns a path's lessons and, for a design, its claims. */
+/** Returns the navigation buttons of a series of lessons (a path): one for each lesson and, for a design, one for its table of claims. */
 function stepsOf(page: Page, design: LearningPathId): Way[] {
   const lessons = Object.values(say.paths.steps[design]).map((label, index) => ({
     label,
@@ -156,7 +155,10 @@ function wayToTradeOff(page: Page, design: PublishedDesignId): Way {
   };
 }
 
-/** Returns the way to the next path, or finally to the course's list. An embedded page has no list, and restarts at Basics. */
+/**
+ * Returns the button that opens the next series of lessons or, after the last, the course's list. An embed has no list, and restarts at
+ * Basics.
+ */
 function wayAfterPath(page: Page, design: LearningPathId, isEmbedded: boolean): Way {
   const stepRef: PathStepRef | null =
     lessonAfterPath(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);

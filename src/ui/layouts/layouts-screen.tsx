@@ -40,7 +40,7 @@ interface View {
   readonly open: (cell: View['opened']) => void;
 }
 
-/** The expanded cell outlives the screen, as the columns do, so that it is still open when the user comes back from one of its runs. */
+/** The table's expanded cell, kept outside the component so that it is still expanded when the user returns from watching one of its runs. */
 let lastOpened: (NonNullable<View['opened']> & { readonly column: LayoutColumn | undefined }) | null = null;
 
 /** Compares up to four cluster layouts side by side: without failures, and under every failure that each can have. */

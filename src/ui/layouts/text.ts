@@ -113,7 +113,10 @@ function lastingStopWords(cell: LayoutFailureResult): FailureCellText {
     : { tone: 'bad', head: headline, note: lossWords(cell), cost: '' };
 }
 
-/** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. Those of an imported cluster are a sample. */
+/**
+ * Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. An imported cluster simulates only a sample of its
+ * Regions.
+ */
 export function stoppedRegionsText({ stoppedRegions: stopped, regions, shown }: LayoutFailureResult): string {
   const { cell: words } = say.layouts;
   if (stopped.max === 0) return '';
@@ -166,7 +169,7 @@ export function explainFailureCell(
     .join(' ');
 }
 
-/** Returns a zone's name. A pasted cluster's zones have their real names as long as the page knows these, although its links do not. */
+/** Returns a zone's display name. For a pasted cluster that is the real name while the page still has the pasted text; links never carry it. */
 export function zoneNameInLayout(cluster: ScenarioDoc['cluster'], zone: string): string {
   const { zoneOfStore } = pastedClusterStore.getState();
   const pasted = cluster.stores.flatMap(({ az, realId }) =>

@@ -31,7 +31,7 @@ export function RuleComparison({ rule, story, isShown }: { rule: string; story: 
   );
 }
 
-/** A phone stacks the two pictures. In less height than this, their rows would overlap, so they are scaled down instead. */
+/** The least height for the runs with and without a rule, one above the other, as on a phone. In less height they are scaled down. */
 const STACKED_HEIGHT_PX = 456;
 
 function FittedToHeight({ children }: { children: ReactNode }) {

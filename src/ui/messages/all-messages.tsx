@@ -210,7 +210,6 @@ function Exports({ diagram, layout, figure }: DrawnProps & { figure: RefObject<H
   );
 }
 
-/** Says why the diagram has no arrow, if it has none. */
 function EmptyNote({ diagram, layout }: DrawnProps) {
   if (diagram === null)
     return (

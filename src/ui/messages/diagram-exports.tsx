@@ -12,7 +12,7 @@ import type { FlowDiagram } from './flow/columns.ts';
 import { flowToMermaid } from './flow/mermaid.ts';
 import { messageStrings } from './labels.ts';
 
-/** Mermaid draws no longer source, unless its host raises `maxTextSize`. */
+/** Mermaid's default `maxTextSize`: it refuses to draw a diagram whose source is longer. */
 const MERMAID_CHARS_MAX = 50_000;
 
 interface Props {

@@ -16,7 +16,6 @@ import { seekToAdjacentMessage } from './message-filter.ts';
 
 interface Props {
   readonly note: string | null;
-  /** The buttons that export the diagram. */
   readonly exports: ReactNode;
   readonly children?: ReactNode;
 }

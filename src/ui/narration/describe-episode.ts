@@ -197,7 +197,7 @@ function withTrouble(
     tells === WAIT_PROBLEM_TOPICS || problem?.topic === 'promise'
       ? null
       : describeCurrentWait(frame, command);
-  // A write that gives up no longer waits, so a sentence about the waits would leave it out.
+  // Mention failed writes separately: they no longer wait, so the sentence about waiting writes leaves them out.
   const { failed, stalled } = outcome.service;
   const failedText =
     stalled && failed > 0 && frame.recovery === null ? say.outcome.troubles.failed(failed) : '';

@@ -23,7 +23,7 @@ function nameOfCommandField(command: ScenarioCommand, field: string): string {
     return say.tradeOff.timeOf(
       command.do === 'fault' ? title : withDisplayNames(tell(actionStatement(command))),
     );
-  // The command's own sentence would state one value of the field that is varied, so its form's title names it.
+  // Name the command by the title of its form. Its usual label would contain one value of the field that is being varied.
   const [label = field] = [labels[field]].flat();
   return say.tradeOff.fieldOf(label, title);
 }

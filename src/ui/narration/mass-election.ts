@@ -4,10 +4,10 @@ import { say } from '../strings/index.ts';
 import { eventsSinceCommand, expectedProtocolStep } from './command-data.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 
-/** From this many lost leaders on, the elections are counted, since one of them says little about the others. */
+/** If at least this many Regions lose their leader, the narration counts the elections instead of following one of them. */
 export const MASS_ELECTION_MIN = 10;
 
-/** Returns the steps by which the Regions `lost` get leaders again: the first of them, and how many have one now. */
+/** Returns the narrated steps for many elections at once: the first new leader, and how many of the Regions in `lost` have a leader again. */
 export function massElectionSteps(data: CommandNarrationData, lost: readonly RegionId[]): ProtocolStep[] {
   const { steps } = say.story;
   const formerLeaders = new Map(data.experiment?.before?.leaders);
@@ -23,7 +23,8 @@ export function massElectionSteps(data: CommandNarrationData, lost: readonly Reg
     .toArray();
   const hasWon = new Set(firstWins.filter(({ at }) => at <= data.now).map(({ region }) => region));
   const regions = regionsById(data.frame.regions);
-  // A leader that is cut off still takes itself for one. A Region that was merged away needs none.
+  // A cut-off leader still reports itself as leader, so count only Regions that have won an election since. One that was merged away needs
+  // no leader.
   const again = lost.filter((id) => {
     const leader = regions.get(id)?.leader;
     return hasWon.has(id) || (leader !== 0 && leader !== formerLeaders.get(id));

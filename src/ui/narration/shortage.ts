@@ -12,7 +12,7 @@ interface Known {
   readonly regions: readonly { readonly bytes: number }[];
 }
 
-/** On fast timers, PD gives up on a store within seconds, which nobody has waited for. */
+/** A `max-store-down-time` of at least this counts as long. With the fast timers it is only seconds, and its end is not worth a hint. */
 const LONG_DOWN_TIME_US = 60 * US_PER_S;
 
 /** The settings that decide when lost replicas are replaced, and how fast. */
@@ -24,8 +24,8 @@ function isAboutRepair(action: Action): boolean {
 }
 
 /**
- * Says how long PD's repair took, if it ended after the commands from `from` on. After a lost disk, a change of the load, as for a skipped wait, or a command that is meant to speed a repair up, it says
- * until then how many Regions are short. Otherwise returns ''.
+ * Describes PD's replacement of lost replicas: how long it took, if it ended after `from`. While it lasts, says how many Regions lack
+ * replicas, but only if `last`, the newest action, lost a disk, changed the load or concerns the repair. Otherwise returns ''.
  */
 export function shortageText(last: Action, from: SimTime, { shortage, regions: all }: Known): string {
   if (shortage === null) return '';
@@ -50,7 +50,7 @@ export function waitsForRuleChecker(
   return (
     shortage?.until === null &&
     maxStoreDownUs >= LONG_DOWN_TIME_US &&
-    // PD's countdown is listed only once it counts a store as disconnected.
+    // Before PD counts a store as disconnected there is no `store-down` timer either, so its absence means "expired" only after that.
     at - shortage.since > storeDisconnectedUs &&
     timers.every(({ what }) => what !== 'store-down') &&
     schedulers?.some((name) => /^(rule|replica)-/.test(name)) === false

@@ -8,7 +8,7 @@ import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { commandLabel } from './command-labels.ts';
 
-/** More round trips than this, or commands of the user's or of the script, are not named one by one. */
+/** The most changed round trips, or changed commands, that the sentence names one by one. More are summarized. */
 const NAMED_MAX = 2;
 
 type Before = Pick<AuthoredDocument, 'document' | 'clicks'>;

@@ -210,7 +210,7 @@ export function disasterRecoveryText(frame: Frame): string | null {
     return isWhole ? words.lacksNothing : words.lost(rpoMs * 1_000, lostTxns + tornTxns);
   if (rtoMs === null) return words.recovering(words.ways[way]);
   const waitedMs = recovery.phases.reduce((sum, { name, ms }) => (name === 'wait' ? sum + ms : sum), 0);
-  // A wait of a twentieth of the total or less is not worth a clause.
+  // Mention the wait before the recovery began only if it is more than 5 % of the RTO.
   const waitedUs = waitedMs > rtoMs / 20 ? waitedMs * 1_000 : null;
   return [
     words.recovered(words.ways[way], rtoMs * 1_000, waitedUs),

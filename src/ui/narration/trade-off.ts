@@ -207,7 +207,7 @@ function noteOnPoints(plan: VaryPlan, all: readonly TradeOffPointWithResult[]): 
     const [first] = badPoints;
     if (first === undefined) continue;
     const values = [...new Set(badPoints.map(({ point }) => formatSettingValue(plan, point.value)))];
-    // A note that names only values would seem to reject the good points that another line has there.
+    // If only one curve has bad points, name it. Otherwise the note would seem to reject the other curves' points at the same values.
     const line = all.every(({ point, result }) => point.line === first.point.line || result?.status === 'ok')
       ? plotLineName(plan, first.point)
       : '';

@@ -138,7 +138,7 @@ function answersTo(txn: string, data: CommandNarrationData): TimedEvent<'client.
 }
 
 function answerTo(action: Statement, data: CommandNarrationData): TimedEvent<'client.answered'> | undefined {
-  // An earlier statement of the same kind may still be waiting, and be answered first.
+  // Match the answer by the statement's text, since an earlier statement of the same transaction may be answered first.
   return answersTo(action.txn, data).find(({ typed }) => typed === typedActionText(action));
 }
 

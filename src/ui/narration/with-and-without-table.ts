@@ -46,7 +46,7 @@ function writeRows(experiment: ExperimentState): WithAndWithoutActionRow[] {
     service === undefined ? Number(stallsAlone(a, b)) - Number(stallsAlone(b, a)) : service.b - service.a;
   const slowest = row(words.slowest, 'slowestWriteMs', hasWaits ? direction : 0);
   if (hasFailures) return [slowest, row(words.failed, 'failedWrites', direction)];
-  // A stuck client sends nothing more, so a run that stays down can have fewer writes that waited than one that is repaired.
+  // While writes still wait, do not compare their number: a blocked client sends no more, so the run that stays down could look better.
   if (b.waitingWrites > 0) return [slowest, row(words.withoutService, 'withoutServiceMs', direction)];
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOnMetric(experiment, 'latency');

@@ -186,7 +186,7 @@ function obstacleOf(
   const isAboutThisSpan =
     spanLink[1] === span.span ||
     (span.primary !== null && cause?.who.includes(processOfCapture(span.primary)) === true);
-  // A target that has stopped holds up every span, although the cause names only one.
+  // If the changefeed's target is the root cause, it holds up this write's span too, although the cause names only one span.
   const isAboutTarget = copiedAt === null && hasTargetAsRoot(cause, frame);
   return isAboutThisSpan || isAboutTarget ? cause : null;
 }

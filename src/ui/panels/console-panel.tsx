@@ -117,7 +117,7 @@ function Prompt() {
     const actionResult = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
     if (!actionResult.ok) {
       setProblem(tell(actionResult.error));
-      // A refused line comes back to be corrected, unless the next one has been begun.
+      // Put the refused command back into the input to be corrected, unless the user has begun to type another.
       setLine((next) => next || line);
     }
     controller.refresh();

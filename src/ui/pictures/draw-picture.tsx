@@ -17,7 +17,6 @@ import { ReplicationRouteDiagram } from './replication-route-diagram.tsx';
 import { SinkPicture } from './sink-picture.tsx';
 import { SpansPicture } from './spans-picture.tsx';
 
-/** Draws a picture of any kind in an area of a known size. */
 export function drawPicture(picture: PictureData, area: DrawingArea): ReactNode {
   switch (picture.is) {
     case 'accounts':

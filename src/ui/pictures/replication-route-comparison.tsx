@@ -91,7 +91,10 @@ export function ReplicationRouteComparison({
   return <div className="subject-pair">{isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}</div>;
 }
 
-/** A bill is measured over the last second in which writes were answered. Just after a gap in service, it is that of the former routes. */
+/**
+ * True if the traffic cost reflects the current routes. It is measured over the last second with answered writes, so just after an outage
+ * it is outdated.
+ */
 function isBillCurrent({ at, outcome }: Frame): boolean {
   return outcome.service.gaps.every(({ untilMs }) => untilMs !== null && untilMs * US_PER_MS < at - US_PER_S);
 }

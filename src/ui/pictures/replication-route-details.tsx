@@ -183,7 +183,7 @@ function Envelope({ x, y, em }: Point & { em: number }) {
   );
 }
 
-/** Returns what the picture's Region is relaying. The frame has that only for the first Region. */
+/** Returns the frame's data on follower replication if it is about the pictured Region. The engine reports it only for the first Region. */
 function relayRowOf({ regions, replication }: Frame, { region }: Props['picture']) {
   return region === regions[0]?.id ? replication?.relaying : undefined;
 }

@@ -4,7 +4,7 @@ import type { UiState } from '../state/store.ts';
 import { pictureDataAt, type PictureData } from '../subjects/picture.ts';
 import type { StoryDiagramSubject } from '../subjects/subject.ts';
 
-/** Returns the picture of the open run. Its Region is the one on which the buttons act, and of which the sentence speaks. */
+/** Returns the data of the story's own picture. It shows the same Region that the action buttons act on and the narration describes. */
 export function shownPictureOf(
   { subjectRecords, selection, lastRegion }: Pick<UiState, 'subjectRecords' | 'selection' | 'lastRegion'>,
   subject: StoryDiagramSubject,

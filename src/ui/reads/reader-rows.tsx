@@ -56,7 +56,7 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
   const { store } = usePage();
   const ref = refTo.process(reader.process);
   const [name, state] = [readPolicyName(reader, false), stateWords(reader)];
-  // The padding, the dot, the chevron and the gaps of `reads.css`.
+  // Subtract the widths of the pill's padding, dot, chevron and gaps, as set in `reads.css`.
   const textRoomPx = pill.w - 16 - 50 * layout.unit;
   const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
   // The state text has a minimum width, so that the name does not change whenever the number does.

@@ -185,7 +185,10 @@ export function captionTargetOf(selection: EntityRef | null): EntityRef | undefi
   return selection.replace(/^capture:/, 'process:');
 }
 
-/** Returns the time from which a document's captions give way to narration, because they were not written for its run. */
+/**
+ * Returns the time from which a document's captions are replaced by generated narration, because the run differs from the one they were
+ * written for.
+ */
 export function captionsEndOf({ document, clicks, captioned }: AuthoredDocument): SimTime {
   return traceNarrationStart(originalScenarioOf(document, clicks, captioned), document, document.commands);
 }
@@ -209,7 +212,7 @@ export function fittingCaptionsOf(
   });
 }
 
-/** Returns the captions that an author starts from. One whose event has not been computed yet may still fit. */
+/** Returns the captions that the editor lists: those that still apply to the run, including any whose event has not been computed yet. */
 export function editableCaptionsOf({
   history,
   marks,
@@ -231,7 +234,7 @@ export function hiddenCaptionsOf({
 }: Pick<UiState, 'history' | 'marks' | 'newest'>): readonly CaptionSpec[] {
   if (history === null) return [];
   const { document } = history.present;
-  // These runs are narrated from their start, so no change hides a caption.
+  // A run that has generated narration from its start, such as an imported cluster's, shows no written captions that a change could hide.
   if (narrationOptionsOf(document).isNarratedFromTrace === true || isImportedScenario(document)) return [];
   return captionsFrom(document.beats, captionsEndOf(history.present), { marks, newest });
 }

@@ -118,7 +118,10 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
   );
 }
 
-/** Names a kind of event. A document can bind a caption to any kind, and those that the page does not offer are only spelled out. */
+/**
+ * Returns the display name of a kind of trace event. A kind that the editor does not offer has none, and is shown with spaces for its dots
+ * and hyphens.
+ */
 function eventName(kind: string): string {
   const names: Readonly<Record<string, string>> = say.author.events;
   return names[kind] ?? kind.replaceAll(/[.-]/g, ' ');

@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { authoredCaptionTimes } from '../narration/reading.ts';
 
-/** The worker's time budget for one call. Nobody watches a spare engine, so it can be long. */
+/** The worker's time budget for one call. It can be long, since this engine draws no frames. */
 export const CHUNK_MS = 200;
 
 export async function loadOrThrow(engine: SpareEngine, scenario: ScenarioDoc): Promise<void> {

@@ -15,8 +15,8 @@ import {
 type Author = Pick<Page, 'controller'>;
 
 /**
- * Applies an edit to the run's title, summary and captions. No command changes its author. Edited captions are written for all clicks up to
- * the last caption; later clicks are still narrated.
+ * Applies an edit to the run's title, summary and captions. The edited captions count as written for the user's commands up to the last
+ * caption, so only later commands get generated narration.
  */
 export async function editStoryText(
   { controller }: Author,
@@ -34,7 +34,7 @@ export async function editStoryText(
     if (!next.ok) return next;
     const lastAt = Math.max(...beats.map((beat) => captionTimeOf(beat, state.marks) ?? Infinity));
     const captioned = clicks.filter((index) => (document.commands[index]?.at ?? 0) <= lastAt);
-    // A story's hidden captions are not listed, so the edit does not name them, and the page says that they go.
+    // A library story's hidden captions are not in the editor, and this edit drops them. Count them, so that the page can tell the user.
     const unlisted = hiddenCaptionsOf(state).filter((beat) => !listedCaptions.includes(beat));
     const named = [...document.beats, ...beats].filter((beat) => !unlisted.includes(beat));
     const names = ['title', 'shows', ...named.map(({ id }) => `beats.${id}`)];
@@ -43,7 +43,7 @@ export async function editStoryText(
   return editResult.ok ? editResult : fail(tell(editResult.error));
 }
 
-/** Makes the hidden captions the author's own, as if they had been written for the run as it is now. */
+/** Shows the captions that a change to the run has hidden, by marking them as written for the run's present commands. */
 export function showHiddenCaptions({ controller }: Author): Promise<unknown> {
   return controller.edit(({ document, clicks }, state) => {
     const hiddenIds = new Set(hiddenCaptionsOf(state).map(({ id }) => id));

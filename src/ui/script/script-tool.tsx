@@ -17,7 +17,7 @@ import { SuggestedActionButton } from './suggested-action-button.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 import { Button } from '../widgets/controls.tsx';
 
-/** The dock's Script tool: the run's commands and its captions. */
+/** The dock's Script tool, which lists and edits the run's commands and captions. */
 export function ScriptTool() {
   const { isPhone } = useDisplayMode();
   const scenario = useUi((state) => state.scenario);

@@ -48,7 +48,7 @@ export function Card({
     described: shown === null ? undefined : describeEntity(shown, refName)?.name,
   }));
   const select = () => {
-    // Where there is room, the cards stay, and the selection is shown beside them.
+    // Except on a phone, keep the server cards open, so that the inspector appears beside them and not in their place.
     if (window.innerWidth > PHONE_BREAKPOINT_PX) showTool(controller, 'servers');
     controller.select(chosen ? null : refName);
   };

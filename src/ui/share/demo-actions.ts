@@ -21,11 +21,11 @@ export interface DemoAction {
   readonly verb: DriverActionCall | null;
 }
 
-/** What the engine made of a user's command when it was given again, as the demo will give it. */
+/** The result of replaying one of the user's commands on a spare engine, as the exported Playwright demo will apply it. */
 export interface RehearsedClick {
   /** The test write that the command's button sends with it. */
   readonly testWrite: ScenarioCommand | undefined;
-  /** The click on a design's button that gives the command. */
+  /** Set if the demo can issue the command by clicking one of a design's own action buttons. */
   readonly designClick: DesignClick | null;
 }
 

@@ -24,7 +24,7 @@ export async function planDemo(engine: SpareEngine, run: ShownRun, theme: Theme)
   const { document: scenario, at: playhead } = run;
   const { commands, beats } = scenario;
   await loadOrThrow(engine, scenario);
-  // Any other captions stay in the scenario, and the page shows them by itself.
+  // The demo script shows the captions itself only if the user wrote some. A library story's captions stay in the scenario.
   const hasOwnCaptions = beats.some(isAddedCaption) || run.captioned.length > 0;
   const captionTimes = hasOwnCaptions ? await captionTimesOf(engine, scenario) : [];
   const laterClickTimes = uncaptionedClickTimes(run);
@@ -48,8 +48,8 @@ export async function planDemo(engine: SpareEngine, run: ShownRun, theme: Theme)
 }
 
 /**
- * Gives each of the user's commands again, in the run that the demo will have by then. An edit of an earlier command may have made it
- * impossible, or changed what its button sends.
+ * Replays the user's commands one by one, as the Playwright demo will, and returns those that the engine accepts. An edit of an earlier
+ * command may have made one impossible, or changed the test write that its button sends.
  */
 async function rehearseClicks(engine: SpareEngine, { document, clicks }: ShownRun) {
   const { commands } = document;
@@ -84,8 +84,8 @@ function captionOf({ caption, points }: CaptionSpec): string {
 }
 
 /**
- * Returns when a demo ends: at the playhead if that is after the last click, else once that click has had its effect. An unplayed run ends
- * after at most `UNWATCHED_S` of video.
+ * Returns the simulated time at which a demo ends: the playhead if that is after the last click, or else once that click has had its
+ * effect. A run that has not been played yet is cut to `UNWATCHED_S` of video.
  */
 function endOf(scenario: ScenarioDoc, lastClick: ScenarioCommand | undefined, playhead: SimTime): SimTime {
   if (playhead > (lastClick?.at ?? 0)) return playhead;

@@ -67,7 +67,7 @@ export function writeDemoScript(plan: DemoPlan): string {
     ...travel(steps[i - 1]?.at ?? 0, at, scenario.rate),
     call,
   ]);
-  // The user has not chosen the video's name, so it must not be that of another run's video.
+  // Name the video by a checksum of the script, so that it does not overwrite the video of another run.
   const video = `demo-${checksum(JSON.stringify([openingCode, calls, options]))}.mp4`;
   return [
     ...openingCode.imports,

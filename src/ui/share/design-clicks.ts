@@ -23,7 +23,7 @@ export interface DesignClick {
 export function designClickFor(scenario: ScenarioDoc, index: number, frame: Frame): DesignClick | null {
   const { commands } = scenario;
   const [command, design] = [commands[index], publishedDesignOf(scenario)];
-  // RawKV CDC has the four main buttons, and a client's request is typed.
+  // RawKV CDC has no action buttons of its own, and no design has a button for a put or a transaction's statement.
   if (command === undefined || design === null || design === 'rawkv-cdc') return null;
   if ('txn' in command || command.do === 'put') return null;
   // The button would let a moment pass between a disaster and its recovery.

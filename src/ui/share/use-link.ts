@@ -31,7 +31,7 @@ export function useLink(isLesson: boolean, shown: Shown | null): SharedLink {
 
 async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
   await page.controller.recorded;
-  // While another run opens there is no document, which `link` reports.
+  // While another run is opening there is no document to make a lesson from. `page.link` then returns the error.
   const hasRun = page.store.getState().history !== null;
   return isLesson && hasRun ? page.linkTo(await addressAsLesson(page)) : page.link();
 }

@@ -25,8 +25,8 @@ const LIMITED_RANGE = {
 } as const;
 
 /**
- * Returns the times of the frames after the one at `from`, the last of which is `to`. They follow the slow motion in `pace`, the page's
- * speed ranges, but neither its waits nor its fast-forwards. Counting stops once there are too many for a video.
+ * Returns the simulated times of a video's frames after the first; the last is `to`. Slow motion in `pace` is kept, but its pauses and
+ * fast-forwards are not. Stops once there are more frames than a video may have.
  */
 export function laterFrameTimes({ from, to, rate }: VideoPlan, pace: readonly SpeedRange[]): SimTime[] {
   const slowRanges = pace.filter((range) => range.rate > 0 && range.rate <= rate);
@@ -76,7 +76,8 @@ export async function renderVideo(
     });
     await source.add(sample);
     sample.close();
-    // The page knows a slow motion only once it gets there. One for which the video has no room is left out.
+    // A range of slow motion is known only once the playhead reaches it, so plan the remaining frames again. Skip it if the video would get
+    // too long.
     const rest: VideoPlan = { ...plan, from: at };
     const pacedTimes = laterFrameTimes(rest, pace);
     const times: SimTime[] =

@@ -55,7 +55,7 @@ export function CrashAlert() {
   const crash = useUi(crashOf);
   const keyframeAt = useUi((state) => (crash?.kind === 'bug' ? state.keyframeAt : 0));
   const [link, setLink] = useState('');
-  // If the run's link had not been read, or its encoder cannot be fetched, the address names the run.
+  // Fall back to the address bar if no link can be made: the crash came before the run was read, or the link's encoder cannot be fetched.
   useEffect(() => {
     if (crash?.kind !== 'bug') return;
     void page.link().then(

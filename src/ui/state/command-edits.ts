@@ -78,7 +78,7 @@ async function replaceCommand(
     const sortedCommands = sortCommands([...editedCommands, ...movedTestWrites]);
     const author = authorsOf(present)[commandIndex];
     const next = author === 'script' ? sortedCommands : continuedBy(replacements[0], sortedCommands);
-    // An author who edits a command that their captions were written for keeps those captions.
+    // If the user's own captions were written for the former command, mark the edited one as captioned too, so that they stay visible.
     const added = author !== 'click' && hasOwnCaptions(document) ? 'captioned' : 'click';
     return ok({
       document: { ...document, commands: next },

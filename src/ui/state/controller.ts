@@ -330,8 +330,9 @@ export class Controller {
   /* ---- changing the document -------------------------------------------------------------------------- */
 
   /**
-   * Carries out an action at the playhead. Only the engine knows which commands result, so here it goes first and the document follows. A
-   * refused action shows a toast and changes nothing. Without `click`, as for a script's action, the run is not continued.
+   * Carries out an action at the playhead. The engine applies it first, since only it knows the resulting commands, and the document is
+   * then updated. A refused action shows a toast and changes nothing. By default, as for a script's action, a run that has ended is not
+   * continued.
    */
   async act(
     action: Action,
@@ -345,7 +346,7 @@ export class Controller {
       const actionResult = await this.engine.act(action, { ...click, keeps, clicks: history.present.clicks });
       if (this.store.getState().history !== history) return fail(say.errors.notReady);
       if (!actionResult.ok) return this.refuse(actionResult.error);
-      // A lesson's switch is meant to replace the later commands.
+      // Pressing a switch in a lesson's exercise drops the later commands on purpose, so the page need not report that.
       const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
       const document = { ...history.present.document, commands: actionResult.value.commands };
       const edit = { document, names: isRewriteIntended ? ['commands'] : [], gesture };
@@ -409,7 +410,7 @@ export class Controller {
       const now = this.run.moment;
       const showResult = await this.show(request, history.present, moment?.(now) ?? now);
       if (showResult.ok) return ok(true);
-      // After a crash the edit stays, so that the new worker gets it.
+      // If the engine crashed, keep the edit in the history, so that the restarted worker builds the edited run.
       if (crashOf(this.store.getState()) !== null) return showResult;
       if (this.store.getState().history === history) {
         this.record(history, { history: before, names: [WHOLE_DOCUMENT] });

@@ -7,7 +7,7 @@ import type { UiState, UiStore } from './store.ts';
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
 const DEFAULT_HEIGHT_PX = 268;
-/** What if? needs room for a sentence and a table. */
+/** The dock's default height for the What if? tool, which shows a sentence and a table. */
 const WHAT_IF_HEIGHT_PX = 380;
 /** A window lower than this cannot show the whole stage above a tool of any use, so the tool gets half of it. */
 const LOW_WINDOW_PX = 740;

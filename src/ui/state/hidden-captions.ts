@@ -7,8 +7,8 @@ import type { UiState } from './store.ts';
 type KnownEvents = Pick<UiState, 'marks' | 'newest'>;
 
 /**
- * Returns how many of an author's captions a change hides. From a click that they were not written for, the page narrates the run instead.
- * A library story's captions give way to any click, as its reader expects, and are not counted.
+ * Returns how many of the user's own captions an edit hides, by adding a command before them that they were not written for. A library
+ * story's captions are not counted, since any click is expected to replace them.
  */
 export function newlyHiddenCaptionCount(
   before: AuthoredDocument,
@@ -36,8 +36,8 @@ export function captionCountBetween(
 }
 
 /**
- * Returns the captions that give way to a narration that begins at `at`. One whose event has not happened yet comes no earlier than the
- * one listed before it.
+ * Returns the captions that are hidden if generated narration begins at `at`. A caption whose event has not happened yet is taken to come
+ * no earlier than the one listed before it.
  */
 export function captionsFrom(
   beats: readonly CaptionSpec[],

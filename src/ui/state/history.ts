@@ -24,20 +24,20 @@ export interface Version extends AuthoredDocument {
   readonly leftAt?: SimTime;
   /** The token of the gesture that made this version, compared by identity. */
   readonly gesture?: object | undefined;
-  /** Set if the step away from this version has dropped tries: the ones to have again on return. */
+  /** Set if leaving this version removed tries (remedies compared in What if?): the tries that Undo or Redo restores with it. */
   readonly triesOnReturn?: KeptTries | null | undefined;
 }
 
 /** The one home of the user's work. Undo and redo only move through it, and are never recorded. */
 export interface History {
-  /** Tells this work from other runs of the same story. */
+  /** Identifies this history, so that unsaved text is not shared with another run of the same story. */
   readonly id: string;
-  /** True if there were changes before the oldest of `past`. */
+  /** True if the oldest versions have been dropped from `past`. */
   readonly isCut: boolean;
   readonly past: readonly Version[];
   readonly present: Version;
   readonly future: readonly Version[];
-  /** They are beside the versions, so Undo does not forget them. */
+  /** The remedies that are compared in What if?. They belong to no version, so that undoing an action does not remove them. */
   readonly tries?: KeptTries | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface Edit {
   readonly document: ScenarioDoc;
   /** The paths (see `DocumentDifference`) that the user asked to change. The page reports any other difference. */
   readonly names: readonly string[];
-  /** Whose the document's commands are. By default each keeps its author, and new ones are the user's. */
+  /** Which commands are the user's and which the script's. By default each keeps its author, and new ones are the user's. */
   readonly authorship?: Authorship;
   /** How many of a story's captions the edit hides, which the page reports too. */
   readonly hiddenCaptions?: number;
@@ -54,13 +54,16 @@ export interface Edit {
   readonly gesture?: object | undefined;
   /** The tries after the edit; null for none. By default they stay. */
   readonly tries?: KeptTries | null;
-  /** True if tries are lost by that. Then the edit is a step that Undo takes back, with them. */
+  /** True if the edit removes tries. It is then recorded as a step, so that Undo restores them. */
   readonly dropsTries?: boolean;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
 }
 
-/** Returns the history of a document that has just been opened. Each click that its captions do not need is a step that can be undone. */
+/**
+ * Returns the history of a document that has just been opened. Each of the user's clicks can be undone, unless captions were written for
+ * it.
+ */
 export function historyOf(opened: AuthoredDocument): History {
   const { document } = opened;
   const { commands } = document;
@@ -116,7 +119,10 @@ export function withEdit(former: History, edit: Edit, now: SimTime): History {
   };
 }
 
-/** The worker returns copies of all commands. Unchanged ones are swapped back, so that the steps of a history hold and store them once. */
+/**
+ * Replaces the worker's copies of unchanged commands with the former objects, so that the versions of a history share them in memory and in
+ * storage.
+ */
 function sharingCommands(document: ScenarioDoc, former: Commands): ScenarioDoc {
   if (document.commands === former) return document;
   const indexes = formerIndexes(former, document.commands);

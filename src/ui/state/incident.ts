@@ -11,13 +11,16 @@ import type { Controller } from './controller.ts';
 import type { Commands } from './history.ts';
 import { editTries, ownCommandsOf, switchingTo } from './tries.ts';
 
-/** What a command is to the tries: a part of the incident, routine work that the reference has too, or the start of every remedy. */
+/**
+ * A command's role when remedies (tries) are compared. `incident`: part of the failure. `routine`: also in the healthy reference run.
+ * `remedy`: the first command of every try.
+ */
 export type CommandRole = 'incident' | 'routine' | 'remedy';
 
 export interface CommandWithRole {
   readonly command: ScenarioCommand;
   readonly role: CommandRole;
-  /** The roles that the visitor can give it, with its own. */
+  /** The roles that the user can choose for this command, including its present one. */
   readonly choices: readonly CommandRole[];
 }
 
@@ -43,7 +46,7 @@ export function commandRolesOf({ request, incident, all }: OpenTries): CommandWi
   return roles.toSorted((a, b) => a.command.at - b.command.at);
 }
 
-/** Gives a command another role. To or from `remedy`, that moves the fork across it. */
+/** Changes a command's role. A change to or from `remedy` moves the time at which the tries diverge (the fork) to the command's other side. */
 export function setCommandRole(
   controller: Controller,
   { command, role }: CommandWithRole,
@@ -76,7 +79,7 @@ export function setCommandRole(
   });
 }
 
-/** Returns the edit after which every try has `common` and then its own commands. The fork is the earliest of those. */
+/** Returns the edit after which the tries share the commands `common`, and diverge at the earliest command of any try in `kept`. */
 function forkedAnew({ tries, incident }: OpenTries, common: Commands, kept: readonly Try[]) {
   const authored = {
     document: { ...incident.document, commands: common },

@@ -4,8 +4,8 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 
 /**
- * Returns the scenario that a document's captions were written for. It is derived only from what a link carries, so sender and reader get
- * the same. The opening story is returned directly, so that it plays before the library is fetched.
+ * Returns the scenario that a document's captions were written for. It depends only on what a link carries, so the link's sender and
+ * recipient see the same captions. The first screen's story is returned directly, so that it plays before the library is fetched.
  */
 export async function fetchOriginalScenario(
   scenario: ScenarioDoc,

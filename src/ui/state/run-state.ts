@@ -80,7 +80,7 @@ export interface RunState extends DisplayChoices {
   readonly tryNext: string;
   /** A seek that is still being computed, and how far it has got. Meanwhile the page keeps showing the old frame. */
   readonly pendingSeek: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
-  /** While a film is recorded, the moment that the playhead returns to. Links and exports name that one. */
+  /** While a video is being recorded, the time to which the playhead will return. Links and exports use it instead of `cursor`. */
   readonly filmedFrom: SimTime | null;
   /** True while the playhead is being dragged, or moved in several seeks. Playback waits until that is over. */
   readonly isScrubbing: boolean;

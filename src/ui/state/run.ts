@@ -47,7 +47,7 @@ export class Run {
   readonly playback: Playback;
   /** The spare engine with the next run's precomputed baseline. The next run takes the engine over, and closes it. */
   nextSpare: SpareEngine | null = null;
-  /** The frame that a long seek has last passed. Its time is `pendingSeek.at`. */
+  /** The newest frame that a long seek has computed on its way, at `pendingSeek.at`. It is not shown yet. */
   passing: Frame | null = null;
   private readonly lifetime = new AbortController();
   private readonly questions: PaneQueries;

@@ -8,8 +8,8 @@ import { isInDetailMode } from './tools.ts';
 const BUDGET_MS = 100;
 
 /**
- * Seeks to the measured effect of one click, and keeps its sentence even if later clicks come before that. For any other command, and with the tool
- * panel open, seeks to the command's time.
+ * Seeks to the time at which the effect of one of the user's clicks was measured, and narrates that click even if later ones came in
+ * between. For a scripted command, or with the dock open, seeks to the command itself.
  */
 export async function seekToEffectOfCommand(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();

@@ -63,7 +63,10 @@ export interface Crash {
 /** The page's whole state: that of the open run, and what outlasts a run. */
 export interface UiState extends RunState {
   readonly navigation: Navigation;
-  /** The user's work; null while another run's document is being read. The run's fields follow its present version, and may be behind it. */
+  /**
+   * The user's document with its undo history; null while another run's document is being read. `scenario` and `commands` lag behind it
+   * until the engine has the edit.
+   */
   readonly history: History | null;
   /** True if playback is wanted. The flag stays set through any seek or rebuild. */
   readonly playing: boolean;
@@ -84,7 +87,7 @@ export interface UiState extends RunState {
   readonly lastTool: ToolId;
   /** The height to which the user dragged the tool panel (dock); null for the default. */
   readonly dockPx: number | null;
-  /** True while the open tool has the stage's room too. */
+  /** True while the dock is expanded to the window's height, and covers the drawing of the cluster. */
   readonly isDockTall: boolean;
   /** True if single letters, digits and symbols act as keyboard shortcuts. */
   readonly hasLetterKeys: boolean;

@@ -36,7 +36,7 @@ import type { SimTime } from '../../model/time.ts';
  * leaves the plot.
  */
 export class TradeOffRunner {
-  /** The scenario that is varied, and whose its commands are. */
+  /** The scenario that is varied. `authorship` says which of its commands are the user's. */
   readonly scenario: ScenarioDoc;
   readonly authorship: Authorship;
   private readonly recorded: VaryPlan | null;

@@ -26,7 +26,7 @@ import { momentOf } from './viewpoint.ts';
 
 type Done = Promise<Result<true, RefusalReason>>;
 
-/** Keeps what the visitor has done as a try, and goes back to the moment before it. */
+/** Keeps the user's latest actions as a try (one remedy to compare), and rewinds to before them, so that the user can try another. */
 export async function trySomethingElse(controller: Controller): Done {
   controller.pause();
   showTool(controller, 'tries');
@@ -37,7 +37,7 @@ export async function trySomethingElse(controller: Controller): Done {
   return told(controller, result);
 }
 
-/** Plays a try on the stage, from the fork on. Without commands it is doing nothing. */
+/** Plays a try (one remedy) as the open run, from the time at which the tries diverge. Empty `commands` play the incident with no remedy. */
 export async function openTry(controller: Controller, commands: Commands): Done {
   return told(
     controller,
@@ -53,7 +53,7 @@ export async function renameTry(controller: Controller, renamed: Try): Done {
   return told(controller, result);
 }
 
-/** Removes a try. If it is on the stage, its commands go too. The last one ends the comparison. */
+/** Removes a try, and also its commands from the open run if that is playing it. Removing the last try ends the comparison. */
 export function removeTry(controller: Controller, removed: Try): Done {
   return editTries(controller, ({ tries, all, open, incident }, present) => {
     const kept = all.filter((each) => !haveSameCommands(each, removed));
@@ -69,7 +69,7 @@ export function removeTry(controller: Controller, removed: Try): Done {
   });
 }
 
-/** Plays the tries for twice as long. */
+/** Doubles the time for which each try is simulated after the tries diverge. */
 export function lengthenTries(controller: Controller): Done {
   return editTries(controller, ({ tries, request: { at, until } }, { document }) =>
     ok({ document, names: [], tries: { ...tries, until: Math.min(LIMITS.untilUs, 2 * until - at) } }),
@@ -77,8 +77,8 @@ export function lengthenTries(controller: Controller): Done {
 }
 
 /**
- * Replaces the tries. What the visitor has done up to their moment is the incident, and what they have done later is one more try. With
- * `endsScript`, the story's later commands are dropped, as after a click.
+ * Replaces the tries (the remedies to compare). The user's commands up to `wanted.at` become the incident, and later ones an additional
+ * try. With `endsScript`, the story's later commands are dropped.
  */
 export function setTries(
   controller: Controller,
@@ -110,7 +110,7 @@ export function setTries(
   });
 }
 
-/** Adds tries, as far as there is room for them. They end when the others do, since they were judged up to then. */
+/** Adds tries, up to `TRIES_MAX`. The comparison keeps its end time, since the added remedies were judged up to that time. */
 export function addTries(controller: Controller, added: readonly Commands[]): Done {
   return editTries(controller, ({ tries, all, request }, { document }) => {
     const isNew = (each: Try) => !all.some((other) => haveSameCommands(each, other));
@@ -123,7 +123,7 @@ export function addTries(controller: Controller, added: readonly Commands[]): Do
   });
 }
 
-/** Returns the visitor's commands. `continueRun` is not among them, since it is for all tries. */
+/** Returns the user's commands, except `continueRun`, which lengthens the run for all tries and so belongs to none. */
 export function ownCommandsOf(version: AuthoredDocument): Commands {
   const authors = authorsOf(version);
   return version.document.commands.filter(
@@ -142,7 +142,10 @@ export function editTries(
   );
 }
 
-/** Returns the edit that keeps the open try, and puts `commands` in its place. The run lasts at least as long as the tries. */
+/**
+ * Returns the edit that saves the open run's remedy as a try, and replaces it with `commands`. It lengthens the run to the comparison's end
+ * if needed.
+ */
 export function switchingTo(commands: Commands, { tries, all, incident, request }: OpenTries): Result<Edit> {
   const next = sortCommands([...incident.document.commands, ...commands]);
   const untilUs =
@@ -168,8 +171,8 @@ function told(controller: Controller, result: Awaited<Done>): Awaited<Done> {
 }
 
 /**
- * Returns the visitor's kill that a restart follows, if the two are one remedy. They are not if nothing else has gone wrong before, for then
- * the kill is the incident.
+ * Returns the user's kill just before `restart` if the two form one remedy; null if the kill is the run's first failure, and so the
+ * incident itself.
  */
 function stopBeforeRestart(
   restart: ScenarioCommand,
@@ -182,8 +185,8 @@ function stopBeforeRestart(
 }
 
 /**
- * Returns the tries that the visitor's action belongs to. The first time, their fork is the last click up to the playhead. It moves only if a
- * click has just been made before it.
+ * Returns the tries to which the user's latest click belongs. A new comparison diverges at the last click up to the playhead. An existing
+ * one keeps its time of divergence, unless the user has just clicked before that time.
  */
 function triesAfterAction({ past, present, future, tries }: History, now: number): KeptTries | null {
   const { commands } = present.document;

@@ -51,7 +51,10 @@ export function viewStateForLink(state: UiState, usualView = initialStageView(st
   };
 }
 
-/** Returns the speed if the user has changed it, and the moment of a paused run even at 0 s, since a link without a moment plays. */
+/**
+ * Returns a link's playback fields: the speed if the user has changed it, and the time of a paused run even if that is 0, since a link
+ * without a time starts playing.
+ */
 function playbackOf(state: UiState): Partial<Viewpoint> {
   const { playing, rate, scenario } = state;
   return {

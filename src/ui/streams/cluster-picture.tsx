@@ -14,7 +14,7 @@ const GAP_X = 72;
 /** The horizontal gap between view cards in a narrow picture, where the pipes are short and have no labels. */
 const SHORT_GAP_X = 36;
 const GAP_Y = 18;
-/** The vertical gap if a pipe skips a column and so runs between two rows, and the least height of a row that can spare it. */
+/** `PIPED_GAP_Y` is the gap between rows of view cards if a pipe must run between them. Only rows of at least `PIPED_ROW_MIN` pixels get it. */
 const PIPED_GAP_Y = 48;
 const PIPED_ROW_MIN = 170;
 const FLAGS_MAX = { long: 5, short: 2 };

@@ -20,7 +20,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
     ({ episode }) => episode?.isMine === true && episode.commands.at(-1)?.do === 'sql',
   );
   const progress = streams.map(({ answer, running }) => `${running} ${answer?.at}`).join();
-  // In a low window the answers lie below the clusters, out of view.
+  // Scroll to the answer to the user's own query, which in a short window lies below the clusters, out of view.
   useEffect(() => {
     reveal(isOwnQuery && progress !== '' ? answers.current : null);
   }, [isOwnQuery, progress]);

@@ -32,7 +32,7 @@ export function RangeTool() {
   const tradeOff = useUi((state) => state.tradeOff);
   const present = useUi((state) => (isTradeOffPlotAvailable(state) ? state.history?.present : undefined));
   const active = tradeOff?.runner;
-  // A runner that has not begun only plans.
+  // If no trade-off chart is open, create a runner only to validate the form. It simulates nothing until it is started.
   const runner = useMemo(
     () => active ?? (present && new TradeOffRunner(page, present)),
     [active, page, present],

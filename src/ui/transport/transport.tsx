@@ -125,8 +125,8 @@ export function NarrationButtons({ state, narrative }: Sentence) {
 }
 
 /**
- * Undo and Redo, from the user's first edit on. They end their row, so that they keep their places while the buttons before them come and
- * go. Script has its own.
+ * The Undo and Redo buttons of the playback controls, shown after the user's first edit. They are hidden while the Script tool, which has
+ * its own, is open.
  */
 export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
   if (history === null || !hasSteps(history) || tool === 'script') return null;

@@ -9,7 +9,7 @@ import { say } from '../strings/index.ts';
 import { Button } from './controls.tsx';
 import { isModuleLoadError } from './lazy-with-prefetch.ts';
 
-/** What the user had open when a part failed. Closing all of it shows the plain run. */
+/** The state that closes every screen, tool and dialog, so that the user can get from a part that has failed back to the plain run. */
 const ALL_CLOSED: Partial<UiState> = {
   ...{ screen: RUN_SCREEN, lesson: null, tool: null, selection: null },
   ...{ dialog: null, paletteOpen: false, editing: null, asking: null },

@@ -24,7 +24,7 @@ export function HeaderNotes({ hasRun }: { hasRun: boolean }) {
   );
 }
 
-/** Says why the run has stopped. If a command raised the load, a button opens that command's form at its moment. */
+/** The note that the run has stopped at its memory limit. If a command raised the load, a button opens that command's form to lower it. */
 function MemoryNote() {
   const { controller, store } = usePage();
   const load = useUi(({ commands, shownAt }) => raisedLoadAt(commands, shownAt));

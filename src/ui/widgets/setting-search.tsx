@@ -23,7 +23,7 @@ export function SettingSearch({ scenario, label, query, onChoose, ...input }: Pr
       <Command.Input
         className="field num"
         placeholder={words.search}
-        // Without a list to choose from, Enter belongs to the form.
+        // While no results are listed, keep Enter from the search, so that it submits the surrounding form.
         onKeyDown={(event) => query === null && event.key === 'Enter' && event.stopPropagation()}
         {...input}
       />

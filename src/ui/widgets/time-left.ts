@@ -1,12 +1,12 @@
-/** How much of a computation was done at a time of the page's clock. */
+/** The fraction `share` of a computation that was done at the wall-clock time `ms`. */
 export interface ProgressSample {
   readonly ms: number;
   readonly share: number;
 }
 
-/** The pace is taken from about this much of the recent past, since a run's cost changes with its load. */
+/** A computation's speed is measured over about this much recent time, since the cost of simulating changes during a run. */
 const RECENT_MS = 8_000;
-/** A pace that was measured for less time says little. A long wait needs more, since a large run starts slowly. */
+/** No time left is estimated until the speed has been measured for this long. A long estimate needs more, since a large run starts slowly. */
 const MEASURED_MIN_MS = 700;
 const LONG_WAIT = { fromS: 60, measuredMinMs: 3_000 };
 

@@ -5,13 +5,13 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { say } from '../../strings/index.ts';
 import { formStrings } from './fields.ts';
 
-/** A setting's value in force: as the action takes it, and as a sentence that also tells where the stores differ. */
+/** A setting's current value: `text` fills the form's field, and `words` is a sentence that also names the stores with another value. */
 export interface PresentValue {
   readonly text: string;
   readonly words: string;
 }
 
-/** An action's kind with the texts or values of its fields. */
+/** The kind of the action in a form, with the setting and the store that its fields name. */
 interface Chosen {
   readonly do: string;
   readonly name?: string | undefined;
@@ -29,7 +29,7 @@ function ofPd({ name }: Chosen, { config, cluster }: ScenarioDoc, frame: Frame):
   const leader = frame.pd.find((row) => row.cluster === 'upstream' && row.leader);
   if (option === undefined || leader === undefined) return null;
   const inForce = { ...config.pd, ...leader.changedSettings };
-  // In a document, 0 replicas stands for the count at the start.
+  // A `maxReplicas` of 0 in a scenario means the number of replicas that the cluster starts with.
   const text = pdOptionText(option, { ...inForce, maxReplicas: inForce.maxReplicas || cluster.replicas });
   return { text, words: formStrings().settings.now(text) };
 }

@@ -23,7 +23,7 @@ export function useFieldTexts(draft: DraftAction, frame: Frame) {
   /** Sets one field's text, and returns the names of the fields that have changed. */
   const edit = (name: string, text: string): string[] => {
     const texts = { ...entries, [name]: text };
-    // Another setting starts from its own value. So does another store, unless a value has been typed.
+    // Choosing another setting fills in that setting's current value. So does choosing another store, unless the user has typed a value.
     const startsAnew =
       present !== null && (name === 'name' || (name === 'store' && entries['value'] === present.text));
     setEntries(startsAnew ? withPresentValue(texts) : texts);

@@ -25,7 +25,10 @@ export interface DescribedAction {
   readonly isFinished: boolean;
 }
 
-/** True if this action's messages cannot be picked out from the others: a streaming cluster's name no Region, span or key. */
+/**
+ * True for an action on a streaming cluster. Its messages name no Region, span or key, so those that the action caused cannot be told from
+ * the rest.
+ */
 function isBeyondRule(action: Action): boolean {
   return 'view' in action || ('process' in action && computeNodeNumberOf(action.process) !== undefined);
 }
@@ -71,6 +74,6 @@ export function isFlowWorthDrawing(
 ): flow is MessageFlow {
   if (flow === null || flow.arrows.length > ARROW_COUNT_RANGE.most || flow.lanes.length > LANES_MAX)
     return false;
-  // A transaction's statement may well be one request and its reply.
+  // A transaction's statement needs only two arrows to be drawn, since it often is just one request and its reply.
   return flow.arrows.length >= ('txn' in spec.action ? 2 : ARROW_COUNT_RANGE.least) || !isFinished;
 }
