@@ -29,7 +29,7 @@ export function GroupedActionMenuItems({
             {lines.map(({ label, items }) => (
               <div key={label} className="offer-line">
                 {label !== '' && <small aria-hidden="true">{label}</small>}
-                <div>
+                <div className="flex flex-wrap gap-1">
                   {items.map(({ name, row }) => (
                     <ActionMenuItem
                       key={row.key}
@@ -44,7 +44,7 @@ export function GroupedActionMenuItems({
           </div>
         ))}
       </div>
-      <p className="offer-in-full" aria-hidden="true">
+      <p className="offer-in-full flex overflow-hidden w-full h-8.5 flex-wrap" aria-hidden="true">
         {offer === undefined ? menuStrings().hint : offer.words}
         {offer !== undefined && <span className="text-warn">{offer.impossible}</span>}
       </p>

@@ -14,7 +14,7 @@ import './breaking.css';
  */
 export function RunsWithAndWithoutRule({ halves, share }: { halves: RuleComparisonSides; share: number }) {
   return (
-    <div className="breaking-sides" data-playing={share < 1 || undefined}>
+    <div className="breaking-sides grid min-h-0 flex-1" data-playing={share < 1 || undefined}>
       <Side side="safe" {...{ halves, share }} />
       <Side side="broken" {...{ halves, share }} />
     </div>
@@ -36,7 +36,7 @@ function Side({
   const { receipt, cause, judged } = halves[side];
   return (
     <section
-      className="breaking-side"
+      className="breaking-side flex min-w-0 min-h-0 flex-col overflow-y-auto"
       data-side={side}
       data-cause={cause.is}
       aria-label={isSafe ? say.breaking.withRule : say.breaking.without}
@@ -46,7 +46,7 @@ function Side({
           <i aria-hidden="true">{ruleHolds ? <Check /> : <X />}</i>
           {isSafe ? safeTitle : say.breaking.without}
         </h2>
-        <span className="breaking-verdict">
+        <span className="breaking-verdict contents">
           <OutcomeBadge run={judged} inHeader />
         </span>
       </div>

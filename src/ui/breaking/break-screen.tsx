@@ -88,7 +88,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
         aria-label={say.breaking.screen}
       >
         <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, givenRule !== null)} />
-        <div className="breaking-body">
+        <div className="breaking-body relative flex min-h-0 flex-1 flex-col gap-2 overflow-y-auto">
           {'share' in state && (
             <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
           )}
@@ -144,7 +144,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
     <>
       {halves !== null && <RunsWithAndWithoutRule halves={halves} share={share} />}
       {typeof search === 'number' ? (
-        <label className="breaking-search">
+        <label className="breaking-search grid gap-2 place-content-center place-items-center">
           {forkStrings().searching}
           <progress value={search} className="breaking-progress" />
         </label>

@@ -58,7 +58,7 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
   );
   const stepButtons = (
     <div
-      className="course-steps"
+      className="course-steps flex flex-none items-center justify-center"
       data-path={design}
       data-path-step={step}
       data-row={!isInHeader || undefined}
@@ -122,12 +122,18 @@ function WayButton({ label, open, className }: Way & { className: string }) {
 
 function Steps({ design, step, steps }: PathStepRef & { steps: readonly Way[] }) {
   return (
-    <nav aria-label={say.paths.title} className="course-parts">
+    <nav aria-label={say.paths.title} className="course-parts flex gap-0.5 whitespace-nowrap">
       {steps.map(({ label, open }, index) => {
         const stepRef = { design, step: index + 1 };
         const isCurrentStep = stepRef.step === step;
         return (
-          <button key={label} type="button" aria-current={isCurrentStep ? 'step' : undefined} onClick={open}>
+          <button
+            className="flex h-7.5 items-center"
+            key={label}
+            type="button"
+            aria-current={isCurrentStep ? 'step' : undefined}
+            onClick={open}
+          >
             <b aria-hidden="true">{!isCurrentStep && isLessonFinished(stepRef) ? <Check /> : stepRef.step}</b>
             <span>{label}</span>
           </button>

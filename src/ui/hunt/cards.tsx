@@ -29,8 +29,8 @@ function Card({
   children: ReactNode;
 }) {
   return (
-    <section className="hunt-card" aria-label={name}>
-      <h2>
+    <section className="hunt-card flex min-w-0 flex-col" aria-label={name}>
+      <h2 className="flex items-center whitespace-nowrap">
         <i aria-hidden="true">{number}</i>
         {name}
         <span>{note}</span>
@@ -92,7 +92,7 @@ export function TrialRunsCard({
       {state.phase === 'hunting' && (
         <label className="hunt-budget">
           {words.spent(percent)}
-          <progress value={percent} max={100} />
+          <progress className="min-w-0 flex-1" value={percent} max={100} />
         </label>
       )}
       {unrelated === undefined ? (
@@ -130,13 +130,18 @@ export function ShrinkProgressCard({
   return (
     <Card number={2} name={words.name} note={words.note(find.trial + 1, commands.length, shrunk.kept.length)}>
       {commands.length === 0 && <p>{words.loadAlone}</p>}
-      <section className="hunt-scrolls" data-scrolls="" tabIndex={0} aria-label={words.steps}>
+      <section
+        className="hunt-scrolls min-h-0 flex-1 overflow-y-auto"
+        data-scrolls=""
+        tabIndex={0}
+        aria-label={words.steps}
+      >
         <ol className="hunt-steps">
           {shrunkCommandRows(find, shrunk).map((row) =>
             row.is === 'folded' ? (
               <li key={row.index} data-is="struck">
                 <span className="num">⋮</span>
-                <del>{words.folded(row.count)}</del>
+                <del className="truncate">{words.folded(row.count)}</del>
               </li>
             ) : (
               <li
@@ -147,9 +152,9 @@ export function ShrinkProgressCard({
               >
                 <span className="num">{formatTimeToMs(row.command.at)}</span>
                 {row.is === 'kept' ? (
-                  <b>{commandLabel(row.command, commands)}</b>
+                  <b className="min-w-0 wrap-anywhere font-semibold">{commandLabel(row.command, commands)}</b>
                 ) : (
-                  <del>{commandLabel(row.command, commands)}</del>
+                  <del className="truncate">{commandLabel(row.command, commands)}</del>
                 )}
               </li>
             ),
@@ -172,7 +177,7 @@ function Tried({ actions }: { actions: CountsByName }) {
   if (topCount === undefined) return null;
   return (
     <>
-      <ol className="hunt-tried">
+      <ol className="hunt-tried min-h-0 flex-1 overflow-hidden text-ink-2">
         {counts.slice(0, TRIED_MAX).map(([name, count]) => (
           <li key={name}>
             <code>{name}</code>
@@ -230,7 +235,7 @@ export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSe
       name={words.name}
       note={finding === undefined ? words.waiting : words.at(formatTimeToMs(finding.at))}
     >
-      <div className="hunt-picture">
+      <div className="hunt-picture flex min-h-0 flex-1 flex-col justify-center">
         {picture !== null &&
           ('receipt' in picture.shown ? (
             <ExpectedVersusFoundView receipt={picture.shown.receipt} />

@@ -33,7 +33,7 @@ export function FailingContinuationsChart({ state, onOpen }: { state: HuntState;
   const words = say.hunt.futures;
   return (
     <section className="hunt-chart" aria-label={words.name}>
-      <header>
+      <header className="flex flex-wrap items-center">
         <h2>{words.name}</h2>
         <p>
           {words.note(RERUNS_PER_BRANCH_POINT)}{' '}
@@ -48,7 +48,7 @@ export function FailingContinuationsChart({ state, onOpen }: { state: HuntState;
           ))}
         </fieldset>
       </header>
-      <div className="hunt-plot">
+      <div className="hunt-plot relative flex min-h-0 flex-1 flex-col overflow-hidden">
         {shrunk === null || futures === null ? (
           <p>{words[whyNone(state)]}</p>
         ) : (
@@ -97,6 +97,7 @@ function Plot({
           const firstPassingIndex = Math.max(0, branchResults.fails.indexOf(false));
           return (
             <button
+              className="flex flex-col items-center"
               key={at}
               type="button"
               title={label}
@@ -113,8 +114,10 @@ function Plot({
           );
         })}
       </div>
-      <div className="hunt-run">
-        {from !== undefined && <i style={{ left: `${percent(from)}%` }} />}
+      <div className="hunt-run relative h-1 flex-none bg-ink">
+        {from !== undefined && (
+          <i className="absolute inset-y-0 right-0 bg-accent" style={{ left: `${percent(from)}%` }} />
+        )}
         <span style={{ left: `${percent(finding.seenAt)}%` }}>
           <X aria-hidden="true" />
         </span>
@@ -138,6 +141,7 @@ function Plot({
                 <i style={{ left: `${left}%`, width: `${right - left}%` }} />
                 {/* A command's label goes left of its start if the start is near the right edge. */}
                 <span
+                  className="absolute truncate"
                   data-left={left > 60 || undefined}
                   style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
                 >

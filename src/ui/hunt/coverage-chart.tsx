@@ -23,7 +23,7 @@ export function CoverageChart({ tried }: { tried: HuntCoverage }) {
   const pointCount = COVERAGE_POINT_IDS.length;
   return (
     <section className="hunt-chart" aria-label={words.name}>
-      <header>
+      <header className="flex flex-wrap items-center">
         <h2>{words.name}</h2>
         <p>{words.note(tried.judged, tried.runs, pointCount - unreachedPoints.length, pointCount)}</p>
         <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

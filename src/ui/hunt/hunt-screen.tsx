@@ -99,14 +99,14 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         ) : (
           <FailingContinuationsChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         )}
-        <footer className="hunt-foot">
+        <footer className="hunt-foot flex flex-none items-center">
           {timed !== null && <TimersLabel scenario={timed} />}
           {hasChoices(request) && <SearchForm plan={plan} onChange={(change) => session.startOver(change)} />}
           <p>
             {rule !== null && (
               <>
                 <strong>{say.breaking.ruleOff}</strong> {translateRule(rule)}{' '}
-                <code>{plan.off.join(', ')}</code>
+                <code className="text-ink-2">{plan.off.join(', ')}</code>
               </>
             )}
           </p>

@@ -20,7 +20,7 @@ export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmP
   const words = say.hunt.harm;
   const violatingRun = harm.shrunk ?? harm.find;
   return (
-    <section className="hunt-harm" aria-label={words.name}>
+    <section className="hunt-harm flex flex-none flex-wrap items-center" aria-label={words.name}>
       <h2>{words.name}</h2>
       {violatingRun === null ? (
         <p>{words[whyNone(state, isWorking)](harm.runs)}</p>
@@ -28,7 +28,9 @@ export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmP
         <>
           <p>
             {words.found(violatingRun.scenario.commands.length, formatTimeToMs(violatingRun.finding.at))}{' '}
-            <b>{tell(violatingRun.finding.says ?? violatingRun.finding.words)}</b>
+            <b className="text-accent font-semibold">
+              {tell(violatingRun.finding.says ?? violatingRun.finding.words)}
+            </b>
           </p>
           <Button onClick={() => onOpen(violatingRun)}>{words.watch}</Button>
         </>

@@ -27,13 +27,15 @@ export function BaselineMetrics({
   const words = say.layouts;
   const figures = column.problem === null ? FIGURES[row](column) : [];
   return (
-    <p className="layouts-rest" data-row={row}>
+    <p className="layouts-rest flex flex-wrap items-baseline gap-x-2.5" data-row={row}>
       {figures.map(([figure, meaning]) => (
-        <span key={meaning}>
+        <span className="whitespace-nowrap" key={meaning}>
           <b>{figure}</b> {meaning}
         </span>
       ))}
-      {figures.length === 0 && column.problem === null && <span>{words.notRun}</span>}
+      {figures.length === 0 && column.problem === null && (
+        <span className="whitespace-nowrap">{words.notRun}</span>
+      )}
     </p>
   );
 }

@@ -54,7 +54,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
                 true,
               );
             return (
-              <li key={seed}>
+              <li className="grid items-center gap-2.5" key={seed}>
                 <small>{words.seed(seed)}</small>
                 <span>
                   <b>{head}</b>{' '}
@@ -145,7 +145,7 @@ function WritesChart({ run }: { run: FailureRunResult }) {
   const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: formatAxisTickMs }, layers };
   const axis = { box: { ...box, y: box.y + box.h, h: 22 }, window: { from: 0, to: LAYOUT_OBSERVED_UNTIL } };
   return (
-    <div ref={area} className="layouts-chart">
+    <div ref={area} className="relative min-h-50">
       <ChartSvg chart={{ plots: [plot], axis }} size={size} />
     </div>
   );

@@ -30,7 +30,7 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
   const { done, all } = countFinishedRunsOfColumn(column);
   const words = say.layouts;
   return (
-    <div className="layouts-head">
+    <div className="layouts-head relative grid flex-1 content-start gap-x-2 gap-y-1.5">
       <h2 className="truncate" title={layoutTitle(column)}>
         {layoutTitle(column)}
       </h2>

@@ -22,7 +22,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
   const marks = marksOf(layout);
   const words = say.layouts;
   return (
-    <div className="layouts-map">
+    <div className="layouts-map flex flex-wrap items-end gap-y-1">
       {cities.map(({ id, zones }, i) => {
         const previousCityZone = cities[i - 1]?.zones[0];
         const isStandby = zones.includes(layout.cluster.recovery?.az ?? '');
@@ -34,16 +34,17 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
               </small>
             )}
             <div className="layouts-city" data-lost={zones.every((zone) => lost.includes(zone)) || undefined}>
-              <b className="truncate">
+              <b className="truncate block font-semibold">
                 {layout.cluster.azs.some(({ city }) => city === id)
                   ? words.city(cityName(layout, id))
                   : cityName(layout, id)}
               </b>
-              <div>
+              <div className="flex flex-wrap justify-center">
                 {zones.map((zone) => {
                   const zoneMarks = marks.filter(({ az }) => az === zone);
                   return (
                     <span
+                      className="flex items-center justify-center gap-0.5"
                       key={zone}
                       title={zoneNameInLayout(layout.cluster, zone)}
                       data-lost={lost.includes(zone) || undefined}
@@ -51,7 +52,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                       {zoneMarks.slice(0, MARKS_MAX).map(({ mark, n }) => (
                         <i
                           key={n}
-                          className="layouts-store"
+                          className="layouts-store block w-2.5 h-4"
                           data-mark={mark}
                           title={mark === 'dead' ? say.map.down : undefined}
                         />

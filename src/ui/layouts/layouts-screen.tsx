@@ -85,7 +85,11 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
       <HeaderBar title={say.header.layouts} hasLink={false} link={copy}>
         {isWide && loadSwitch}
       </HeaderBar>
-      <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
+      <main
+        className="layouts flex min-h-0 flex-1 flex-col gap-2"
+        data-view="layouts"
+        aria-label={say.header.layouts}
+      >
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
           {parseMarkup(comparisonSentence(columns)).map((piece, i) =>
             piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
@@ -128,8 +132,8 @@ function Table(view: View) {
     <div className="layouts-table" style={{ '--columns': columns.length } as CSSProperties}>
       <ul className="layouts-legend">
         {(['leads', 'follows', 'second'] as const).map((mark) => (
-          <li key={mark}>
-            <i className="layouts-store" data-mark={mark} /> {words.marks[mark]}
+          <li className="flex items-center gap-2" key={mark}>
+            <i className="layouts-store block w-2.5 h-4" data-mark={mark} /> {words.marks[mark]}
           </li>
         ))}
       </ul>
@@ -184,7 +188,7 @@ function OneAtATime(view: View) {
   const turnPage = (step: number) => go((position + step + pages.length) % pages.length);
   return (
     <>
-      <nav className="layouts-pager" data-repeats="" aria-label={words.pages}>
+      <nav className="layouts-pager grid h-11 gap-1.5" data-repeats="" aria-label={words.pages}>
         <button type="button" aria-label={words.previous} onClick={() => turnPage(-1)}>
           <ChevronLeft size={18} />
         </button>

@@ -40,7 +40,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
     <ModalDialog title={words.title} intro={words.intro} width="text" onClose={onClose}>
       <form className="layouts-places" action={submit}>
         {azs.map((zone) => (
-          <label key={zone.id}>
+          <label className="grid items-center gap-3" key={zone.id}>
             <span className="truncate">{zoneNameInLayout(layout.cluster, zone.id)}</span>
             <Select
               className="field"
@@ -52,7 +52,7 @@ export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
           </label>
         ))}
         {cityPairs.map(([a, b]) => (
-          <label key={cityPairKey(a, b)}>
+          <label className="grid items-center gap-3" key={cityPairKey(a, b)}>
             {words.roundTrip(a.toUpperCase(), b.toUpperCase())}
             <input
               className="field"

@@ -55,7 +55,7 @@ export function InspectorPanel() {
       </div>
       {previousInspection !== null && <Changes before={previousInspection} now={now} />}
       <div className="inspector-grid">
-        <div className="inspector-lead">
+        <div className="inspector-lead flex min-w-0 flex-col gap-2 pb-1.5">
           {changefeed !== undefined && <LagCause frame={frame} changefeed={changefeed} />}
           {target !== undefined && <DownloadFilesButton />}
           {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}

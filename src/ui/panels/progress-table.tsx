@@ -11,7 +11,7 @@ export function FollowerProgressTable({ log }: { log: LogMatrix }) {
   if (followers.length === 0) return null;
   const words = say.inspector;
   return (
-    <HorizontalScroll className="inspector-progress">
+    <HorizontalScroll className="inspector-progress pt-1.5">
       <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
         <thead>
           <tr className="text-ink-3">

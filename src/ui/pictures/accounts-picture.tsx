@@ -23,12 +23,19 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
   const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
   const maxBalance = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
-    <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
+    <figure
+      className="subject subject-accounts flex h-full items-center justify-center"
+      aria-label={`${together}: ${sum}`}
+    >
       <Source picture={picture} />
       {accounts.length > CARDS_MAX ? (
         <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
           {accounts.map(({ key, balance, pending }) => (
-            <li key={key} data-locked={pending !== null || undefined}>
+            <li
+              className="flex min-w-0 flex-1 flex-col items-center gap-0.5"
+              key={key}
+              data-locked={pending !== null || undefined}
+            >
               <b className="num">{balance}</b>
               <i style={{ height: `${(Math.max(0, balance) / maxBalance) * 70}%` }} />
               <small className="num">{accountNumber(key)}</small>
@@ -36,7 +43,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
           ))}
         </ol>
       ) : (
-        <div className="subject-cards">
+        <div className="subject-cards flex min-w-0 items-center justify-center">
           {accounts.map(({ key, balance, pending, isPrimary = false }, index) => (
             <Fragment key={key}>
               {index > 0 && <span className="subject-sign">+</span>}
@@ -45,7 +52,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
                 <b>{balance}</b>
                 <small className="subject-lock">
                   {pending === null && rolledBack.includes(key) && (
-                    <mark data-mark="rollback">
+                    <mark className="contents text-accent font-semibold" data-mark="rollback">
                       <Ban aria-hidden="true" />
                       {say.breaking.rollbackRecord}
                     </mark>

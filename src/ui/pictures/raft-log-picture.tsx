@@ -30,14 +30,14 @@ export function RaftLogPicture({ picture, area }: { picture: Picture; area: Draw
   const roles = { ...say.roles, down: say.story.stage.health.down };
   return (
     <figure
-      className="log-picture"
+      className="log-picture absolute inset-0 flex flex-col justify-center"
       data-mark="log"
       style={{ width: w, height: h, scale, transformOrigin: '0 0' }}
     >
       {picture.rows.map((row) => (
         <div
           key={row.store}
-          className="log-store"
+          className="log-store flex flex-none items-center"
           data-parts={`log:${row.store}`}
           data-role={row.role}
           style={{ height: rowH, paddingBlock: pad }}

@@ -88,7 +88,11 @@ export function ReplicationRouteComparison({
       }
     </SizedContainer>
   );
-  return <div className="subject-pair">{isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}</div>;
+  return (
+    <div className="subject-pair flex min-h-0 flex-1">
+      {isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}
+    </div>
+  );
 }
 
 /**
@@ -128,7 +132,7 @@ export function LessonReplicationRoutes({
     </SizedContainer>
   );
   return (
-    <div className="subject-pair max-[700px]:flex-col">
+    <div className="subject-pair max-[700px]:flex-col flex min-h-0 flex-1">
       {ribbons !== 'own' &&
         half(baseline && replicationRoutePictureAt(baseline, picture.region), words.direct)}
       {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}

@@ -75,8 +75,8 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
       opensAtOnce
       onChoose={() => store.setState({ reader: reader.id, stageView: 'own' })}
     >
-      <span style={tint(reader)}>
-        <b className="truncate">{shownName}</b>
+      <span className="flex h-full items-center" style={tint(reader)}>
+        <b className="truncate mr-auto font-semibold">{shownName}</b>
         {remainingPx >= stateW && (
           <small title={reader.state === 'answered' ? say.range.lastSeconds(2) : undefined}>{state}</small>
         )}

@@ -71,7 +71,7 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
       <span className="embedded-extra shrink-0">
         <Logo size={18} />
       </span>
-      <div className="embedded-title text-sm">
+      <div className="embedded-title text-sm flex min-w-0 flex-col">
         <h1 className="min-w-0 truncate font-semibold" title={title}>
           {title}
         </h1>

@@ -10,8 +10,8 @@ const PIPELINE_STAGES = ['tikv', 'topic', 'actor', 'published'] as const;
 export function BalanceByStageStrip({ way }: { way: BalanceAlongPipeline }) {
   const words = say.streams.way;
   return (
-    <section className="streams-way" aria-label={words.title(way.account)}>
-      <h2>{words.title(way.account)}</h2>
+    <section className="streams-way flex flex-wrap items-center" aria-label={words.title(way.account)}>
+      <h2 className="font-semibold">{words.title(way.account)}</h2>
       <ol>
         {PIPELINE_STAGES.map((stop) => (
           <li key={stop}>

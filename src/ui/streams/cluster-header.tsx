@@ -37,7 +37,7 @@ export function StreamClusterHeader({
   );
   const alter = (name: string) => (value: string) => `ALTER SYSTEM SET ${name} = ${value}`;
   return (
-    <header className="streams-head">
+    <header className="streams-head flex flex-wrap items-center">
       <h2>
         {say.streams.scopes[params.scope]}
         {barrierRpc === 'unary' && say.streams.unary}{' '}
@@ -45,7 +45,7 @@ export function StreamClusterHeader({
         <span className="num">{id}</span>
       </h2>
       {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'), say.streams.choices)}
-      <span className="streams-more">
+      <span className="streams-more contents">
         {choice(
           say.streams.interval,
           params.barrierIntervalUs / US_PER_MS,

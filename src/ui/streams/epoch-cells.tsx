@@ -24,20 +24,25 @@ export function EpochCells({
   const digits = String(numberOf(view.epochs.at(-1)?.epoch ?? 0)).length;
   const cells = isStacked || size.w === 0 ? view.epochs : epochCellsThatFit(view.epochs, read, digits, size);
   return (
-    <span ref={strip} className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
+    <span
+      ref={strip}
+      className="epochs flex flex-none gap-0.5"
+      data-stacked={isStacked || undefined}
+      aria-hidden="true"
+    >
       {cells.map(({ epoch, state, followsGap }) => (
         <Fragment key={epoch}>
           {followsGap && <span>…</span>}
           <span
-            className="epoch"
+            className="epoch flex min-w-0 items-center justify-center whitespace-nowrap"
             data-epoch={epoch}
             data-parts={`epochs:${view.name} ${state}:${view.name}${epoch === read ? ' epochs:read' : ''}`}
             data-state={state}
             data-read={epoch === read || undefined}
             title={`${epoch} ${words[state]}`}
           >
-            <b>{numberOf(epoch)}</b>
-            {isStacked && <span>{words[state]}</span>}
+            <b className="font-semibold">{numberOf(epoch)}</b>
+            {isStacked && <span className="overflow-hidden text-ellipsis">{words[state]}</span>}
           </span>
         </Fragment>
       ))}
@@ -48,10 +53,13 @@ export function EpochCells({
 export function EpochLegend() {
   return (
     <span className="epoch-legend">
-      <b>{say.epochs.name}</b>
+      <b className="text-ink font-semibold">{say.epochs.name}</b>
       {(['committed', 'logged', 'ready', 'waits'] as const).map((state) => (
         <span key={state}>
-          <i className="epoch" data-state={state} />
+          <i
+            className="epoch flex min-w-0 items-center justify-center whitespace-nowrap"
+            data-state={state}
+          />
           {say.epochs.states[state]}
         </span>
       ))}

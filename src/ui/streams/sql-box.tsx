@@ -39,6 +39,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
         )}
       </div>
       <form
+        className="flex items-center gap-2 text-ink-2"
         onSubmit={(event) => {
           event.preventDefault();
           const text = line.trim() || example;

@@ -26,7 +26,7 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
   const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div
-      className="streams"
+      className="streams flex min-h-0 flex-1 flex-col whitespace-normal"
       data-alone={streams.length === 1 || undefined}
       data-crowded={streams.length > 2 || undefined}
     >

@@ -25,7 +25,11 @@ export function AccountBalances({
   const maxBalance = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
     <div className="txn-ledger" style={rectStyle(box)} data-narrow={w < 19 || undefined}>
-      <p data-wrong={(right !== null && sum !== right) || undefined} style={{ width: layout.header.x }}>
+      <p
+        className="flex h-full flex-col justify-center"
+        data-wrong={(right !== null && sum !== right) || undefined}
+        style={{ width: layout.header.x }}
+      >
         <small>{total}</small> <b>{sum}</b>
       </p>
       <ol aria-label={say.txn.ledger.title}>
@@ -33,6 +37,7 @@ export function AccountBalances({
           const pendingText = pending === null ? '' : `${pending > 0 ? '+' : '−'}${Math.abs(pending)}`;
           return (
             <li
+              className="absolute flex flex-col items-center"
               key={key}
               data-locked={pending !== null || undefined}
               style={rectStyle(rect(axis.xOfRow(key) - w / 2, 0, w, box.h))}

@@ -48,8 +48,8 @@ export function TxnStepsStrip({
   const last = after.at(-1);
   const hasEnded = end !== null && end.is !== 'unknown';
   return (
-    <div className="txn-steps">
-      <div className="txn-group" data-side="before">
+    <div className="flex min-w-0">
+      <div className="txn-group flex min-w-0 flex-col justify-center" data-side="before">
         <p>
           {hasEnded ? words.waited : words.waits}{' '}
           <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - timeline.from))}</b>
@@ -59,7 +59,7 @@ export function TxnStepsStrip({
       <div className="txn-end" data-end={end?.is}>
         <span>{words.ends[end?.is ?? 'committed']}</span>
       </div>
-      <div className="txn-group" data-side="after">
+      <div className="txn-group flex min-w-0 flex-col justify-center" data-side="after">
         {last !== undefined && (
           <>
             <p>
@@ -130,7 +130,7 @@ export function DownstreamTxnTiles({
     return (
       <div
         key={changefeed}
-        className="txn-pieces"
+        className="txn-pieces grid items-center gap-2"
         data-pieces={pieces.length}
         data-partial={(seenRows > 0 && seenRows < rows) || undefined}
       >

@@ -209,12 +209,12 @@ function Row({
       <StageButton
         target={refTo.txn(timeline)}
         name={say.txn.spoken(say.txn.state.of(titleOfTxn(timeline), text))}
-        className={`txn-name ${colour}`}
+        className={`absolute flex items-center txn-name ${colour}`}
         state={isTall ? 'tall' : undefined}
         hasActions={timeline.end === null}
         box={rect(4, box.y, left - 10, box.h)}
       >
-        <b className="truncate">{titleOfTxn(timeline)}</b>{' '}
+        <b className="truncate max-w-full">{titleOfTxn(timeline)}</b>{' '}
         {(isTall || !isCompact) && <small>{say.txn.rows(rows)}</small>}
       </StageButton>
       <div aria-hidden="true" className={`txn-phases ${colour}`}>
@@ -222,7 +222,13 @@ function Row({
           const { is, from, to, words: choices } = phase;
           const bar = rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH);
           return (
-            <span key={`${is} ${from}`} data-phase={is} title={choices[0]} style={rectStyle(bar)}>
+            <span
+              className="flex overflow-hidden items-center"
+              key={`${is} ${from}`}
+              data-phase={is}
+              title={choices[0]}
+              style={rectStyle(bar)}
+            >
               {firstFittingText(choices, xOf(clearUntil(phase, timeline)) - bar.x - 12, unit)}
             </span>
           );
@@ -256,9 +262,11 @@ function Row({
         ))}
         <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={timeline.end?.is}>
           {isStillHolding
-            ? words.ahead
-                .slice(0, frame.changefeeds.length > 0 ? 3 : 1)
-                .map((name) => <em key={name}>{name}</em>)
+            ? words.ahead.slice(0, frame.changefeeds.length > 0 ? 3 : 1).map((name) => (
+                <em className="grid h-full place-items-center" key={name}>
+                  {name}
+                </em>
+              ))
             : firstFittingText(endLabels, box.w - right, unit)}
         </p>
       </div>

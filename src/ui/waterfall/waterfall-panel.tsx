@@ -149,7 +149,9 @@ function Row({ bars, whole, reason, children }: RowProps) {
         onClick={() => void controller.seek(at)}
       >
         <span className="waterfall-step">{children}</span>
-        <span className="waterfall-time num">{formatDuration(totalDurationOf(bars))}</span>
+        <span className="num text-ink text-right whitespace-nowrap">
+          {formatDuration(totalDurationOf(bars))}
+        </span>
         <span className="waterfall-track" aria-hidden="true">
           {bars.map(({ is, from, to }) => (
             <i

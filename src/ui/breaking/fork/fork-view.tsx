@@ -63,7 +63,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   } as CSSProperties;
   return (
     <section
-      className="fork"
+      className="fork relative flex flex-none flex-col gap-2"
       data-layout={layout}
       data-partial={shownCount < cards.length || undefined}
       aria-label={title}
@@ -112,7 +112,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
         <RaceHistoryDiagram history={race} {...{ shown: shownCount, scale }} />
       )}
       <Endings {...{ fork, both, description, without, pair: misorderedPair, onOpen }} />
-      <div className="fork-notes">
+      <div className="fork-notes flex flex-wrap justify-between gap-x-6 gap-y-0.5">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
       </div>
@@ -155,7 +155,7 @@ function Endings(
   const { open, withRule, withRuleAlways, noStep, endings } = forkStrings();
   const step = fork.cards.findIndex(({ isStep }) => isStep);
   return (
-    <div className="fork-endings">
+    <div className="fork-endings flex flex-col-reverse gap-2">
       {rule === null ? (
         <div className="fork-saved" data-ending="harmed">
           <h2>{untried === 0 ? forkStrings().noRule : forkStrings().noRuleFound}</h2>
@@ -169,7 +169,7 @@ function Endings(
             <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
             {step < 0 ? withRuleAlways : withRule(step + 1)}
           </h2>
-          <p className="fork-rule">{firstSentence(translateRule(rule))}</p>
+          <p className="font-semibold">{firstSentence(translateRule(rule))}</p>
           <p>
             <span className="fork-instead">{description.instead.map(({ text }) => `${text} `)}</span>
             <strong>{endings[fork.ending]}</strong>
@@ -234,7 +234,7 @@ function Marked({ text, pair }: { text: string; pair: readonly string[] | null }
     if (i % 2 === 0) return part;
     const orderLabel = ['smaller', 'larger'][pair?.indexOf(part) ?? -1];
     return (
-      <span key={i} className="fork-unit" data-mark={orderLabel}>
+      <span key={i} className="fork-unit whitespace-nowrap" data-mark={orderLabel}>
         {part}
       </span>
     );

@@ -74,7 +74,7 @@ export function CountOverTimeChart(props: Props) {
           <b>{formatCount(value)}</b> {words.of(of)}
         </p>
       </header>
-      <div ref={area} data-tone={top > 0 ? tone : undefined}>
+      <div className="relative min-h-11 flex-1" ref={area} data-tone={top > 0 ? tone : undefined}>
         <ChartSvg size={size} chart={{ plots: [plot], axis }} />
         <ChartScrubber
           box={box}

@@ -51,7 +51,7 @@ export function StoreBars() {
   return (
     <section className="imported-stores" aria-label={words.stores}>
       <header>
-        <h2>{words.stores}</h2>
+        <h2 className="overflow-hidden mr-auto text-ellipsis">{words.stores}</h2>
         {(['began', 'gained', 'leaders'] as const).map((key) => (
           <small key={key} data-key={key}>
             {words.legend[key]}
@@ -125,7 +125,7 @@ function Bar({
   return (
     <button
       type="button"
-      className="imported-store"
+      className="imported-store relative grid items-center whitespace-nowrap"
       data-ref={target}
       data-spot=""
       data-is={is}

@@ -34,19 +34,23 @@ export function CourseCards(handlers: Handlers) {
         <li>
           <button
             type="button"
-            className="design-opener"
+            className="design-opener flex flex-1 flex-col"
             onClick={() => page.openStep({ design: 'basics', step: 1 })}
           >
             <Thumbnail id="one-write" />
-            <span className="design-words">
+            <span className="design-words flex min-w-0 flex-1 flex-col">
               <b>{basics.name}</b>
               <span className="chart-voice">{basics.question}</span>
               <span className="design-figure">{basics.about}</span>
             </span>
           </button>
           <Progress path="basics" label={begin} />
-          <div className="design-foot">
-            <button type="button" onClick={() => page.openFragment('#/explain')}>
+          <div className="design-foot flex items-center justify-between">
+            <button
+              className="font-medium whitespace-nowrap"
+              type="button"
+              onClick={() => page.openFragment('#/explain')}
+            >
               {say.header.explain}
             </button>
           </div>
@@ -66,15 +70,15 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
   const largestFigure = Math.max(figures.own, figures.baseline);
   return (
     <li data-design={design}>
-      <button type="button" className="design-opener" onClick={() => onOpen(story)}>
+      <button type="button" className="design-opener flex flex-1 flex-col" onClick={() => onOpen(story)}>
         <Thumbnail id={story} />
-        <span className="design-words">
+        <span className="design-words flex min-w-0 flex-1 flex-col">
           <b>{words.name}</b>
           <span className="chart-voice">{words.question}</span>
           <span className="design-figure">{words.figure}</span>
-          <span className="design-bars">
+          <span className="design-bars grid items-center gap-x-1.5 gap-y-0.5 whitespace-nowrap">
             {SIDES.map((side) => (
-              <span key={side} data-side={side}>
+              <span className="contents" key={side} data-side={side}>
                 <span>{words[side]}</span>
                 <i style={{ width: `${(100 * figures[side]) / largestFigure}%` }} />
                 <b>{formatMetric(HEADLINE_METRIC_BY_DESIGN[design], figures[side])}</b>
@@ -84,9 +88,14 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
         </span>
       </button>
       <Progress path={design} label={say.paths.title} />
-      <div className="design-foot">
+      <div className="design-foot flex items-center justify-between">
         <DesignCitation design={design} />
-        <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>
+        <button
+          className="font-medium whitespace-nowrap"
+          type="button"
+          aria-label={say.stories.storiesOf(words.name)}
+          onClick={() => onList(design)}
+        >
           {say.stories.itsStories}
         </button>
       </div>

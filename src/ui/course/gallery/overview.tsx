@@ -40,7 +40,7 @@ export function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
   return (
     <>
       <CourseCards onOpen={onOpen} onList={listDesign} />
-      <div ref={library} className="gallery-library">
+      <div ref={library} className="gallery-library grid content-start gap-x-6 gap-y-2">
         <fieldset aria-label={say.stories.topics}>
           {topics.map((topic) => (
             <button

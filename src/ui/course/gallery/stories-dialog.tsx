@@ -73,7 +73,7 @@ export function StoriesDialog() {
           autoComplete="off"
         />
       </label>
-      <fieldset className="gallery-own" aria-label={say.builder.makeYourOwn}>
+      <fieldset className="gallery-own flex flex-none gap-2 ml-auto" aria-label={say.builder.makeYourOwn}>
         <Button onClick={() => openBuilder(page.store, 'new')}>{say.header.builder}</Button>
         <Button onClick={() => openBuilder(page.store, 'open-run')}>{say.header.editScenario}</Button>
         <Button onClick={() => openLayoutComparison(page.store)}>{say.header.layouts}</Button>

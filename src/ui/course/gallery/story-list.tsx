@@ -28,7 +28,7 @@ export function StoryList({
               onClick={() => onOpen(id)}
             >
               <Thumbnail id={id} />
-              <span className="story-list-title">
+              <span className="story-list-title flex flex-wrap items-baseline gap-x-2 gap-y-0.5">
                 <b>{translateStory(id, story.title)}</b>
                 {by !== null && !isByReport && <mark>{by}</mark>}
                 {reports.map((report) => (
@@ -36,9 +36,9 @@ export function StoryList({
                 ))}
               </span>
               <span className="story-list-shows">{translateStory(id, story.shows)}</span>
-              <span className="story-list-facts">
+              <span className="story-list-facts grid content-start whitespace-nowrap">
                 {factsOf(id, level)}
-                {id === openStoryId && <b>{say.stories.current}</b>}
+                {id === openStoryId && <b className="text-accent">{say.stories.current}</b>}
               </span>
             </button>
             {variations.length > 0 && (

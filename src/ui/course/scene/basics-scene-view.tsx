@@ -29,7 +29,7 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
   const lastCommittedIndex = puts.findLastIndex(({ isCommitted }) => isCommitted);
   return (
     <section
-      className="write-scene"
+      className="write-scene grid min-h-80 flex-1 content-center"
       aria-label={words.name}
       data-election={showsElection || undefined}
       data-timers={showsTimers || undefined}
@@ -45,7 +45,10 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
       ))}
       {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
       {lastCommittedIndex >= 0 && (
-        <p className="write-commit" style={positionStyle({ slot: lastCommittedIndex })}>
+        <p
+          className="write-commit relative w-0 whitespace-nowrap"
+          style={positionStyle({ slot: lastCommittedIndex })}
+        >
           <span>{say.causes.log.committed}</span>
         </p>
       )}
@@ -138,7 +141,12 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
   if (state === undefined) return null;
   const words = { ...say.causes.log.states, ...say.course.scene.copies };
   return (
-    <p className="log-entry" style={positionStyle({ slot })} data-state={state} data-parts={`write:${state}`}>
+    <p
+      className="log-entry flex h-full flex-col items-center justify-center gap-0.5 whitespace-nowrap"
+      style={positionStyle({ slot })}
+      data-state={state}
+      data-parts={`write:${state}`}
+    >
       {state !== 'missing' && <b data-write="">{formatWrite(put)}</b>}{' '}
       <small data-fresh={isFresh || undefined}>{words[isFresh ? 'fresh' : state]}</small>
     </p>
