@@ -20,7 +20,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     followerReplication: [
       'Follower Replication',
-      'TiKV 未曾发布的一项提案，大多默认关闭，可由故事或手动开启。新建的场景会驱逐慢 store 上的 leader。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
+      'TiKV 未曾发布的一项提案，默认关闭，可由故事或手动开启。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
     ],
     replicaReads: [
       'Follower Read 和 Stale Read',
@@ -98,7 +98,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     balancing: [
       '负载均衡',
-      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）和检查器（放置规则、合并、Joint Consensus）采用真实的容忍度和限额，默认关闭，可由故事或手动开启。不支持 witness，也不合并带有 learner 的 Region。',
+      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）和检查器（放置规则、合并、Joint Consensus）采用真实的容忍度和限额，大多默认关闭，可由故事或手动开启。新建的场景会驱逐慢 store 上的 leader。不支持 witness，也不合并带有 learner 的 Region。',
     ],
     yourOwnCluster: [
       '你的集群',
