@@ -32,3 +32,11 @@ export function drawHatching(ctx: CanvasContext, box: Rect, radius: number, colo
   ctx.stroke();
   ctx.restore();
 }
+
+/** Strokes a straight line with the context's present colour, width and dashes. */
+export function strokeLine(ctx: CanvasContext, x0: number, y0: number, x1: number, y1: number): void {
+  ctx.beginPath();
+  ctx.moveTo(x0, y0);
+  ctx.lineTo(x1, y1);
+  ctx.stroke();
+}

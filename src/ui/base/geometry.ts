@@ -4,12 +4,7 @@ export interface Point {
   readonly y: number;
 }
 
-export interface Rect {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
-}
+export interface Rect extends Point, Size {}
 
 export interface Size {
   readonly w: number;

@@ -38,16 +38,8 @@ export const storesById: (rows: Frame['stores']) => ReadonlyMap<StoreId, Frame['
   (rows) => new Map(rows.map((row) => [row.id, row])),
 );
 
-export const peersByStore: (rows: Frame['peers']) => ReadonlyMap<StoreId, readonly PeerRow[]> = memo(
-  (rows) => {
-    const found = new Map<StoreId, PeerRow[]>();
-    for (const row of rows) {
-      const storePeers = found.get(row.store);
-      if (storePeers === undefined) found.set(row.store, [row]);
-      else storePeers.push(row);
-    }
-    return found;
-  },
+export const peersByStore: (rows: Frame['peers']) => ReadonlyMap<StoreId, readonly PeerRow[]> = memo((rows) =>
+  Map.groupBy(rows, ({ store }) => store),
 );
 
 export function changefeedDeliveryOf(

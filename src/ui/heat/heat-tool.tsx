@@ -1,6 +1,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import type { HeatMapWindow } from '../../model/heat.ts';
 import { formatTimeToMs } from '../../model/time.ts';
+import { ARROW_KEY_STEPS } from '../base/arrow-keys.ts';
 import { formatAge } from '../strings/format.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import { Switch } from '../widgets/switch.tsx';
@@ -16,12 +17,7 @@ import { coloursFor, CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 
 const MODES: readonly HeatmapMetric[] = ['writes', 'lag', 'leader'];
-const ARROW_KEY_STEPS: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-1, 0],
-  ArrowRight: [1, 0],
-  ArrowUp: [0, -1],
-  ArrowDown: [0, 1],
-};
+
 const paintDependencies = (state: UiState) => [
   state.heat,
   state.heatBy,

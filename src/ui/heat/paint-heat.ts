@@ -8,6 +8,7 @@ import { cssFont, fitTextToWidth, textWidth } from '../base/text-width.ts';
 import type { HeatmapMetric } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { CanvasContext } from '../base/canvas.ts';
+import { strokeLine } from '../base/canvas.ts';
 import type { HeatLayout, HeatCellIndex } from './layout-heat.ts';
 
 /** The position of the middle colour on the colour scale, as a fraction of the scale. */
@@ -79,10 +80,7 @@ export function paintHeatMap(
   const x = layout.x(options.cursor);
   ctx.strokeStyle = colours.ink;
   ctx.lineWidth = 1.5;
-  ctx.beginPath();
-  ctx.moveTo(x, plot.y - 4);
-  ctx.lineTo(x, plot.y + plot.h + 4);
-  ctx.stroke();
+  strokeLine(ctx, x, plot.y - 4, x, plot.y + plot.h + 4);
   if (options.focus !== null) {
     ctx.strokeStyle = colours.ink;
     ctx.lineWidth = 2;
@@ -199,10 +197,7 @@ function paintMarks(ctx: CanvasContext, layout: HeatLayout, { marks }: HeatOptio
     ctx.strokeStyle = mark.kind === 'violation' ? colours.bad : colours.ink2;
     ctx.setLineDash(mark.kind === 'violation' ? [] : [2, 3]);
     const x = Math.round(layout.x(mark.at)) + 0.5;
-    ctx.beginPath();
-    ctx.moveTo(x, plot.y);
-    ctx.lineTo(x, plot.y + plot.h);
-    ctx.stroke();
+    strokeLine(ctx, x, plot.y, x, plot.y + plot.h);
   }
   ctx.setLineDash([]);
 }

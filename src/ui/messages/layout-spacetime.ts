@@ -24,8 +24,6 @@ export interface SpaceTimeArrow {
   readonly message: SpaceTimeMessage;
   readonly from: Point;
   readonly to: Point;
-  /** True if the message was sent before the diagram's time range begins. */
-  readonly cutLeft: boolean;
 }
 
 export interface EventMark {
@@ -173,7 +171,6 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       message,
       from: arrowEndOf(message.from, message.sentAt, message.to),
       to: arrowEndOf(message.to, message.dueAt, message.from),
-      cutLeft: message.sentAt < diagram.from,
     })),
     // If the diagram is filtered to a Region, its bars already show changes of Raft role, so those events get no mark.
     notes: notes

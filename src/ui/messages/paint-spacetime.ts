@@ -10,7 +10,7 @@ import { messageKindOf } from '../state/exchanges.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { CausalRelations } from './causality.ts';
 import type { CanvasContext } from '../base/canvas.ts';
-import { roundRect, strokeRoundRect } from '../base/canvas.ts';
+import { roundRect, strokeRoundRect, strokeLine } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { messageFamilyColour } from './families.tsx';
@@ -246,10 +246,7 @@ function paintArrow(ctx: CanvasContext, arrow: SpaceTimeArrow, weight: Weight, c
   ctx.fillStyle = colour;
   ctx.lineWidth = weight.width;
   ctx.setLineDash(message.dropped || message.waits === true ? [3, 3] : []);
-  ctx.beginPath();
-  ctx.moveTo(from.x, from.y);
-  ctx.lineTo(to.x, to.y);
-  ctx.stroke();
+  strokeLine(ctx, from.x, from.y, to.x, to.y);
   ctx.setLineDash([]);
   if (message.dropped) paintCross(ctx, to.x, to.y);
   else if (message.waits === true) for (const dx of [-3.5, 1.5]) ctx.fillRect(to.x + dx, to.y - 4, 2, 8);
@@ -291,10 +288,7 @@ function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette
   for (const { at, x } of layout.ticks) {
     ctx.strokeStyle = colours.hairline;
     ctx.lineWidth = 1;
-    ctx.beginPath();
-    ctx.moveTo(Math.round(x) + 0.5, layout.top - 6);
-    ctx.lineTo(Math.round(x) + 0.5, layout.height);
-    ctx.stroke();
+    strokeLine(ctx, Math.round(x) + 0.5, layout.top - 6, Math.round(x) + 0.5, layout.height);
     const tickLabel = `${(at / 1e6).toFixed(digits)} s`;
     const halfLabelWidth = textWidth(tickLabel, FONTS.axis) / 2;
     if (x - halfLabelWidth < nextFreeX || x + halfLabelWidth > layout.right + 14) continue;
@@ -330,10 +324,7 @@ function paintLanes(
     ctx.globalAlpha = row.health === 'up' ? 0.45 : 0.7;
     ctx.setLineDash(row.health === 'up' ? [] : [2, 4]);
     ctx.lineWidth = isSelected ? 2 : 1;
-    ctx.beginPath();
-    ctx.moveTo(layout.left, line);
-    ctx.lineTo(layout.right, line);
-    ctx.stroke();
+    strokeLine(ctx, layout.left, line, layout.right, line);
     ctx.setLineDash([]);
     ctx.globalAlpha = 1;
   }
@@ -392,8 +383,5 @@ function paintCursor(ctx: CanvasContext, layout: SpaceTimeLayout, cursor: SimTim
   if (x < layout.left - 1 || x > layout.right + 12) return;
   ctx.strokeStyle = colours.ink;
   ctx.lineWidth = 1.5;
-  ctx.beginPath();
-  ctx.moveTo(x, layout.top - 4);
-  ctx.lineTo(x, layout.height);
-  ctx.stroke();
+  strokeLine(ctx, x, layout.top - 4, x, layout.height);
 }

@@ -39,12 +39,21 @@ export interface ProtocolStep {
   readonly leaders?: { readonly again: number; readonly lost: number };
 }
 
+/** Selects events: a test, or the values that some of their fields must have. */
+type EventFilter<K extends TraceKind> =
+  | ((event: TimedEvent<K>) => boolean)
+  | { readonly [Field in keyof TimedEvent<K>]?: TimedEvent<K>[Field] | undefined };
+
 /** Returns the trace events of one kind since the command, in order. */
 export function eventsSinceCommand<K extends TraceKind>(
   { at: from, experiment }: CommandNarrationData,
   kind: K,
-  test: (event: TimedEvent<K>) => boolean = () => true,
+  filter: EventFilter<K> = {},
 ): TimedEvent<K>[] {
+  const test = (event: TimedEvent<K>) =>
+    typeof filter === 'function'
+      ? filter(event)
+      : Object.entries(filter).every(([field, value]) => Reflect.get(event, field) === value);
   const isOfKind = (record: TraceRecord): record is RecordOf<K> => record.event.kind === kind;
   return (experiment?.records ?? [])
     .filter(isOfKind)
@@ -55,9 +64,9 @@ export function eventsSinceCommand<K extends TraceKind>(
 export function firstEventSinceCommand<K extends TraceKind>(
   data: CommandNarrationData,
   kind: K,
-  test?: (event: TimedEvent<K>) => boolean,
+  filter?: EventFilter<K>,
 ): TimedEvent<K> | undefined {
-  return eventsSinceCommand(data, kind, test)[0];
+  return eventsSinceCommand(data, kind, filter)[0];
 }
 
 export function hasHappened<T extends { readonly at: SimTime }>(

@@ -65,11 +65,7 @@ function queuedSince(view: string, stream: string, data: CommandNarrationData): 
     'stream.injected',
     (event) => event.stream === stream && event.views.includes(view),
   );
-  const passedEvents = eventsSinceCommand(
-    data,
-    'stream.passed',
-    (event) => event.stream === stream && event.view === view,
-  );
+  const passedEvents = eventsSinceCommand(data, 'stream.passed', { stream, view });
   const isPassed = (epoch: number, deadline: number) =>
     passedEvents.some((event) => event.epoch >= epoch && event.at <= deadline);
   return (
@@ -86,7 +82,7 @@ function byMoment(a: ProtocolStep, b: ProtocolStep): number {
 export function viewRestartProtocolSteps(data: CommandNarrationData): ProtocolStep[] {
   const { streams } = data.frame;
   return streams.flatMap(({ id }) => {
-    const restart = firstEventSinceCommand(data, 'stream.restarting', ({ stream }) => stream === id);
+    const restart = firstEventSinceCommand(data, 'stream.restarting', { stream: id });
     const stepLabel = say.story.steps.viewsRestart(restart?.views.length ?? 0);
     return protocolStepIfFound(
       streams.length > 1 ? say.story.steps.inCluster(id, stepLabel) : stepLabel,
@@ -97,7 +93,7 @@ export function viewRestartProtocolSteps(data: CommandNarrationData): ProtocolSt
 
 /** Returns a step for each view that has moved away from the compute node `process`. */
 export function viewMoveProtocolSteps(process: string, data: CommandNarrationData): ProtocolStep[] {
-  return eventsSinceCommand(data, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
+  return eventsSinceCommand(data, 'stream.moved', { from: process }).map(({ view, to, at }) => ({
     words: say.story.steps.viewMoves(view, computeNodeNumberOf(to) ?? to),
     at,
   }));

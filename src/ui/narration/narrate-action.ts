@@ -68,7 +68,7 @@ const MEMBERSHIP = { opening: askedPd, steps: membershipProtocolSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
 const answerTo = (action: Action, data: CommandNarrationData) =>
-  firstEventSinceCommand(data, 'client.answered', ({ typed }) => typed === typedActionText(action));
+  firstEventSinceCommand(data, 'client.answered', { typed: typedActionText(action) });
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED_OP_NARRATION: Narration<Action> = {
@@ -126,7 +126,7 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 function shutsDown(process: ProcessId, data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const name = say.story.process(process);
-  const exit = firstEventSinceCommand(data, 'process.crashed', (event) => event.process === process);
+  const exit = firstEventSinceCommand(data, 'process.crashed', { process });
   const transfer = firstEventSinceCommand(
     data,
     'raft.transfer-started',
@@ -172,7 +172,7 @@ function ddlSteps({ op }: ActionOf['ddl'], data: CommandNarrationData): Protocol
   const { steps } = say.story;
   const version = firstEventSinceCommand(data, 'ddl.submitted')?.version;
   const ddlEventOf = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
-    firstEventSinceCommand(data, kind, (event) => event.version === version);
+    firstEventSinceCommand(data, kind, { version });
   return [
     expectedProtocolStep(steps.jobCommits, ddlEventOf('ddl.done')),
     expectedProtocolStep(steps.barsTables(isGlobalBarrier(op)), ddlEventOf('ddl.pulled')),
@@ -246,7 +246,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps: ({ process }, data) => [
       ...protocolStepIfFound(
         say.story.steps.registers,
-        firstEventSinceCommand(data, 'capture.registered', (event) => event.process === process),
+        firstEventSinceCommand(data, 'capture.registered', { process }),
       ),
       ...clusterRecoveryProtocolSteps(data),
     ],
@@ -359,13 +359,13 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       expectedProtocolStep(say.story.steps.sent, data),
       expectedProtocolStep(
         say.story.steps.answered,
-        firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text),
+        firstEventSinceCommand(data, 'stream.answered', { text }),
       ),
       // A SELECT changes nothing, so a later restart of the cluster is not one of its steps.
       ...(/^\s*select\b/i.test(text) ? [] : clusterRecoveryProtocolSteps(data)),
     ],
     reply({ text }, data) {
-      const answerEvent = firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text);
+      const answerEvent = firstEventSinceCommand(data, 'stream.answered', { text });
       if (answerEvent === undefined) return undefined;
       const answerText = tell(answerEvent.says);
       const isOneOfMany = data.frame.streams.length > 1;

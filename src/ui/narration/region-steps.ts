@@ -15,17 +15,12 @@ const BURST_WINDOW_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
 export function splitEventsOf({ region }: ActionOf['splitRegion'], data: CommandNarrationData) {
-  const splitProposal = firstEventSinceCommand(
-    data,
-    'region.split-proposed',
-    (event) => event.region === region,
-  );
+  const splitProposal = firstEventSinceCommand(data, 'region.split-proposed', { region });
   const newRegionId = splitProposal?.newRegion ?? 0;
-  const splitEvent = firstEventSinceCommand(
-    data,
-    'region.updated',
-    (event) => event.region === newRegionId && event.reason === 'split-new',
-  );
+  const splitEvent = firstEventSinceCommand(data, 'region.updated', {
+    region: newRegionId,
+    reason: 'split-new',
+  });
   const electionWin = leaderOf(data, newRegionId);
   return {
     proposed: splitProposal,
@@ -36,16 +31,8 @@ export function splitEventsOf({ region }: ActionOf['splitRegion'], data: Command
 }
 
 export function mergeEventsOf({ region }: ActionOf['mergeRegion'], data: CommandNarrationData) {
-  const freezeEvent = firstEventSinceCommand(
-    data,
-    'region.updated',
-    (event) => event.region === region && event.reason === 'prepare-merge',
-  );
-  const mergeCommit = firstEventSinceCommand(
-    data,
-    'region.merge-committed',
-    (event) => event.source === region,
-  );
+  const freezeEvent = firstEventSinceCommand(data, 'region.updated', { region, reason: 'prepare-merge' });
+  const mergeCommit = firstEventSinceCommand(data, 'region.merge-committed', { source: region });
   return {
     frozen: freezeEvent,
     closed: mergeCommit,
@@ -57,16 +44,8 @@ export function leaderTransferEventsOf(
   { region, store }: ActionOf['transferLeader'],
   data: CommandNarrationData,
 ) {
-  const transferStart = firstEventSinceCommand(
-    data,
-    'raft.transfer-started',
-    (event) => event.region === region && event.to === store,
-  );
-  const candidacy = firstEventSinceCommand(
-    data,
-    'raft.role-changed',
-    (event) => event.region === region && event.store === store && event.role === 'candidate',
-  );
+  const transferStart = firstEventSinceCommand(data, 'raft.transfer-started', { region, to: store });
+  const candidacy = firstEventSinceCommand(data, 'raft.role-changed', { region, store, role: 'candidate' });
   const electionWin = leaderOf(data, region, store);
   return {
     started: transferStart,
@@ -160,12 +139,8 @@ export function membershipProtocolSteps(
 export function operatorCancellation(
   data: CommandNarrationData,
 ): TimedEvent<'pd.operator-cancelled'> | undefined {
-  const operatorCreation = firstEventSinceCommand(data, 'pd.operator-created', ({ at }) => at === data.at);
-  return firstEventSinceCommand(
-    data,
-    'pd.operator-cancelled',
-    ({ operator }) => operator === operatorCreation?.operator,
-  );
+  const operatorCreation = firstEventSinceCommand(data, 'pd.operator-created', { at: data.at });
+  return firstEventSinceCommand(data, 'pd.operator-cancelled', { operator: operatorCreation?.operator });
 }
 
 function leaderOf(data: CommandNarrationData, region: RegionId, store?: StoreId) {
@@ -203,11 +178,7 @@ function capturesFollow(
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_WINDOW_US);
-  const subscribeEvent = firstEventSinceCommand(
-    data,
-    'cdc.subscribed',
-    ({ requestId }) => requestId === last?.requestId,
-  );
+  const subscribeEvent = firstEventSinceCommand(data, 'cdc.subscribed', { requestId: last?.requestId });
   const step = expectedProtocolStep(say.story.steps.capturesFollow, last);
   return [subscribeEvent === undefined ? step : { ...step, beganAt: subscribeEvent.at }];
 }

@@ -121,7 +121,7 @@ function outcomeOfLocks(data: CommandNarrationData, isMove: boolean): string {
     events.reduce((sum, { at, count }) => sum + (at <= data.now ? count : 0), 0);
   const lostLockCount = countOf(eventsSinceCommand(data, 'txn.locks-lost'));
   const lockMoveClauses = (['split', 'transfer', 'merge'] as const).flatMap((reason) => {
-    const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', (event) => event.why === reason));
+    const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', { why: reason }));
     return count === 0 ? [] : [words[reason](count)];
   });
   const sentences = [...lockMoveClauses, ...(lostLockCount === 0 ? [] : [words.lost(lostLockCount)])];

@@ -6,9 +6,9 @@ import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import {
   offerFormAction,
-  offerOneClickAction,
   type OfferedMenuAction,
   type OfferedOneClickAction,
+  offerProcessAction,
 } from './offer.ts';
 
 const LOAD_FACTORS = [0, 1, 10, 30];
@@ -24,8 +24,7 @@ export function offeredLoadFactors({ load }: Frame): readonly OfferedLoad[] {
   const maxFactor = Math.max(1, Math.floor(PLAYABLE_WRITES_PER_S / Math.max(1, load.plannedPerS)));
   const factors = [...new Set([...LOAD_FACTORS, Math.min(maxFactor, 10)])].sort((a, b) => a - b);
   return factors.map((times) => ({
-    ...offerOneClickAction(
-      'processes',
+    ...offerProcessAction(
       { do: 'setLoad', times },
       say.load.set(times),
       [refTo.process('client-1')],

@@ -46,6 +46,9 @@ export function offerOneClickAction(
   return { group, action, words, impossible, about, asks: null };
 }
 
+/** Makes a one-click entry in the menus' group `processes`. */
+export const offerProcessAction = offerOneClickAction.bind(null, 'processes');
+
 export function offerFormAction(
   group: OfferedMenuAction['group'],
   action: DraftAction,

@@ -7,7 +7,7 @@ import { stopsGracefully } from '../../model/servers.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offerOneClickAction } from './offer.ts';
+import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 import { sinkWorkerOffers } from './worker-offers.ts';
 
@@ -19,7 +19,7 @@ export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[
     const name = processDisplayName(frame, row.id);
     const signals = PROCESS_SIGNALS.filter((kind) => kind !== 'terminate' || stopsGracefully(row.kind));
     return signals.map((kind) =>
-      offerOneClickAction('processes', { do: kind, process: row.id }, say.offers[kind](name), targetRefs),
+      offerProcessAction({ do: kind, process: row.id }, say.offers[kind](name), targetRefs),
     );
   });
   if (frame.etcd !== null) {
@@ -29,13 +29,12 @@ export function offeredProcessActions(frame: Frame): readonly OfferedMenuAction[
       ...(owner === null ? [] : [refTo.process(owner), refTo.capture(owner)]),
       ...frame.changefeeds.map(({ id }) => refTo.changefeed(id)),
     ];
-    offers.push(offerOneClickAction('processes', { do: 'resignOwner' }, say.offers.resignOwner, targetRefs));
+    offers.push(offerProcessAction({ do: 'resignOwner' }, say.offers.resignOwner, targetRefs));
   }
   const members = frame.pd
     .filter(({ cluster }) => cluster === 'upstream')
     .map(({ process }) => refTo.process(process));
-  if (members.length > 0)
-    offers.push(offerOneClickAction('processes', { do: 'resignPd' }, say.offers.resignPd, members));
+  if (members.length > 0) offers.push(offerProcessAction({ do: 'resignPd' }, say.offers.resignPd, members));
   return [...offers, ...captureOffers(frame)];
 }
 
@@ -50,8 +49,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
       return captures
         .filter((to) => clusterOf(to) === clusterOf(holderProcess ?? to))
         .map((to) => ({
-          ...offerOneClickAction(
-            'processes',
+          ...offerProcessAction(
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
             say.offers.moveSpan(detail, say.story.process(to)),
             [
@@ -66,31 +64,24 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
     });
     return [
       ...(['pauseChangefeed', 'resumeChangefeed', 'removeChangefeed'] as const).map((kind) =>
-        offerOneClickAction('processes', { do: kind, changefeed: id }, say.offers[kind](id), targetRefs),
+        offerProcessAction({ do: kind, changefeed: id }, say.offers[kind](id), targetRefs),
       ),
       ...spanMoves,
     ];
   });
   const drainOffers = captures.map((process) =>
-    offerOneClickAction(
-      'processes',
-      { do: 'drainCapture', process },
-      say.offers.drain(say.story.process(process)),
-      [refTo.capture(process), refTo.process(process)],
-    ),
+    offerProcessAction({ do: 'drainCapture', process }, say.offers.drain(say.story.process(process)), [
+      refTo.capture(process),
+      refTo.process(process),
+    ]),
   );
   const addCaptureOffers = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
-    offerOneClickAction(
-      'processes',
-      { do: 'addCapture', az: zone },
-      say.offers.addCapture(zoneInSentence(frame, zone)),
-      [
-        refTo.zone(zone),
-        ...frame.captures
-          .filter((row) => row.az === zone)
-          .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
-      ],
-    ),
+    offerProcessAction({ do: 'addCapture', az: zone }, say.offers.addCapture(zoneInSentence(frame, zone)), [
+      refTo.zone(zone),
+      ...frame.captures
+        .filter((row) => row.az === zone)
+        .flatMap(({ process }) => [refTo.capture(process), refTo.process(process)]),
+    ]),
   );
   return [...changefeeds, ...sinkWorkerOffers(frame), ...drainOffers, ...addCaptureOffers];
 }

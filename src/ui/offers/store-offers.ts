@@ -5,9 +5,9 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import {
   offerFormAction,
-  offerOneClickAction,
   type OfferedMenuAction,
   type OfferedOneClickAction,
+  offerProcessAction,
 } from './offer.ts';
 
 /** Returns the menu actions for operating whole stores, such as taking one out of service, adding one or evicting its leaders. */
@@ -19,13 +19,9 @@ export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] 
     ...stores.flatMap(offersOf),
     ...offeredPdBalancingActions(frame),
     ...offeredPdSettings(frame),
-    ...(stores.length === 0
-      ? []
-      : [offerOneClickAction('processes', { do: 'rollingRestart' }, rollingRestart, storeRefs)]),
+    ...(stores.length === 0 ? [] : [offerProcessAction({ do: 'rollingRestart' }, rollingRestart, storeRefs)]),
     ...frame.azs.map(({ id }) =>
-      offerOneClickAction('processes', { do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [
-        refTo.zone(id),
-      ]),
+      offerProcessAction({ do: 'addStore', az: id }, addStore(zoneInSentence(frame, id)), [refTo.zone(id)]),
     ),
   ];
 }
@@ -47,8 +43,7 @@ export function offeredPdBalancingActions({ pd }: Frame): readonly OfferedOneCli
   if (action === undefined) return [];
   return [
     {
-      ...offerOneClickAction(
-        'processes',
+      ...offerProcessAction(
         action,
         say.balance.offer,
         members.map(({ process }) => refTo.process(process)),
@@ -79,27 +74,16 @@ function offersOf({
   const targetRefs = [refTo.process(process), refTo.store(store)];
   const removalOffer =
     service === 'Offline'
-      ? offerOneClickAction(
-          'processes',
-          { do: 'cancelDeleteStore', store },
-          words.cancelDeleteStore(store),
-          targetRefs,
-        )
-      : offerOneClickAction('processes', { do: 'deleteStore', store }, words.deleteStore(store), targetRefs);
+      ? offerProcessAction({ do: 'cancelDeleteStore', store }, words.cancelDeleteStore(store), targetRefs)
+      : offerProcessAction({ do: 'deleteStore', store }, words.deleteStore(store), targetRefs);
   const evictionOffer = evicted
-    ? offerOneClickAction(
-        'processes',
-        { do: 'evictLeader', store, state: 'off' },
-        words.letLead(store),
-        targetRefs,
-      )
-    : offerOneClickAction('processes', { do: 'evictLeader', store }, words.evictLeader(store), targetRefs);
+    ? offerProcessAction({ do: 'evictLeader', store, state: 'off' }, words.letLead(store), targetRefs)
+    : offerProcessAction({ do: 'evictLeader', store }, words.evictLeader(store), targetRefs);
   const reuseOffers =
     service !== 'Tombstone'
       ? []
       : [
-          offerOneClickAction(
-            'processes',
+          offerProcessAction(
             { do: 'addStore', az: zone, addressOf: store },
             words.addStoreAt(store),
             targetRefs,
@@ -112,6 +96,6 @@ function offersOf({
       ...{ do: 'storeConfig', store, name: 'cdc.min-ts-interval', value: '1s' },
     }),
     ...reuseOffers,
-    offerOneClickAction('processes', { do: 'loseDisk', store }, words.loseDisk(store), targetRefs),
+    offerProcessAction({ do: 'loseDisk', store }, words.loseDisk(store), targetRefs),
   ];
 }

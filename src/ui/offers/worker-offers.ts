@@ -2,7 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import { workerCountChange } from '../../scenario/document/clicks.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { offerOneClickAction } from './offer.ts';
+import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
 const WORKER_COUNTS = [1, 4, 16, 64];
@@ -16,8 +16,7 @@ export function sinkWorkerOffers({ targets, changefeeds }: Frame): OfferedMenuAc
     const counts = [...new Set([...WORKER_COUNTS, workers])].toSorted((a, b) => a - b);
     return counts.map((count) => {
       const [pause, update, resume] = workerCountChange(changefeed, count);
-      const offer = offerOneClickAction(
-        'processes',
+      const offer = offerProcessAction(
         isStopped ? update : pause,
         say.offers.setWorkers(changefeed, count, isStopped),
         [refTo.changefeed(changefeed), refTo.process(process)],

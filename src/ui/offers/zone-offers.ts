@@ -3,7 +3,7 @@ import { whereLeadersAre } from '../../model/placement/leader-zones.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { offerOneClickAction } from './offer.ts';
+import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the menu actions that power a whole zone off and on, and that place its leaders. */
@@ -15,13 +15,8 @@ export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
     const targetRefs = [refTo.zone(id)];
     const { killAz: killZone, restartAz: restartZone } = say.offers;
     return [
-      offerOneClickAction(
-        'processes',
-        { do: 'killAz', az: id },
-        killZone(name, zoneServers.length - down),
-        targetRefs,
-      ),
-      offerOneClickAction('processes', { do: 'restartAz', az: id }, restartZone(name), targetRefs),
+      offerProcessAction({ do: 'killAz', az: id }, killZone(name, zoneServers.length - down), targetRefs),
+      offerProcessAction({ do: 'restartAz', az: id }, restartZone(name), targetRefs),
       ...offeredLeaderPlacements(frame, id),
     ];
   });
@@ -36,8 +31,7 @@ function offeredLeaderPlacements(frame: Frame, az: string): readonly OfferedMenu
   return (['in', 'out', 'any'] as const)
     .filter((where) => where !== present)
     .map((where) =>
-      offerOneClickAction(
-        'processes',
+      offerProcessAction(
         { do: 'placeLeaders', az, where },
         say.offers.placeLeaders[where](zoneInSentence(frame, az)),
         [refTo.zone(az)],

@@ -42,6 +42,9 @@ export const NO_SERIES: SeriesWindow = {
   marks: [],
 };
 
+const findNothing = () => Promise.resolve(null);
+const refuseCall = () => Promise.reject(new Error('the fake engine has no answer to this call'));
+
 /** A fake engine whose next event is always 1 ms away. It answers when the test lets it. */
 class FakeEngine implements EngineCalls {
   at = 0;
@@ -99,10 +102,6 @@ class FakeEngine implements EngineCalls {
     this.prepared = { scenario, at, reached: Math.min(at, this.reachedIn(scenario, at) + this.portion) };
     return this.prepared.reached === at;
   };
-
-  unload() {
-    return Promise.reject(new Error('not asked for'));
-  }
 
   load(scenario: ScenarioDoc, _print?: unknown, _kinds?: unknown, at = 0) {
     this.at = this.reachedIn(scenario, at);
@@ -172,10 +171,6 @@ class FakeEngine implements EngineCalls {
     return { ...this.moved(), met: this.at >= this.metAt ? 'it happened' : null };
   }
 
-  inspect() {
-    return Promise.resolve(null);
-  }
-
   log: EngineCalls['log'] = async () => ({ lines: [], matched: 0, isPartial: false });
   transactions: EngineCalls['transactions'] = async () => [];
   trace() {
@@ -184,14 +179,6 @@ class FakeEngine implements EngineCalls {
 
   series() {
     return Promise.resolve(NO_SERIES);
-  }
-
-  measureRange() {
-    return Promise.reject(new Error('no range is selected'));
-  }
-
-  summary() {
-    return Promise.reject(new Error('no design is open'));
   }
 
   journal(_from: number, to: number) {
@@ -214,16 +201,8 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve([]);
   }
 
-  experiment() {
-    return Promise.resolve(null);
-  }
-
   findCaptions() {
     return Promise.resolve({ at: [], reached: Infinity });
-  }
-
-  waterfall() {
-    return Promise.resolve(null);
   }
 
   tries() {
@@ -234,36 +213,12 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({ first: null, rule: null, remaining: [], tried: [], untried: 0 });
   }
 
-  worstLag() {
-    return Promise.resolve(null);
-  }
-
-  lagWaterfall() {
-    return Promise.resolve(null);
-  }
-
-  slowestWrite() {
-    return Promise.resolve(null);
-  }
-
   followCommand(write: UserWriteProgress['write']) {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }
 
-  sorter(): Promise<never> {
-    return Promise.reject(new Error('this engine has no captures'));
-  }
-
   impossible(actions: readonly Action[]) {
     return Promise.resolve(actions.map(() => null));
-  }
-
-  raftMessage() {
-    return Promise.resolve(null);
-  }
-
-  followWrite() {
-    return Promise.resolve(null);
   }
 
   compare() {
@@ -287,57 +242,35 @@ class FakeEngine implements EngineCalls {
     });
   }
 
-  exportTrace() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  flow() {
-    return Promise.resolve(null);
-  }
-
   spaceTime(from: number, to: number) {
     return Promise.resolve({ from, to, items: [], pending: [], notes: [], cut: false });
   }
 
-  forecasts() {
-    return Promise.resolve(null);
-  }
+  inspect = findNothing;
+  experiment = findNothing;
+  waterfall = findNothing;
+  worstLag = findNothing;
+  lagWaterfall = findNothing;
+  slowestWrite = findNothing;
+  raftMessage = findNothing;
+  followWrite = findNothing;
+  flow = findNothing;
+  forecasts = findNothing;
+  rehearse = findNothing;
 
-  rehearse() {
-    return Promise.resolve(null);
-  }
-
-  pointJob() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  layoutJob() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  huntJob() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  written() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  committed() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  report() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  document() {
-    return Promise.reject(new Error('not asked for'));
-  }
-
-  linkFingerprint() {
-    return Promise.reject(new Error('not asked for'));
-  }
+  unload = refuseCall;
+  measureRange = refuseCall;
+  summary = refuseCall;
+  sorter = refuseCall;
+  exportTrace = refuseCall;
+  pointJob = refuseCall;
+  layoutJob = refuseCall;
+  huntJob = refuseCall;
+  written = refuseCall;
+  committed = refuseCall;
+  report = refuseCall;
+  document = refuseCall;
+  linkFingerprint = refuseCall;
 }
 
 /** A fake clock and animation frames, which advance only when the test says so. */

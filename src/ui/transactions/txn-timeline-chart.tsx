@@ -262,11 +262,9 @@ function Row({
         ))}
         <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={timeline.end?.is}>
           {isStillHolding
-            ? words.ahead.slice(0, frame.changefeeds.length > 0 ? 3 : 1).map((name) => (
-                <em className="grid h-full place-items-center" key={name}>
-                  {name}
-                </em>
-              ))
+            ? words.ahead
+                .slice(0, frame.changefeeds.length > 0 ? 3 : 1)
+                .map((name) => <em key={name}>{name}</em>)
             : firstFittingText(endLabels, box.w - right, unit)}
         </p>
       </div>

@@ -2,7 +2,6 @@
 export const lane = {
   links: 'Links',
   elsewhere: 'Targets',
-  changefeed: 'changefeed',
   pdTitle: 'PD',
   tso: 'TSO',
   savedTo: (words: string) => `window saved to ${words}`,

@@ -39,7 +39,6 @@ export const compare = {
   afterEnd: (until: string, end: string) => `${until} is after the run’s end, at ${end}.`,
   until: 'Up to',
   nothing: 'Choose how the variant differs, or run an example:',
-  same: 'The variant does not differ from this run.',
   working: (percent: number) => `Running both: ${percent} %`,
   violates: (ids: string) => `violates ${ids}`,
   firstAt: (at: string, words: string) => `first at ${at}: ${words}`,

@@ -17,7 +17,6 @@ export const spacetime = {
   shorter: 'Show less time',
   hide: (id: string) => `Hide ${id}`,
   unhide: (id: string) => `Show ${id}`,
-  hidden: 'hidden:',
   keys: 'Left and right choose a message, up its cause, down its first effect, Enter goes to it.',
   causes: 'Caused by',
   effects: (count: number) => `${count} ${count === 1 ? 'effect' : 'effects'} so far`,

@@ -7,7 +7,6 @@ export const inspector = {
   actions: 'What can be done now',
   changes: 'Since the last step',
   noChanges: 'Since the last step nothing changed here.',
-  changed: (name: string, was: string, now: string) => `${name} ${was} → ${now}`,
   progress: 'progress',
   follower: 'follower',
   matched: 'match',

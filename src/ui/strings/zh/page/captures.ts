@@ -3,7 +3,6 @@ import type { Strings } from '../../index.ts';
 export const lane: Strings['lane'] = {
   links: '链路',
   elsewhere: '下游',
-  changefeed: 'changefeed',
   pdTitle: 'PD',
   tso: 'TSO',
   savedTo: (words) => `窗口存至 ${words}`,

@@ -40,7 +40,6 @@ export const compare: Strings['compare'] = {
   afterEnd: (until, end) => `${until} 晚于运行的结束时刻 ${end}。`,
   until: '直到',
   nothing: '选择变体的改动，或运行一个示例：',
-  same: '变体与这次运行没有区别。',
   working: (percent) => `正在运行两组：${percent} %`,
   violates: (ids) => `违反 ${ids}`,
   firstAt: (at, words) => `最早在 ${at}：${words}`,

@@ -18,7 +18,6 @@ export const spacetime: Strings['spacetime'] = {
   shorter: '显示更短时间',
   hide: (id) => `隐藏 ${id}`,
   unhide: (id) => `显示 ${id}`,
-  hidden: '已隐藏：',
   keys: '左右键选择消息，上键跳到起因，下键跳到第一个后续事件，Enter 前往。',
   causes: '起因',
   effects: (count) => `已引发 ${count} 个事件`,

@@ -7,7 +7,6 @@ export const inspector: Strings['inspector'] = {
   actions: '可用操作',
   changes: '与上一步相比',
   noChanges: '与上一步相比没有变化。',
-  changed: (name, was, now) => `${name} ${was} → ${now}`,
   progress: 'progress',
   follower: 'follower',
   matched: 'match',
