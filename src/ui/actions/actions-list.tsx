@@ -1,22 +1,25 @@
 import { useState } from 'react';
+import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import type { Point } from '../base/geometry.ts';
 import { isZoneRef, messageOfRef } from '../base/refs.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
 import type { ActionButtonVerb } from '../narration/verbs.ts';
+import type { OfferedMenuAction } from '../offers/offer.ts';
 import { offeredActionsFor } from '../offers/offers.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
-import { describeEntity } from '../state/describe.ts';
-import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
+import { describeEntity } from '../state/describe.ts';
 import { frameWithMessage, seekToMessageFlight } from '../state/messages.ts';
 import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
-import { GroupedActionMenuItems } from './grouped-menu-items.tsx';
-import { ActionMenuItems } from './action-menu-items.tsx';
 import { clientActionVerbs, runActionButtonVerb } from './action-button-verbs.ts';
+import { ActionMenuItems, ActionMenuItem, useActionMenuRows } from './action-menu-items.tsx';
+import { groupMenuActionsByTarget, menuStrings } from './group-menu-actions.ts';
+import './offer-groups.css';
 
 const ACTION_GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */
@@ -107,5 +110,46 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
         <ActionMenuItems offers={offers} />
       )}
     </Menu>
+  );
+}
+
+/**
+ * The actions of a long menu, as titled groups of short names. A footer shows the focused action's full text, and the reason if it is
+ * refused.
+ */
+function GroupedActionMenuItems({ offers, frame }: { offers: readonly OfferedMenuAction[]; frame: Frame }) {
+  const rows = useActionMenuRows(offers);
+  const [focused, setFocused] = useState<string | null>(null);
+  const offer = rows.find(({ key }) => key === focused)?.offer;
+  // Every item has its full text as its accessible name, so a screen reader needs neither titles nor labels.
+  return (
+    <>
+      <div className="offer-groups" onBlur={() => setFocused(null)}>
+        {groupMenuActionsByTarget(rows, frame).map(({ title, lines }) => (
+          <div key={title} className="offer-group">
+            <b aria-hidden="true">{title}</b>
+            {lines.map(({ label, items }) => (
+              <div key={label} className="offer-line">
+                {label !== '' && <small aria-hidden="true">{label}</small>}
+                <div className="flex flex-wrap gap-1">
+                  {items.map(({ name, row }) => (
+                    <ActionMenuItem
+                      key={row.key}
+                      row={row}
+                      shortName={name}
+                      onFocus={() => setFocused(row.key)}
+                    />
+                  ))}
+                </div>
+              </div>
+            ))}
+          </div>
+        ))}
+      </div>
+      <p className="offer-in-full flex overflow-hidden w-full h-8.5 flex-wrap" aria-hidden="true">
+        {offer === undefined ? menuStrings().hint : offer.words}
+        {offer !== undefined && <span className="text-warn">{offer.impossible}</span>}
+      </p>
+    </>
   );
 }

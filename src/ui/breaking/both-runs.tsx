@@ -1,11 +1,12 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
-import { say } from '../strings/index.ts';
-import { StoryDiagram } from '../pictures/story-diagram.tsx';
-import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
+import { withDisplayNames } from '../../model/log.ts';
+import type { Statement } from '../../model/words/index.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
-import { WaitChainPicture } from './wait-chain-picture.tsx';
+import { StoryDiagram } from '../pictures/story-diagram.tsx';
+import { say, tell } from '../strings/index.ts';
+import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
+import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
 import './breaking.css';
 
 /**
@@ -73,4 +74,16 @@ function CauseMark({
     case 'line':
       return <WaitChainPicture legs={cause.legs} isStuck={isBroken} />;
   }
+}
+
+/** Shows the chain of waits from a changefeed's checkpoint down through everything that it waits for. */
+function WaitChainPicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
+  return (
+    <ol className="breaking-line grid flex-1 content-center" data-stuck={isStuck || undefined}>
+      <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
+      {legs.map((statement) => (
+        <li key={statement.join()}>{withDisplayNames(tell(statement))}</li>
+      ))}
+    </ol>
+  );
 }

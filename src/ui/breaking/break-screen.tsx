@@ -1,36 +1,40 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { ForkExplanation } from '../../model/fork.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import type { RuleSpec } from '../../scenario/rules/index.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { openFailureHunt, showBrokenRule } from '../state/navigate.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-environment.ts';
+import { PAUSED } from '../state/playback.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
-import { ruleById } from '../state/rules.ts';
+import type { RealBug } from '../state/real-bugs.ts';
+import { ruleById, nextBreakableRule } from '../state/rules.ts';
+import type { UiState } from '../state/store.ts';
 import { displayChoicesToCarryOver } from '../state/viewpoint.ts';
+import { say, translateRule, translateStory } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { NextBugButton, PlayWithBugFixButton } from '../widgets/real-bug.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import type { BrokenRuleResult, RuleComparisonSides } from './run-both.ts';
-import { usePage, useUi } from '../state/context.ts';
-import { say, translateRule, translateStory } from '../strings/index.ts';
 import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
-import './breaking.css';
-import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-environment.ts';
 import { RunsWithAndWithoutRule } from './both-runs.tsx';
-import { BackToRunButton, NextButton } from './foot-buttons.tsx';
+import { forkStrings } from './fork/describe-fork.ts';
+import { FailureForkView } from './fork/fork-view.tsx';
+import { useFailureForkSearch } from './fork/use-fork.ts';
+import { failureHeadline } from './headline.ts';
+import type { BrokenRuleResult, RuleComparisonSides } from './run-both.ts';
 import {
   currentScenarioIfForRule,
   useBrokenRuleResult,
   useSignalRuleScreenReady,
   type BrokenRuleLoadState,
 } from './use-break-result.ts';
-import { PAUSED } from '../state/playback.ts';
-import type { ForkExplanation } from '../../model/fork.ts';
-import type { SimTime } from '../../model/time.ts';
-import { Button } from '../widgets/controls.tsx';
-import { FailureForkView } from './fork/fork-view.tsx';
-import { forkStrings } from './fork/describe-fork.ts';
-import { failureHeadline } from './headline.ts';
-import { useFailureForkSearch } from './fork/use-fork.ts';
+import './breaking.css';
 
 /** How long the two runs play on screen: enough for a viewer to take both in, and no longer. */
 const PLAYBACK_DURATION_MS = 5_000;
@@ -199,4 +203,44 @@ function usePlayed(halves: RuleComparisonSides | null): { share: number; again: 
     setReplays((count) => count + 1);
   };
   return { share: reducedMotion || halves === null ? 1 : part, again: replay };
+}
+
+/**
+ * Returns the real bug that the "Now break it" screen is showing, or null. Other stories keep the Next rule button, which also passes
+ * through the bugs so that it reaches every rule.
+ */
+function openBug({ screen, embed, scenario }: UiState): RealBug | null {
+  return screen.kind === 'break' && embed === null ? bugShownBy(scenario?.id, screen.rule) : null;
+}
+
+/**
+ * The button that leads from a broken rule's screen back to the run. If the story is about a real bug and the user has not changed it, the
+ * button plays the story with the fix instead.
+ */
+function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
+  const { store } = usePage();
+  const { bug, document, openedFromRule } = useUi((state) => ({
+    bug: openBug(state),
+    document: state.history?.present.document,
+    openedFromRule: state.openedFromRule,
+  }));
+  if (bug !== null && (openedFromRule === rule?.id || isDeepEqual(document, libraryDoc(bug.story))))
+    return <PlayWithBugFixButton bug={bug} />;
+  return (
+    <Button onClick={() => showBrokenRule(store, null)} title="Esc">
+      {rule === null ? say.breaking.backToRun : say.breaking.back}
+    </Button>
+  );
+}
+
+function NextButton({ rule }: { rule: RuleSpec | null }) {
+  const { store } = usePage();
+  const bug = useUi(openBug);
+  if (rule === null) return null;
+  if (bug !== null) return <NextBugButton bug={bug} />;
+  return (
+    <Button look="ink" onClick={() => showBrokenRule(store, nextBreakableRule(rule).id)}>
+      {say.breaking.next}
+    </Button>
+  );
 }

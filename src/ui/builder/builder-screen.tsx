@@ -17,6 +17,7 @@ import { RUN_SCREEN } from '../state/screen.ts';
 import type { BuilderStartingPoint } from '../state/screen.ts';
 import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { say, translateStory } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
@@ -63,13 +64,13 @@ function WhyButton() {
   const { session } = useBuilder();
   if (!useUi(runHasFindings)) return null;
   return (
-    <button
-      type="button"
-      className="btn btn-ink max-sm:px-2"
+    <Button
+      look="ink"
+      className="max-sm:px-2"
       onClick={() => void session.settled().then(() => showBrokenRule(store, EXPLAIN_ANY_VIOLATION))}
     >
       {say.breaking.why}
-    </button>
+    </Button>
   );
 }
 
@@ -116,17 +117,12 @@ function Header() {
         ))}
       </select>
       <UndoButtons />
-      <button
-        type="button"
-        className="btn max-sm:px-2"
-        aria-haspopup="dialog"
-        onClick={() => setShowsJson(true)}
-      >
+      <Button className="max-sm:px-2" aria-haspopup="dialog" onClick={() => setShowsJson(true)}>
         {strings.showJson}
-      </button>
-      <button type="button" className="btn max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
+      </Button>
+      <Button className="max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
         {say.layouts.open}
-      </button>
+      </Button>
       <WhyButton />
     </>
   );
@@ -135,9 +131,9 @@ function Header() {
       <HeaderBar
         hasLink={false}
         link={
-          <button type="button" className="btn btn-ink" onClick={() => void page.copyLink(linkSoon())}>
+          <Button look="ink" onClick={() => void page.copyLink(linkSoon())}>
             {say.header.copyLink}
-          </button>
+          </Button>
         }
       >
         {isWide && tools}
@@ -237,24 +233,13 @@ function Footer() {
         <RunBadge />
       </span>
       <span className="story-offers">
-        <button
-          type="button"
-          className="btn"
-          onClick={whenEdited(() => huntFailuresInOpenScenario(page.store))}
-        >
-          {say.header.hunt}
-        </button>
-        <button
-          type="button"
-          className="btn"
-          aria-haspopup="dialog"
-          onClick={whenEdited(() => page.store.setState({ dialog: 'author' }))}
-        >
+        <Button onClick={whenEdited(() => huntFailuresInOpenScenario(page.store))}>{say.header.hunt}</Button>
+        <Button aria-haspopup="dialog" onClick={whenEdited(() => page.store.setState({ dialog: 'author' }))}>
           {strings.addCaption}
-        </button>
-        <button type="button" className="btn btn-ink" onClick={whenEdited(watch)}>
+        </Button>
+        <Button look="ink" onClick={whenEdited(watch)}>
           {strings.watch}
-        </button>
+        </Button>
       </span>
     </footer>
   );

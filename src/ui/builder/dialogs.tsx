@@ -8,6 +8,7 @@ import { NO_CLICKS } from '../../scenario/document/authorship.ts';
 import { useUi } from '../state/context.ts';
 import { scenarioFileOf } from '../base/scenario-file.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 
@@ -77,9 +78,9 @@ export function ScenarioJsonDialog({ onClose }: { onClose: () => void }) {
         aria-label={say.builder.json}
         className="field num mb-3 block w-full py-2"
       />
-      <button type="button" className="btn btn-ink" onClick={() => saveFile(file, json)}>
+      <Button look="ink" onClick={() => saveFile(file, json)}>
         {say.sharing.saveDocument}
-      </button>
+      </Button>
     </ModalDialog>
   );
 }

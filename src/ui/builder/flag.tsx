@@ -73,16 +73,10 @@ export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTim
       <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">
         {refusal ?? strings.at(seconds(at))}
       </MenuLabel>
-      <MenuItem className="menu-item" onSelect={() => void edit()}>
-        {say.menu.edit}
-      </MenuItem>
-      <MenuItem className="menu-item" onSelect={() => onMove(at - US_PER_S)}>
-        {strings.earlier}
-      </MenuItem>
-      <MenuItem className="menu-item" onSelect={() => onMove(at + US_PER_S)}>
-        {strings.later}
-      </MenuItem>
-      <MenuItem className="menu-item" onSelect={() => session.edit({ do: 'removeCommand', index })}>
+      <MenuItem onSelect={() => void edit()}>{say.menu.edit}</MenuItem>
+      <MenuItem onSelect={() => onMove(at - US_PER_S)}>{strings.earlier}</MenuItem>
+      <MenuItem onSelect={() => onMove(at + US_PER_S)}>{strings.later}</MenuItem>
+      <MenuItem onSelect={() => session.edit({ do: 'removeCommand', index })}>
         {say.timeline.edit.remove}
       </MenuItem>
     </>

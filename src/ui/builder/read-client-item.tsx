@@ -6,10 +6,11 @@ import { shownZones } from '../../scenario/builder/distances.ts';
 import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
-import { zoneName } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { briefDuration, bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { Select } from '../widgets/controls.tsx';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { useBuilder } from './context.ts';
@@ -100,17 +101,13 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
     <>
       <label className="builder-row">
         {strings.runsIn}
-        <select
+        <Select
           className="field"
           value={zoneOfReader(scenario, reader)}
-          onChange={({ target }) => session.edit({ do: 'moveReader', reader: id, zone: target.value })}
-        >
-          {shownZones(scenario).map((zone) => (
-            <option key={zone.id} value={zone.id}>
-              {zoneName(zone)}
-            </option>
-          ))}
-        </select>
+          options={shownZones(scenario).map((zone) => zone.id)}
+          labelOf={(zone) => zoneNameIn(scenario.cluster, zone)}
+          onChange={(zone) => session.edit({ do: 'moveReader', reader: id, zone })}
+        />
       </label>
       <fieldset className="builder-choices">
         <legend>{strings.asks}</legend>

@@ -19,6 +19,7 @@ import { formatCommandAction } from '../state/command-text.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { timeAxisFor, RunChart } from './chart.tsx';
@@ -158,15 +159,9 @@ function Chips({ handlersOf }: { handlersOf: (chip: FaultChipId) => ComponentPro
     <fieldset aria-label={strings.drop}>
       <span>{strings.drop}</span>
       {FAULT_CHIP_IDS.map((chip) => (
-        <button
-          key={chip}
-          type="button"
-          className="btn"
-          aria-haspopup={chip === 'more' ? 'dialog' : 'menu'}
-          {...handlersOf(chip)}
-        >
+        <Button key={chip} aria-haspopup={chip === 'more' ? 'dialog' : 'menu'} {...handlersOf(chip)}>
           {strings.chips[chip]}
-        </button>
+        </Button>
       ))}
     </fieldset>
   );
@@ -188,7 +183,7 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
         {offers.length === 0 ? strings.nothingAt(seconds(at)) : strings.at(seconds(at))}
       </MenuLabel>
       {offers.slice(0, shown).map(({ edit, words: name }) => (
-        <MenuItem key={JSON.stringify(edit)} className="menu-item" onSelect={() => session.edit(edit)}>
+        <MenuItem key={JSON.stringify(edit)} onSelect={() => session.edit(edit)}>
           {sentenceCase(name)}
         </MenuItem>
       ))}

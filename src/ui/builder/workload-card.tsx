@@ -10,8 +10,9 @@ import {
 import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
 import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './value-steps.ts';
-import { zoneName } from '../base/zone-name.ts';
+import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { cityName } from '../base/city-name.ts';
+import { Select } from '../widgets/controls.tsx';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 
@@ -62,17 +63,13 @@ export function WorkloadCard() {
         )}
         <label className="builder-row">
           {strings.clientsIn}
-          <select
+          <Select
             className="field"
             value={cluster.clientAz}
-            onChange={({ target }) => session.edit({ do: 'clients', zone: target.value })}
-          >
-            {zones.map((zone) => (
-              <option key={zone.id} value={zone.id}>
-                {zoneName(zone)}
-              </option>
-            ))}
-          </select>
+            options={zones.map(({ id }) => id)}
+            labelOf={(zone) => zoneNameIn(cluster, zone)}
+            onChange={(zone) => session.edit({ do: 'clients', zone })}
+          />
         </label>
       </section>
       <section data-card="data" aria-label={strings.data} tabIndex={-1}>

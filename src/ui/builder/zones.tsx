@@ -21,6 +21,7 @@ import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { ReadClientItem } from './read-client-item.tsx';
 import { ZoneRoundTripsDialog } from './dialogs.tsx';
 import { storeIdsOf } from '../../scenario/document/ids.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
 const CELLS_MAX = 12;
@@ -64,9 +65,9 @@ export function ZonesEditor() {
           {cities.length === 0 ? zones.length > 1 && strings.dragZone : cities.length > 1 && strings.dragCity}
         </span>
         {zones.length > 1 && (
-          <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
+          <Button aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
             {strings.eachPair}
-          </button>
+          </Button>
         )}
       </div>
       <ol data-cities={cities.length > 0 || undefined}>
@@ -183,19 +184,14 @@ function ZoneCard({
       <header>
         <Heading>{name}</Heading>
         {cities.length > 0 && (
-          <select
+          <Select
             aria-label={strings.cityOf(name)}
             title={strings.cityOf(name)}
-            value={cityOfZone(scenario, id)}
-            onChange={({ target }) => session.edit({ do: 'toCity', zone: id, city: target.value || null })}
-          >
-            {cities.map((city) => (
-              <option key={city.id} value={city.id}>
-                {cityName(city.id)}
-              </option>
-            ))}
-            <option value="">{strings.newCity}</option>
-          </select>
+            value={cityOfZone(scenario, id) ?? ''}
+            options={[...cities.map((city) => city.id), '']}
+            labelOf={(city) => (city === '' ? strings.newCity : cityName(city))}
+            onChange={(city) => session.edit({ do: 'toCity', zone: id, city: city || null })}
+          />
         )}
         {isUpstreamZone && (
           <span className="builder-adds">

@@ -1,32 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
+import type { Strings } from '../strings/index.ts';
 
-export type EvidenceValueLabel =
-  | 'acked'
-  | 'unacked'
-  | 'read'
-  | 'unanswered'
-  | 'swapped'
-  | 'swapFound'
-  | 'firstSum'
-  | 'sum'
-  | 'upstreamSum'
-  | 'copiedSum'
-  | 'defined'
-  | 'published'
-  | 'otherRows'
-  | 'overdrawn'
-  | 'granted'
-  | 'stamped'
-  | 'saved'
-  | 'resolved'
-  | 'copied'
-  | 'checkpoint'
-  | 'next'
-  | 'nextWrite'
-  | 'quota'
-  | 'used'
-  | 'now'
-  | 'copiedUpTo';
+export type EvidenceValueLabel = keyof Strings['receipt']['labels'];
 
 /** One side of a comparison of what was promised with what was found (a receipt): the value, its label and its time. */
 export interface EvidenceValue {

@@ -10,6 +10,7 @@ import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { loadPauseUntil, runToTime, skipToTime } from '../state/run-to-time.ts';
 import { say } from '../strings/index.ts';
+import { Select, Button } from '../widgets/controls.tsx';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
@@ -132,18 +133,13 @@ function Ask({ offered, onClose }: { offered: string | undefined; onClose: () =>
           {problem}
         </span>
         {skipTo !== null && (
-          <button
-            type="button"
-            className="btn"
-            title={say.until.skipHint}
-            onClick={() => start(skipToTime(controller, skipTo))}
-          >
+          <Button title={say.until.skipHint} onClick={() => start(skipToTime(controller, skipTo))}>
             {say.until.skip}
-          </button>
+          </Button>
         )}
-        <button type="submit" className="btn btn-ink">
+        <Button type="submit" look="ink">
           {say.until.go}
-        </button>
+        </Button>
       </div>
     </form>
   );
@@ -175,13 +171,12 @@ function CountdownFields({
         ))}
       </select>
       {shortening !== null && (
-        <button
-          type="button"
-          className="btn mb-1 ml-[21px]"
+        <Button
+          className="mb-1 ml-[21px]"
           onClick={() => void applyActionKeepingScript(controller, shortening)}
         >
           {say.until.shorten(shortening.name, shortening.value)}
-        </button>
+        </Button>
       )}
     </>
   );
@@ -190,20 +185,14 @@ function CountdownFields({
 function LagFields({ choice: { lag, ms }, change }: { choice: Choice; change: Change }) {
   return (
     <div className="mb-1 ml-[21px] flex items-center gap-2">
-      <select
+      <Select
         aria-label={say.until.which}
         value={lag}
-        onChange={(event) =>
-          change({ lag: STOP_CONDITION_METRICS.find((each) => each === event.target.value) ?? lag })
-        }
+        options={STOP_CONDITION_METRICS}
+        labelOf={(id) => say.until.lags[id]}
+        onChange={(id) => change({ lag: id })}
         className="field min-w-0 flex-1"
-      >
-        {STOP_CONDITION_METRICS.map((id) => (
-          <option key={id} value={id}>
-            {say.until.lags[id]}
-          </option>
-        ))}
-      </select>
+      />
       <input
         aria-label={say.until.ms}
         inputMode="numeric"

@@ -97,7 +97,7 @@ function Plot({
           const firstPassingIndex = Math.max(0, branchResults.fails.indexOf(false));
           return (
             <button
-              className="flex flex-col items-center"
+              className="flex flex-col items-center justify-end text-ink-2"
               key={at}
               type="button"
               title={label}

@@ -38,7 +38,7 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
           {head}
         </b>
         <small>
-          {note} <em>{cost}</em>
+          {note} <em className="text-warn not-italic font-semibold">{cost}</em>
         </small>
       </span>
       <span className="layouts-extent">

@@ -7,28 +7,18 @@ import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/canvas-layer.tsx';
 
-/** The families of messages, in the order in which the page always lists them. */
-const FAMILIES: readonly MessageFamily[] = [
-  'client',
-  'raft',
-  'cdc',
-  'check-leader',
-  'pd',
-  'etcd',
-  'capture',
-  'sink',
-];
-
+/** The colour of each family of messages, in the order in which the page lists the families. */
 const COLOURS = {
-  raft: 'water',
   client: 'ink',
-  pd: 's3',
-  'check-leader': 's5',
+  raft: 'water',
   cdc: 's4',
-  sink: 's2',
+  'check-leader': 's5',
+  pd: 's3',
   etcd: 'ink3',
   capture: 's6',
+  sink: 's2',
 } as const satisfies Record<MessageFamily, keyof Palette>;
+const FAMILIES = Object.keys(COLOURS) as MessageFamily[];
 
 export function messageFamilyColour(family: MessageFamily, colours: Palette): string {
   return colours[COLOURS[family]];

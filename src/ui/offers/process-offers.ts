@@ -1,15 +1,15 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { Frame, ProcessRow } from '../../model/frame.ts';
-import type { EntityRef } from '../../model/inspection.ts';
-import type { ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { EntityRef } from '../../model/inspection.ts';
 import { stopsGracefully } from '../../model/servers.ts';
+import { workerCountChange } from '../../scenario/document/clicks.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
-import { sinkWorkerOffers } from './worker-offers.ts';
 
 const PROCESS_SIGNALS = ['kill', 'terminate', 'restart', 'pause', 'resume'] as const;
 
@@ -110,4 +110,26 @@ export function processDisplayName(frame: Frame, id: ProcessId): string {
   if (store === undefined) return say.story.process(id);
   const name = say.map.storeName(store.id);
   return store.cluster === 'upstream' ? name : say.offers.ofSecondCluster(name);
+}
+
+const WORKER_COUNTS = [1, 4, 16, 64];
+
+/** Returns the menu actions that give an SQL sink another `worker-count`. A changefeed that has stopped is only updated, and stays stopped. */
+function sinkWorkerOffers({ targets, changefeeds }: Frame): OfferedMenuAction[] {
+  return targets.flatMap(({ changefeed, process, workers }) => {
+    if (workers === undefined) return [];
+    const state = changefeeds.find(({ id }) => id === changefeed)?.state;
+    const isStopped = state === 'stopped' || state === 'failed';
+    const counts = [...new Set([...WORKER_COUNTS, workers])].toSorted((a, b) => a - b);
+    return counts.map((count) => {
+      const [pause, update, resume] = workerCountChange(changefeed, count);
+      const offer = offerProcessAction(
+        isStopped ? update : pause,
+        say.offers.setWorkers(changefeed, count, isStopped),
+        [refTo.changefeed(changefeed), refTo.process(process)],
+        count === workers ? say.offers.hasWorkers : '',
+      );
+      return { ...offer, detail: String(count), ...(!isStopped && { also: [update, resume] }) };
+    });
+  });
 }

@@ -1,25 +1,28 @@
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, Download } from 'lucide-react';
 import type { Frame } from '../../model/frame.ts';
-import type { Inspection } from '../../model/inspection.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { Inspection, FollowerProgress, LogMatrix } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { shortenTimestampsInText } from '../../model/ts.ts';
 import { formatInspection } from '../../model/words/format-inspection.ts';
+import { ActionMenuItems } from '../actions/action-menu-items.tsx';
+import { zipFiles } from '../base/archive.ts';
+import { saveFile } from '../base/file.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { diffInspections } from '../offers/inspection-changes.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { offeredActionsFor } from '../offers/offers.ts';
-import { diffInspections } from '../offers/inspection-changes.ts';
-import { refTo, regionOfRef } from '../base/refs.ts';
-import { useUiFields } from '../state/context.ts';
+import { useUiFields, usePage } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
-import { MenuButton } from '../widgets/menu.tsx';
-import { LagCause } from './lag-cause.tsx';
-import { InspectorFacts } from './facts.tsx';
-import './inspector.css';
-import { FollowerProgressTable } from './progress-table.tsx';
-import { QueryBox } from './query-box.tsx';
-import { DownloadFilesButton } from './download-files-button.tsx';
-import { ActionMenuItems } from '../actions/action-menu-items.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { DeselectButton } from '../widgets/deselect-button.tsx';
+import { HorizontalScroll } from '../widgets/horizontal-scroll.tsx';
+import { MenuButton } from '../widgets/menu.tsx';
+import { InspectorFacts } from './facts.tsx';
+import { LagCause } from './lag-cause.tsx';
+import { QueryBox } from './query-box.tsx';
+import './inspector.css';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
 export function InspectorPanel() {
@@ -133,5 +136,80 @@ function Actions({ offers }: { offers: readonly OfferedMenuAction[] }) {
         <ActionMenuItems offers={offers} />
       </MenuButton>
     </span>
+  );
+}
+
+/** A button that downloads everything that changefeeds have written up to the playhead, as one ZIP archive. */
+function DownloadFilesButton() {
+  const { controller, crashed, engine, store } = usePage();
+  const downloadFiles = async (): Promise<void> => {
+    const files = await engine.written();
+    if (files.length === 0) controller.toast('info', say.written.nothing);
+    else saveFile(`${store.getState().scenario?.id ?? 'raftide'}.zip`, await zipFiles(files));
+  };
+  return (
+    <Button className="self-start" onClick={() => void downloadFiles().catch(crashed)}>
+      <Download size={13} aria-hidden="true" />
+      {say.written.take}
+    </Button>
+  );
+}
+
+/** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader, or no follower. */
+function FollowerProgressTable({ log }: { log: LogMatrix }) {
+  const followers = log.rows.flatMap(({ store, progress }) =>
+    progress === null ? [] : [{ store, progress }],
+  );
+  if (followers.length === 0) return null;
+  const words = say.inspector;
+  return (
+    <HorizontalScroll className="inspector-progress pt-1.5">
+      <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
+        <thead>
+          <tr className="text-ink-3">
+            {[words.follower, words.matched, words.next, words.sends, words.inFlight, words.heard].map(
+              (name) => (
+                <th key={name} scope="col" className="pr-3 pb-[2px] text-left font-normal whitespace-nowrap">
+                  {name}
+                </th>
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {followers.map(({ store, progress }) => (
+            <Follower key={store} store={store} progress={progress} />
+          ))}
+        </tbody>
+      </table>
+    </HorizontalScroll>
+  );
+}
+
+function Follower({ store, progress }: { store: StoreId; progress: FollowerProgress }) {
+  const words = say.inspector;
+  const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = progress;
+  const cellClass = 'py-[3px] pr-3 align-baseline';
+  return (
+    <tr className="border-t border-hairline">
+      <th scope="row" className={`${cellClass} text-left font-normal whitespace-nowrap text-ink-2`}>
+        {say.map.storeName(store)}
+      </th>
+      <td className={`num ${cellClass}`}>{match}</td>
+      <td className={`num ${cellClass}`}>{next}</td>
+      <td className={cellClass}>
+        <span className="num">{state}</span>
+        <span className="text-ink-3">
+          : {words.sending[state]}
+          {paused && `, ${words.paused}`}
+        </span>
+      </td>
+      <td className={cellClass}>
+        {pendingSnapshot > 0 ? words.snapshotTo(pendingSnapshot) : words.appends(inflight)}
+      </td>
+      <td className={`${cellClass} ${recentActive ? '' : 'font-semibold'}`}>
+        {recentActive ? words.heardLately : words.heardNot}
+      </td>
+    </tr>
   );
 }

@@ -32,7 +32,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
         <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
           {accounts.map(({ key, balance, pending }) => (
             <li
-              className="flex min-w-0 flex-1 flex-col items-center gap-0.5"
+              className="flex min-w-0 flex-1 flex-col items-center gap-0.5 justify-end"
               key={key}
               data-locked={pending !== null || undefined}
             >

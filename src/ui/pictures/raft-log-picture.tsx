@@ -37,7 +37,7 @@ export function RaftLogPicture({ picture, area }: { picture: Picture; area: Draw
       {picture.rows.map((row) => (
         <div
           key={row.store}
-          className="log-store flex flex-none items-center"
+          className="log-store flex flex-none items-center rounded-lg bg-shade"
           data-parts={`log:${row.store}`}
           data-role={row.role}
           style={{ height: rowH, paddingBlock: pad }}

@@ -1,21 +1,28 @@
+import { Lightbulb } from 'lucide-react';
+import { useMemo } from 'react';
+import { actionStatement } from '../../model/actions/index.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
+import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
+import { useCheckedOfferedActions } from '../actions/check-offered-actions.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { withZoneNames } from '../base/zone-name.ts';
 import { captionsValidUntil } from '../narration/caption-validity.ts';
-import { removeCommand } from '../state/command-edits.ts';
 import { commandLabel } from '../narration/command-labels.ts';
+import { offerOneClickAction } from '../offers/offer.ts';
+import { applyActionKeepingScript } from '../state/apply-click.ts';
+import { removeCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
-import { say } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
-import { SuggestedActionButton } from './suggested-action-button.tsx';
-import { withZoneNames } from '../base/zone-name.ts';
-import { Button } from '../widgets/controls.tsx';
 
 /** The dock's Script tool, which lists and edits the run's commands and captions. */
 export function ScriptTool() {
@@ -132,5 +139,29 @@ function CommandList() {
         );
       })}
     </ol>
+  );
+}
+
+/** A button for the action that the story suggests trying next. It is shown only while the action is possible. */
+function SuggestedActionButton({ text }: { text: string }) {
+  const { controller } = usePage();
+  const offers = useMemo(() => {
+    const action = parseAction(text);
+    return action.ok ? [offerOneClickAction('data', action.value, text, [])] : [];
+  }, [text]);
+  const suggestedAction = useCheckedOfferedActions(offers)?.find(
+    ({ words, impossible }) => words === text && impossible === '',
+  );
+  if (suggestedAction === undefined) return null;
+  return (
+    <Button
+      className="max-w-full text-left whitespace-normal"
+      title={text}
+      onClick={() => void applyActionKeepingScript(controller, suggestedAction.action)}
+    >
+      <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
+      <span className="text-ink-3">{say.timeline.tryNext}</span>
+      {withDisplayNames(tell(actionStatement(suggestedAction.action)))}
+    </Button>
   );
 }

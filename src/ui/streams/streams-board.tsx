@@ -1,14 +1,14 @@
 import type { EntityRef } from '../../model/inspection.ts';
+import type { BalanceAlongPipeline } from '../../model/streaming/rows.ts';
 import { materializedViewOfRef } from '../base/refs.ts';
-import { designOfShownScenario } from '../state/story-view-contents.ts';
 import { useUi } from '../state/context.ts';
+import { designOfShownScenario } from '../state/story-view-contents.ts';
 import { say } from '../strings/index.ts';
 import { StreamClusterHeader } from './cluster-header.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { SqlBox } from './sql-box.tsx';
 import { ViewDetails } from './view-details.tsx';
 import './streams.css';
-import { BalanceByStageStrip } from './balance-by-stage-strip.tsx';
 
 /**
  * Shows every streaming cluster, the selected view's details, and an SQL input once a statement was sent or if there are no action buttons.
@@ -46,5 +46,30 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
       {selectedView !== null && <ViewDetails streams={streams} {...selectedView} hasVerbs={hasVerbs} />}
       {(wasAsked || !hasVerbs) && <SqlBox streams={streams} />}
     </div>
+  );
+}
+
+const PIPELINE_STAGES = ['tikv', 'topic', 'actor', 'published'] as const;
+
+/**
+ * Shows one account's balance at each stage from the client's commit to a query's answer. A changed balance flashes, so that it is easy to
+ * follow.
+ */
+function BalanceByStageStrip({ way }: { way: BalanceAlongPipeline }) {
+  const words = say.streams.way;
+  return (
+    <section className="streams-way flex flex-wrap items-center" aria-label={words.title(way.account)}>
+      <h2 className="font-semibold">{words.title(way.account)}</h2>
+      <ol>
+        {PIPELINE_STAGES.map((stop) => (
+          <li key={stop}>
+            <b key={way[stop]} className="num">
+              {way[stop] ?? '—'}
+            </b>{' '}
+            {stop === 'actor' ? words.actor(way.table) : words[stop]}
+          </li>
+        ))}
+      </ol>
+    </section>
   );
 }

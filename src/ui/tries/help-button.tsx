@@ -9,6 +9,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { showWhatIf } from '../state/tools.ts';
 import { isTradeOffPlotAvailable } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 
 /** A wait that ends by itself is not worth asking about before it has lasted this long. */
 const WAIT_MIN_MS = 300;
@@ -59,13 +60,12 @@ export function WhatIfButton() {
     await (await import('./help.ts')).askWhatWouldHelp(page);
   };
   return (
-    <button
-      type="button"
-      className="btn story-help"
+    <Button
+      className="story-help"
       data-wrong={isWrong || undefined}
       onClick={() => (isWrong ? void ask() : showWhatIf(page.controller))}
     >
       {isWrong ? say.timeline.help : say.dock.whatIf}
-    </button>
+    </Button>
   );
 }

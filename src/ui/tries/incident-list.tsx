@@ -2,8 +2,9 @@ import { useMemo, useState } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
 import { usePage } from '../state/context.ts';
-import { commandRolesOf, setCommandRole, type CommandRole } from '../state/incident.ts';
+import { commandRolesOf, setCommandRole } from '../state/incident.ts';
 import { sentenceCase } from '../strings/format.ts';
+import { Select } from '../widgets/controls.tsx';
 import { incidentPartsOf, labelOf, triesStrings } from './rows.ts';
 
 /** Names the incident in one line. Opened, it lets the visitor say what each command is. */
@@ -22,17 +23,13 @@ export function IncidentList({ open }: { open: OpenTries }) {
         {roles.map((each, i) => (
           <li key={i}>
             <label>
-              <select
+              <Select
                 className="field"
                 value={each.role}
-                onChange={({ target }) => void setCommandRole(controller, each, target.value as CommandRole)}
-              >
-                {each.choices.map((role) => (
-                  <option key={role} value={role}>
-                    {words.roles[role]}
-                  </option>
-                ))}
-              </select>
+                options={each.choices}
+                labelOf={(role) => words.roles[role]}
+                onChange={(role) => void setCommandRole(controller, each, role)}
+              />
               {`${formatTimeToMs(each.command.at)}: ${sentenceCase(labelOf(each.command, scenario.commands, scenario))}`}
             </label>
           </li>

@@ -2,6 +2,7 @@ import { runbookText } from '../../scenario/actions/runbook.ts';
 import { copyText } from '../base/clipboard.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { triesStrings, type TryRow } from './rows.ts';
 
 /** The runbook of each try that has one. The winner's is open. */
@@ -19,9 +20,7 @@ export function Runbooks({ rows }: { rows: readonly TryRow[] }) {
       <details key={name} className="tries-runbook" open={isBest && place === 0}>
         <summary>{words.onRealCluster(name)}</summary>
         <pre>{text}</pre>
-        <button type="button" className="btn" onClick={() => void copy(text)}>
-          {words.copy}
-        </button>
+        <Button onClick={() => void copy(text)}>{words.copy}</Button>
       </details>
     );
   });

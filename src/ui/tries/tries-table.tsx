@@ -7,6 +7,7 @@ import { LegendLine } from '../chart/legend-line.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage } from '../state/context.ts';
 import { openTry, removeTry, renameTry } from '../state/tries.ts';
+import { Button } from '../widgets/controls.tsx';
 import { triesStrings, type ShownTries, type TryRow } from './rows.ts';
 
 export function TriesTable({ rows, report }: ShownTries) {
@@ -66,22 +67,16 @@ function Row({
       <td>
         {isKept && kept !== null && (
           <>
-            <button
-              type="button"
-              className="btn btn-ghost"
-              aria-label={words.rename(name)}
-              onClick={() => setRenaming(true)}
-            >
+            <Button look="ghost" aria-label={words.rename(name)} onClick={() => setRenaming(true)}>
               <Pencil size={12} aria-hidden="true" />
-            </button>
-            <button
-              type="button"
-              className="btn btn-ghost"
+            </Button>
+            <Button
+              look="ghost"
               aria-label={words.remove(name)}
               onClick={() => void removeTry(controller, kept)}
             >
               <X size={13} aria-hidden="true" />
-            </button>
+            </Button>
           </>
         )}
       </td>

@@ -8,6 +8,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { lengthenTries, ownCommandsOf, trySomethingElse } from '../state/tries.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
 import { addRemedies, askWhatWouldHelp, playTries } from './help.ts';
@@ -56,11 +57,7 @@ function TryAnotherButton({ className = 'btn' }: { className?: string }) {
   );
 }
 
-const button = (label: string, act: () => unknown) => (
-  <button type="button" className="btn" onClick={() => void act()}>
-    {label}
-  </button>
-);
+const button = (label: string, act: () => unknown) => <Button onClick={() => void act()}>{label}</Button>;
 
 /** Says what became of the candidates that the table leaves out, and offers to search, or to search further. */
 function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {

@@ -152,16 +152,21 @@ function Row({ bars, whole, reason, children }: RowProps) {
         <span className="num text-ink text-right whitespace-nowrap">
           {formatDuration(totalDurationOf(bars))}
         </span>
-        <span className="waterfall-track" aria-hidden="true">
+        <span className="waterfall-track relative h-3 mr-0.5" aria-hidden="true">
           {bars.map(({ is, from, to }) => (
             <i
+              className="absolute inset-y-0 min-w-0.5"
               key={from}
               data-wait={is}
               style={{ left: percentOf(from - whole.from), width: percentOf(to - from) }}
             />
           ))}
           {whole.from <= now && now < whole.to && (
-            <i data-playhead="" style={{ left: percentOf(now - whole.from) }} />
+            <i
+              className="absolute inset-y-0 min-w-0.5"
+              data-playhead=""
+              style={{ left: percentOf(now - whole.from) }}
+            />
           )}
         </span>
         <span className="waterfall-reason whitespace-pre-line">{reason}</span>

@@ -2,8 +2,10 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { must } from '../../../base/assert.ts';
 import { fail, type Result } from '../../../base/result.ts';
 import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { formatAction } from '../../../scenario/actions/index.ts';
+import type { DraftAction } from '../../../scenario/actions/index.ts';
 import type { RefusalReason } from '../../../worker/protocol.ts';
 import { refTo } from '../../base/refs.ts';
 import type { ActionFormRequest } from '../../offers/offer.ts';
@@ -13,6 +15,7 @@ import type { UiState } from '../../state/store.ts';
 import { say } from '../../strings/index.ts';
 import { CodeInput, Button } from '../../widgets/controls.tsx';
 import { ModalDialog } from '../../widgets/dialog.tsx';
+import { FieldRow, FieldErrorMessage } from './field-row.tsx';
 import {
   actionFromFieldTexts,
   initialFieldTexts,
@@ -20,8 +23,8 @@ import {
   fieldErrorsForRefusal,
   parseTypedAction,
   withUniqueFaultId,
+  type FieldTexts,
 } from './field-texts.ts';
-import { FieldRow, FieldErrorMessage } from './field-row.tsx';
 import {
   formFieldsForAction,
   actionOrFaultKind,
@@ -30,7 +33,7 @@ import {
   actionKindStrings,
 } from './fields.ts';
 import { dropdownOptionsForField } from './options.ts';
-import { useFieldTexts } from './use-field-texts.ts';
+import { presentValueOf } from './present-value.ts';
 import { parseFieldValue, formatFieldValue } from './values.ts';
 import './form.css';
 
@@ -191,4 +194,30 @@ function usePausedRun(): void {
       if (!signal.aborted) controller.play();
     };
   }, [controller, store]);
+}
+
+/** The texts in a form's fields. In a form that changes a setting, the field `value` starts from the value in force. */
+function useFieldTexts(draft: DraftAction, frame: Frame) {
+  const { store } = usePage();
+  const [scenario] = useState(() => must(store.getState().scenario, 'the scenario of a form'));
+  const presentIn = (texts: FieldTexts) => presentValueOf({ ...texts, do: draft.do }, scenario, frame);
+  const withPresentValue = (texts: FieldTexts): FieldTexts => {
+    const value = presentIn(texts)?.text;
+    return value === undefined ? texts : { ...texts, value };
+  };
+  const [entries, setEntries] = useState(() => {
+    const texts = initialFieldTexts(draft, frame);
+    return 'value' in draft ? texts : withPresentValue(texts);
+  });
+  const present = presentIn(entries);
+  /** Sets one field's text, and returns the names of the fields that have changed. */
+  const edit = (name: string, text: string): string[] => {
+    const texts = { ...entries, [name]: text };
+    // Choosing another setting fills in that setting's current value. So does choosing another store, unless the user has typed a value.
+    const startsAnew =
+      present !== null && (name === 'name' || (name === 'store' && entries['value'] === present.text));
+    setEntries(startsAnew ? withPresentValue(texts) : texts);
+    return startsAnew ? [name, 'value'] : [name];
+  };
+  return { entries, setEntries, edit, present };
 }

@@ -1,20 +1,21 @@
 import { Check, ChevronLeft, ChevronRight, X } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useCallback, useEffect, useState } from 'react';
 import type { CSSProperties } from 'react';
+import { tinykeys } from 'tinykeys';
 import type { ForkExplanation } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
+import { clamp } from '../../base/geometry.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
 import { translateRule } from '../../strings/index.ts';
+import { Button } from '../../widgets/controls.tsx';
 import { useDisplayMode, useWindowSize } from '../../widgets/use-display-mode.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { EventCardArrows } from './arrows.tsx';
+import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
 import { EARLIER_BARS_MARGIN_PX } from './history/extents.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
-import { Button } from '../../widgets/controls.tsx';
+import { labelRaceHistory } from './history/labels.ts';
 import { RaceHistoryDiagram } from './history/race-history-diagram.tsx';
 import { misorderedValuesIn } from './misordered.ts';
-import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
-import { labelRaceHistory } from './history/labels.ts';
-import { useShownStepCount } from './use-steps.ts';
 import './fork.css';
 
 /** The width from which cards are laid out on lanes, as in `fork.css`. A narrower screen has a list of cards. */
@@ -239,4 +240,24 @@ function Marked({ text, pair }: { text: string; pair: readonly string[] | null }
       </span>
     );
   });
+}
+
+/** Returns how many of an explanation's steps are shown, at first all, and a function to change that. The arrow keys remove or add one. */
+function useShownStepCount(count: number): readonly [shown: number, move: (by: number) => void] {
+  const [hidden, setHidden] = useState(0);
+  const moveStep = useCallback(
+    (by: number) => setHidden((before) => clamp(before - by, 0, Math.max(0, count - 1))),
+    [count],
+  );
+  useEffect(() => {
+    const key = (by: number) => (event: KeyboardEvent) => {
+      event.preventDefault();
+      moveStep(by);
+    };
+    const ignore = ({ target }: KeyboardEvent) =>
+      target instanceof Element && target.closest('[role=dialog], [role=menu], input, select') !== null;
+    const unbind = tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) }, { ignore });
+    return unbind;
+  }, [moveStep]);
+  return [count - hidden, moveStep];
 }

@@ -1,21 +1,25 @@
 import { Search } from 'lucide-react';
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState, useEffect } from 'react';
 import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
+import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import type { PathStepRef } from '../../../scenario/library/paths.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { localizedStorySearch } from '../../base/story-search.ts';
-import { usePage } from '../../state/context.ts';
+import { usePage, useUi } from '../../state/context.ts';
 import { openBuilder, openLayoutComparison } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
-import { ModalDialog } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/canvas-layer.tsx';
 import { Button } from '../../widgets/controls.tsx';
-import { GalleryOverview } from './overview.tsx';
+import { ModalDialog } from '../../widgets/dialog.tsx';
+import { CourseCards } from './course-cards.tsx';
+import { storyFilterForDesign, topicFilters } from './filters.ts';
+import type { StoryFilter } from './filters.ts';
 import { searchLessons } from './search-lessons.ts';
 import { StoryList } from './story-list.tsx';
+import { nestStoryVariations } from './variations.ts';
 import './gallery.css';
 
 /** The search field's placeholder has examples only from this width on, since a narrower field would cut them off. */
@@ -120,4 +124,63 @@ function noteOn([best, second]: readonly StoryMatch[]): string {
   if (best === undefined) return say.stories.none;
   if (best.isPartial) return say.stories.some;
   return second === undefined ? '' : say.stories.bestFirst;
+}
+
+interface OverviewProps {
+  readonly all: readonly StoryMatch[];
+  readonly onOpen: (story: string) => void;
+  readonly onOpenBug: (story: string) => void;
+}
+
+/** The gallery while nothing is typed: the course, and the library one topic at a time. */
+function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
+  const [topics] = useState(() => topicFilters(all));
+  const opensOnBugs = useUi(({ dialog }) => dialog === 'bugs');
+  const [chosen, setChosen] = useState(topics.find(({ isBugs }) => opensOnBugs && isBugs) ?? topics[0]);
+  const library = useRef<HTMLDivElement>(null);
+  const list = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (opensOnBugs) library.current?.scrollIntoView();
+  }, [opensOnBugs]);
+  const chooseTopic = (topic: StoryFilter) => {
+    setChosen(topic);
+    // The topic buttons stay in view while a long list scrolls, so scroll back to show the new list from its top.
+    const { current } = library;
+    const top = current?.closest('.sheet-body')?.getBoundingClientRect().top ?? 0;
+    if (current !== null && current.getBoundingClientRect().top < top) current.scrollIntoView();
+  };
+  const listDesign = (design: PublishedDesignId) => {
+    setChosen(storyFilterForDesign(all, design));
+    library.current?.scrollIntoView();
+    list.current?.focus({ preventScroll: true });
+  };
+  return (
+    <>
+      <CourseCards onOpen={onOpen} onList={listDesign} />
+      <div ref={library} className="gallery-library grid content-start gap-x-6 gap-y-2">
+        <fieldset aria-label={say.stories.topics}>
+          {topics.map((topic) => (
+            <button
+              key={topic.name}
+              type="button"
+              aria-pressed={topic === chosen}
+              onClick={() => chooseTopic(topic)}
+            >
+              {topic.name} <small className="num">{topic.stories.length}</small>
+            </button>
+          ))}
+        </fieldset>
+        <section ref={list} tabIndex={-1} aria-labelledby="list-title">
+          <div className="gallery-heading">
+            <h3 id="list-title">{chosen?.name}</h3>
+            <p>{chosen?.about}</p>
+          </div>
+          <StoryList
+            stories={chosen?.isTopic ? nestStoryVariations(chosen.stories) : (chosen?.stories ?? [])}
+            onOpen={chosen?.isBugs ? onOpenBug : onOpen}
+          />
+        </section>
+      </div>
+    </>
+  );
 }

@@ -1,16 +1,22 @@
 import { CircleCheck, Hourglass } from 'lucide-react';
+import { useMemo } from 'react';
 import type { PaneOptions } from '../../../scenario/library/staging.ts';
-import { VoteDots } from '../../causes/vote-dots.tsx';
+import { useSignalRuleScreenReady } from '../../breaking/use-break-result.ts';
 import { formatWrite } from '../../causes/log-entries.tsx';
+import { VoteDots } from '../../causes/vote-dots.tsx';
 import { useIsSpoilerHidden } from '../../pictures/use-is-spoiler-hidden.ts';
+import { useUi } from '../../state/context.ts';
+import { lessonStopForDrawing, timedLessonStopsOf } from '../../state/lesson.ts';
 import type { Lesson } from '../../state/lesson.ts';
+import { useSpareEngine } from '../../state/use-spare-engine.ts';
 import { briefDuration } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import type { KeyWrite } from '../../subjects/replicas.ts';
 import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
 import { positionStyle } from './position-style.ts';
-import { buildRaftBasicsScene, type RaftBasicsScene, type SceneStore } from './scene.ts';
-import { useSceneInput } from './use-scene-input.ts';
+import { buildRaftBasicsScene } from './scene.ts';
+import type { RaftBasicsScene, RaftBasicsSceneInput, SceneStore } from './scene.ts';
+import { runToEndWithoutRule } from './without-rule.ts';
 import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
 
@@ -191,4 +197,32 @@ function Loss({ put, found }: { put: KeyWrite; found: KeyWrite }) {
       <span>{words.reads}</span> <b>{formatWrite(found)}</b> <span>{words.instead(formatWrite(put))}</span>
     </p>
   );
+}
+
+/**
+ * Returns the state that the Basics picture draws: the open run at the time shown or, when the lesson pauses to turn a rule off, the end of
+ * the run without that rule. Null until that state is ready.
+ */
+function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
+  const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
+  const brokenRunInput = useBrokenEnd(lesson);
+  if (lessonStopForDrawing(lesson)?.without !== undefined) return brokenRunInput;
+  // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
+  return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
+}
+
+/**
+ * Returns the end of the lesson's run with its rule off, or null until ready. A spare engine computes it while the user reads the lesson's
+ * earlier parts.
+ */
+function useBrokenEnd(lesson: Lesson): RaftBasicsSceneInput | null {
+  const { run } = lesson;
+  const { without: rule, at = 0 } =
+    timedLessonStopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
+  const wanted = useMemo(() => (rule === undefined ? null : { run, rule, at }), [run, rule, at]);
+  const moment = useSpareEngine(wanted, (engine, end) =>
+    runToEndWithoutRule(engine, end.run, end.rule, end.at),
+  );
+  useSignalRuleScreenReady(rule ?? '', moment !== null);
+  return moment;
 }
