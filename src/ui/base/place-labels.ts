@@ -7,14 +7,14 @@ const ROUNDING_PX = 1e-6;
 
 export interface Label {
   /** Identifies the label from one frame of playback to the next, so that it can keep its place. */
-  readonly id?: string;
+  readonly id?: string | undefined;
   /** The label's alternative texts, longest first. */
   readonly texts: readonly string[];
   /** Returns the boxes in which a text may stand, best first. */
   readonly boxesOf: (words: string) => readonly Rect[];
   readonly bounds: Rect;
   /** Things that this label must not cover, although other labels may. */
-  readonly avoids?: readonly Rect[];
+  readonly avoids?: readonly Rect[] | undefined;
 }
 
 export interface PlacedLabel {
@@ -48,7 +48,8 @@ export class LabelPlacer {
   }
 
   place({ id, texts, boxesOf, bounds, avoids = [] }: Label): PlacedLabel | null {
-    const choices = texts.flatMap((words) => boxesOf(words).map((box) => ({ words, box })));
+    const choices: PlacedLabel[] = [];
+    for (const words of texts) for (const box of boxesOf(words)) choices.push({ words, box });
     const isFree = (choice: PlacedLabel | undefined) => {
       const box = choice && inflateRect(choice.box, -ROUNDING_PX);
       if (box === undefined || !isInside(box, bounds)) return false;

@@ -36,8 +36,15 @@ export function paintLettering(pen: CanvasPen, { placer, labels, dots }: Letteri
   const placed = labels
     .toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
     .flatMap((label) => {
-      const place = placer.place({ ...label, boxesOf: (words) => boxesOf(pen, label, words) });
-      return place === null ? [] : { ...label, ...place };
+      const { id, texts, bounds, avoids, style, pill } = label;
+      const place = placer.place({
+        id,
+        texts,
+        bounds,
+        avoids,
+        boxesOf: (words) => boxesOf(pen, label, words),
+      });
+      return place === null ? [] : { words: place.words, box: place.box, style, pill };
     });
   const covered = placer.taken.map((box) => inflateRect(box, DOT_CLEARANCE_PX));
   for (const dot of dots) if (!covered.some((box) => contains(box, dot))) dot.paint();

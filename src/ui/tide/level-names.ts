@@ -22,7 +22,8 @@ export function nameLevels(context: PaintContext, box: Rect, levels: readonly Le
   const { colours, layout, unit, labels } = context;
   const { isCompact } = layout;
   const lineH = Math.max(13, 17 * unit);
-  const hasNotes = box.h > levels.length * (2 * lineH + 5) && levels.some(({ note }) => note !== '');
+  const leastH = Math.max(isCompact ? 0 : 110, levels.length * (2 * lineH + 5));
+  const hasNotes = box.h > leastH && levels.some(({ note }) => note !== '');
   const rowH = (hasNotes ? 2 * lineH : lineH) + 6;
   const x = isCompact ? 4 : 12 * unit;
   const bounds = inflateRect({ ...box, x: 0, w: box.x + box.w }, 4);

@@ -284,7 +284,7 @@ function paintSinking(
       write.ts > tsColumn.ts
         ? drawDot(context, point, radius, null, colours.deep)
         : withOpacity(context, 0.75, () => drawDot(context, point, radius, colours.deep));
-    context.dots.push({ ...point, paint });
+    context.dots.push({ x: point.x, y, paint });
   }
 }
 
