@@ -37,13 +37,8 @@ export function paintLettering(pen: CanvasPen, { placer, labels, dots }: Letteri
     .toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
     .flatMap((label) => {
       const { id, texts, bounds, avoids, style, pill } = label;
-      const place = placer.place({
-        id,
-        texts,
-        bounds,
-        avoids,
-        boxesOf: (words) => boxesOf(pen, label, words),
-      });
+      const boxesOf = (words: string) => boxesAtAnchors(pen, label, words);
+      const place = placer.place({ id, texts, bounds, avoids, boxesOf });
       return place === null ? [] : { words: place.words, box: place.box, style, pill };
     });
   const covered = placer.taken.map((box) => inflateRect(box, DOT_CLEARANCE_PX));
@@ -63,7 +58,7 @@ export function paintLettering(pen: CanvasPen, { placer, labels, dots }: Letteri
   }
 }
 
-function boxesOf(pen: CanvasPen, { style, at, pill, bounds }: CanvasLabel, words: string): Rect[] {
+function boxesAtAnchors(pen: CanvasPen, { style, at, pill, bounds }: CanvasLabel, words: string): Rect[] {
   const lines = words.split('\n');
   const w = Math.max(...lines.map((line) => penTextWidth(pen, line, style))) + (pill === undefined ? 2 : 16);
   const lineH = pill === undefined ? penTextHeight(pen, style) + 1 : Math.max(17, 20 * pen.unit);

@@ -13,6 +13,7 @@ import { spanExtentOf } from './render-state.ts';
 import type { StageRowProps } from './stage-button.tsx';
 import { spansPictureAt } from '../subjects/spans.ts';
 import type { PeerRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { textWidth } from '../base/text-width.ts';
 import { endpointName, statusNotesInFrame } from '../causes/status-notes.ts';
@@ -41,20 +42,15 @@ export function layoutOverlays(props: StageRowProps) {
   const { header, bands, choice } = layout;
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
-  const log =
-    openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined
-      ? { openLog, column }
-      : null;
+  const isLogOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
+  const log = isLogOpen ? { openLog, column } : null;
   const strip = freeStripBelowZones(layout);
-  const late =
-    log === null
-      ? []
-      : frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
-  const backlogs = log === null ? [] : applyBacklogLabels(late, log.column, layout);
+  const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
+  const backlogs = isLogOpen ? applyBacklogLabels(late, column, layout) : [];
   const hasUnapplied = late.length > 0;
   const keyBox = { ...strip, x: header.x + 2, w: hasUnapplied ? KEY_WITH_STRIPES_PX : LEGEND_WIDTH_PX };
   const key =
-    log !== null && strip.h >= 14 && strip.w > 2 * LEGEND_WIDTH_PX ? [{ box: keyBox, hasUnapplied }] : [];
+    isLogOpen && strip.h >= 14 && strip.w > 2 * LEGEND_WIDTH_PX ? [{ box: keyBox, hasUnapplied }] : [];
   const tags = bands.flatMap((band) =>
     zoneCutFault(frame.faults, band.zone.id) === undefined
       ? [zoneRoundTripTagOf(scenario, layout, band), leaderRuleTagOf(frame, layout, band)].flatMap(
@@ -72,27 +68,15 @@ export function layoutOverlays(props: StageRowProps) {
   });
   const wanted = layout.hasPresent ? statusNotesInFrame(frame) : [];
   const lanes = wanted.length === 0 ? [] : captureRowsForStatusNotes(props);
-  const notes = layoutStatusNotes(
-    wanted,
-    layout,
-    axis,
-    (end) => endpointName(end, frame),
-    [...fixed, ...readers],
-    lanes,
-  );
+  const nameOf = (end: ProcessId) => endpointName(end, frame);
+  const notes = layoutStatusNotes(wanted, layout, axis, nameOf, [...fixed, ...readers], lanes);
   const cells = bands.flatMap(({ lines }) =>
     lines.map(({ cellY, cellH }) => ({ ...header, y: cellY, h: cellH })),
   );
   const viewSwitch =
     choice === null ? [] : [{ ...choice, x: strip.x + strip.w, w: VIEW_SWITCH_WIDTH_PX + 10 }];
-  return {
-    log,
-    key,
-    backlogs,
-    notes,
-    isEmpty: log === null && notes.length === 0,
-    boxes: [...fixed, ...notes.map(({ box }) => box), ...cells, ...viewSwitch],
-  };
+  const boxes = [...fixed, ...notes.map(({ box }) => box), ...cells, ...viewSwitch];
+  return { log, key, backlogs, notes, boxes, isEmpty: !isLogOpen && notes.length === 0 };
 }
 
 const BACKLOG_PX = 14;
