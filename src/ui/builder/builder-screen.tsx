@@ -160,7 +160,7 @@ function Body() {
       aria-label={say.header.builder}
     >
       <p
-        className="story-caption chart-voice"
+        className="story-caption chart-voice flex flex-none items-center"
         data-caption=""
         data-length={widthInLetters(stripMarkup(sentence)) > 76 ? 'middling' : 'short'}
       >
@@ -221,7 +221,7 @@ function Footer() {
     <footer className="builder-foot">
       <span className="builder-row">
         {strings.runsTo}
-        <span className="builder-stepper">
+        <span className="builder-stepper flex items-center">
           {renderLengthButton(-1)}
           <output className="num" aria-label={strings.runsTo}>
             {seconds(moment)}
@@ -229,7 +229,7 @@ function Footer() {
           {renderLengthButton(1)}
         </span>
       </span>
-      <span className="builder-verdict">
+      <span className="builder-verdict contents">
         <RunBadge />
       </span>
       <span className="story-offers">

@@ -25,7 +25,11 @@ export function EditButton({ edit, children, ...rest }: { edit: ScenarioEdit } &
 
 export function RemoveButton({ edit, name }: { edit: ScenarioEdit; name: string }) {
   return (
-    <EditButton edit={edit} className="builder-remove" aria-label={say.builder.remove(name)}>
+    <EditButton
+      edit={edit}
+      className="builder-remove w-6 h-6 flex-none"
+      aria-label={say.builder.remove(name)}
+    >
       <X aria-hidden="true" />
     </EditButton>
   );
@@ -59,7 +63,7 @@ export function Stepper({
   return (
     <div className="builder-row">
       {name}
-      <span className="builder-stepper" data-repeats="">
+      <span className="builder-stepper flex items-center" data-repeats="">
         <EditButton edit={next(-1)} aria-label={say.builder.fewer(label)}>
           <Minus aria-hidden="true" />
         </EditButton>
@@ -122,7 +126,7 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
 export function Slider({ name, ...sliding }: { name: string } & Sliding) {
   const { input, shown } = useSlider(sliding);
   return (
-    <div className="builder-row builder-slider">
+    <div className="builder-row builder-slider flex-wrap">
       {name}
       <b className="num">{shown}</b>
       <input {...input} aria-label={name} />

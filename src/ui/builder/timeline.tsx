@@ -1,10 +1,31 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import { checkOfferedActions } from '../actions/check-offered-actions.ts';
-import { clamp } from '../base/geometry.ts';
-import { type SimTime, US_PER_S } from '../../model/time.ts';
+import type { Action } from '../../model/command.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { checkOfferedActions, fetchActionRefusals } from '../actions/check-offered-actions.ts';
+import { ActionForm } from '../actions/form/action-form.tsx';
+import { formStrings } from '../actions/form/fields.ts';
+import { paletteRowForAction, paletteRowsForActionKinds } from '../actions/palette-rows.ts';
+import { PaletteSearchDialog } from '../actions/palette-search-dialog.tsx';
+import { clamp } from '../base/geometry.ts';
+import { timeAtX, xOfTime } from '../chart/time-scale.ts';
+import { shownCommandLabel } from '../narration/side-effects.ts';
+import { isOneClickAction, type OfferedMenuAction, type ActionFormRequest } from '../offers/offer.ts';
+import { offeredPdBalancingActions } from '../offers/store-offers.ts';
+import { offeredTableActions } from '../offers/table-offers.ts';
+import { formatCommandAction } from '../state/command-text.ts';
+import { usePage } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+import { seconds, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { useSize } from '../widgets/canvas-layer.tsx';
+import { Button } from '../widgets/controls.tsx';
+import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
+import { TimersSwitch } from '../widgets/timers-switch.tsx';
+import { timeAxisFor, RunChart } from './chart.tsx';
+import { useBuilder } from './context.ts';
 import {
   type FaultChipId,
   FAULT_CHIP_IDS,
@@ -12,22 +33,9 @@ import {
   faultChipMenuItems,
   offeredActionsForFaultChip,
 } from './fault-chips.ts';
-import { seconds, sentenceCase } from '../strings/format.ts';
-import { timeAtX, xOfTime } from '../chart/time-scale.ts';
-import { shownCommandLabel } from '../narration/side-effects.ts';
-import { formatCommandAction } from '../state/command-text.ts';
-import { usePage } from '../state/context.ts';
-import type { Page } from '../state/page.ts';
-import { useSize } from '../widgets/canvas-layer.tsx';
-import { Button } from '../widgets/controls.tsx';
-import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
-import { TimersSwitch } from '../widgets/timers-switch.tsx';
-import { timeAxisFor, RunChart } from './chart.tsx';
-import { useBuilder } from './context.ts';
 import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { Legend, PreviewStatus } from './legend.tsx';
-import { AddActionSearch } from './add-action-search.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
 const OFFERS_SHOWN = 80;
@@ -80,8 +88,8 @@ export function Timeline() {
   const pendingAt = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
 
   return (
-    <section className="builder-timeline" aria-label={strings.timeline}>
-      <header>
+    <section className="builder-timeline flex flex-none flex-col" aria-label={strings.timeline}>
+      <header className="justify-between">
         <Legend />
         <Chips
           handlersOf={(chip) =>
@@ -199,5 +207,42 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
         </MenuItem>
       )}
     </>
+  );
+}
+
+/** A search over all actions and faults that adds the chosen one as a command at `at`. The run must already be at that moment. */
+function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => void }) {
+  const page = usePage();
+  const { session } = useBuilder();
+  const [question, setQuestion] = useState<ActionFormRequest | null>(null);
+  const add = (action: Action, gesture?: object) =>
+    session.edit({ do: 'addCommand', command: { at, ...action } }, gesture);
+  const submit = async (action: Action) => {
+    const [refusal = null] = await fetchActionRefusals(page, [action]);
+    if (refusal === null) add(action);
+    return refusal;
+  };
+  if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
+
+  const applyOffer = (offer: OfferedMenuAction) => {
+    if (!isOneClickAction(offer)) return setQuestion(offer);
+    const gesture = {};
+    for (const action of [offer.action, ...(offer.also ?? [])]) add(action, gesture);
+    onClose();
+  };
+  const { frame } = page.store.getState();
+  // Ready-made actions for PD's balancing and for tables. Without them the user would have to fill in several forms, or invent names.
+  const shortcuts =
+    frame === null ? [] : [...offeredPdBalancingActions(frame), ...offeredTableActions(frame)];
+  return (
+    <PaletteSearchDialog
+      choices={[
+        ...shortcuts.map((offer) => paletteRowForAction(offer, applyOffer)),
+        ...paletteRowsForActionKinds(applyOffer, (action) => setQuestion({ action })),
+      ]}
+      placeholder={formStrings().search}
+      onTyped={(action) => setQuestion({ action })}
+      onClose={onClose}
+    />
   );
 }

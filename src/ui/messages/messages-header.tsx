@@ -55,7 +55,7 @@ export function MessagesHeader({ note, exports, children }: Props) {
     <header className="tool-head flow-head">
       {children}
       <SelectionFilterChips all={children === undefined ? words.all : say.log.wholeCluster} />
-      <span className="story-joined" data-repeats="">
+      <span className="story-joined flex" data-repeats="">
         <Button
           className="min-h-[25px] px-1"
           aria-label={words.earlier}

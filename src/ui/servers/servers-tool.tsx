@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Frame, ProcessRow, PdRow, StoreRow } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatDuration } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
@@ -24,7 +25,6 @@ import { say, tell } from '../strings/index.ts';
 import { CaptureCard } from './capture-card.tsx';
 import { Card } from './card.tsx';
 import { DownstreamCard } from './downstream-card.tsx';
-import { EtcdCard, EtcdLines } from './etcd-card.tsx';
 import { TargetCard } from './target-card.tsx';
 
 /** The dock's Servers tool: a row of server cards for each zone, then the changefeeds' targets, then the links between zones. */
@@ -221,5 +221,32 @@ function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }) {
         )}
       </span>
     </Card>
+  );
+}
+
+function EtcdCard({ frame, server: { id, health } }: { frame: Frame; server: ProcessRow }) {
+  return (
+    <Card refName={refTo.process(id)} title={say.lane.etcdTitle} health={health}>
+      <EtcdLines frame={frame} />
+    </Card>
+  );
+}
+
+/** Shows which capture is the TiCDC owner, and the time left on its lease. If etcd runs inside PD, these lines are on PD's card. */
+function EtcdLines({ frame: { etcd } }: { frame: Frame }) {
+  if (etcd === null) return null;
+  if (etcd.ownerProcess === null)
+    return (
+      <span>
+        <span className="text-warn">{say.lane.noOwner}</span> · {say.lane.leases(etcd.leases)}
+      </span>
+    );
+  return (
+    <>
+      <span>
+        {say.lane.owner} {withDisplayNames(etcd.ownerProcess)}
+      </span>
+      <span>{say.lane.lease(formatDuration(etcd.ownerLeaseLeftUs))}</span>
+    </>
   );
 }

@@ -3,18 +3,20 @@ import { useStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { messageOf } from '../../base/result.ts';
 import { RELEASE_NAME } from '../../model/release.ts';
+import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
+import { scenarioFileOf } from '../base/scenario-file.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
 import { paneElement, exportImage, type PictureFormat } from '../image/export-image.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { PAUSED } from '../state/playback.ts';
 import { screenHidesRun, brokenRuleOf } from '../state/screen.ts';
-import { shownOf, type Shown } from '../state/shown.ts';
+import { shownOf } from '../state/shown.ts';
+import type { ShownRun, Shown } from '../state/shown.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { DocumentSection, TraceExportSection } from './data-sections.tsx';
 import { DemoScriptSection } from './demo-script-section.tsx';
 import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
 import { ShareSection } from './share-section.tsx';
@@ -106,6 +108,75 @@ function ImageSection() {
           </li>
         ))}
       </ul>
+    </ShareSection>
+  );
+}
+
+const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: string; readonly file: string }[] =
+  [
+    { format: 'perfetto', name: 'Perfetto', file: 'perfetto.json' },
+    { format: 'shiviz', name: 'ShiViz', file: 'shiviz.log' },
+    { format: 'jsonl', name: 'JSONL', file: 'jsonl' },
+  ];
+
+function TraceExportSection({ run }: { run: ShownRun }) {
+  const { controller, engine } = usePage();
+  const [busy, setBusy] = useState(false);
+  const save = async (format: TraceFormat, file: string) => {
+    setBusy(true);
+    const exportResult = await engine.exportTrace(run.document, run.at, format);
+    setBusy(false);
+    if (exportResult.ok) saveFile(`raftide-${run.document.id}.${file}`, exportResult.value, 'text/plain');
+    else controller.toast('problem', say.sharing.failed(exportResult.error));
+  };
+  return (
+    <ShareSection title={say.sharing.trace} words={say.sharing.traceWords}>
+      <div className="flex flex-wrap gap-2">
+        {TRACE_FILES.map(({ format, name, file }) => (
+          <Button
+            key={format}
+            disabled={busy}
+            aria-label={say.sharing.save(say.sharing.trace, name)}
+            onClick={() => void save(format, file)}
+          >
+            {name}
+          </Button>
+        ))}
+      </div>
+    </ShareSection>
+  );
+}
+
+/** Saves the document of the run on the screen, if there is one, and opens another. */
+function DocumentSection({ run }: { run: ShownRun | null }) {
+  const page = usePage();
+  const { controller } = page;
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>
+      <div className="flex flex-wrap gap-2">
+        {run !== null && (
+          <Button onClick={() => saveFile(...scenarioFileOf(run))}>{say.sharing.saveDocument}</Button>
+        )}
+        <Button onClick={() => input.current?.click()}>{say.sharing.openDocument}</Button>
+        <input
+          ref={input}
+          type="file"
+          accept=".json,application/json"
+          className="sr-only"
+          tabIndex={-1}
+          aria-label={say.sharing.openDocument}
+          onChange={(event) => {
+            const file = event.target.files?.[0];
+            // Clear the field. Otherwise choosing the same file again, after correcting it, would be no change.
+            event.target.value = '';
+            if (file !== undefined)
+              void page.openFile(file).then((opened) => {
+                if (!opened.ok) controller.toast('problem', opened.error);
+              });
+          }}
+        />
+      </div>
     </ShareSection>
   );
 }

@@ -1,6 +1,6 @@
 import { Fragment, Suspense } from 'react';
 import { refTo } from '../base/refs.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUiFields } from '../state/context.ts';
 import { openMessageArrowPopover } from '../state/messages.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -11,11 +11,7 @@ const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')
 /** Renders a button over each message arrow of the cluster diagram while playback is paused. */
 export function MessageArrowButtons() {
   const { controller } = usePage();
-  const { arrows, open, selection } = useUi((state) => ({
-    arrows: state.arrows,
-    open: state.openArrow,
-    selection: state.selection,
-  }));
+  const { arrows, openArrow: open, selection } = useUiFields('arrows', 'openArrow', 'selection');
   return arrows.map((spot) => {
     const { key, box, path, message } = spot;
     const ref = refTo.message(message.seq);
@@ -25,7 +21,7 @@ export function MessageArrowButtons() {
       <Fragment key={key}>
         <button
           type="button"
-          className="stage-arrow"
+          className="stage-arrow rounded-md"
           data-ref={ref}
           data-spot=""
           style={rectStyle(box)}

@@ -265,7 +265,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
         target={ref}
         id={barId}
         name={`${name}: ${texts[0]}`}
-        className="stage-target"
+        className="stage-target flex items-center justify-between"
         hasActions
         state={server?.health ?? 'up'}
         box={
@@ -279,7 +279,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
       </StageButton>
       {tabs.length > 0 && (
         <fieldset
-          className="switch stage-tabs"
+          className="switch stage-tabs min-w-0"
           aria-label={words.changefeeds}
           style={rectStyle({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
         >

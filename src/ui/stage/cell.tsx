@@ -70,7 +70,10 @@ export function ReplicaCell(props: CellProps) {
     occupiedRanges === undefined ? (
       innerContent
     ) : (
-      <div className="stage-beside" style={{ left: freeExtent.x - box.x, width: freeExtent.w }}>
+      <div
+        className="stage-beside absolute grid place-items-center inset-y-0"
+        style={{ left: freeExtent.x - box.x, width: freeExtent.w }}
+      >
         {innerContent}
       </div>
     );
@@ -171,9 +174,15 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
   const figuresW = textWidth(termCommitText, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
   const neededWidth = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
   return (
-    <span className="stage-detail">
+    <span className="stage-detail flex items-center gap-1">
       {hasTimer && (
-        <svg viewBox="-5 -5 10 10" fill="none" strokeWidth={2.2} aria-hidden="true">
+        <svg
+          className="w-2.5 h-2.5 flex-none"
+          viewBox="-5 -5 10 10"
+          fill="none"
+          strokeWidth={2.2}
+          aria-hidden="true"
+        >
           <circle r={3.9} stroke="var(--line)" />
           <circle
             r={3.9}

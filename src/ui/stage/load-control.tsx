@@ -1,5 +1,4 @@
 import { ChevronDown } from 'lucide-react';
-import { useState } from 'react';
 import type { LoadRow } from '../../model/frame.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -32,15 +31,12 @@ export function loadControlBox({ client, isCompact, unit }: StageLayout, load: L
 
 /** The button beside Client, which shows the rate of writes and opens the choice of the load. */
 export function LoadControl({ layout, load }: { layout: StageLayout; load: LoadRow }) {
-  const [isOpen, setOpen] = useState(false);
   const { factor, rate, hasChevron } = labelsOf(load, layout.isCompact);
   const name = say.load.name(say.load.factor(load.times), say.load.reached(load.writesPerS));
   return (
     <PopoverButton
-      open={isOpen}
-      setOpen={setOpen}
       card={(place) => <LoadCard {...place} />}
-      className="stage-load"
+      className="stage-load flex items-center justify-center"
       data-spot=""
       data-load={load.times}
       tabIndex={-1}
@@ -48,7 +44,7 @@ export function LoadControl({ layout, load }: { layout: StageLayout; load: LoadR
       title={name}
       style={rectStyle(loadControlBox(layout, load))}
     >
-      {factor !== '' && <b>{factor}</b>}
+      {factor !== '' && <b className="font-semibold">{factor}</b>}
       {rate}
       {hasChevron && <ChevronDown size={CHEVRON_PX} aria-hidden="true" />}
     </PopoverButton>

@@ -22,7 +22,7 @@ export function LostUpstreamRow({ box, ...props }: StageRowProps & { box: Rect }
     <>
       <div className="stage-band" style={rectStyle({ ...box, w: right })} />
       <div className="stage-label stage-lost" style={rectStyle({ ...box, w: left })}>
-        <b>{say.histories.lost}</b>
+        <b className="text-accent">{say.histories.lost}</b>
       </div>
       {servers.map(({ id, kind }, i) => {
         const name = say.story.process(id);

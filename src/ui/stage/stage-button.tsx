@@ -3,6 +3,7 @@ import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { ARROW_KEY_STEPS } from '../base/arrow-keys.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -144,17 +145,10 @@ function boxOf(element: Element): Rect {
   return { x, y, w: width, h: height };
 }
 
-const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-1, 0],
-  ArrowRight: [1, 0],
-  ArrowUp: [0, -1],
-  ArrowDown: [0, 1],
-};
-
 /** Handles an arrow key by moving the focus to the nearest cluster diagram element in that direction. */
 export function moveFocus(event: KeyboardEvent): void {
   const { target, currentTarget } = event;
-  const direction = DIRECTIONS[event.key];
+  const direction = ARROW_KEY_STEPS[event.key];
   if (direction === undefined || !(target instanceof Element) || !target.matches('[data-spot]')) return;
   event.preventDefault();
   event.stopPropagation();

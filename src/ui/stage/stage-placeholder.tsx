@@ -49,7 +49,7 @@ export function StagePlaceholder({
             columns.map(({ id, x, w }) => (
               <span
                 key={id}
-                className="stage-head content-center text-center"
+                className="stage-head text-center flex items-center justify-center"
                 style={rectStyle({ ...header, x, w })}
               >
                 {w > 96 ? `Region ${id}` : id}

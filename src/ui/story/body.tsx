@@ -1,16 +1,16 @@
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
+import { lazyWithPrefetch, lazyComponent } from '../widgets/lazy-with-prefetch.ts';
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 import { type StoryViewContents } from '../state/story-view-contents.ts';
 
 const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
-const ImportedBoard = lazy(async () => ({
-  default: (await import('../cluster/board/imported-board.tsx')).ImportedClusterBoard,
-}));
+const ImportedBoard = lazyComponent(
+  async () => (await import('../cluster/board/imported-board.tsx')).ImportedClusterBoard,
+);
 
 /** The main area of the story view: the cluster diagram, or the panel of materialized views or of an imported cluster that replaces it. */
 export function StoryBody({
@@ -23,7 +23,7 @@ export function StoryBody({
   return (
     <>
       {composed?.own === 'board' && composed.hasSwitch && (
-        <div className="story-board-head">
+        <div className="story-board-head flex flex-none items-center justify-between">
           <ViewSwitch {...composed} />
           {isOnBoard && !isImportedScenario(scenario) && (
             <Suspense fallback={null}>

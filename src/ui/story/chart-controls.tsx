@@ -66,7 +66,6 @@ export function ChartControls({
   const { controller, store } = usePage();
   const { layout, state, narrative, isMarked, scenario } = props;
   const { latency, lag, panels, timeline, belowChart } = layout;
-  const [isChoosing, setChoosing] = useState(false);
   const [pointer, setPointer] = useState<Point | null>(null);
   const topPanel = panels[0] ?? latency;
   const { words: title, ...titlePlace } = chartTitleLayout(layout);
@@ -128,8 +127,6 @@ export function ChartControls({
       <RangeControls {...props} top={topPanel} />
       {!layout.showsReads && (
         <PopoverButton
-          open={isChoosing}
-          setOpen={setChoosing}
           card={(card) => <CurvesCard {...card} design={props.design} questions={questions} />}
           className="chart-title"
           title={say.latency.choose}
@@ -294,7 +291,7 @@ const ARROWHEAD_ICONS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', 
 function Legend() {
   const words = say.story.legend;
   return (
-    <div className="stage-legend">
+    <div className="stage-legend grid content-center h-full">
       <small>{words.title}</small>
       {(['append', 'ack', 'vote', 'heartbeat'] as const).map((kind) => (
         <span key={kind}>

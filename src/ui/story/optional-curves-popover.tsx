@@ -9,8 +9,9 @@ import { useColours } from '../chart/use-colours.ts';
 import { formatTimeRange } from '../narration/range-table.ts';
 import { chartWindowAt } from '../state/chart-window.ts';
 import { selectRange } from '../state/range.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUi, useUiFields } from '../state/context.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
@@ -32,11 +33,7 @@ interface Props extends PopoverAnchorProps {
 export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
   const { store } = usePage();
   const colours = useColours();
-  const { series, seriesOn, showsWholeRun } = useUi((state) => ({
-    series: state.series,
-    seriesOn: state.seriesOn,
-    showsWholeRun: state.showsWholeRun,
-  }));
+  const { series, seriesOn, showsWholeRun } = useUiFields('series', 'seriesOn', 'showsWholeRun');
   const toggleCurve = (id: ChartLineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
@@ -81,17 +78,16 @@ export function OptionalCurvesPopover({ design, questions, ...place }: Props) {
         {say.latency.wholeRun}
       </label>
       {questions.map(({ words, ask }) => (
-        <button
+        <Button
           key={words}
-          type="button"
-          className="btn mt-1.5 w-full last:mb-1"
+          className="mt-1.5 w-full last:mb-1"
           onClick={() => {
             place.onClose();
             void ask();
           }}
         >
           {words}
-        </button>
+        </Button>
       ))}
     </FloatingCard>
   );
@@ -123,9 +119,7 @@ function ShownFigures({ design, onSelect }: { design: PublishedDesignId | null; 
         hasReads
       />
       <p className="mt-1.5 flex items-center gap-2 text-2xs">
-        <button type="button" className="btn" onClick={applyRange}>
-          {say.range.select}
-        </button>
+        <Button onClick={applyRange}>{say.range.select}</Button>
         {say.range.hint}
       </p>
     </div>

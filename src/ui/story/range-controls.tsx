@@ -6,9 +6,10 @@ import type { Rect } from '../base/geometry.ts';
 import { formatTimeRange } from '../narration/range-table.ts';
 import type { RangeTableOptions } from '../narration/range-table.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
-import { usePage, useUi } from '../state/context.ts';
+import { usePage, useUi, useUiFields } from '../state/context.ts';
 import { selectRange, zoomChartTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';
+import { Button } from '../widgets/controls.tsx';
 import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 
 /** In a narrower row, the buttons show icons, to leave room for the chart's title. */
@@ -17,38 +18,29 @@ const WORDS_FROM_PX = 350;
 /** The buttons of a selected or zoomed range, at the right of `box`. */
 export function RangeButtons({ box }: { box: Rect }) {
   const { controller } = usePage();
-  const { range, zoom } = useUi((state) => ({ range: state.range, zoom: state.zoom }));
+  const { range, zoom } = useUiFields('range', 'zoom');
   const words = say.range;
   const rangeToZoom = range === null || isDeepEqual(range, zoom) ? null : range;
   const zoomButton = (to: TimeRange | null) => {
     const [name, Icon] = to === null ? [words.zoomOut, ZoomOut] : [words.zoomIn, ZoomIn];
     return (
-      <button
-        type="button"
-        className="btn"
-        aria-label={name}
-        title={name}
-        onClick={() => void zoomChartTo(controller, to)}
-      >
+      <Button aria-label={name} title={name} onClick={() => void zoomChartTo(controller, to)}>
         {box.w < WORDS_FROM_PX ? <Icon size={14} aria-hidden="true" /> : name}
-      </button>
+      </Button>
     );
   };
   return (
-    <div className="range-buttons" style={rectStyle(box)}>
+    <div
+      className="range-buttons flex items-center justify-end gap-0.5 pointer-events-none"
+      style={rectStyle(box)}
+    >
       {zoom !== null && rangeToZoom !== null && zoomButton(null)}
       {/* One button zooms in and then out, so that it keeps the focus. */}
       {zoomButton(rangeToZoom)}
       {range !== null && (
-        <button
-          type="button"
-          className="btn"
-          aria-label={words.clear}
-          title={words.clear}
-          onClick={() => selectRange(controller, null)}
-        >
+        <Button aria-label={words.clear} title={words.clear} onClick={() => selectRange(controller, null)}>
           <X size={13} aria-hidden="true" />
-        </button>
+        </Button>
       )}
     </div>
   );
@@ -68,12 +60,12 @@ export function SelectedRangeTable({ range, ...topic }: RangeTableOptions & { ra
   }, []);
   const columns = [table?.selected ?? [], table?.before ?? []].flat();
   return (
-    <div ref={box} className="range-figures">
+    <div ref={box} className="range-figures grid h-full place-items-center">
       {table !== null &&
         (table.selected.from === table.selected.to ? (
-          <button type="button" className="btn" onClick={() => void controller.seek(range.to)}>
+          <Button onClick={() => void controller.seek(range.to)}>
             {say.range.ahead(formatTimeRange(range))}
-          </button>
+          </Button>
         ) : (
           <RangeMetricsTable
             corner={columns.length > 1 ? say.range.heads : say.range.selected}

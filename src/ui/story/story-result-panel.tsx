@@ -11,6 +11,7 @@ import { firstSentence } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { firstUnfinishedLesson } from '../state/lesson-progress.ts';
 import { lessonPathName } from '../state/title.ts';
+import { Button } from '../widgets/controls.tsx';
 import { LessonPathLink } from '../widgets/path-link.tsx';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import './ending.css';
@@ -54,9 +55,9 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
   const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
   const headline = firstSentence(announced.words);
   return (
-    <aside className="story-ending" aria-label={say.result.title}>
-      <p aria-live="polite">
-        <strong>{headline}</strong>
+    <aside className="story-ending flex flex-none items-center" aria-label={say.result.title}>
+      <p className="min-w-0 flex-1" aria-live="polite">
+        <strong className="font-semibold">{headline}</strong>
         {announced.words.slice(headline.length)}
       </p>
       {lesson ? (
@@ -65,14 +66,9 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
         </LessonPathLink>
       ) : (
         next !== null && (
-          <button
-            type="button"
-            className="btn"
-            aria-label={nextLabel}
-            onClick={() => page.openStory(next.id)}
-          >
+          <Button aria-label={nextLabel} onClick={() => page.openStory(next.id)}>
             {isPhone ? say.result.nextShort : nextLabel}
-          </button>
+          </Button>
         )
       )}
     </aside>

@@ -17,6 +17,7 @@ import { LockMarks } from './lock-marks.tsx';
 import { TxnSummary, DownstreamTxnTiles, TxnStepsStrip } from './steps-strip.tsx';
 import { TxnTimelineChart } from './txn-timeline-chart.tsx';
 import { sentenceCase } from '../strings/format.ts';
+import { Button } from '../widgets/controls.tsx';
 import './transactions.css';
 
 /**
@@ -73,7 +74,7 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
       {state.followedTxn !== null && (
         <button
           type="button"
-          className="txn-close"
+          className="txn-close absolute grid w-6 h-6 place-items-center"
           aria-label={words.stop}
           title={words.stop}
           onClick={() => controller.select(null)}
@@ -99,11 +100,11 @@ function Followed({ id, ...props }: Props & { id: string }) {
       className={`txn-followed txn-${colourOfTxn(timeline?.name ?? id, txns.names)}`}
       style={{ gridTemplateColumns: layout.isCompact ? undefined : `${sideW}px minmax(0, 1fr)` }}
     >
-      <div className="txn-facts">
+      <div className="txn-facts flex min-w-0 flex-col whitespace-normal">
         <StageButton
           target={refTo.txn(timeline ?? { name: id, startTs: 0 })}
           name={words.following(say.txn.quoted(title))}
-          className="txn-title"
+          className="txn-title flex-none truncate"
           hasActions={timeline?.end === null && timeline.name !== null}
           box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
         >
@@ -112,7 +113,9 @@ function Followed({ id, ...props }: Props & { id: string }) {
         {timeline !== undefined && <TxnSummary timeline={timeline} />}
       </div>
       {timeline === undefined ? (
-        <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
+        <p className="txn-note grid h-full place-items-center text-ink-2">
+          {isPlanned ? words.notYet : words.unknown}
+        </p>
       ) : (
         <>
           <TxnStepsStrip {...props} timeline={timeline} />
@@ -132,14 +135,13 @@ function FollowLatest({ state: { journal }, layout: { latency } }: Props) {
   const latestTxnWrite = journal?.writes.findLast(({ op, outcome }) => op === 'txn' && outcome === 'acked');
   return (
     latestTxnWrite !== undefined && (
-      <button
-        type="button"
-        className="btn txn-latest"
+      <Button
+        className="txn-latest z-2"
         style={{ left: latency.x + 6, top: latency.y + 28 }}
         onClick={() => void controller.selectTxnOf(latestTxnWrite)}
       >
         {say.txn.strip.latest}
-      </button>
+      </Button>
     )
   );
 }

@@ -15,7 +15,7 @@ export function StepButtons() {
   const disabled = useUi(({ shown }) => shown === null);
   const words = say.timeline;
   return (
-    <span className="story-stepping">
+    <span className="story-stepping flex gap-1 ml-auto">
       <Button
         data-repeats=""
         title={`${words.stepBack} (,)`}
@@ -25,7 +25,7 @@ export function StepButtons() {
         <ChevronLeft size={13} aria-hidden="true" />
         {words.back}
       </Button>
-      <span className="story-joined">
+      <span className="story-joined flex">
         <Button
           data-repeats=""
           title={`${words.stepEvent} (.)`}

@@ -37,19 +37,19 @@ export function PlaybackControls({ state, children }: { state: UiState; children
 
   const isBehind = playing && achievedRate !== null && achievedRate < 0.8 * now && now === rate;
   return (
-    <div className="story-transport">
+    <div className="story-transport flex min-w-0 items-center flex-wrap">
       <button
         type="button"
         aria-label={say.timeline[action]}
         title={`${say.timeline[action]} (Space)`}
         disabled={!isReady}
         onClick={() => controller.toggle()}
-        className="story-play"
+        className="story-play flex flex-none items-center justify-center"
       >
         <Icon aria-hidden="true" {...(action === 'again' ? {} : { fill: 'currentColor', strokeWidth: 0 })} />
       </button>
       <span
-        className="story-time"
+        className="story-time flex flex-none flex-col whitespace-nowrap"
         data-behind={isBehind || undefined}
         title={isBehind ? say.timeline.achieved(words.at(achievedRate)) : undefined}
       >
@@ -57,7 +57,7 @@ export function PlaybackControls({ state, children }: { state: UiState; children
         <Speed rate={rate} now={now} own={state.scenario?.rate ?? rate} />
       </span>
       {children}
-      <span className="story-switches">
+      <span className="story-switches flex min-w-35 flex-1 justify-end gap-2">
         <TimerPresetButton />
       </span>
     </div>
@@ -131,7 +131,7 @@ export function NarrationButtons({ state, narrative }: Sentence) {
 export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
   if (history === null || !hasSteps(history) || tool === 'script') return null;
   return (
-    <span className="story-history">
+    <span className="story-history flex flex-none gap-1">
       <UndoButtons isBrief />
     </span>
   );

@@ -1,20 +1,30 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
-import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
+import { runbookText } from '../../scenario/actions/runbook.ts';
+import { openTriesOf } from '../../scenario/document/kept-tries.ts';
+import type { OpenTries } from '../../scenario/document/kept-tries.ts';
+import { copyText } from '../base/clipboard.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { commandRolesOf, setCommandRole } from '../state/incident.ts';
 import { lengthenTries, ownCommandsOf, trySomethingElse } from '../state/tries.ts';
+import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { Button } from '../widgets/controls.tsx';
+import { Button, Select } from '../widgets/controls.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
 import { addRemedies, askWhatWouldHelp, playTries } from './help.ts';
-import { IncidentList } from './incident-list.tsx';
-import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
-import { Runbooks } from './runbooks.tsx';
+import {
+  shownTriesOf,
+  triesStrings,
+  type ShownTries,
+  incidentPartsOf,
+  labelOf,
+  type TryRow,
+} from './rows.ts';
 import { TriesRunner } from './runner.ts';
 import { saveWriteUp } from './save-write-up.ts';
 import { TriesTable } from './tries-table.tsx';
@@ -66,7 +76,7 @@ function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {
   const search = report?.search ?? null;
   const canGoOn = verdict !== null && search?.untried !== 0;
   return (
-    <p className="tries-searched">
+    <p className="tries-searched flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
       {search && words.sentences(words.searched(search))}
       {canGoOn &&
         button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
@@ -141,4 +151,60 @@ function Figure({ shown: { report, rows } }: { shown: ShownTries }) {
       )}
     </figure>
   );
+}
+
+/** Names the incident in one line. Opened, it lets the visitor say what each command is. */
+function IncidentList({ open }: { open: OpenTries }) {
+  const { controller } = usePage();
+  const [isOpen, setOpen] = useState(false);
+  const roles = useMemo(() => (isOpen ? commandRolesOf(open) : []), [isOpen, open]);
+  const { shortList, incident: words, writeUp } = triesStrings();
+  const { scenario } = open.request;
+  const parts = incidentPartsOf(open);
+  return (
+    <details
+      className="tries-incident text-ink-2 wrap-anywhere"
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{parts.length === 0 ? writeUp.noIncident : writeUp.title(shortList(parts))}</summary>
+      <p>{words.explained}</p>
+      <ul className="py-1">
+        {roles.map((each, i) => (
+          <li key={i}>
+            <label className="flex items-center gap-2">
+              <Select
+                className="field"
+                value={each.role}
+                options={each.choices}
+                labelOf={(role) => words.roles[role]}
+                onChange={(role) => void setCommandRole(controller, each, role)}
+              />
+              {`${formatTimeToMs(each.command.at)}: ${sentenceCase(labelOf(each.command, scenario.commands, scenario))}`}
+            </label>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** The runbook of each try that has one. The winner's is open. */
+function Runbooks({ rows }: { rows: readonly TryRow[] }) {
+  const { controller } = usePage();
+  const words = triesStrings();
+  const copy = async (text: string) => {
+    if (await copyText(text)) controller.toast('info', words.copied);
+    else controller.toast('problem', say.sharing.clipboard);
+  };
+  return rows.map(({ name, runbook, isBest }, place) => {
+    if (runbook === null) return null;
+    const text = runbookText(runbook, words.runbook);
+    return (
+      <details key={name} className="tries-runbook" open={isBest && place === 0}>
+        <summary>{words.onRealCluster(name)}</summary>
+        <pre>{text}</pre>
+        <Button onClick={() => void copy(text)}>{words.copy}</Button>
+      </details>
+    );
+  });
 }

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { say } from '../strings/index.ts';
+import { Button } from './controls.tsx';
 import { type ProgressSample, secondsLeft, withSample } from './time-left.ts';
 
 /** A wait is told only after this long; a shorter wait is over before the message can be read. */
@@ -27,9 +28,7 @@ export function Progress({ done, total, label, children = label, cancelLabel, on
         {children}
         {left !== null && ` · ${say.waiting.left(left)}`}
       </span>
-      <button type="button" className="btn" onClick={onCancel}>
-        {cancelLabel ?? say.timeline.edit.cancel}
-      </button>
+      <Button onClick={onCancel}>{cancelLabel ?? say.timeline.edit.cancel}</Button>
     </div>
   );
 }

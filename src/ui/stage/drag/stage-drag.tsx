@@ -1,15 +1,19 @@
-import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
+import type { RefObject } from 'react';
 import type { EntityRef } from '../../../model/inspection.ts';
+import { ActionMenuItems } from '../../actions/action-menu-items.tsx';
+import { centre } from '../../base/geometry.ts';
 import type { Point } from '../../base/geometry.ts';
 import type { DropTarget } from '../../offers/drop-targets.ts';
 import { usePage, useUi } from '../../state/context.ts';
+import { say } from '../../strings/index.ts';
 import { entityRefOfEvent, useListeners } from '../../widgets/listeners.ts';
+import { Menu } from '../../widgets/menu.tsx';
 import type { StageLayout } from '../layout.ts';
-import { DragOverlay } from './drag-overlay.tsx';
-import { DropActionMenu } from './drop-action-menu.tsx';
-import type { DragState } from './drag-state.ts';
 import { dragHandlers } from './drag-handlers.ts';
+import { DragOverlay } from './drag-overlay.tsx';
+import { storeRowRect } from './drag-state.ts';
+import type { DragState } from './drag-state.ts';
 
 /** The pointer must move this many pixels before a press counts as a drag. */
 const DRAG_MIN_PX = 5;
@@ -112,5 +116,29 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       {frame !== null && grab !== null && <DragOverlay grab={grab} frame={frame} layout={layout} />}
       {drop !== null && <DropActionMenu drop={drop} layout={layout} onClose={() => setDrop(null)} />}
     </>
+  );
+}
+
+/** The menu that asks which action is meant, when a drop on a store could mean several. */
+function DropActionMenu({
+  drop,
+  layout,
+  onClose,
+}: {
+  drop: DropTarget;
+  layout: StageLayout;
+  onClose: () => void;
+}) {
+  const box = storeRowRect(layout, drop.store);
+  const point: Point = box === null ? { x: 0, y: 0 } : centre(box);
+  return (
+    <Menu
+      label={say.menu.title(say.map.storeName(drop.store))}
+      place={{ position: 'absolute', left: point.x, top: point.y }}
+      className="offer-menu"
+      onClose={onClose}
+    >
+      <ActionMenuItems offers={drop.offers} />
+    </Menu>
   );
 }
