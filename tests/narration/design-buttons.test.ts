@@ -345,3 +345,13 @@ test.each([
   },
   60_000,
 );
+
+test('Add capture does not choose a zone that has no power', async () => {
+  const tab = await openTab('#/capture-joins?t=1s');
+  const offered = () => JSON.stringify(buttonsOf(tab).find(({ id }) => id === 'add-capture'));
+  const az = must(/"az":"([^"]+)"/.exec(offered())?.[1], 'a zone');
+  await tab.controller.act({ do: 'killAz', az });
+  await wait(tab, 100);
+  expect(offered()).toContain('addCapture');
+  expect(offered()).not.toContain(`"${az}"`);
+});
