@@ -158,18 +158,14 @@ function CountdownFields({
   const { shortening } = chosen;
   return (
     <>
-      <select
+      <Select
         aria-label={say.until.whichCountdown}
         value={chosen.id}
-        onChange={(event) => change({ countdown: event.target.value })}
+        options={all.map(({ id }) => id)}
+        labelOf={(id) => all.find((each) => each.id === id)?.words ?? id}
+        onChange={(countdown) => change({ countdown })}
         className="field mb-1 ml-[21px] min-w-0"
-      >
-        {all.map(({ id, words }) => (
-          <option key={id} value={id}>
-            {words}
-          </option>
-        ))}
-      </select>
+      />
       {shortening !== null && (
         <Button
           className="mb-1 ml-[21px]"

@@ -8,6 +8,7 @@ export interface TermReference {
 
 const PERCOLATOR_PAPER = 'Percolator paper (Peng and Dabek, OSDI 2010)';
 const RAWKV_CDC_RFC = 'TiKV RFC 0083, “RawKV Change Data Capture”';
+const RAFT_THESIS = 'Raft thesis (Ongaro)';
 const RAFT_PAPER = 'Raft paper (Ongaro and Ousterhout, extended version)';
 
 export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
@@ -20,7 +21,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
   follower: { source: `${RAFT_PAPER}, §5.1`, see: ['leader', 'learner'] },
   candidate: { source: `${RAFT_PAPER}, §5.2`, see: ['vote', 'pre-vote'] },
   learner: {
-    source: 'Raft thesis (Ongaro), §4.2.1; etcd-io/raft: confchange/confchange.go',
+    source: `${RAFT_THESIS}, §4.2.1; etcd-io/raft: confchange/confchange.go`,
     see: ['voter', 'joint-consensus'],
   },
   voter: { source: `${RAFT_PAPER}, §6`, see: ['quorum', 'learner'] },
@@ -32,10 +33,7 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
     see: ['election', 'lease'],
   },
   vote: { source: `${RAFT_PAPER}, §5.2 and §5.4.1`, see: ['election', 'candidate'] },
-  'pre-vote': {
-    source: 'Raft thesis (Ongaro), §9.6',
-    see: ['election', 'term'],
-  },
+  'pre-vote': { source: `${RAFT_THESIS}, §9.6`, see: ['election', 'term'] },
   quorum: { source: `${RAFT_PAPER}, §5.3`, see: ['voter', 'committed'] },
   committed: { source: `${RAFT_PAPER}, §5.3 and §5.4.2`, see: ['quorum', 'applied'] },
   applied: { source: `${RAFT_PAPER}, §5.3`, see: ['committed', 'persisted'] },
@@ -51,18 +49,12 @@ export const TERM_REFERENCES: Readonly<Record<TermId, TermReference>> = {
     source: `${RAFT_PAPER}, §6; etcd-io/raft: confchange/confchange.go`,
     see: ['learner', 'voter'],
   },
-  'transfer-leader': {
-    source: 'Raft thesis (Ongaro), §3.10',
-    see: ['leader', 'flush'],
-  },
+  'transfer-leader': { source: `${RAFT_THESIS}, §3.10`, see: ['leader', 'flush'] },
   lease: {
-    source: 'Raft thesis (Ongaro), §6.4.1; TiKV raft-store-max-leader-lease',
+    source: `${RAFT_THESIS}, §6.4.1; TiKV raft-store-max-leader-lease`,
     see: ['read-index', 'election-timeout'],
   },
-  'read-index': {
-    source: 'Raft thesis (Ongaro), §6.4',
-    see: ['lease', 'quorum'],
-  },
+  'read-index': { source: `${RAFT_THESIS}, §6.4`, see: ['lease', 'quorum'] },
   hibernate: { source: 'TiKV raftstore.hibernate-regions', see: ['heartbeat', 'region'] },
   store: { source: 'TiKV, “TiKV Architecture”', see: ['region', 'peer', 'az'] },
   region: { source: 'TiKV Deep Dive, “Multi-raft”', see: ['peer', 'epoch', 'split', 'merge'] },

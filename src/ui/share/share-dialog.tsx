@@ -2,24 +2,27 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { messageOf } from '../../base/result.ts';
-import { RELEASE_NAME } from '../../model/release.ts';
+import { RELEASE_NAME, VERSION } from '../../model/release.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
 import { scenarioFileOf } from '../base/scenario-file.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
 import { paneElement, exportImage, type PictureFormat } from '../image/export-image.ts';
+import { useUnreachedCaptions } from '../script/use-unreached-captions.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { PAUSED } from '../state/playback.ts';
 import { screenHidesRun, brokenRuleOf } from '../state/screen.ts';
 import { shownOf } from '../state/shown.ts';
 import type { ShownRun, Shown } from '../state/shown.ts';
 import type { UiState } from '../state/store.ts';
+import { useSpareEngine } from '../state/use-spare-engine.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { DemoScriptSection } from './demo-script-section.tsx';
+import { planDemo } from './demo-plan.ts';
+import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
 import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
-import { ShareSection } from './share-section.tsx';
+import { ShareSection, copyAndTell } from './share-section.tsx';
 import { useLink } from './use-link.ts';
 import { canRecordVideo, VideoSection } from './video-section.tsx';
 
@@ -177,6 +180,53 @@ function DocumentSection({ run }: { run: ShownRun | null }) {
           }}
         />
       </div>
+    </ShareSection>
+  );
+}
+
+const SHELL_COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
+const SOURCE_BOX_CLASS = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
+
+/** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
+function DemoScriptSection({ run }: { run: ShownRun }) {
+  const { controller, store } = usePage();
+  const script =
+    useSpareEngine(run, (engine) => planDemo(engine, run, store.getState().theme).then(writeDemoScript)) ??
+    '';
+  const buttons = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (store.getState().dialog === 'demo')
+      buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [store]);
+  const unreached = useUnreachedCaptions(run.document);
+  const words = say.sharing;
+  const copy = () => copyAndTell(controller, script, words.scriptCopied(SCRIPT_FILE));
+  return (
+    <ShareSection title={words.demo} words={words.demoWords}>
+      <textarea
+        readOnly
+        wrap="off"
+        placeholder={say.app.working}
+        value={script}
+        rows={7}
+        aria-label={words.demo}
+        className={SOURCE_BOX_CLASS}
+      />
+      {unreached.map(({ id, caption }) => (
+        <p key={id} className="mt-1 text-2xs text-warn">
+          {words.unreachedCaption(caption)}
+        </p>
+      ))}
+      <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
+        <Button disabled={script === ''} onClick={() => void copy()}>
+          {words.copyScript}
+        </Button>
+        <Button disabled={script === ''} onClick={() => saveFile(SCRIPT_FILE, script, 'text/javascript')}>
+          {words.saveScript(SCRIPT_FILE)}
+        </Button>
+      </div>
+      <pre className={`${SOURCE_BOX_CLASS} whitespace-pre-wrap`}>{SHELL_COMMANDS}</pre>
+      <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>
     </ShareSection>
   );
 }

@@ -4,11 +4,15 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { runbookText } from '../../scenario/actions/runbook.ts';
 import { openTriesOf } from '../../scenario/document/kept-tries.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
+import { writeUpOf, type WriteUpFormat } from '../../scenario/write-up/write-up.ts';
 import { copyText } from '../base/clipboard.ts';
+import { saveFile } from '../base/file.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { commandRolesOf, setCommandRole } from '../state/incident.ts';
+import type { Page } from '../state/page.ts';
 import { lengthenTries, ownCommandsOf, trySomethingElse } from '../state/tries.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -24,9 +28,10 @@ import {
   incidentPartsOf,
   labelOf,
   type TryRow,
+  asOnStage,
+  tellOnStage,
 } from './rows.ts';
 import { TriesRunner } from './runner.ts';
-import { saveWriteUp } from './save-write-up.ts';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
@@ -207,4 +212,27 @@ function Runbooks({ rows }: { rows: readonly TryRow[] }) {
       </details>
     );
   });
+}
+
+async function saveWriteUp(
+  page: Page,
+  { request: { scenario, toggled } }: OpenTries,
+  { report, rows }: ShownTries,
+  format: WriteUpFormat,
+): Promise<void> {
+  if (report === null) return;
+  const link = await page.link();
+  const text = writeUpOf(
+    {
+      ...{ scenario, toggled, report, words: triesStrings(), language: document.documentElement.lang },
+      link: link.ok ? link.value : null,
+      tell: (statement) => tellOnStage(statement, scenario),
+      nameOfTry: (index) => rows.find(({ result }) => result?.index === index)?.name ?? '',
+      nameOfCommand: (command) => labelOf(command, scenario.commands, scenario),
+      nameOfZone: (id) => zoneNameIn(scenario.cluster, id),
+      withNames: (words) => asOnStage(words, scenario),
+    },
+    format,
+  );
+  saveFile(`raftide-incident.${format === 'html' ? 'html' : 'md'}`, text, `text/${format}`);
 }

@@ -3,6 +3,7 @@ import { useMemo, useRef, useState, useEffect } from 'react';
 import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
 import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
+import { bugsOf } from '../../../scenario/library/known-bugs.ts';
 import type { PathStepRef } from '../../../scenario/library/paths.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
@@ -10,7 +11,7 @@ import { localizedStorySearch } from '../../base/story-search.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { openBuilder, openLayoutComparison } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
-import { say } from '../../strings/index.ts';
+import { say, translateStory } from '../../strings/index.ts';
 import { useSize } from '../../widgets/canvas-layer.tsx';
 import { Button } from '../../widgets/controls.tsx';
 import { ModalDialog } from '../../widgets/dialog.tsx';
@@ -18,7 +19,7 @@ import { CourseCards } from './course-cards.tsx';
 import { storyFilterForDesign, topicFilters } from './filters.ts';
 import type { StoryFilter } from './filters.ts';
 import { searchLessons } from './search-lessons.ts';
-import { StoryList } from './story-list.tsx';
+import { THUMBNAIL_RECORDINGS, Thumbnail } from './thumbnail.tsx';
 import { nestStoryVariations } from './variations.ts';
 import './gallery.css';
 
@@ -183,4 +184,70 @@ function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
       </div>
     </>
   );
+}
+
+/** A vertical list of stories with their descriptions. */
+function StoryList({
+  stories,
+  onOpen,
+}: {
+  stories: readonly (StoryMatch & { readonly variations?: readonly StoryMatch[] })[];
+  onOpen: (story: string) => void;
+}) {
+  const openStoryId = useUi((state) => state.scenario?.id);
+  return (
+    <ul className="story-list">
+      {stories.map(({ id, level, story, by, variations = [] }) => {
+        const reports = bugsOf(id).flatMap((bug) => bug.reports);
+        const isByReport = reports.some((report) => by?.includes(report));
+        return (
+          <li key={id}>
+            <button
+              type="button"
+              data-story={id}
+              aria-current={id === openStoryId}
+              title={id}
+              onClick={() => onOpen(id)}
+            >
+              <Thumbnail id={id} />
+              <span className="story-list-title flex flex-wrap items-baseline gap-x-2 gap-y-0.5">
+                <b>{translateStory(id, story.title)}</b>
+                {by !== null && !isByReport && <mark>{by}</mark>}
+                {reports.map((report) => (
+                  <small key={report}>{report}</small>
+                ))}
+              </span>
+              <span className="story-list-shows">{translateStory(id, story.shows)}</span>
+              <span className="story-list-facts grid content-start whitespace-nowrap">
+                {factsOf(id, level)}
+                {id === openStoryId && <b className="text-accent">{say.stories.current}</b>}
+              </span>
+            </button>
+            {variations.length > 0 && (
+              <ul className="story-variations" aria-label={say.stories.variations}>
+                {variations.map((each) => (
+                  <li key={each.id}>
+                    <button
+                      type="button"
+                      data-story={each.id}
+                      aria-current={each.id === openStoryId}
+                      title={translateStory(each.id, each.story.shows)}
+                      onClick={() => onOpen(each.id)}
+                    >
+                      {translateStory(each.id, each.story.title)}{' '}
+                      <small>{factsOf(each.id, each.level)}</small>
+                    </button>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function factsOf(id: string, level: StoryMatch['level']): string {
+  return `${say.stories.levels[level]} · ${say.stories.duration(THUMBNAIL_RECORDINGS[id]?.seconds ?? 0)}`;
 }
