@@ -7,16 +7,23 @@ import { createEngine } from '../../src/engine/index.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { storyRowOf } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
-import { readRecordings, writeRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
-import type { StoryRecording } from '../../src/ui/course/gallery/thumbnails.ts';
+import { readRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
+import type { RecordingsByStoryId, StoryRecording } from '../../src/ui/course/gallery/thumbnails.ts';
 import { authoredCaptionsSoFar } from '../../src/ui/narration/narrate.ts';
-import { isStoryOver, storyProgressAt, watchDurationUs } from '../../src/ui/narration/reading.ts';
+import { isStoryOver, storyProgressAt } from '../../src/ui/narration/reading.ts';
 import { traceKindsToKeep, diagramSubjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 import { fetchRecordsForDiagram } from '../../src/ui/subjects/subject.ts';
+import { watchDurationUs } from '../narration/watch-duration.ts';
 
 /** `UPDATE_GOLDEN=1 npx vitest run tests/stories/thumbnails.test.ts` records all stories anew; `STORIES=a,b` with it, only those. */
 const FILE = fileURLToPath(new URL('../../src/ui/course/gallery/thumbnails.json', import.meta.url));
+
+/** Serializes the recordings as JSON, with one story on each line. */
+function writeRecordings(all: RecordingsByStoryId): string {
+  const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each)}`);
+  return `{\n${lines.join(',\n')}\n}\n`;
+}
 
 /** The decisive moment in seconds, where it is not shortly after the last caption but one. */
 const MOMENTS: Readonly<Record<string, number>> = {

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { widthInLetters } from '../strings/format.ts';
 import { authoredCaptionsSoFar } from './narrate.ts';
-import { playbackRateAt, type SpeedRange } from './pace.ts';
+import { type SpeedRange } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import { stripMarkup } from './markup.ts';
 
@@ -115,35 +115,4 @@ export function fastForwardRanges(scenario: ScenarioDoc, progress: StoryProgress
     awaitsEvent || nextAt === null ? Math.min(neededRate, BLIND_SPEED_MAX * scenario.rate) : neededRate;
   // Round up to a whole multiple of the story's playback speed, which is easier to read on the speed control.
   return rate > scenario.rate ? [{ from, to, rate: Math.ceil(rate / scenario.rate) * scenario.rate }] : [];
-}
-
-/** How long a story takes to watch, in µs, given the marks of its whole run. */
-export function watchDurationUs(
-  scenario: ScenarioDoc,
-  marks: readonly TimeAxisMark[],
-  endAt: SimTime,
-): number {
-  const times = {
-    at: authoredCaptionsSoFar(scenario, marks, endAt, Infinity).map(({ at }) => at),
-    reached: Infinity,
-  };
-  let viewingTimeUs = 0;
-  for (let now = 0; now < endAt;) {
-    const progress = storyProgressAt(scenario, marks, now);
-    if (isStoryOver(scenario, progress, now)) break;
-    const speedRanges = [
-      ...captionReadingPace(scenario, marks, times, now, scenario.rate),
-      ...fastForwardRanges(scenario, progress),
-    ];
-    const boundaryTimes = [
-      endAt,
-      progress.seenAt,
-      progress.nextAt ?? endAt,
-      ...speedRanges.map(({ to }) => to),
-    ];
-    const next = Math.min(...boundaryTimes.filter((edge) => edge > now));
-    viewingTimeUs += (next - now) / playbackRateAt(speedRanges, now, scenario.rate);
-    now = next;
-  }
-  return viewingTimeUs;
 }

@@ -11,12 +11,6 @@ export interface StoryRecording {
 
 export type RecordingsByStoryId = Readonly<Record<string, StoryRecording>>;
 
-/** Serializes the recordings as JSON, with one story on each line. */
-export function writeRecordings(all: RecordingsByStoryId): string {
-  const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each)}`);
-  return `{\n${lines.join(',\n')}\n}\n`;
-}
-
 export function readRecordings(text: string): RecordingsByStoryId {
   return JSON.parse(text) as RecordingsByStoryId;
 }

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { must } from '../../base/assert.ts';
-import { libraryDoc } from '../../scenario/library/index.ts';
-import { advancePlayhead } from './pace.ts';
-import { isStoryOver, storyProgressAt, fastForwardRanges, watchDurationUs } from './reading.ts';
+import { must } from '../../src/base/assert.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
+import { advancePlayhead } from '../../src/ui/narration/pace.ts';
+import { isStoryOver, storyProgressAt, fastForwardRanges } from '../../src/ui/narration/reading.ts';
+import { watchDurationUs } from './watch-duration.ts';
 
 const S = 1_000_000;
 const scenario = {
