@@ -42,6 +42,10 @@ test('a layout of the builder is run beside two presets, and its link opens else
   await open(page, '#/new');
   await page.getByRole('button', { name: 'Open in Layouts' }).click();
   await expect(sentence(page)).toContainText('Running');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(sentence(page)).toHaveText(/^Stopped after \d+ of \d+ runs/);
+  await page.getByRole('button', { name: 'Play the rest' }).click();
+  await expect(page.getByRole('progressbar', { name: /of \d+ runs/ })).toBeVisible();
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
   expect(link).toMatch(/#\/layouts\?of=v2\.[\w-]+,three-zones,three-cities&r=[\w.-]+$/);

@@ -18,6 +18,7 @@ import { displayChoicesToCarryOver } from '../state/viewpoint.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { Progress } from '../widgets/progress.tsx';
 import { NextBugButton, PlayWithBugFixButton } from '../widgets/real-bug.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
@@ -94,7 +95,9 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
         <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, givenRule !== null)} />
         <div className="breaking-body relative flex min-h-0 flex-1 flex-col gap-2 overflow-y-auto">
           {'share' in state && (
-            <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
+            <div className="m-auto">
+              <Progress done={state.share} total={1} label={say.breaking.working} />
+            </div>
           )}
           {comparison !== null && (
             <Explanation {...{ both: comparison, search, share }} onOpen={(at) => void lookAround(at)} />
@@ -148,10 +151,9 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
     <>
       {halves !== null && <RunsWithAndWithoutRule halves={halves} share={share} />}
       {typeof search === 'number' ? (
-        <label className="breaking-search grid gap-2 place-content-center place-items-center">
-          {forkStrings().searching}
-          <progress value={search} className="breaking-progress" />
-        </label>
+        <div className="breaking-search grid min-h-[30vh] place-content-center">
+          <Progress done={search} total={1} label={forkStrings().searching} />
+        </div>
       ) : (
         <FailureForkView fork={search} {...props} />
       )}

@@ -10,6 +10,7 @@ import { commandLabel } from '../narration/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import { StoryDiagram } from '../pictures/story-diagram.tsx';
+import { Progress } from '../widgets/progress.tsx';
 
 /**
  * The grid that shows a dot for each trial run starts with this many cells, and grows in steps of this many. With more cells, its first row
@@ -90,10 +91,9 @@ export function TrialRunsCard({
         </div>
       </div>
       {state.phase === 'hunting' && (
-        <label className="hunt-budget">
-          {words.spent(percent)}
-          <progress className="min-w-0 flex-1" value={percent} max={100} />
-        </label>
+        <div>
+          <Progress done={percent} total={100} label={words.spent(percent)} />
+        </div>
       )}
       {unrelated === undefined ? (
         <p>

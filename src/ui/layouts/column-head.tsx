@@ -19,7 +19,6 @@ import { say } from '../strings/index.ts';
 import { Select, Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { MenuItem, MenuSeparator, MenuButton } from '../widgets/menu.tsx';
-import { countFinishedRunsOfColumn } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { ClusterLayoutMap } from './layout-map.tsx';
 import { layoutTitle, zoneNameInLayout } from './text.ts';
@@ -37,7 +36,6 @@ interface HeadProps {
 
 /** The head of a layout's column: the layout's name and map, with the menu that changes it. */
 export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
-  const { done, all } = countFinishedRunsOfColumn(column);
   const words = say.layouts;
   return (
     <div className="layouts-head relative grid flex-1 content-start gap-x-2 gap-y-1.5">
@@ -52,14 +50,6 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
         <p role="note">{words.ownTimers(customTimersOf(column.layout).join(', '))}</p>
       )}
       {column.dropped.length > 0 && <p role="note">{words.dropped(column.dropped.join(', '))}</p>}
-      {column.preset === null && done < all && (
-        <progress
-          value={done}
-          max={all}
-          aria-label={words.progress(done, all)}
-          title={words.progress(done, all)}
-        />
-      )}
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { useEffect, useMemo, useReducer } from 'react';
 import type { LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -50,8 +51,8 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutWorkload): Layout
   return column;
 }
 
-/** Returns a column for each requested layout. Presets load recorded results; other layouts are run by workers while the screen is open. */
-export function useLayoutColumns({ of, load }: LayoutsRequest): readonly LayoutColumn[] {
+/** Returns a column for each requested layout. Presets load recorded results; other layouts are run by workers while the screen is open, unless `isStopped`. */
+export function useLayoutColumns({ of, load }: LayoutsRequest, isStopped: boolean): readonly LayoutColumn[] {
   const page = usePage();
   const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
@@ -60,25 +61,20 @@ export function useLayoutColumns({ of, load }: LayoutsRequest): readonly LayoutC
     const distinctColumns = [...new Set(columns)];
     const pendingJobs = [
       ...distinctColumns.map((column) => fetchRecorded(column).then(redraw)),
-      play(distinctColumns, pool, redraw),
+      play(isStopped ? [] : distinctColumns, pool, redraw),
     ];
     Promise.all(pendingJobs).catch(page.crashed);
     return () => pool.close();
-  }, [page, columns]);
+  }, [page, columns, isStopped]);
   return columns;
 }
 
-/** Returns how many of a column's runs have finished, and how many it has in all. */
-export function countFinishedRunsOfColumn({ layout, known, problem }: LayoutColumn): {
-  done: number;
-  all: number;
-} {
-  if (problem !== null) return { done: 0, all: 0 };
-  const runIds = layoutRunIds(layout);
-  return {
-    done: runIds.reduce((sum, run) => sum + (known[run]?.length ?? 0), 0),
-    all: runIds.length * LAYOUT_SEEDS.length,
-  };
+/** Returns how many of the runs that workers play for these columns have finished, and how many there are in all. */
+export function countRuns(columns: readonly LayoutColumn[]): { done: number; all: number } {
+  const finished = [...new Set(columns)]
+    .filter(({ preset, problem }) => preset === null && problem === null)
+    .flatMap(({ layout, known }) => layoutRunIds(layout).map((run) => known[run]?.length ?? 0));
+  return { done: sum(finished), all: finished.length * LAYOUT_SEEDS.length };
 }
 
 function poolOf(page: Page): WorkerPool<LayoutJob, LayoutJobResult> {

@@ -13,12 +13,13 @@ import { parseMarkup } from '../narration/markup.ts';
 import { usePage, usePauseOnMount } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
+import { Progress } from '../widgets/progress.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
 import { FailureCellButton } from './cell-button.tsx';
 import { FailureCellDetail } from './cell-detail.tsx';
 import { ColumnHead } from './column-head.tsx';
-import { useLayoutColumns } from './columns.ts';
+import { countRuns, useLayoutColumns } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { PublishedResultsDialog } from './published-dialog.tsx';
 import { BaselineMetrics, HEALTHY_METRIC_ROWS, BaselineSummary, BaselineRowTitle } from './baseline-rows.tsx';
@@ -47,7 +48,10 @@ let lastOpened: (NonNullable<View['opened']> & { readonly column: LayoutColumn |
 export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
   const page = usePage();
   const request = given ?? DEFAULT_LAYOUTS_REQUEST;
-  const columns = useLayoutColumns(request);
+  const [stopped, setStopped] = useState<LayoutsRequest | null>(null);
+  const isStopped = stopped === request;
+  const columns = useLayoutColumns(request, isStopped);
+  const { done, all } = countRuns(columns);
   const [opened, setOpened] = useState(() =>
     columns[lastOpened?.index ?? -1] === lastOpened?.column ? lastOpened : null,
   );
@@ -91,10 +95,24 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
         aria-label={say.header.layouts}
       >
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
-          {parseMarkup(comparisonSentence(columns)).map((piece, i) =>
+          {parseMarkup(isStopped ? words.stopped(done, all) : comparisonSentence(columns)).map((piece, i) =>
             piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
           )}
         </p>
+        {done < all && (
+          <div>
+            {isStopped ? (
+              <Button onClick={() => setStopped(null)}>{words.resume}</Button>
+            ) : (
+              <Progress
+                done={done}
+                total={all}
+                label={words.progress(done, all)}
+                onCancel={() => setStopped(request)}
+              />
+            )}
+          </div>
+        )}
         {isWide ? <Table {...view} /> : <OneAtATime {...view} />}
         <footer>
           {!isWide && loadSwitch}

@@ -6,6 +6,7 @@ import { useBrokenRuleResult, useSignalRuleScreenReady } from '../breaking/use-b
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
+import { Progress } from '../widgets/progress.tsx';
 import { useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
 
 /** Shows a lesson's story side by side with and without a rule, both at the end of their animation. */
@@ -20,7 +21,9 @@ export function RuleComparison({ rule, story, isShown }: { rule: string; story: 
   if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;
   if ('share' in state)
     return (
-      <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress m-auto" />
+      <div className="m-auto">
+        <Progress done={state.share} total={1} label={say.breaking.working} />
+      </div>
     );
   return (
     state.both?.halves && (

@@ -15,7 +15,8 @@ interface Props {
   /** Shown beside the bar in place of the label. */
   readonly children?: ReactNode;
   readonly cancelLabel?: string;
-  readonly onCancel: () => void;
+  /** Left out where the screen has its own button that ends the work. */
+  readonly onCancel?: () => void;
 }
 
 /** The progress bar of any long computation, with the time left and the button that ends it. */
@@ -28,7 +29,7 @@ export function Progress({ done, total, label, children = label, cancelLabel, on
         {children}
         {left !== null && ` · ${say.waiting.left(left)}`}
       </span>
-      <Button onClick={onCancel}>{cancelLabel ?? say.timeline.edit.cancel}</Button>
+      {onCancel && <Button onClick={onCancel}>{cancelLabel ?? say.timeline.edit.cancel}</Button>}
     </div>
   );
 }

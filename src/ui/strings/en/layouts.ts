@@ -31,6 +31,8 @@ export const layouts = {
   ownTimers: (settings: string) => `Its own timers: ${settings}.`,
   dropped: (paths: string) => `Not used here: ${paths}.`,
   progress: (done: number, all: number) => `${done} of ${all} runs`,
+  stopped: (done: number, all: number) => `Stopped after ${done} of ${all} runs.`,
+  resume: 'Play the rest',
   notRun: 'not run yet',
   noAnswer: 'no answer',
   atRest: 'At rest',

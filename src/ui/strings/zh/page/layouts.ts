@@ -32,6 +32,8 @@ export const layouts: Strings['layouts'] = {
   ownTimers: (settings) => `自定义定时器：${settings}。`,
   dropped: (paths) => `这里不使用：${paths}。`,
   progress: (done, all) => `已运行 ${done}/${all} 次`,
+  stopped: (done, all) => `已停止，完成了 ${done}/${all} 次运行。`,
+  resume: '运行其余部分',
   notRun: '尚未运行',
   noAnswer: '无响应',
   atRest: '平时',
