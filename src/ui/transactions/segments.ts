@@ -37,7 +37,7 @@ const STEP_OF_PHASE: Readonly<Record<TxnPhase, TxnStepKind>> = {
 };
 
 function segment(is: Kind, from: SimTime | null, to: SimTime | null): TxnSegment {
-  const [name = '', where = ''] = say.txn.strip.steps[is];
+  const [name, where] = say.txn.strip.steps[is];
   return { is, name, where, from, to };
 }
 
