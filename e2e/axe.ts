@@ -10,8 +10,8 @@ const AXE = createRequire(import.meta.resolve('@axe-core/playwright')).resolve('
 export function axeOn(page: Page): AxeBuilder {
   // The builder would evaluate all of axe twice for each analysis, so it gets an empty script, and `loadAxe` does the work.
   const axe = new AxeBuilder({ page, axeSource: ';' })
-    // Disable the rule that a name must contain the visible text: the stage's parts and the server cards show figures that change every
-    // frame.
+    // Disable the rule that a name must contain the visible text: the parts of the cluster diagram and the server cards show figures that
+    // change every frame.
     .options({ resultTypes: ['violations'], rules: { 'label-content-name-mismatch': { enabled: false } } })
     .setLegacyMode();
   const analyze = axe.analyze.bind(axe);

@@ -86,7 +86,7 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('d');
     await idle(page);
 
-    // Act at an earlier moment, save that action as a try, and reopen the try with the keyboard.
+    // Act at an earlier moment, save that action as an alternative to compare, and reopen the alternative with the keyboard.
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
     await page.keyboard.press('v');

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { act, expect, openAt, openTool, painted, pause, seek, test } from './helpers.ts';
 
-/** Returns the locator of the actions on offer. These tests check that a control keeps its place and meaning while the pointer is on it. */
+/** Tests that a control keeps its place and meaning while the pointer is on it. */
 
 const actionsOf = (page: Page) =>
   page.evaluate(async () => (await window.raftide.commands()).map(({ action }) => action));

@@ -105,7 +105,7 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
   return new RegExp(`^Region ${region}, store ${store}, (new )?leader`);
 }
 
-/** The dock's tabs. */
+/** The tabs of the bottom panel. */
 export const TAB_NAMES = [
   'Checks',
   'Log',
@@ -118,7 +118,7 @@ export const TAB_NAMES = [
   'Console',
 ] as const;
 
-/** The views inside the dock's tabs, by name, each with its tab's name and its own id. */
+/** The views inside the bottom panel's tabs, by name, each with its tab's name and its own id. */
 const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
   Servers: ['Inspector', 'servers'],
   Heatmap: ['Inspector', 'heat'],
@@ -137,7 +137,7 @@ export async function linkOf(page: Page): Promise<string> {
   return link.value;
 }
 
-/** Opens a tool of the dock with the mouse. */
+/** Opens a tab or view of the bottom panel with the mouse. */
 export async function openTool(page: Page, name: string): Promise<Locator> {
   const [tab, view] = VIEWS[name] ?? [name];
   const panel = await openTab(page, tab);

@@ -40,7 +40,7 @@ const STORIES = {
   reads: ['reads-three-ways?t=4s'],
 };
 
-/** Screens without action buttons and tools. */
+/** Screens that have neither action buttons nor the bottom panel. */
 const OTHER_SCREENS = {
   basics: ['1?stop=4', '3?stop=3', '4?stop=2', '4?stop=3', '5?question'].map((at) => `design/basics/${at}`),
   designs: [
@@ -65,7 +65,7 @@ const pick = <T>(rng: Rng, items: readonly T[]): T => must(items[rng.below(items
 
 const LAPTOP = 3;
 const AS_OPENED = 'as opened';
-/** At a random moment, a message in flight may cross a word. Text that is painted on other text is a fault of another name. */
+/** Matches a label under a message's arrow. That is allowed at a random moment, when a message in flight may cross a word. */
 const UNDER_ARROW = /under canvas\.stage-canvas$/;
 
 /** Judges the page in windows of `count` different kinds, from the kind `first` on. */
@@ -82,7 +82,7 @@ async function expectReadable(
     const [w0, w1, h0, h1] = must(WINDOWS[(first + stride * i) % WINDOWS.length], 'a window');
     const [width, height] = [rng.between(w0, w1), rng.between(h0, h1)];
     await page.setViewportSize({ width, height });
-    // The tools' tables shorten their cells.
+    // The tables in the bottom panel may shorten their cells with an ellipsis.
     await expectWholeLabels(page, `${what}, at ${width} × ${height}`, {
       shortened: '.dock',
       ...(what !== AS_OPENED && { allowed: UNDER_ARROW }),

@@ -43,7 +43,7 @@ test('the rules say what another way between zones saves', async ({ page }) => {
   await seek(page, '2s');
   expect(await relays()).toEqual([]);
 
-  // The What if? tool must describe the variant before it has been run.
+  // The What if? tab must describe the changed setting's effect before that variant has been run.
   const variant = await openTool(page, 'Another setting or rule');
   await variant.getByLabel('What the variant does differently').selectOption('replication');
   await expect(variant).toContainText('one copy per zone: about 50 % less between zones');

@@ -218,7 +218,8 @@ function fault(): string {
     small?.drawImage(canvas, 0, 0, 64, 64);
     return new Set(new Uint32Array(small?.getImageData(0, 0, 64, 64).data.buffer ?? [])).size > 1;
   };
-  // Without a chart (replaced by the trade-off, or by a tool on a phone), the canvas may rightly be blank until a message is sent.
+  // Without the lag chart, the canvas may rightly be blank until a message is sent. The trade-off plot replaces that chart, and so does the
+  // bottom panel on a phone.
   const hasOnlyRows =
     stage.querySelector('.stage-cell, .streams-card') !== null &&
     (stage.querySelector('.chart-title') === null || stage.querySelector('[data-view=trade-off]') !== null);

@@ -118,7 +118,7 @@ function argumentsOf(
   ];
 }
 
-/** Plays the `--do` commands of a run as one try from its start, and expects the violations of that run. */
+/** Gives a run's `--do` commands to `raftide tries` as one remedy, and expects the same violations as in that run. */
 async function expectSameFailureAsTry([, ...argv]: readonly string[], violated: readonly string[]) {
   const isCommand = (i: number) => argv[i] === '--do' || argv[i - 1] === '--do';
   const commands = argv.filter((word, i) => isCommand(i) && word !== '--do');
@@ -157,7 +157,7 @@ test.each(FAILING_RUNS)('no command hides the failure of $story', { timeout: 120
     if (!isFound) continue;
     foundCount++;
     expect.soft({ code, ok }, argv.join(' ')).toEqual({ code: 1, ok: false });
-    // Checking a failure as a try costs three more runs, so by default only every sixth is checked.
+    // Checking a failure with `raftide tries` too costs three more runs, so by default only every sixth is checked.
     if (TEST_ALL || foundCount % 6 === 1)
       await expectSameFailureAsTry([...argv, '--off', run.rule], outcome.safety.violated);
   }

@@ -23,7 +23,7 @@ export async function measureNext(newPage) {
   for (const design of PATHS) {
     await page.goto(`/#/design/${design}/1`);
     await page.locator(`body:has([data-path=${design}]) [data-stop]`).waitFor();
-    // A design's last step is its table of claims, which has no picture.
+    // The last page of a design's lessons is its table of claims, which has no picture.
     const steps = (await page.locator('.course-parts button').count()) - (design === 'basics' ? 0 : 1);
     for (let step = 2; step <= steps; step++) {
       await page.waitForTimeout(READING_MS);

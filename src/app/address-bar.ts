@@ -29,7 +29,7 @@ function withoutMoment(shown: Shown | null): unknown {
 
 /**
  * Normalises a URL for comparison, by dropping its time and the parameters that the page adds to every link. `tool=range` is dropped too,
- * since the trade-off's form does not count as a separate place.
+ * since opening the form for a trade-off plot does not count as navigation.
  */
 function placeOf(address: string): string {
   const parts = address.replace(/^[^#]*#?\/?/, '').split(/[?&]/);
@@ -70,8 +70,9 @@ interface Services {
 }
 
 /**
- * Keeps the URL in step with what the screen shows. Another story, the builder, the layouts, a hunt and a trade-off each get an entry in the
- * browser's history; everything else replaces the present one. A story that only plays keeps its short address.
+ * Keeps the URL in step with what the screen shows. Another story, the cluster builder, the comparison of layouts, a search for a failing
+ * run and a trade-off plot each get an entry in the browser's history; any other change replaces the present entry. A story that only plays
+ * keeps its short address.
  */
 export class AddressBar {
   /** The id of the browser history entry that the page's state belongs to; null until that entry has been added. */

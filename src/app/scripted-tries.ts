@@ -17,7 +17,7 @@ interface Wanted {
   readonly until: SimTime | null;
 }
 
-/** Implements `window.raftide.tries`: compares remedies in the What if? tool, and returns their ranking. */
+/** Implements `window.raftide.tries`: compares remedies in the What if? tab, and returns their ranking. */
 export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
   const shown = wanted ? await show(page, wanted) : ok(true);
   if (!shown.ok) return shown;

@@ -4,14 +4,17 @@ import { hasSteps, type History } from '../ui/state/history.ts';
 import { tabStorage } from '../ui/storage/storage.ts';
 import type { Visit } from './visit.ts';
 
-/** The storage slots for visits, one for each recent entry of the browser's history. Older entries reopen from their URL alone. */
+/**
+ * The storage slots for the page's saved state, one for each recent entry of the browser's history. Older entries reopen from their URL
+ * alone.
+ */
 const SLOTS = Array.from({ length: 10 }, (_, slot) => slot);
-/** The storage key of a visit without its undo steps. The value is plain JSON, so that a later release can read its document. */
+/** The storage key of a history entry's saved state, without undo steps. It holds plain JSON, so that a later release can read it. */
 const visitKey = (slot: number) => `raftide.visit/${slot}`;
-/** The storage key of a visit's undo history. It is encoded with `devalue`, which writes objects that steps share only once. */
+/** The storage key of a history entry's undo steps. They are encoded with `devalue`, which writes objects that steps share only once. */
 const stepsKey = (slot: number) => `raftide.steps/${slot}`;
 
-/** The tab's latest visits, by the id of their entry in the browser's history. */
+/** The page's saved state (a "visit") for each of the latest entries in the browser's history. */
 export class Visits {
   /** The visits by their entry's id, newest first. */
   private visits = new Map(SLOTS.flatMap(takeSlot));

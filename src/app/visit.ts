@@ -15,12 +15,15 @@ export interface Visit extends Pick<
   'screen' | 'playing' | 'rate' | 'openedFromHunt' | 'openedFromRule'
 > {
   readonly history: History;
-  /** The moment, selection and tool to restore. Null if the URL decides them: at a lesson's stop, or if the run had not opened yet. */
+  /**
+   * The time, selection and bottom-panel tab to restore. Null if the URL decides them: where a lesson pauses, or if the run had not opened
+   * yet.
+   */
   readonly viewpoint: Viewpoint | null;
   readonly lesson: LeftLesson | null;
   /** False if the entry still has the address with which it was opened. */
   readonly isTouched: boolean;
-  /** The release that saved the visit, if it was not this one. Only the document, clicks and moment are reliable then. */
+  /** The release that saved this state, if it was another one. Only the document, the user's actions and the time are reliable then. */
   readonly release?: string;
 }
 

@@ -80,8 +80,8 @@ export interface LoadedScenario {
   /** The step of the built-in course that the link points to, if the scenario was loaded from such a link. */
   readonly step?: PageAddress;
   /**
-   * True if a command that the engine refuses is not an error. That holds for the random faults of `--nemesis`, and for a link to a try,
-   * which may have made a later command needless.
+   * True if a command that the engine refuses is not an error. That holds for the random faults of `--nemesis`, and for a link to an
+   * alternative remedy, which may have made a later command needless.
    */
   readonly allowsRefusals?: boolean;
   readonly isFile?: boolean;

@@ -27,7 +27,7 @@ import { linkBaseUrl } from './link-base.ts';
 export interface TriesPlan {
   readonly scenario: ScenarioDoc;
   readonly at: SimTime;
-  /** The time at which the tries' runs end. With null, they run long enough to confirm a recovery. */
+  /** The time at which the remedies' runs end. With null, they run long enough to confirm a recovery. */
   readonly until: SimTime | null;
   /** The remedies to compare. If the list is empty, the likely remedies are searched for. */
   readonly tries: readonly Try[];

@@ -85,8 +85,8 @@ export interface RaftideApi {
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
   range(): Promise<RangeTable | null>;
   /**
-   * Plays remedies side by side from the time `at`, and shows them in the What if? tool. Each is one or more commands, as for
-   * `raftide tries --try`. Without an argument, it resolves with the tries that the page has.
+   * Simulates remedies side by side from the time `at`, and shows them in the What if? tab. Each is one or more commands, as for
+   * `raftide tries --try`. Without an argument, it resolves with the comparison that the page already has.
    */
   tries(wanted?: WantedTries | null): Promise<Result<TriesComparison>>;
   report(): Promise<Report>;

@@ -8,11 +8,11 @@ import type { CancelStatement } from './words/operators.ts';
 import type { PdIdleReason } from './words/pd-idle.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
-/** The commands of a try. A try is one of several continuations of a run from the same moment, which is called the fork. */
+/** The commands of a try: one of several alternative remedies that are simulated from the same moment of a run, called the fork. */
 
 type TimedActions = readonly (Action & { readonly at: SimTime })[];
 
-/** The most tries that can be compared, besides doing nothing. A chart with more curves would be unreadable. */
+/** The most remedies that can be compared, besides doing nothing. A chart with more curves would be unreadable. */
 export const TRIES_MAX = 12;
 
 /** The id for the cluster's own writes and reads in lists of changefeed and view ids. It cannot collide, since no real id is empty. */
@@ -20,13 +20,13 @@ export const WHOLE_CLUSTER = '';
 
 /** The figures in which a recovered run can stay worse than the run without the incident. */
 export const REMAINING_FIGURES = ['latency', 'readLatency', 'crossZoneBytes', 'readBytes'] as const;
-/** A figure that stays worse after a recovery: `a` is its value without the incident, and `b` its value in the try. */
+/** A figure that stays worse after a recovery: `a` is its value without the incident, and `b` its value after the remedy. */
 export type RemainingEffect = Effect & { readonly figure: (typeof REMAINING_FIGURES)[number] };
 
 /** A cost of raising a limit that a real cluster pays but the model omits: the load of scans or snapshots, or memory. */
 export type UnmodelledCost = 'scans' | 'snapshots' | 'memory';
 
-/** A side effect of a try that doing nothing does not have, such as lost data or a server that stays down. */
+/** A side effect of a remedy that doing nothing does not have, such as lost data or a server that stays down. */
 export type Price =
   | { readonly is: 'violated'; readonly checks: readonly string[] }
   | { readonly is: 'lost'; readonly count: number }
@@ -41,7 +41,7 @@ export type Price =
   | { readonly is: 'evicted'; readonly store: StoreId }
   | { readonly is: 'drained'; readonly process: ProcessId }
   | { readonly is: 'leader-rule'; readonly zone: ZoneId; readonly where: 'in' | 'out' }
-  /** The try added this store or capture, which takes another machine. */
+  /** The remedy added this store or capture, which takes another machine. */
   | { readonly is: 'added'; readonly process: ProcessId }
   | {
       readonly is: 'setting';
@@ -71,38 +71,38 @@ export interface SearchCounts {
   readonly untried: number;
 }
 
-/** The result of one try (a remedy that was simulated), measured from the fork on. */
+/** The result of one simulated remedy, measured from the moment at which the remedies start. */
 export interface TryResult {
-  /** The try's index in the request, where 0 is doing nothing. Remedies that a search found come after the requested ones. */
+  /** The remedy's index in the request, where 0 is doing nothing. Remedies that a search found come after the requested ones. */
   readonly index: number;
-  /** The commands that the try adds; none for doing nothing. */
+  /** The commands that the remedy adds; none for doing nothing. */
   readonly commands: TimedActions;
-  /** Why the try may not win: it is an unsafe recovery, the real system has no such command, or its gain vanished in repeats. */
+  /** Why the remedy may not win: it is an unsafe recovery, the real system has no such command, or its gain vanished in repeats. */
   readonly barred: 'last-resort' | 'no-command' | 'luck' | null;
-  /** The time from the fork until lag, latency and throughput are normal and stay so; null if that never happens. */
+  /** The time from the remedy's start until lag, latency and throughput are normal and stay so; null if that never happens. */
   readonly recoveredAfterMs: number | null;
-  /** The time from the fork until every Region has all its replicas: 0 if none lacks one, and null if that never happens. */
+  /** The time from the remedy's start until every Region has all its replicas: 0 if none lacks one, and null if that never happens. */
   readonly wholeAfterMs: number | null;
   /** The worst lag of any changefeed or view that is judged; null if there is none. */
   readonly worstLagMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;
-  /** The figures in which the try, once recovered, stays worse than the run without the incident. */
+  /** The measurements that stay worse after the recovery than in the run without the incident. */
   readonly remaining: readonly RemainingEffect[];
-  /** The ids of the checks that the try's run violates, including before the fork. */
+  /** The ids of the checks that the remedy's run violates, including before the remedy starts. */
   readonly violated: readonly string[];
-  /** When the memory budget stopped the try's run, whose figures end there; null if it did not. */
+  /** When the memory budget stopped the remedy's run, whose figures end there; null if it did not. */
   readonly stoppedAtMs: number | null;
-  /** True if the try gains nothing over doing nothing, and does worse in some figure. */
+  /** True if the remedy gains nothing over doing nothing, and does worse in some figure. */
   readonly isWorse: boolean;
   readonly prices: readonly Price[];
-  /** True if one of the try's commands was refused. Such a try gets no runbook. */
+  /** True if one of the remedy's commands was refused. Such a remedy gets no runbook. */
   readonly isRefused: boolean;
-  /** Why one of the try's commands was refused or failed; null if all were carried out. */
+  /** Why one of the remedy's commands was refused or failed; null if all were carried out. */
   readonly notCarriedOut: RefusalStatement | CancelStatement | PdIdleReason | null;
-  /** The fingerprint of the try's run at its end. */
+  /** The fingerprint of the remedy's run at its end. */
   readonly fingerprint: string;
-  /** The try's values of the report's `plotted` figure, in ms or in Regions, at each of `timesMs`; null for a gap. */
+  /** The points of this remedy's curve: the report's `plotted` measure, in ms or in Regions, at each of `timesMs`; null for a gap. */
   readonly curve: readonly (number | null)[];
 }
 
@@ -110,7 +110,7 @@ export interface TryResult {
 export interface IncidentHistory {
   /** When the first fault strikes. */
   readonly fromMs: number;
-  /** All processes. One is affected if it is down at the fork, or if a fault of it or of its link has caused a wait. */
+  /** All processes. One is affected if it is down when the remedies start, or if its own or its link's fault has caused a wait. */
   readonly servers: readonly {
     readonly id: ProcessId;
     readonly zone: ZoneId;
@@ -141,18 +141,18 @@ export interface TriesReport {
   readonly history: IncidentHistory;
   readonly atMs: number;
   readonly untilMs: number;
-  /** The figure that the tries' curves show. It is `repair`, the Regions that lack a replica, if no try speeds up the recovery itself. */
+  /** What the remedies' curves show. It is `repair`, the Regions that lack a replica, if no remedy speeds up the recovery itself. */
   readonly plotted: 'lag' | 'latency' | 'repair';
   readonly timesMs: readonly number[];
-  /** The tries that have finished, best first. */
+  /** The remedies whose simulation has finished, best first. */
   readonly tries: readonly TryResult[];
-  /** How many of the first tries share the first place; 0 if none recovers. */
+  /** How many remedies tie for first place in the ranked list `tries`; 0 if none leads to a recovery. */
   readonly best: number;
   /** The changefeeds and views, or `WHOLE_CLUSTER`, that are unhealthy even without the incident, and so have no baseline. */
   readonly illWithoutIncident: readonly string[];
   /** The ids in `illWithoutIncident` that the ranking ignores. The others count as recovered once nothing blocks them. */
   readonly leftOut: readonly string[];
-  /** True if no try recovers, but the best one beats doing nothing in some figure and is worse in none. */
+  /** True if no remedy recovers, but the best one beats doing nothing in some figure and is worse in none. */
   readonly helpsInPart: boolean;
   /** Counts of the candidates that a search for remedies does not list; null if there was no search. */
   readonly search: SearchCounts | null;
@@ -163,11 +163,13 @@ export interface TriesReport {
   /** Why PD cannot replace missing replicas or empty a deleted store in the run without a remedy; null if PD is not stuck. */
   readonly repairObstacle: PdIdleReason | null;
   readonly cdcSystem: 'TiCDC' | 'TiKV-CDC';
-  /** The waits that are still stuck at the end of the best try if `helpsInPart`, or else of the tries that stop nothing. */
+  /** The waits that are still stuck at the end of the best remedy's run if `helpsInPart`, or else after the remedies that stop nothing. */
   readonly lasting: readonly WaitStatement[];
 }
 
-/** The progress of a comparison of tries: the fraction done, and the interim report, which is null until doing nothing has been played. */
+/**
+ * The progress of a comparison of remedies: the fraction done, and the interim report, which is null until doing nothing has been played.
+ */
 export interface TriesProgress {
   readonly done: number;
   readonly report: TriesReport | null;
@@ -178,27 +180,27 @@ export interface TriesComparison extends Pick<
   TriesReport,
   'atMs' | 'untilMs' | 'best' | 'illWithoutIncident' | 'search'
 > {
-  /** False if a check is violated in any try, also in doing nothing, or if the memory budget has stopped one. */
+  /** False if any remedy's run, or the run without one, violates a check or was stopped by the memory budget. */
   readonly ok: boolean;
   /** The commands and disabled rules that make up the incident. The baseline run omits them. */
   readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
   /** A sentence on why the run is unhealthy, or that no cause is known; '' if it is healthy. */
   readonly cause: string;
-  /** Sentences on which try is best and what it costs. */
+  /** Sentences on which remedy is best and what it costs. */
   readonly verdict: string;
-  /** The tries, best first. Doing nothing is always among them. */
+  /** The remedies, best first. Doing nothing is always among them. */
   readonly tries: readonly ComparedTry[];
 }
 
 export interface ComparedTry extends Omit<TryResult, 'index' | 'curve' | 'isRefused' | 'notCarriedOut'> {
   readonly name: string;
-  /** The try's shell commands for a real cluster; null if Raftide knows none, or if one of the try's commands was refused. */
+  /** The remedy's shell commands for a real cluster; null if Raftide knows none, or if the simulator refused one of its commands. */
   readonly realCommand: string | null;
-  /** The shell commands that show whether the try has worked on a real cluster. `realUndo` has those that revert it. */
+  /** The shell commands that show whether the remedy has worked on a real cluster. `realUndo` has those that revert it. */
   readonly realCheck: string | null;
   readonly realUndo: string | null;
-  /** Why one of the try's commands was refused or failed; null if all were carried out. */
+  /** Why one of the remedy's commands was refused or failed; null if all were carried out. */
   readonly notCarriedOut: string | null;
-  /** A link that opens the try's run with the other tries beside it; null if they are too large for a link. */
+  /** A link that opens the remedy's run with the other remedies beside it; null if they are too large for a link. */
   readonly link: string | null;
 }

@@ -93,7 +93,7 @@ export interface TriesOptions extends Overrides {
   readonly tries?: readonly string[];
   /** If true, every candidate remedy is searched, and not only the likely ones. */
   readonly all?: boolean;
-  /** The URL that the link to each try's run begins with. */
+  /** The URL that the link to each remedy's run begins with. */
   readonly base?: string;
 }
 

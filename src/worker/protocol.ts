@@ -194,8 +194,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     budgetMs: number,
   ): Promise<PreventingRuleResult | number>;
   /**
-   * Plays and ranks tries for about `budgetMs`, independently of the loaded run. Call again until `done` is 1. A later request with the same
-   * fork plays only the tries that are new.
+   * Simulates and ranks remedies for about `budgetMs`, independently of the loaded run. Call again until `done` is 1. A later request for
+   * the same incident and start time simulates only the remedies that are new.
    */
   tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */

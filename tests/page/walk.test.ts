@@ -105,7 +105,7 @@ async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
     expect(await seenIn(await openTab(address)), `${why}: ${address}`).toEqual(seen);
 }
 
-/** Asserts that the saved file reopens with the same document, clicks and captions, and exports the same Playwright script. */
+/** Asserts that the saved file reopens with the same document, user's actions and captions, and exports the same Playwright script. */
 async function expectFileIsSameTalk(tab: TestTab, file: string, script: string, why: string): Promise<void> {
   const reader = await openTab('#/one-write?t=0');
   valueOf(await reader.openFile(new File([file], 'talk.json')));

@@ -6,7 +6,7 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { MEMORY_SHARE } from '../../src/engine/tries/fork.ts';
 import type { TriesComparison } from '../../src/model/tries.ts';
 
-/** Tests that a try's run is checked, refuses commands and replays like any other run. */
+/** Tests that the run of a compared remedy is checked, refuses commands and replays like any other run. */
 
 const QUIET = ['--set', 'commands=[]', '--set', 'workload.thinkUs=400ms'];
 const flags = (flag: string, texts: readonly string[]) => texts.flatMap((text) => [flag, text]);

@@ -15,7 +15,7 @@ import { withLightLoad } from '../light.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 
-/** Checks the figures of random tries against a replay of each from time 0, and against a recount of its trace. */
+/** Checks the reported figures of random remedies against a replay of each from time 0, and against a recount of that run's trace. */
 
 const MS = 1_000;
 const SAMPLE_US = 100 * MS;

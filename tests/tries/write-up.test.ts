@@ -7,7 +7,7 @@ import type { TriesComparison } from '../../src/model/tries.ts';
 import { formatRoundedMs } from '../../src/model/words/amounts.ts';
 import { drawsOf } from '../matrix.ts';
 
-/** Checks the write-up's figures against the report of `raftide run`, and against tries that start at the fault itself. */
+/** Checks the write-up's figures against the report of `raftide run`, and against remedies that start at the fault itself. */
 
 const FAULTS = [
   'kill process=store-1',

@@ -57,7 +57,10 @@ const LARGE_INCIDENT = {
   ],
 };
 
-/** `bench tries`: the CPU time of five tries from their fork, against five replays from time 0, and that of one search on a large cluster. */
+/**
+ * `bench tries`: the CPU time of five alternative runs that share their beginning, against five replays from time 0, and that of one search
+ * for remedies on a large cluster.
+ */
 export async function benchTries(
   json: boolean,
   io: Io,

@@ -37,7 +37,10 @@ export const firstEventFinder =
 export const violatingWriteFinder = (statement: readonly unknown[]): EvidenceFinder =>
   lastEventFinder('raw.proposed', ({ key, ts }) => statement.includes(key) && statement.includes(ts));
 
-/** The most events of a prototype design that the explanation of a failure shows, to leave room for the faults and the rule's step. */
+/**
+ * The most events of a prototype design that the explanation of a failure shows. The limit leaves room for the faults, and for the event
+ * at which the safety rule makes the difference.
+ */
 const NEW_EVENTS_MAX = 3;
 
 /**

@@ -18,7 +18,7 @@ function samplesOf(change: Change): HealthSample[] {
   }));
 }
 
-/** Returns when a run recovers after a fork at 4 s, in seconds. */
+/** Returns when a run recovers after a remedy at 4 s, in seconds. */
 function recoveryOf(own: Change, reference = SAME, more: Partial<RecoveryCriteria> = {}, hasLocks = false) {
   const usual = usualOf(samplesOf(reference), THRESHOLDS, hasLocks);
   const criteria = {

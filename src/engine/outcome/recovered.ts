@@ -13,7 +13,7 @@ import { UsualLags } from './usual.ts';
  * normal from some moment to the end.
  */
 
-/** Latency has a long tail, so a write is slow only if it takes this many times as long as the reference's slowest. */
+/** Latency has a long tail, so a write is slow only if it takes this many times as long as the slowest without the incident. */
 const TAIL_FACTOR = 4;
 /** Throughput is too low if it is under this fraction of that of the run without the incident. */
 const RATE_SHARE = 0.6;
@@ -41,7 +41,7 @@ export interface RecoveryCriteria {
   readonly judgedByWaits: readonly string[];
 }
 
-/** The times of the last samples after the fork with abnormal lag, and with abnormal writes or reads; null if there is none. */
+/** The times of the last samples after the remedy with abnormal lag, and with abnormal writes or reads; null if there is none. */
 export interface LastTrouble {
   readonly lagAt: SimTime | null;
   readonly serviceAt: SimTime | null;
@@ -135,7 +135,7 @@ function isLagUnusual(samples: readonly HealthSample[], i: number, criteria: Rec
   return (atOrLast(criteria.untouched, i) ?? sample).lagsUs.keys().some((id) => {
     if (criteria.leftOut.includes(id)) return false;
     const lagUs = sample.lagsUs.get(id);
-    // A changefeed that a try has removed has no lag, but has not recovered.
+    // A changefeed that the remedy has removed has no lag, but has not recovered.
     return lagUs === undefined || lagUs > (limitsUs?.get(id) ?? Infinity) || isHeldUp(sample, id, criteria);
   });
 }

@@ -8,15 +8,15 @@ interface Lag {
 }
 
 /**
- * Computes the limit for a normal lag from the lags of a reference run: its recent peak plus a margin. The peak is used because lag is a
- * sawtooth whose teeth need not line up between runs. Remedies and clicks are both judged by this limit.
+ * Computes the limit for a normal lag from the lags of a baseline run: its recent peak plus a margin. The peak is used because lag is a
+ * sawtooth whose teeth need not line up between runs. Remedies and the user's single actions are both judged by this limit.
  */
 export class UsualLags {
   private readonly recent = new Map<string, readonly Lag[]>();
 
   constructor(private readonly electionUs: number) {}
 
-  /** Takes the reference's next sample, and returns the limit of each of its changefeeds and views at that moment. */
+  /** Takes the baseline run's next sample, and returns the limit of each of its changefeeds and views at that moment. */
   limitsAt(at: SimTime, lagsUs: Iterable<readonly [id: string, us: number]>): Map<string, number> {
     const limitsUs = new Map<string, number>();
     for (const [id, us] of lagsUs) {

@@ -14,10 +14,10 @@ type Commands = readonly ScenarioCommand[];
 type Work<T> = Generator<SimTime, T>;
 
 const SALTS = Array.from({ length: RUN_PAIRS_TO_CONFIRM - 1 }, (_, i) => i + 1);
-/** How long after a try's last command, in election timeouts, the search checks whether the try has had any effect. */
+/** How long after a remedy's last command, in election timeouts, the search checks whether the remedy has had any effect. */
 const IDLE_ELECTIONS = 2;
 
-/** Plays and ranks the tries (alternative remedies) of one fork, and repeats the winner with other random numbers to rule out luck. */
+/** Simulates and ranks alternative remedies from one moment, and repeats the winner with other random numbers to rule out luck. */
 export class Comparison {
   /** An estimate of how many runs remain to be played. Only the progress bar uses it. */
   runsAhead = 0;
@@ -35,14 +35,14 @@ export class Comparison {
     return must(this.readyJudge, 'a judge');
   }
 
-  /** Plays the run without the incident, the run without a remedy, and each try. With `search`, it also searches for remedies. */
+  /** Plays the run without the incident, the run without a remedy, and each remedy. With `search`, it also searches for remedies. */
   *run(request: Pick<TriesRequest, 'tries' | 'search'>): Generator<TriesProgress, TriesReport> {
     const { at } = this.fork;
     const work = this.compare(request);
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) return step.value;
       const runUs = this.until - at;
-      // The time before the fork counts as progress only in the first run, since the later runs share it.
+      // The time before the remedies counts as progress only in the first run, since the later runs share that part.
       const now = this.runsDone === 0 ? step.value : Math.max(at, step.value);
       const totalUs = at + (this.runsDone + this.runsAhead + SALTS.length) * runUs;
       this.done = Math.max(this.done, Math.min(0.99, (this.runsDone * runUs + now) / totalUs));
@@ -55,8 +55,8 @@ export class Comparison {
   }
 
   /**
-   * Like `play`, but stops early and returns null once the try can no longer beat doing nothing. Unless it `mayActLate`, it also stops if
-   * its commands have made no difference to writes or lag.
+   * Like `play`, but stops early and returns null once the remedy can no longer beat doing nothing. Unless `mayActLate` is set, the run
+   * also stops if `commands` have made no difference to writes or lag.
    */
   *playWhileHopeful(commands: Commands, mayActLate: boolean): Work<JudgedTry | null> {
     const { fork, until, judge } = this;
@@ -74,7 +74,7 @@ export class Comparison {
     this.report = this.judge.report(tries, new Set(), search);
   }
 
-  /** True if a try still beats each rival when both are repeated with other random numbers from the fork on. */
+  /** True if a remedy still beats each rival when both are simulated again, with other random numbers from the remedy's start on. */
   *holdsInRepeats(each: JudgedTry, rivals: readonly JudgedTry[]): Work<boolean> {
     for (const salt of SALTS) {
       const draw: Draw = { salt, from: 'fork' };
@@ -97,7 +97,7 @@ export class Comparison {
     const untouched = yield* this.counted(fork.play([], until, SAME_DRAW));
     this.readyJudge = new TriesJudge(fork, until, untouched, reference);
     const played = [this.judge.nothing];
-    // If the memory budget has stopped the run before the fork, no try can begin.
+    // If the memory budget has stopped the run before the remedies are due, none can be simulated.
     if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), null);
     this.show(played);
     for (const commands of tries) {
@@ -130,8 +130,8 @@ export class Comparison {
   }
 
   /**
-   * Returns the tries that tie with the winner because its lead vanishes with other random election timeouts. The timeouts that are pending
-   * at the fork were drawn before it, so these repeats start at the incident.
+   * Returns the remedies that tie with the winner because the winner's lead vanishes with other random election timeouts. The timeouts that
+   * are pending when a remedy starts were drawn earlier, so these repeats start at the incident.
    */
   private *tiesOf(tries: readonly JudgedTry[]): Work<Set<JudgedTry>> {
     const { electionMs } = this.judge;
@@ -156,7 +156,7 @@ export class Comparison {
 /** The typical number of runs in a search for remedies. The progress bar assumes it until the real number is known. */
 const RUNS_OF_A_SEARCH = 6;
 
-/** Plays and ranks tries without pausing. Fails if the cluster cannot be built. */
+/** Plays and ranks remedies without pausing. Fails if the cluster cannot be built. */
 export function compareTries(request: TriesRequest): Result<TriesReport> {
   const fork = Fork.of(request);
   return fork.ok ? ok(toEnd(new Comparison(fork.value, request.until).run(request))) : fork;

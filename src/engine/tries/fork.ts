@@ -15,15 +15,15 @@ import { Reference } from './reference.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** How many times the root causes of waits are sampled during the last election timeout before the fork. */
+/** How many times the root causes of waits are sampled during the last election timeout before the remedies start. */
 const WAIT_SAMPLES = 10;
 /**
- * The share of the memory budget that each run of a fork gets. Four runs are alive at once (before the incident, at the fork, without the
- * incident, and one try), but they share the records of their common past.
+ * The share of the memory budget for each run in a comparison of remedies. Four runs are alive at once (before the incident, at the
+ * remedies' start, without the incident, and with one remedy), but they share the records of their common past.
  */
 export const MEMORY_SHARE = 0.4;
 
-/** Selects a try's random numbers. Salt 0 keeps the original run's; any other salt reseeds them at the fork or at the incident. */
+/** Selects the random numbers of a remedy's run. Salt 0 keeps the original run's; any other reseeds them at the remedy or the incident. */
 export interface Draw {
   readonly salt: number;
   readonly from: 'fork' | 'incident';
@@ -38,15 +38,15 @@ type ForkRequest = Pick<TriesRequest, 'scenario' | 'at' | 'toggled'>;
  * cached, so adding a try does not replay the others.
  */
 export class Fork {
-  /** The time of the incident's first command, or the time of the fork if there is no incident. */
+  /** The time of the incident's first command; if there is no incident, the time `at` at which the remedies start. */
   readonly incidentAt: SimTime;
   readonly at: SimTime;
-  /** The incident's commands up to the fork. */
+  /** The commands that make up the incident, such as faults, up to the moment at which the remedies start. */
   readonly incident: Commands;
   /** A copy of the run just before `incidentAt`. The run without the incident starts from it, as do repeats with other timeouts. */
   private beforeIncident: RecordedRun | null = null;
   private reference: { readonly until: SimTime; readonly played: Reference } | null = null;
-  /** The waits, with their root causes, that were sampled in the last election timeout before the fork, newest first. */
+  /** The waits, with their root causes, that were sampled in the last election timeout before the remedies start, newest first. */
   readonly waits: WaiterWithCause[] = [];
   private samplesLeft = WAIT_SAMPLES;
   private readonly played = new Map<string, PlayedTry>();
@@ -68,7 +68,9 @@ export class Fork {
     return run.ok ? ok(new Fork(new RecordedRun(run.value), request)) : run;
   }
 
-  /** Plays the run up to the fork, unless it is there already. Waits can be brief, so it samples them several times on the way. */
+  /**
+   * Plays the run up to the remedies' start, unless it is there already. Waits can be brief, so they are sampled several times on the way.
+   */
   *reach(): Generator<SimTime, void> {
     const { start, at } = this;
     if (this.beforeIncident === null) {
@@ -85,7 +87,7 @@ export class Fork {
     }
   }
 
-  /** False if the run has ended before the fork. Call `reach` first. */
+  /** False if the run has ended before the remedies were due. Call `reach` first. */
   get isReached(): boolean {
     return this.start.run.world.now >= this.at;
   }
@@ -100,7 +102,7 @@ export class Fork {
     return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
   }
 
-  /** Like `play`, but asks `shouldStop` twice per election timeout, and abandons the try with null if it returns true. */
+  /** Like `play`, but asks `shouldStop` twice per election timeout. On true, the run is abandoned and the result is null. */
   *playUnless(
     commands: Commands,
     until: SimTime,
@@ -162,8 +164,8 @@ export class Fork {
   }
 
   /**
-   * True if a try can continue from the run at the fork. A run winds down only after its last command, so if it has already been idle, a
-   * try with a later command would have had a different past, and must be played from time 0.
+   * True if a remedy's run can continue from the shared run `start`. A run winds down only after its last command. So if `start` has
+   * already been idle, a run with a later command would have had a different past, and must be played from time 0.
    */
   private sharesBeginning(scenario: ScenarioDoc): boolean {
     const { run } = this.start;

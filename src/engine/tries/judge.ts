@@ -24,7 +24,7 @@ import type { RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
 import type { Symptoms } from './suspects.ts';
 
-/** The curves begin this many election timeouts before the incident, so that they show what was usual. */
+/** The charts begin this many election timeouts before the incident, so that they show normal operation too. */
 const LEAD_ELECTIONS = 1.5;
 const LASTING_MAX = 3;
 
@@ -34,7 +34,7 @@ type Commands = readonly ScenarioCommand[];
 
 export type JudgedTry = PlayedTry & Contender;
 
-/** Measures the tries of one fork against two baselines: the run without the incident, and the run with it but without a remedy. */
+/** Measures alternative remedies against two baselines: the run without the incident, and the run with the incident but no remedy. */
 export class TriesJudge {
   readonly electionMs: number;
   readonly nothing: JudgedTry;
@@ -67,8 +67,8 @@ export class TriesJudge {
   }
 
   /**
-   * Adds a try's side effects and recovery time. A try does not count as recovered if it violates a further check, sheds load, runs out of
-   * memory or loses data. Data loss is accepted only after a disaster or from an unsafe recovery.
+   * Adds a remedy's side effects and recovery time. Its run does not count as recovered if it violates a further check, sheds load, runs
+   * out of memory or loses data. Data loss is accepted only after a disaster or from an unsafe recovery.
    */
   judged(played: PlayedTry): JudgedTry {
     const { at, start } = this.fork;
@@ -92,7 +92,7 @@ export class TriesJudge {
     };
   }
 
-  /** True if a try with these commands could outrank `rival`, given the figures that its run has reached `soFar`. */
+  /** True if a remedy with these commands could outrank `rival`, given the figures that its run has reached `soFar`. */
   canBeat(rival: JudgedTry, commands: Commands, soFar: BestCase = {}): boolean {
     const { world } = this.fork.start.run;
     const repair = commands.every((each) => isAboutTiCdc(each, world)) && {
@@ -101,7 +101,7 @@ export class TriesJudge {
     return canBeBeaten(rival, forceOf(commands), this.electionMs, { ...repair, ...soFar });
   }
 
-  /** False once a try's trouble or outage has lasted so long that it cannot outrank doing nothing, however its run goes on. */
+  /** False once a remedy's run has been unhealthy for so long that the remedy cannot outrank doing nothing, whatever follows. */
   canBeatWaiting(commands: Commands, { run, meter, health }: RecordedRun): boolean {
     const { at } = this.fork;
     const { lagAt, serviceAt } = lastTroubleOf(health.samples, at, this.criteria);
@@ -111,7 +111,7 @@ export class TriesJudge {
     });
   }
 
-  /** True if a try is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
+  /** True if a remedy's run is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
   repeatsWaiting({ health: { samples } }: RecordedRun): boolean {
     const { at } = this.fork;
     const signsOf = (sample?: HealthSample) =>
@@ -123,7 +123,7 @@ export class TriesJudge {
     return isSame && ((lagAt ?? serviceAt) !== null || (samples.at(-1)?.shortRegions ?? 0) > 0);
   }
 
-  /** Ranks the played tries into a report. The first of `played` must be doing nothing. Those in `tied` share the first place. */
+  /** Ranks the simulated remedies into a report. The first of `played` must be doing nothing. Those in `tied` tie with the winner. */
   report(
     played: readonly JudgedTry[],
     tied: ReadonlySet<JudgedTry>,
@@ -181,7 +181,7 @@ export class TriesJudge {
     };
   }
 
-  /** Returns the highest of `lags`, ignoring changefeeds that are excluded from judging or that a try has created. */
+  /** Returns the highest of `lags`, ignoring changefeeds that are excluded from judging or that a remedy has created. */
   private worstJudged(lags: ReadonlyMap<string, number | null>): number | null {
     const isJudged = (id: string) =>
       this.untouched.worstLagsMs.has(id) && !this.criteria.leftOut.includes(id);
@@ -198,8 +198,8 @@ export class TriesJudge {
 }
 
 /**
- * Returns the waits that are stuck or need an operator at the end of `tries`. Mending one failure can reveal a second, which is then
- * reported. If a try has only moved a wait to another server, the wait is reported as in the run without a remedy.
+ * Returns the waits that are stuck or need an operator at the end of the remedies' runs. Mending one failure can reveal a second, which is
+ * then reported. If a remedy has only moved a wait to another server, the wait is reported as in the run without a remedy.
  */
 function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]): WaitStatement[] {
   const waitsIn = ({ outcome }: PlayedTry) =>

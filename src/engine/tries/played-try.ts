@@ -10,7 +10,7 @@ import { endStateOf, type EndState } from './prices.ts';
 import type { NoticedWait, RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
 
-/** What is kept of a try's run once it has ended, so that the run itself can be freed. */
+/** What is kept of the simulation of one remedy once it has ended, so that the run itself can be freed. */
 export interface PlayedTry extends Pick<
   TryResult,
   | 'commands'
@@ -25,27 +25,27 @@ export interface PlayedTry extends Pick<
   readonly samples: readonly HealthSample[];
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
   readonly outcome: Outcome;
-  /** The first wait that was noticed after the fork for each root cause. */
+  /** For each root cause, the first wait that was noticed after the remedy started. */
   readonly waits: readonly NoticedWait[];
-  /** True if the try ends with a wait that only an operator can resolve. */
+  /** True if the remedy's run ends with a wait that only an operator can resolve. */
   readonly needsAction: boolean;
   /** The faults that are in force at the end, and the servers that are down or frozen. */
   readonly broken: TriesReport['broken'];
-  /** Why PD, at the end of the try, cannot replace missing replicas or empty a deleted store; null if PD is not stuck. */
+  /** Why PD, at the end of the run, cannot replace missing replicas or empty a deleted store; null if PD is not stuck. */
   readonly repairObstacle: TriesReport['repairObstacle'];
-  /** True if PD has replaced missing replicas during the try, or is at work on them at its end. */
+  /** True if PD has replaced missing replicas during the run, or is at work on them at its end. */
   readonly isRepairing: boolean;
   readonly end: EndState;
-  /** All commands that the try's run refused, including the scenario's own. */
+  /** All commands that the remedy's run refused, including the scenario's own. */
   readonly refusals: RecordedRun['run']['schedule']['refusals'];
-  /** True if one of the try's own commands was refused, or would be refused if a user gave it on the page. */
+  /** True if one of the remedy's own commands was refused, or would be refused if a user gave it on the page. */
   readonly isRefused: boolean;
   readonly hasTimedOut: boolean;
-  /** True if the try's run ended because its workload was finished, and not at the time limit. */
+  /** True if the remedy's run ended because its workload was finished, and not at the time limit. */
   readonly isAtRest: boolean;
 }
 
-/** Measures a try's run from `at` to its end. `own` are the try's commands. */
+/** Measures a remedy's run from `at` to its end. `own` are the remedy's commands. */
 export function playedTryOf(
   recorded: RecordedRun,
   at: SimTime,
@@ -105,7 +105,7 @@ function brokenIn({ world, schedule }: RecordedRun['run']): TriesReport['broken'
   return [...schedule.faults.map(({ says }) => says), ...stopped];
 }
 
-/** Returns PD's reason if a try evicts a store's leaders but no other replica can lead; else null. PD accepts such an eviction. */
+/** Returns PD's reason if a remedy evicts a store's leaders but no other replica can lead; else null. PD accepts such an eviction. */
 function whyEvictionIsStuck(own: readonly ScenarioCommand[], { world }: RecordedRun['run']) {
   if (!own.some((command) => command.do === 'evictLeader' && command.state !== 'off')) return null;
   const reasons = pdOf(world).state.idle(world.now);

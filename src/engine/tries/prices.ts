@@ -15,7 +15,7 @@ import { sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 
-/** The prices (side effects) of a try. They are read from the cluster's final state, so a refused or reverted command has none. */
+/** The prices (side effects) of a remedy. They are read from the cluster's final state, so a refused or reverted command has none. */
 
 /** What raising each of these settings costs on a real cluster, but not in the model. */
 const UNMODELLED: Partial<Record<StoreOption | PdOption, UnmodelledCost>> = {
@@ -37,9 +37,9 @@ interface SettingInForce {
   readonly text: string;
 }
 
-/** The parts of a cluster's state at the end of a run from which a try's side effects are derived. */
+/** The parts of a cluster's state at the end of a run from which a remedy's side effects are derived. */
 export interface EndState {
-  /** Lasting conditions, such as an evicted store. Each is a side effect of the try unless the run without a remedy has it too. */
+  /** Lasting conditions, such as an evicted store. Each is a side effect of the remedy, unless it also arises when nothing is done. */
   readonly standing: readonly Price[];
   readonly settings: readonly SettingInForce[];
   readonly violated: readonly string[];
@@ -96,7 +96,7 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
   };
 }
 
-/** Returns a try's side effects, the most serious first: how its end state differs from that of the run without a remedy. */
+/** Returns a remedy's side effects, the most serious first: how the cluster's end state differs from that after doing nothing. */
 export function pricesOf(own: EndState, untouched: EndState): Price[] {
   const checks = own.violated.filter((id) => !untouched.violated.includes(id));
   const lost = own.lost - untouched.lost;

@@ -5,21 +5,21 @@ import type { Price, TryResult } from '../../model/tries.ts';
 
 /** Two tries whose recovery times differ by at most this many election timeouts are tied. */
 const TIE = 0.5;
-/** A try whose outage is this many election timeouts longer than another recovering try's ranks below it, even if it recovers sooner. */
+/** A remedy ranks lower, even if it recovers sooner, when its outage is this many election timeouts longer than a recovering rival's. */
 const OUTAGE = 0.5;
 /** Two outages whose lengths differ by at most this many election timeouts count as equal. */
 const SAME_OUTAGE = 0.2;
 /** A lead of up to this many election timeouts may be luck: an election takes one to two, and twice that after a split vote. */
 const LUCK = 2;
-/** Two tries whose slowdown factors (see `slowdownOf`) differ by at most this much count as equally fast. */
+/** Two remedies whose slowdown factors (see `slowdownOf`) differ by at most this much count as equally fast. */
 const SAME_SLOWDOWN = 0.1;
 
-/** A try that stops or kills a process ranks below a gentler one that recovers at most this many election timeouts later. */
+/** A remedy that stops or kills a process ranks below a gentler one that recovers at most this many election timeouts later. */
 const ABOUT_AS_FAST = 2;
-/** A gentler try loses its precedence over a stop if it leaves writes or reads more than this many times as slow. */
+/** Stopping a server outranks a gentler remedy if the gentler one leaves writes or reads more than this many times as slow. */
 const SLOWDOWN_WORTH_A_STOP = 2;
 
-/** The ways in which a try can end a process, the gentlest first. */
+/** The ways in which a remedy can end a process, the gentlest first. */
 const FORCES = ['none', 'stop', 'kill'] as const;
 type Force = (typeof FORCES)[number];
 
@@ -28,7 +28,7 @@ export function forceOf(commands: readonly Action[]): Force {
   return commands.some((command) => ['terminate', 'rollingRestart'].includes(command.do)) ? 'stop' : 'none';
 }
 
-/** How disruptive a try is, in rising order. Among tied tries, the least disruptive ranks first. */
+/** How disruptive a remedy is, in rising order. Among tied remedies, the least disruptive ranks first. */
 const HARSHNESS = { nothing: 0, move: 1, pause: 2, restart: 3, stop: 4, loss: 5 };
 const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
   ...{ evicted: HARSHNESS.move, drained: HARSHNESS.move, 'leader-rule': HARSHNESS.move },
@@ -38,7 +38,7 @@ const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
   ...{ 'given-up': HARSHNESS.loss, lost: HARSHNESS.loss, violated: HARSHNESS.loss },
 };
 
-/** True if a try's side effect stops no server or changefeed, sheds no load and loses no data. */
+/** True if a remedy's side effect stops no server or changefeed, sheds no load and loses no data. */
 export function isMild({ is }: Price): boolean {
   return HARSHNESS_OF_PRICE[is] <= HARSHNESS.move;
 }
@@ -47,15 +47,15 @@ export interface Contender extends Pick<
   TryResult,
   'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'prices' | 'remaining' | 'barred'
 > {
-  /** True if the try ends with a wait that only an operator can resolve. */
+  /** True if the remedy's run ends with a wait that only an operator can resolve. */
   readonly needsAction: boolean;
-  /** The roughest way in which the try ends a process; null for the try without commands. */
+  /** The roughest way in which the remedy ends a process; null for doing nothing. */
   readonly force: Force | null;
 }
 
 /**
- * Orders tries, best first. The first of `tries` must be doing nothing. `best` is how many share the first place, including those that
- * `isTied` adds. A barred try, which may not win, ranks after the unbarred ones that recover, or last if it does not recover.
+ * Orders remedies, best first. The first of `tries` must be doing nothing. `best` is how many tie for first place, including those that
+ * `isTied` adds. A barred remedy, which may not win, ranks after the unbarred ones that recover, or last if it does not recover.
  */
 export function rankTries<T extends Contender>(
   tries: readonly T[],
@@ -89,7 +89,7 @@ function orderOf<T extends Contender>(
   let best = 0;
   while (order.length < tries.length) {
     const unplaced = tries.filter((each) => !order.includes(each));
-    // A try that is worse than doing nothing must rank below doing nothing.
+    // A remedy that is worse than doing nothing must rank below doing nothing.
     const allowed = unplaced.filter(
       (each) => nothing === undefined || order.includes(nothing) || !losesTo(each, nothing, electionMs),
     );
@@ -126,7 +126,7 @@ function leadersOf<T extends Contender>(tries: readonly T[], electionMs: number)
     return some.filter((each) => valueOf(each) <= least + margin);
   };
   const recovering = near(tries, ({ recoveredAfterMs }) => Number(recoveredAfterMs === null), 0);
-  // If no try recovers, prefer the harmless ones. Otherwise removing a changefeed would win, since it leaves no lag.
+  // If no remedy recovers, prefer the harmless ones. Otherwise removing a changefeed would win, since it leaves no lag.
   const harmless =
     recovering[0]?.recoveredAfterMs !== null
       ? recovering
@@ -181,7 +181,7 @@ export function losesTo(each: Contender, other: Contender, electionMs: number): 
 function givesWayTo(each: Contender, gentler: Contender, electionMs: number): boolean {
   const keepsUp = (ownMs: number | null, otherMs: number | null) =>
     (ownMs ?? Infinity) <= (otherMs ?? Infinity) + ABOUT_AS_FAST * electionMs;
-  // A stop can cut the wait for an election short, but that alone is no reason to stop a server.
+  // Stopping a server can shorten the wait for an election, but that alone is no reason to stop one.
   const outageGain = gentler.force === null ? ABOUT_AS_FAST : ABOUT_AS_FAST / 2;
   return (
     FORCES.indexOf(gentler.force ?? 'none') < FORCES.indexOf(each.force ?? 'none') &&
@@ -199,10 +199,12 @@ export function gainsOver(each: Contender, rival: Contender, electionMs: number)
   return best === 1 && order[0] === each;
 }
 
-/** The best figures that a try can still reach. Each is 0 if it is left out. */
+/** The best recovery, repair and outage times that a remedy can still reach. Each is 0 if it is left out. */
 export type BestCase = Partial<Pick<Contender, 'recoveredAfterMs' | 'wholeAfterMs' | 'withoutServiceMs'>>;
 
-/** True if an ideal try that uses `force` and reaches the figures `best` would outrank `each`. If not, the search can skip such tries. */
+/**
+ * True if an ideal remedy that uses `force` and reaches the figures `best` would outrank `each`. If not, the search can skip such remedies.
+ */
 export function canBeBeaten(each: Contender, force: Force, electionMs: number, best: BestCase = {}): boolean {
   const perfect: Contender = {
     ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0, ...best },

@@ -59,7 +59,9 @@ export class RecordedRun {
     return new RecordedRun(Object.assign(this.run.clone(), { scenario }), this);
   }
 
-  /** Starts to measure reads, and to record the current waits in each health sample. That is costly, and only needed after the fork. */
+  /**
+   * Starts to measure reads, and to record the current waits in each health sample. That is costly, and only needed once a remedy starts.
+   */
   watchClosely(): void {
     const { run } = this;
     if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);

@@ -14,7 +14,7 @@ const PARTS = 3;
 /** The fewest writes that a part of the time (see `PARTS`) needs in order to confirm or refute a slowdown. */
 const PART_WRITES_MIN = 10;
 
-/** The same run without its incident. It is the baseline that defines normal lag, latency and throughput for the tries. */
+/** The same run without its incident. It is the baseline that defines normal lag, latency and throughput for judging remedies. */
 export class Reference {
   private readonly usual: readonly Usual[];
   /** The ids of the changefeeds and views, or `WHOLE_CLUSTER`, that are unhealthy even without the incident. */

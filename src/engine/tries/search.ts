@@ -18,11 +18,11 @@ const PAIRS_MAX = 12;
 type Work<T> = Generator<SimTime, T>;
 
 interface Plan extends Candidate {
-  /** If the plan is a pair of candidates, those two. */
+  /** If this remedy combines two candidate remedies, those two. */
   readonly parts?: readonly Plan[];
 }
 
-/** Returns the best remedies found, and counts of the rest. `given` are the tries that are listed anyway, doing nothing first. */
+/** Returns the best remedies found, and counts of the rest. `given` are the remedies that are listed anyway, doing nothing first. */
 export function* searchRemedies(
   comparison: Comparison,
   given: readonly JudgedTry[],
@@ -37,7 +37,7 @@ class Search {
   private readonly nothing: JudgedTry;
   private readonly electionMs: number;
   private readonly singles: readonly Plan[];
-  /** The result of each plan that was played; null if it changed nothing, was only lucky, or was no better than its parts. */
+  /** The result of each remedy that was simulated; null if it changed nothing, was only lucky, or was no better than its parts. */
   private readonly results = new Map<Plan, JudgedTry | null>();
 
   constructor(
@@ -69,7 +69,7 @@ class Search {
     yield* this.playAll(this.pairsOf(lifts, gentle), 'if they can win');
     yield* this.playAll([...stops, ...kills], 'if they can win');
     const helpers = gentle.filter((plan) => !plan.lifts && this.helps(plan));
-    // Moving the work off a server first spares the writes the wait for an election when it is stopped.
+    // Moving the work off a server before stopping that server spares the writes the wait for an election.
     const onSameServer = (a: Plan, b: Plan) => a.about[0] === b.about[0] && b.steps.length === 1;
     yield* this.playAll(this.pairsOf(helpers, [...stops, ...kills], onSameServer), 'if they can win');
     yield* this.playAll(this.pairsOf(helpers, gentle), 'if they can win');
@@ -126,8 +126,8 @@ class Search {
   }
 
   /**
-   * Confirms the best plan by repeating it with other random numbers. If it fails to beat doing nothing, or a pair fails to beat its parts,
-   * it is discarded and the next best is checked.
+   * Confirms the best remedy by repeating its run with other random numbers. If it fails to beat doing nothing, or a two-step remedy fails
+   * to beat each step alone, it is discarded and the next best is checked.
    */
   private *confirmLeader(): Work<void> {
     const { comparison, results, nothing } = this;
@@ -135,7 +135,7 @@ class Search {
     const plan = [...results.keys()].find((each) => results.get(each) === leader);
     if (leader?.barred !== null || plan === undefined || !gainsOver(leader, nothing, this.electionMs)) return;
     if (yield* comparison.holdsInRepeats(leader, [nothing, ...this.partsOf(plan)])) {
-      // The table shows both parts of a winning pair, so finish any part whose run was abandoned early.
+      // The table also shows each step of a winning two-step remedy alone, so finish any such run that was abandoned early.
       for (const part of plan.parts ?? [])
         results.set(part, results.get(part) ?? (yield* comparison.play(this.commandsOf(part))));
       return;
@@ -175,7 +175,7 @@ class Search {
     return parts.flatMap((part) => this.results.get(part) ?? []);
   }
 
-  /** True if a plan clearly outranks doing nothing, or improves an unrecovered cluster without stopping anything. */
+  /** True if a remedy clearly outranks doing nothing, or improves an unrecovered cluster without stopping anything. */
   private helps(plan: Plan): boolean {
     const { nothing, electionMs } = this;
     const result = this.results.get(plan) ?? null;

@@ -12,7 +12,7 @@ export const BACKLOG = ['cause.backlog', 'cause.sink-too-slow'];
 
 /** What goes wrong in the run without a remedy. */
 export interface Symptoms {
-  /** The waits with their root causes: those just before the fork, newest first, and then those after it. */
+  /** The waits with their root causes: those just before the remedies start, newest first, and then those after. */
   readonly waits: readonly WaiterWithCause[];
   readonly lags: boolean;
   readonly isShortOfReplicas: boolean;

@@ -219,7 +219,7 @@ export function describeCause(report: TriesReport, words: TriesWords, tell: Tell
   ]);
 }
 
-/** Returns the sentences on what must be repaired, if no try brings everything back. */
+/** Returns the sentences on what must be repaired, if no remedy brings everything back. */
 function neededOf({ tries, best, lasting, broken }: TriesReport, words: TriesWords, tell: Tell): string[] {
   const [first] = tries;
   const isCured =
@@ -229,7 +229,7 @@ function neededOf({ tries, best, lasting, broken }: TriesReport, words: TriesWor
   return broken.length === 0 ? [] : [words.broken(broken.map((each) => tell(each)))];
 }
 
-/** Returns the sentences on tries that would outrank the winner but are barred from winning. */
+/** Returns the sentences on remedies that would outrank the winner but are barred from winning. */
 function barredOf({ report, winner, words, nameOf }: Verdict): string[] {
   const isBetter = ({ recoveredAfterMs, wholeAfterMs }: TryResult) =>
     recoveredAfterMs !== null &&
@@ -297,7 +297,7 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
   return [first, ...costsOf(verdict), ...waiting];
 }
 
-/** True if a try was played to its end, and not stopped by the memory budget. */
+/** True if a remedy was simulated to the end, and not stopped by the memory budget. */
 function isWhole({ stoppedAtMs }: TryResult): boolean {
   return stoppedAtMs === null;
 }
@@ -318,7 +318,7 @@ function noCureOf({
 /** The fraction by which two runs' outages differ through chance alone, such as the timing of a client's retries. */
 const OUTAGE_NOISE = 0.05;
 
-/** Returns the sentences on the winning try's costs, both simulated and those that only a real cluster pays. */
+/** Returns the sentences on the winning remedy's costs, both simulated and those that only a real cluster pays. */
 function costsOf({ winner, untouched, words }: Verdict): string[] {
   const outageMs = winner.withoutServiceMs - untouched.withoutServiceMs;
   const failures = winner.failedWrites - untouched.failedWrites;
@@ -341,12 +341,14 @@ function hasShortage(report: TriesReport | null): boolean {
   return report?.tries.some(({ wholeAfterMs }) => wholeAfterMs !== 0) === true;
 }
 
-/** Returns the column headings of the table of tries. The repair time is included only if some try lacked a replica. */
+/** Returns the column headings of the table of remedies. The repair time is included only if a Region lacked a replica in some run. */
 export function columnsOfTries(report: TriesReport | null, { columns }: TriesWords): string[] {
   return Object.values(columns).filter((title) => title !== columns.whole || hasShortage(report));
 }
 
-/** Returns a try's cells in the table of tries, from its recovery time to its side effects. `tell` formats a reason from the engine. */
+/**
+ * Returns a remedy's cells in the table of remedies, from its recovery time to its side effects. `tell` formats a reason from the engine.
+ */
 export function cellsOfTry(
   result: TryResult,
   report: TriesReport,

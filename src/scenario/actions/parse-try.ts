@@ -7,7 +7,7 @@ import type { Try } from '../document/tries.ts';
 import { formatSeconds } from './index.ts';
 import { parseAction, parseTimedCommand } from './parse-action.ts';
 
-/** Parses the commands of a try, which semicolons separate. A command without `at=` is given at the fork. */
+/** Parses a remedy's commands, which semicolons separate. A command without `at=` is given at the time `at`. */
 export function parseTry(text: string, at: SimTime): Result<Try> {
   const commands: ScenarioCommand[] = [];
   const refuse = (why: string) =>

@@ -13,7 +13,7 @@ import { formatAction } from './index.ts';
 import { cdcSystemOf, isMissingCommand } from './missing-command.ts';
 import { note, REAL_COMMANDS, type RealCluster, type RealCommand } from './real-commands.ts';
 
-/** Returns the runbook for a try whose commands were all accepted; null if none of them has a known real equivalent. */
+/** Returns the runbook for a remedy whose commands were all accepted; null if none of them has a known real equivalent. */
 export function runbookOf(
   given: readonly ScenarioCommand[],
   scenario: ScenarioDoc,

@@ -8,7 +8,7 @@ type Commands = readonly ScenarioCommand[];
 export interface Authorship {
   /** The indexes of the commands that the user added. All others belong to the scenario's script. */
   readonly clicks: readonly number[];
-  /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
+  /** The user's commands that the captions already describe. After any other, the page narrates the run instead of showing captions. */
   readonly captioned: readonly number[];
 }
 

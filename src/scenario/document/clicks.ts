@@ -3,7 +3,7 @@ import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioCommand } from './document.ts';
 
-/** Groups commands by the click that sent them. It uses only the commands, so a link's reader gets the same groups as its sender. */
+/** Groups commands by the user's click that sent them. Only the commands are used, so a link's reader gets the sender's groups. */
 
 /**
  * True if `command` was sent by the same click as the commands in `click`. One click can send a transaction's BEGIN and statements, a

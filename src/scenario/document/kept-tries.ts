@@ -10,7 +10,7 @@ import { scaleTimeToTimers, withTimers } from './with-timers.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** Converts the times of saved tries to the document's timers, which may have been switched between fast and production since. */
+/** Converts the times of saved remedies to the document's timers, which may have been switched between fast and production since. */
 export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTries {
   const { timers } = timersInUseOf(document);
   if (timers === tries.timers) return tries;
@@ -26,7 +26,8 @@ export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTr
 }
 
 /**
- * Returns the remedy that is being tried in a document: the user's commands from the fork on, except `continueRun`, which all tries share.
+ * Returns the remedy that a document is trying out: the user's commands from the time `at` on, except `continueRun`, which all remedies
+ * share.
  */
 export function commandsOfOpenTry(
   authored: AuthoredDocument,
@@ -44,14 +45,14 @@ export function haveSameCommands(a: Pick<Try, 'commands'>, b: Pick<Try, 'command
   return firstDifferingTime(a.commands, b.commands) === Infinity;
 }
 
-/** The tries of a document, ready to be played. */
+/** A document's alternative remedies, ready to be simulated and compared. */
 export interface OpenTries {
   readonly tries: KeptTries;
-  /** The saved tries, plus the one in the open document if it is not among them. */
+  /** The saved remedies, plus the one that the open document is trying out if that is not among them. */
   readonly all: readonly Try[];
-  /** The index in `all` of the try in the open document; −1 if that has no remedy. */
+  /** The index in `all` of the remedy that the open document is trying out; −1 if there is none. */
   readonly open: number;
-  /** The open document without the commands of its try. */
+  /** The open document without the commands of the remedy that it is trying out. */
   readonly incident: AuthoredDocument;
   readonly request: TriesRequest;
 }

@@ -9,20 +9,20 @@ import { recoveryHorizonUs } from './observation.ts';
 type Commands = readonly ScenarioCommand[];
 
 export interface Try {
-  /** The name that the user gave the try; '' if it is named after its commands. */
+  /** The name that the user gave the remedy; '' if it is named after its commands. */
   readonly name: string;
   readonly commands: Commands;
 }
 
 /** The tries (alternative remedies) that a user has saved. All tries share the run's other commands, so editing those affects each. */
 export interface KeptTries {
-  /** The time of the fork. The user's commands from then on form a try. */
+  /** The time at which the alternatives part. The user's commands from then on form one remedy. */
   readonly at: SimTime;
-  /** How many of the user's commands at exactly `at` precede the fork, and so belong to no try. */
+  /** How many of the user's commands at exactly `at` still belong to the incident, and so to no remedy. */
   readonly after: number;
-  /** The time at which the tries' runs end; by default late enough to confirm a recovery. */
+  /** The time at which the remedies' runs end; by default late enough to confirm a recovery. */
   readonly until?: SimTime;
-  /** The timer preset, fast or production, to which the times of these tries refer. */
+  /** The timer preset, fast or production, to which the times of these remedies refer. */
   readonly timers: TimerPreset;
   readonly kept: readonly Try[];
   /** The commands that the user has reclassified: from routine to part of the incident, or the reverse. */
@@ -34,7 +34,7 @@ export interface TriesRequest {
   readonly scenario: ScenarioDoc;
   readonly at: SimTime;
   readonly until: SimTime;
-  /** The commands of each try, none before `at`. Doing nothing is not among them. */
+  /** The commands of each remedy, none before `at`. Doing nothing is not among them. */
   readonly tries: readonly Commands[];
   /** The commands that are reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: Commands | undefined;
@@ -46,8 +46,8 @@ export interface TriesRequest {
 export const HOLD_ELECTIONS = 3;
 
 /**
- * Returns the default end time of tries: late enough for the last command to take effect and for a recovery to be confirmed. It grows in
- * steps, so that a slightly later command does not invalidate the cached runs.
+ * Returns when remedies' runs end by default: late enough for the last command to take effect and for a recovery to be confirmed. It grows
+ * in steps, so that a slightly later command does not invalidate the cached runs.
  */
 export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: readonly Commands[]): SimTime {
   const { electionTicks, tickUs } = scenario.config.raft;
@@ -58,12 +58,14 @@ export function defaultTriesEnd(scenario: ScenarioDoc, at: SimTime, tries: reado
   return Math.min(LIMITS.untilUs, at + delayUs + recoveryHorizonUs(scenario, commands) + holdUs);
 }
 
-/** Returns `{ until }` for saving with the tries, or an empty object if `until` is the default end. */
+/** Returns `{ until }` for saving with the remedies, or an empty object if `until` is the default end. */
 export function explicitEnd({ scenario, at, until, tries }: TriesRequest): Pick<KeptTries, 'until'> {
   return until === defaultTriesEnd(scenario, at, tries) ? {} : { until };
 }
 
-/** Returns the scenario of one try's run, which continues after a violation. At equal times, the try's commands follow the scenario's. */
+/**
+ * Returns the scenario of one remedy's run, which continues after a violation. At equal times, the remedy's commands follow the scenario's.
+ */
 export function scenarioOfTry(
   { scenario, until }: Pick<TriesRequest, 'scenario' | 'until'>,
   commands: Commands,
@@ -76,7 +78,7 @@ export function scenarioOfTry(
   };
 }
 
-/** Returns an error message if a request for tries exceeds a limit or ends too early; otherwise null. */
+/** Returns an error message if a request to compare remedies exceeds a limit or ends too early; otherwise null. */
 export function whyUnplayable({ scenario, at, until, tries }: TriesRequest): string | null {
   const last = Math.max(at, ...tries.flat().map((command) => command.at));
   if (tries.length > TRIES_MAX) return `expected at most ${TRIES_MAX} tries, got ${tries.length}`;

@@ -12,7 +12,7 @@ import { incidentCommandsOf } from '../document/incident.ts';
 import { scenarioOfTry, type KeptTries } from '../document/tries.ts';
 import { runAddress, writeAddress } from './address.ts';
 
-/** Returns the name of a report's try for the JSON output: its given name, or else its commands as text. */
+/** Returns a remedy's name for the JSON output: the name that the user gave it, or else its commands as text. */
 export function typedNameOfTry({ at, kept }: KeptTries, index: number): string {
   const textOf = (action: ScenarioCommand) =>
     action.at === at ? formatAction(action) : formatTimedCommand({ at: action.at, action });
@@ -20,7 +20,7 @@ export function typedNameOfTry({ at, kept }: KeptTries, index: number): string {
   return each === undefined ? triesWordsEn.nothing : each.name || each.commands.map(textOf).join('; ');
 }
 
-/** Converts a report on tries to its JSON form: in English, with a link to each try. `incident` is the run without a remedy. */
+/** Converts a ranking of remedies to its JSON form: in English, with a link to each one's run. `incident` is the run without a remedy. */
 export async function comparisonOfTries(
   report: TriesReport,
   incident: AuthoredDocument,

@@ -3,7 +3,10 @@ import { parseTimedCommand } from '../actions/parse-action.ts';
 import type { RealIdUpgrade } from '../document/real-ids.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
-/** Converts the store and Region ids in a link's selection, log filter, tries and variant, if its document's ids were upgraded. */
+/**
+ * Converts the store and Region ids in a link's selection, log filter, saved remedies and compared run, if its document's ids were
+ * upgraded.
+ */
 export function upgradeViewpointIds(view: Viewpoint, ids: RealIdUpgrade | null): Viewpoint {
   if (ids === null) return view;
   const { selection, pinnedLog, tries, versus } = view;

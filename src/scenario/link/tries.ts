@@ -31,7 +31,7 @@ const TRIES_SCHEMA = v.object({
 
 const textOf = (action: ScenarioCommand) => formatTimedCommand({ at: action.at, action });
 
-/** Parses a try's commands from a link; null if one is malformed, or is timed before `from`. */
+/** Parses a remedy's commands from a link; null if one is malformed, or is timed before `from`. */
 function commandsOf(texts: readonly string[], from: SimTime): readonly ScenarioCommand[] | null {
   const commands = texts
     .map(parseTimedCommand)
@@ -52,7 +52,7 @@ export function formatTries({ at, until, after, timers, kept, toggled }: KeptTri
   });
 }
 
-/** Parses the link parameter `tries`; null if it is malformed, or if a command is timed before the fork. */
+/** Parses the saved remedies in the link parameter `tries`; null if it is malformed, or if a command precedes the remedies' start. */
 export function parseTries(text: string): KeptTries | null {
   const json = parseJson(text);
   const parsed = v.safeParse(TRIES_SCHEMA, json.ok ? json.value : null);

@@ -68,7 +68,7 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly opens?: 'edit' | 'hunt';
   /** The indexes of the commands that the link's sender added. If absent, they are inferred from the story's script. */
   readonly clicks?: readonly number[];
-  /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
+  /** The user's commands that the captions already describe. After any other, the page narrates the run instead of showing captions. */
   readonly captioned?: readonly number[];
   readonly tries?: KeptTries;
 }

@@ -230,9 +230,9 @@ function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: Sc
 }
 
 /**
- * Returns a predicate for the commands that the trade-off's comparison line omits: those of the click with a field in `variedPaths`, or
- * else of the last click. The other clicks stay, so that a remedy is measured against its incident. So do `continueRun` and the test
- * writes, so that the load is the same.
+ * Returns a predicate for the commands that a trade-off plot's baseline omits: those of the user's action that has a field in
+ * `variedPaths`, or else of the user's last action. The user's other actions stay, so that a remedy is measured against the fault that it
+ * answers. So do `continueRun` and the automatic test writes, so that the load is the same.
  */
 function leftOutClickTest(
   { commands }: ScenarioDoc,
@@ -240,7 +240,7 @@ function leftOutClickTest(
   variedPaths: readonly string[],
   dial: TradeOffDial | null,
 ) {
-  // A dial varies only the story's own commands, never a click, so its paths are ignored here.
+  // A story's preset trade-off (`dial`) never varies a command that the user added, so `variedPaths` is ignored if there is one.
   const variedSteps = (dial === null ? variedPaths : []).map(stepsOf).filter(([root]) => root === 'commands');
   const userCommands = commands.flatMap((command, index) => {
     if (!clicks.includes(index) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
@@ -254,8 +254,8 @@ function leftOutClickTest(
     allClicks.findLast((click) => click.some(({ varied }) => varied.length > 0)) ?? allClicks.at(-1);
   const without = (fields: readonly string[], command: ScenarioCommand) =>
     Object.fromEntries(Object.entries(command).filter(([field]) => !fields.includes(field)));
-  // Each run re-sorts its commands, so indexes are useless. Match a command by its unvaried fields, unless it equals another original
-  // command.
+  // Each run re-sorts its commands, so indexes are useless. Match a command by its unvaried fields, but never one that equals another
+  // command of the original scenario.
   return (each: ScenarioCommand) =>
     (leftOut ?? []).some(
       ({ command, varied }) =>
