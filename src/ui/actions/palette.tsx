@@ -45,8 +45,8 @@ export function CommandPalette() {
     const { controller, store } = page;
     close();
     const applying = applyActionKeepingScript(controller, action);
-    // A typed action resumes playback unless a tool is open. With Shift the run stays paused, so that several actions can have the same
-    // time.
+    // A typed action resumes playback unless the bottom panel is open. With Shift the run stays paused, so that several actions can have
+    // the same time.
     void (staysPaused || isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
   };
   return (

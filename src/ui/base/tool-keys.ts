@@ -12,7 +12,7 @@ export const TOOL_SHORTCUT_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
 export const CLUSTER_VIEWS = ['servers', 'heat', 'timers'] as const;
 export const WHAT_IF_CHOICES = ['tries', 'variant', 'range'] as const;
 
-/** Returns the dock's tab that shows a view. The Inspector and What if? tabs each have several views; the latter's id is `tries`. */
+/** Returns the bottom panel's tab that holds a view. The Inspector and What if? tabs each have several; the latter's id is `tries`. */
 export function tabOf(id: ToolId): ToolId {
   if (CLUSTER_VIEWS.some((view) => view === id)) return 'inspector';
   return WHAT_IF_CHOICES.some((choice) => choice === id) ? 'tries' : id;

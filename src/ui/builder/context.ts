@@ -7,7 +7,7 @@ import type { BuilderSession } from './session.ts';
 
 export const BuilderContext = createContext<BuilderSession | null>(null);
 
-/** Returns the user's document, the moment that it is run to, and the figures of that run as far as it has got. */
+/** Returns the user's document, the time up to which the builder previews it, and that run's measurements so far. */
 export function useBuilder() {
   const session = must(useContext(BuilderContext), 'the builder');
   const { scenario, moment } = useUi(({ history, screen }) => {

@@ -21,8 +21,8 @@ interface Pole {
 }
 
 /**
- * Lays out the flags of commands, given from left to right, within `width` and `height` pixels. Flags that are close together take a row
- * each. If there are too few rows, two share one back to back, or else without labels. A label is also omitted if it fits on neither side of its pole.
+ * Lays out the flags that mark commands on the timeline, given from left to right, within `width` and `height` pixels. Close flags take a
+ * row each. With too few rows, two share one back to back, or else without labels. A label that fits on neither side is omitted too.
  */
 export function layoutFlags(poles: readonly Pole[], width: number, height: number): FlagLayout[] {
   const rowCount = Math.max(1, Math.floor(height / FLAG_ROW_HEIGHT_PX));

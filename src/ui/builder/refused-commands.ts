@@ -9,7 +9,7 @@ type Engine = Pick<SpareEngine, 'load' | 'seek'>;
 
 /**
  * Says which commands an edit has made impossible; null if there are none. Only a run can tell, so each document is played to its last
- * command, which may lie beyond the builder's moment.
+ * command, which may lie beyond the preview's end.
  */
 export async function describeNewlyRefused(
   engine: Engine,

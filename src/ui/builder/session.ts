@@ -26,7 +26,7 @@ import { say } from '../strings/index.ts';
 import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
 import { describeNewlyRefused } from './refused-commands.ts';
 
-/** How long after a command its effects have mostly reached the frame, on fast timers. */
+/** How long after a command most of its effects are visible in the cluster's state, on fast timers. */
 const AFTERMATH_US = 2 * US_PER_S;
 
 /** A run that is being computed is drawn at most this often, and less often if drawing it is slow. */
@@ -65,9 +65,9 @@ export class BuilderSession {
   }));
   /** The newest collection of a run's figures. An older one is dropped when it ends. */
   private running: Promise<void> | null = null;
-  /** The time of the page's clock before which no further part of a run is drawn. */
+  /** The wall-clock time before which an unfinished preview is not drawn again. */
   private nextPartialMs = 0;
-  /** The search for commands that have become impossible between two documents, while it lasts. */
+  /** The running search for commands that an edit has made impossible, with the documents before and after that edit. */
   private search: {
     readonly before: ScenarioDoc;
     readonly after: ScenarioDoc;
@@ -115,7 +115,7 @@ export class BuilderSession {
     const after = present();
     const differences = sideEffectsOfEdit(edit, version.document, after);
     if (differences.length > 0) controller.toast('side-effect', describeSideEffects(differences, version));
-    // An edit that interrupts the search of the one before it takes that search over.
+    // If the previous edit's search for impossible commands is still running, restart it so that it covers both edits.
     const before = this.search?.after === version.document ? this.search.before : version.document;
     this.search?.stop.abort();
     this.search = null;
@@ -179,7 +179,7 @@ export class BuilderSession {
     await controller.seek(isPutOff ? Math.min(at, lastAt + AFTERMATH_US) : at);
   }
 
-  /** Ends a {@link visit}: the run returns to the builder's moment, unless an edit has begun another preview. */
+  /** Ends a {@link visit}: the run returns to the preview's end, unless an edit has begun another preview. */
   endVisit(moment: SimTime): void {
     if (this.running !== null) return;
     if (this.store.getState().isRunning) this.run();
@@ -192,7 +192,7 @@ export class BuilderSession {
     while (this.running !== null) await this.running;
   }
 
-  /** Changes the document, and the moment that it is run `to`. A command that the builder adds is the script's. */
+  /** Changes the document, and optionally the preview's end (`to`). A command added here counts as the scenario's, not as the user's. */
   private change(plan: (scenario: ScenarioDoc) => Result<Edit & { readonly to?: SimTime }>): void {
     const { controller, store } = this.page;
     void controller.edit((present) => {
@@ -232,7 +232,7 @@ export class BuilderSession {
     await controller.seek(moment);
     const { frame, cursor } = store.getState();
     if (frame === null || !isWanted()) return null;
-    // A pause has stopped the run, as when a dialog opens. Its figures must not pass for those of the whole length.
+    // A pause has stopped the preview early, as when a dialog opens. End it here, so that partial measurements do not pass for full ones.
     if (frame.run === 'running' && cursor < moment) {
       this.stopHere();
       return null;

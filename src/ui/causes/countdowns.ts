@@ -8,7 +8,7 @@ import { endpointName, statusNotesInFrame } from './status-notes.ts';
 import { formatTimeLeft } from './timer.ts';
 
 const MINUTE_US = 60 * US_PER_S;
-/** The timers that the cells of replicas show. */
+/** The timers that the cluster diagram shows on each replica. */
 const CELL_TIMERS = ['election', 'lease', 'vote-ban', 'lock'] as const;
 
 /** A running timer whose end the user can go to. */
@@ -20,11 +20,11 @@ export interface Countdown {
   readonly shortening: Extract<Action, { do: 'pdConfig' }> | null;
 }
 
-/** Lists the countdowns of processes, and of each kind in the replicas' cells the one that ends first. */
+/** Lists the processes' running timers and, for each kind of timer on the replicas, the one that ends first. */
 export function countdownsIn(frame: Frame): Countdown[] {
   const countdownOf = (id: string, words: string, timer: TimerRow): Countdown => ({
     ...{ id, words, shortening: shorteningOf(timer) },
-    // A deadline has passed only a microsecond after it.
+    // A deadline counts as passed only one microsecond later.
     endsAt: frame.at + Math.ceil(timer.leftUs) + 1,
   });
   const ofCells = CELL_TIMERS.flatMap((kind) => {

@@ -1,4 +1,4 @@
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
-/** The card of Run until, which its button and every countdown open. */
+/** The "Run until" popup. The button of that name opens it, and so does a click on any countdown. */
 export const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);

@@ -14,7 +14,7 @@ import { Select, Button } from '../widgets/controls.tsx';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
-/** What the card's fields hold. */
+/** The values of the fields in the "Run until" popup. */
 interface Choice {
   readonly kind: 'time' | 'countdown' | 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
   readonly time: string;

@@ -34,7 +34,7 @@ export function settingFlagShapes(context: PaintContext, axis: TimeAxis, box: Re
       texts: shortenings(command.name).map((name) => `${name} = ${command.value}${where}`),
       boxesOf: (words) => {
         const w = TEXT_GAP_PX + penTextWidth(context, words, style);
-        // A flag flies to the left if it can: the playhead and its numbers are on the right.
+        // Put a setting's label left of its mark if there is room: the playhead and its numbers are on the right.
         return [x - w, x].flatMap((left) => ys.map((y) => rect(left, y, w, ROW_PX - 1)));
       },
       bounds: box,

@@ -38,7 +38,7 @@ interface Way {
   readonly open: () => void;
 }
 
-/** The screen for one step of the course: its lesson, or a design's claims, below a navigation bar of the path's steps. */
+/** The screen for one step of the course: a lesson or a design's table of claims, below a navigation bar for that series of lessons. */
 export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
   const { design } = screen;
   const page = usePage();

@@ -16,7 +16,7 @@ import { tabNameOf, Tabs } from './tabs.tsx';
 import { DockToolPane } from './tool.tsx';
 import './dock.css';
 
-/** In a window lower than this, no row of stores would be in view above a tool, so a tool opens with the whole height. */
+/** In a window lower than this, no store would be in view above the bottom panel, so the panel opens to the window's full height. */
 const SHARED_HEIGHT_MIN_PX = 540;
 
 /**
@@ -29,7 +29,7 @@ export function Dock() {
   const isTall = useUi((state) => state.isDockTall);
   const { store } = usePage();
   const isLow = useWindowSize().h < SHARED_HEIGHT_MIN_PX;
-  // A trade-off is drawn on the stage, which must then stay.
+  // A trade-off plot is drawn above the bottom panel, so the panel must not cover that area.
   const opensTall = useUi(({ tool, tradeOff }) => tool !== null && tradeOff === null) && isLow;
   useLayoutEffect(() => {
     if (!opensTall) return undefined;
@@ -113,7 +113,7 @@ const LARGE_STEP_PX = 100;
 /** Makes the separator focusable: in ARIA's window splitter pattern, a separator with a value is an interactive widget. */
 const FOCUSABLE_PROPS = { tabIndex: 0 } as const;
 
-/** The dock's upper edge. A drag or the arrow keys resize the dock; Enter or a double click restores the default height. */
+/** The bottom panel's upper edge. A drag or the arrow keys resize the panel; Enter or a double click restores the default height. */
 function Splitter() {
   const { store } = usePage();
   const line = useRef<HTMLHRElement>(null);

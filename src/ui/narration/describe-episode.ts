@@ -53,7 +53,7 @@ import { slowedTestWrite } from './write-steps.ts';
 
 /** The kinds of action that are described within the sentence about a disaster, instead of in a sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
-/** A sentence lists at most this many of the actions that the script takes at one moment. */
+/** The narration lists at most this many of the actions that a scenario takes at one moment. */
 const ACTIONS_MAX = 3;
 
 /**
@@ -197,7 +197,7 @@ function withTrouble(
     tells === WAIT_PROBLEM_TOPICS || problem?.topic === 'promise'
       ? null
       : describeCurrentWait(frame, command);
-  // Mention failed writes separately: they no longer wait, so the sentence about waiting writes leaves them out.
+  // Mention failed writes separately: they no longer wait, so the text about waiting writes leaves them out.
   const { failed, stalled } = outcome.service;
   const failedText =
     stalled && failed > 0 && frame.recovery === null ? say.outcome.troubles.failed(failed) : '';
@@ -226,7 +226,7 @@ function describeOneCommand(
   return { command, data, refusal: markText, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
-/** Returns the first half of the sentence about a group of commands: what was done. */
+/** Returns the first half of the headline that narrates a group of commands: what was done. */
 function openingOf({ isMine }: CommandEpisode, described: readonly DescribedCommand[]): string {
   const done = described.filter(({ refusal }) => refusal === null);
   const [only] = done.length === 1 ? done : [];

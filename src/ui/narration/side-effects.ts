@@ -8,7 +8,7 @@ import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { commandLabel } from './command-labels.ts';
 
-/** The most changed round trips, or changed commands, that the sentence names one by one. More are summarized. */
+/** The most changed round trips, or changed commands, that the notice of an edit's side effects names one by one. More are summarized. */
 const NAMED_MAX = 2;
 
 type Before = Pick<AuthoredDocument, 'document' | 'clicks'>;

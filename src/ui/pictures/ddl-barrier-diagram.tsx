@@ -208,8 +208,8 @@ function pileWords(
 }
 
 /**
- * Draws the labels in the lanes that have room, the most important first: the lock, the gates by urgency, and the lanes' rows. An open gate
- * is labelled only if no other gate in its lanes is.
+ * Draws the labels that have room in the tables' lanes, the most important first: the lock, the DDL barriers (gates) by urgency, and the
+ * lanes' rows. An open barrier is labelled only if no other barrier in its lanes is.
  */
 function Tags({ picture, layout, area: { em, w: areaW } }: Props) {
   const { tide, yOf, lane, isWide } = layout;
@@ -310,13 +310,13 @@ function Jobs(props: Props) {
   );
 }
 
-/** Returns the lanes that a gate bars, as one box. */
+/** Returns one box around the lanes of the tables that a DDL barrier (gate) holds back. */
 function gateBoxOf(gate: DdlBarrier, { lanes }: Picture, { lane, tide }: Layout): Rect {
   const last = lane(lanes.length - 1);
   return gate.barsAll ? { ...last, x: tide.x, w: last.x + last.w - tide.x } : lane(gate.lane);
 }
 
-/** Draws the schema changes as gates. */
+/** Draws each schema change's barrier as a gate across the lanes that it holds back. */
 function Gates({ picture, layout, area: { em } }: Props) {
   const { lane, yOf, foot, tide } = layout;
   return picture.gates.map((gate, i) => {

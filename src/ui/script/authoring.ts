@@ -239,7 +239,7 @@ export function hiddenCaptionsOf({
   return captionsFrom(document.beats, captionsEndOf(history.present), { marks, newest });
 }
 
-/** Returns the times of the clicks that came after the captions were written. A caption at such a time shows the state before the click. */
+/** Returns the times of the user's actions that are newer than the captions. A caption at such a time shows the state before the action. */
 export function uncaptionedClickTimes(present: AuthoredDocument): ReadonlySet<SimTime> {
   const authors = authorsOf(present);
   return new Set(
@@ -247,7 +247,7 @@ export function uncaptionedClickTimes(present: AuthoredDocument): ReadonlySet<Si
   );
 }
 
-/** Moves each existing caption that has the same time as a later click to a microsecond earlier. */
+/** Moves an existing caption a microsecond earlier if the user has since added an action at the caption's time. */
 export function moveCaptionsBeforeUserActions(
   beats: readonly CaptionSpec[],
   present: AuthoredDocument,

@@ -24,7 +24,7 @@ import { UndoButtons } from '../widgets/undo-buttons.tsx';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
 
-/** The dock's Script tool, which lists and edits the run's commands and captions. */
+/** The bottom panel's Script tab, which lists and edits the run's commands and captions. */
 export function ScriptTool() {
   const { isPhone } = useDisplayMode();
   const scenario = useUi((state) => state.scenario);

@@ -2,8 +2,8 @@ import { useSyncExternalStore } from 'react';
 import { tabStorage } from '../storage/storage.ts';
 
 /**
- * The storage prefix of drafts: text that was typed but is not yet in the run. Drafts last as long as the tab, and belong to one run:
- * they survive reloads, changes of tool, and a return with Back.
+ * The storage prefix of drafts: text that was typed but is not yet in the run. Drafts last as long as the tab, and belong to one run: they
+ * survive reloads, switches of the bottom panel's tab, and a return with Back.
  */
 
 const STORAGE_KEY_PREFIX = 'raftide.draft/';

@@ -12,7 +12,7 @@ const MERGE_WRITE = { at: 9_000, do: 'put', key: 'm-test999', value: 'test-of-me
 interface Options {
   readonly continues?: boolean;
   readonly scripted?: ScenarioCommand;
-  /** The test write that each button would send. */
+  /** The write that each button would also send, timed to run into the button's split, merge or leader transfer. */
   readonly testWrite?: ScenarioCommand;
 }
 

@@ -23,7 +23,7 @@ export interface DemoAction {
 
 /** The result of replaying one of the user's commands on a spare engine, as the exported Playwright demo will apply it. */
 export interface RehearsedClick {
-  /** The test write that the command's button sends with it. */
+  /** The write that the command's button also sends, timed to run into the split, merge or leader transfer. */
   readonly testWrite: ScenarioCommand | undefined;
   /** Set if the demo can issue the command by clicking one of a design's own action buttons. */
   readonly designClick: DesignClick | null;

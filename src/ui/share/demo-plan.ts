@@ -84,8 +84,8 @@ function captionOf({ caption, points }: CaptionSpec): string {
 }
 
 /**
- * Returns the simulated time at which a demo ends: the playhead if that is after the last click, or else once that click has had its
- * effect. A run that has not been played yet is cut to `UNWATCHED_S` of video.
+ * Returns the simulated time at which a demo ends: the playhead if that is after the user's last action, or else once that action has had
+ * its effect. A run that has not been played yet is cut to `UNWATCHED_S` of video.
  */
 function endOf(scenario: ScenarioDoc, lastClick: ScenarioCommand | undefined, playhead: SimTime): SimTime {
   if (playhead > (lastClick?.at ?? 0)) return playhead;

@@ -66,7 +66,7 @@ function useShown(): Shown | null {
   });
 }
 
-/** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
+/** The panes that can be exported as an image: the screen's main view, and the open bottom panel (`details`). */
 type PaneName = 'story' | 'breaking' | 'details';
 
 function panesOf({ screen, tool }: UiState): readonly PaneName[] {

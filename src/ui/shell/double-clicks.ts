@@ -2,7 +2,7 @@ const CONTROLS = 'button, a, label, summary, [role^="menuitem"], [role="option"]
 
 /**
  * Makes a double click on a control count as one click. The first click may change what the control means, or put another one under the
- * pointer, such as the next row's bin. Only a control inside `data-repeats`, such as Undo or a stepper, takes every click that it gets.
+ * pointer, such as the next row's Delete. Only a control inside `data-repeats`, such as Undo or a stepper, takes every click that it gets.
  */
 export function installDoubleClickGuard(): () => void {
   let firstControl: Element | null = null;

@@ -23,7 +23,7 @@ export interface CanvasLabel extends Omit<Label, 'boxesOf'> {
   readonly pill?: string;
 }
 
-/** What the painters of one frame collect instead of drawing it, because it must give way to what the other painters collect. */
+/** The labels and dots of one canvas frame. They are collected first and drawn last, so that those of different painters do not overlap. */
 export interface Lettering {
   readonly placer: LabelPlacer;
   readonly labels: CanvasLabel[];

@@ -135,7 +135,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
   for (const { id, x, w, isNamed } of columnHeaders
     .filter(({ rank }) => rank >= 0)
     .sort((a, b) => a.rank - b.rank)) {
-    // The number of a Region that the sentence names moves by up to half its width rather than be left out.
+    // If the headline names a Region, that Region's number moves by up to half its width rather than be left out.
     const boxesOf = () =>
       (isNamed ? [0, 1, -1, 2, -2] : [0]).map((by) => rect(x - w / 2 + (by * w) / 4, 0, w, 1));
     const box = placer.place({ texts: [`${id}`], boxesOf, bounds: rect(x - w, 0, 2 * w, 1) })?.box;

@@ -13,7 +13,7 @@ import {
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
-/** Below this height no layout fits. The tight one is then used, so that all zones are in view without scrolling. */
+/** Below this height no layout of the cluster diagram fits. The tightest is then used, so that all zones are in view without scrolling. */
 const SLIT_PX = 260;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
@@ -71,7 +71,7 @@ export interface StageContentOptions {
   readonly isLost?: boolean;
   /** True if rows and pictures get their minimum heights. */
   readonly isTight?: boolean;
-  /** True while the effects of a click on a store or a Region are shown. A short phone then has the chart right under the zones. */
+  /** True while the effects of a user's action on a store or Region are shown. A short phone then has the chart right under the zones. */
   readonly favoursZones?: boolean;
   /** True to hide the rows of the captures and of the changefeed's target. */
   readonly hidesSink?: boolean;
@@ -233,7 +233,7 @@ function scrollingLayout<S>(
   return smaller?.txnStrip === null ? undefined : smaller;
 }
 
-/** True if a click on the zones is being shown, and the Regions' names and the latency plot cannot be in view together. */
+/** True if a user's action on a store or Region is being shown, and the Regions' names and the latency plot cannot both be in view. */
 function needsChartUnderZones(
   { hasChart, header, latency }: StageLayout<unknown>,
   { h }: Size,

@@ -331,8 +331,8 @@ export class Controller {
 
   /**
    * Carries out an action at the playhead. The engine applies it first, since only it knows the resulting commands, and the document is
-   * then updated. A refused action shows a toast and changes nothing. By default, as for a script's action, a run that has ended is not
-   * continued.
+   * then updated. A refused action shows a toast and changes nothing. By default, as for a call of the page's API, a run that has ended is
+   * not continued.
    */
   async act(
     action: Action,

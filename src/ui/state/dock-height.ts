@@ -7,9 +7,9 @@ import type { UiState, UiStore } from './store.ts';
 /** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const DOCK_TAB_BAR_PX = 44;
 const DEFAULT_HEIGHT_PX = 268;
-/** The dock's default height for the What if? tool, which shows a sentence and a table. */
+/** The bottom panel's default height for the What if? tab, which shows a verdict and a table. */
 const WHAT_IF_HEIGHT_PX = 380;
-/** A window lower than this cannot show the whole stage above a tool of any use, so the tool gets half of it. */
+/** A window lower than this has no room for the whole cluster diagram and a usable bottom panel, so the panel gets half the window. */
 const LOW_WINDOW_PX = 740;
 const MIN_HEIGHT_PX = 170;
 /**

@@ -8,7 +8,7 @@ type KnownEvents = Pick<UiState, 'marks' | 'newest'>;
 
 /**
  * Returns how many of the user's own captions an edit hides, by adding a command before them that they were not written for. A library
- * story's captions are not counted, since any click is expected to replace them.
+ * story's captions are not counted, since any action of the user is expected to replace them.
  */
 export function newlyHiddenCaptionCount(
   before: AuthoredDocument,

@@ -24,7 +24,7 @@ export interface Version extends AuthoredDocument {
   readonly leftAt?: SimTime;
   /** The token of the gesture that made this version, compared by identity. */
   readonly gesture?: object | undefined;
-  /** Set if leaving this version removed tries (remedies compared in What if?): the tries that Undo or Redo restores with it. */
+  /** Set if leaving this version removed remedies from the What if? comparison: the remedies that Undo or Redo restores with it. */
   readonly triesOnReturn?: KeptTries | null | undefined;
 }
 
@@ -46,24 +46,21 @@ export interface Edit {
   readonly document: ScenarioDoc;
   /** The paths (see `DocumentDifference`) that the user asked to change. The page reports any other difference. */
   readonly names: readonly string[];
-  /** Which commands are the user's and which the script's. By default each keeps its author, and new ones are the user's. */
+  /** Which commands the user added, and which are the scenario's own. By default each keeps its author, and new ones are the user's. */
   readonly authorship?: Authorship;
   /** How many of a story's captions the edit hides, which the page reports too. */
   readonly hiddenCaptions?: number;
   /** Successive edits with the same token are one step of undo, as are the commands of one click. */
   readonly gesture?: object | undefined;
-  /** The tries after the edit; null for none. By default they stay. */
+  /** The remedies to compare in What if? after the edit; null for none. By default they stay. */
   readonly tries?: KeptTries | null;
-  /** True if the edit removes tries. It is then recorded as a step, so that Undo restores them. */
+  /** True if the edit removes remedies from the What if? comparison. The edit then becomes an undo step, so that they can be restored. */
   readonly dropsTries?: boolean;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
 }
 
-/**
- * Returns the history of a document that has just been opened. Each of the user's clicks can be undone, unless captions were written for
- * it.
- */
+/** Returns the undo history of a newly opened document. Each action that the user added can be undone, unless captions describe it. */
 export function historyOf(opened: AuthoredDocument): History {
   const { document } = opened;
   const { commands } = document;

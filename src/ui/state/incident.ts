@@ -12,8 +12,8 @@ import type { Commands } from './history.ts';
 import { editTries, ownCommandsOf, switchingTo } from './tries.ts';
 
 /**
- * A command's role when remedies (tries) are compared. `incident`: part of the failure. `routine`: also in the healthy reference run.
- * `remedy`: the first command of every try.
+ * A command's role when remedies are compared. `incident`: part of the failure. `routine`: also in the healthy baseline run. `remedy`: the
+ * first command of every compared remedy.
  */
 export type CommandRole = 'incident' | 'routine' | 'remedy';
 
@@ -24,7 +24,7 @@ export interface CommandWithRole {
   readonly choices: readonly CommandRole[];
 }
 
-/** Returns the commands that all tries have in common, in the order of their times. */
+/** Returns the commands that the runs of all compared remedies have in common, in the order of their times. */
 export function commandRolesOf({ request, incident, all }: OpenTries): CommandWithRole[] {
   const { scenario, at, until, toggled } = request;
   const ofIncident = new Set(incidentCommandsOf(scenario, toggled));
@@ -46,7 +46,7 @@ export function commandRolesOf({ request, incident, all }: OpenTries): CommandWi
   return roles.toSorted((a, b) => a.command.at - b.command.at);
 }
 
-/** Changes a command's role. A change to or from `remedy` moves the time at which the tries diverge (the fork) to the command's other side. */
+/** Changes a command's role. A change to or from `remedy` moves the time at which the compared runs diverge to the command's other side. */
 export function setCommandRole(
   controller: Controller,
   { command, role }: CommandWithRole,
@@ -79,7 +79,7 @@ export function setCommandRole(
   });
 }
 
-/** Returns the edit after which the tries share the commands `common`, and diverge at the earliest command of any try in `kept`. */
+/** Returns the edit after which the compared runs share the commands `common`, and diverge at the first command of any remedy in `kept`. */
 function forkedAnew({ tries, incident }: OpenTries, common: Commands, kept: readonly Try[]) {
   const authored = {
     document: { ...incident.document, commands: common },

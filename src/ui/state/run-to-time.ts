@@ -6,7 +6,7 @@ import { loadPauseBetween } from '../../scenario/document/load-pause.ts';
 import type { Controller } from './controller.ts';
 import type { UiState } from './store.ts';
 
-/** Runs to any time that a run can have. A run that ends before then is continued from its end, as by a click. */
+/** Runs to the time `at`. A run that ends before then is continued from its end, as it is when the user acts. */
 export async function runToTime(controller: Controller, at: SimTime): Promise<void> {
   controller.pause();
   const { run } = controller;

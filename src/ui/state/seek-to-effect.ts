@@ -8,8 +8,8 @@ import { isInDetailMode } from './tools.ts';
 const BUDGET_MS = 100;
 
 /**
- * Seeks to the time at which the effect of one of the user's clicks was measured, and narrates that click even if later ones came in
- * between. For a scripted command, or with the dock open, seeks to the command itself.
+ * Seeks to the time at which the effect of a user's action was measured, and narrates that action even if later ones came in between. For
+ * one of the scenario's own commands, or with the bottom panel open, seeks to the command itself.
  */
 export async function seekToEffectOfCommand(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();

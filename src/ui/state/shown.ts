@@ -50,7 +50,7 @@ export function shownOf(state: UiState): Shown | null {
     const at = builderMomentOf(screen, document);
     return { address: runAddress({ at, opens: 'edit' }), run: { document, clicks, captioned, at } };
   }
-  // A link to a lesson cannot carry tries (the remedies compared in What if?), so with tries, link to the plain run.
+  // A link to a lesson cannot carry the remedies that are compared in What if?, so if there are any, link to the plain run.
   const address = (tries ? null : lessonAddress(state)) ?? runAddress({}, tradeOff?.runner?.scenario);
   if (brokenRuleOf(screen) !== null) return { address, run: brokenRun && { ...brokenRun, ...NO_CLICKS } };
   return { address, run: { document, clicks, captioned, at: viewpoint.at ?? momentOf(state) } };

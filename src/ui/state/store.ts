@@ -87,7 +87,7 @@ export interface UiState extends RunState {
   readonly lastTool: ToolId;
   /** The height to which the user dragged the tool panel (dock); null for the default. */
   readonly dockPx: number | null;
-  /** True while the dock is expanded to the window's height, and covers the drawing of the cluster. */
+  /** True while the bottom panel is expanded to the window's height, and covers the drawing of the cluster. */
   readonly isDockTall: boolean;
   /** True if single letters, digits and symbols act as keyboard shortcuts. */
   readonly hasLetterKeys: boolean;

@@ -26,7 +26,7 @@ import { momentOf } from './viewpoint.ts';
 
 type Done = Promise<Result<true, RefusalReason>>;
 
-/** Keeps the user's latest actions as a try (one remedy to compare), and rewinds to before them, so that the user can try another. */
+/** Saves the user's latest actions as one remedy to compare, and rewinds to before them, so that the user can try another. */
 export async function trySomethingElse(controller: Controller): Done {
   controller.pause();
   showTool(controller, 'tries');
@@ -37,7 +37,7 @@ export async function trySomethingElse(controller: Controller): Done {
   return told(controller, result);
 }
 
-/** Plays a try (one remedy) as the open run, from the time at which the tries diverge. Empty `commands` play the incident with no remedy. */
+/** Plays one remedy on the screen, from the time at which the remedies diverge. Empty `commands` play the incident with no remedy. */
 export async function openTry(controller: Controller, commands: Commands): Done {
   return told(
     controller,
@@ -53,7 +53,7 @@ export async function renameTry(controller: Controller, renamed: Try): Done {
   return told(controller, result);
 }
 
-/** Removes a try, and also its commands from the open run if that is playing it. Removing the last try ends the comparison. */
+/** Removes a remedy from the comparison, and from the run on the screen if it is there. Removing the last remedy ends the comparison. */
 export function removeTry(controller: Controller, removed: Try): Done {
   return editTries(controller, ({ tries, all, open, incident }, present) => {
     const kept = all.filter((each) => !haveSameCommands(each, removed));
@@ -69,7 +69,7 @@ export function removeTry(controller: Controller, removed: Try): Done {
   });
 }
 
-/** Doubles the time for which each try is simulated after the tries diverge. */
+/** Doubles the time for which each compared remedy is simulated. */
 export function lengthenTries(controller: Controller): Done {
   return editTries(controller, ({ tries, request: { at, until } }, { document }) =>
     ok({ document, names: [], tries: { ...tries, until: Math.min(LIMITS.untilUs, 2 * until - at) } }),
@@ -77,8 +77,8 @@ export function lengthenTries(controller: Controller): Done {
 }
 
 /**
- * Replaces the tries (the remedies to compare). The user's commands up to `wanted.at` become the incident, and later ones an additional
- * try. With `endsScript`, the story's later commands are dropped.
+ * Replaces the remedies to compare. The user's commands up to `wanted.at` become the incident, and later ones an additional remedy. With
+ * `endsScript`, the story's later commands are dropped.
  */
 export function setTries(
   controller: Controller,
@@ -110,7 +110,7 @@ export function setTries(
   });
 }
 
-/** Adds tries, up to `TRIES_MAX`. The comparison keeps its end time, since the added remedies were judged up to that time. */
+/** Adds remedies to compare, up to `TRIES_MAX`. The runs keep their end time, since the added remedies were judged up to that time. */
 export function addTries(controller: Controller, added: readonly Commands[]): Done {
   return editTries(controller, ({ tries, all, request }, { document }) => {
     const isNew = (each: Try) => !all.some((other) => haveSameCommands(each, other));
@@ -123,7 +123,7 @@ export function addTries(controller: Controller, added: readonly Commands[]): Do
   });
 }
 
-/** Returns the user's commands, except `continueRun`, which lengthens the run for all tries and so belongs to none. */
+/** Returns the user's commands, except `continueRun`, which lengthens the run for all remedies and so belongs to none. */
 export function ownCommandsOf(version: AuthoredDocument): Commands {
   const authors = authorsOf(version);
   return version.document.commands.filter(
@@ -143,8 +143,8 @@ export function editTries(
 }
 
 /**
- * Returns the edit that saves the open run's remedy as a try, and replaces it with `commands`. It lengthens the run to the comparison's end
- * if needed.
+ * Returns the edit that switches the run on the screen to another remedy, `commands`. The user's present remedy is saved in the list of
+ * alternatives to compare. The run is lengthened if it would end before the runs of those alternatives do.
  */
 export function switchingTo(commands: Commands, { tries, all, incident, request }: OpenTries): Result<Edit> {
   const next = sortCommands([...incident.document.commands, ...commands]);
@@ -185,8 +185,8 @@ function stopBeforeRestart(
 }
 
 /**
- * Returns the tries to which the user's latest click belongs. A new comparison diverges at the last click up to the playhead. An existing
- * one keeps its time of divergence, unless the user has just clicked before that time.
+ * Returns the set of compared remedies to which the user's latest action belongs. A new set diverges at the last action up to the playhead.
+ * An existing set keeps its time of divergence, unless the user has just acted before that time.
  */
 function triesAfterAction({ past, present, future, tries }: History, now: number): KeptTries | null {
   const { commands } = present.document;

@@ -15,7 +15,7 @@ import { brokenRuleOf } from './screen.ts';
 import { crashOf, type UiState } from './store.ts';
 import { isSinglePaneEmbed } from './tools.ts';
 
-/** Returns the moment that the user has asked to see. A seek or a film may have the playhead elsewhere meanwhile. */
+/** Returns the moment that the user has asked to see. A seek or a video recording may have the playhead elsewhere meanwhile. */
 export function momentOf({ filmedFrom, pendingSeek, cursor }: UiState): SimTime {
   return Math.round(filmedFrom ?? pendingSeek?.to ?? cursor);
 }

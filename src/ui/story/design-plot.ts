@@ -117,7 +117,7 @@ export function designMetricPlot(
   };
 }
 
-/** Labels the leader transfers before the narrated episode. Cross-zone traffic depends on the leader, so they explain steps in its curve. */
+/** Labels the leader transfers before the action being narrated. They explain steps in the curve of cross-zone traffic. */
 function leaderMoveLabels(
   { state: { commands, episode, marks }, colours, now }: PaintContext,
   axis: TimeAxis,

@@ -17,7 +17,7 @@ function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
   return variant?.stage === 'done' ? variant.sides.b.series : null;
 }
 
-/** True if the chart draws the run without the user's click. A run with another setting replaces it, since both are dashed. */
+/** True if the chart also draws the run without the user's action. A run with another setting replaces that curve, as both are dashed. */
 export function drawsRunWithoutClick({ state, narrative }: PaintContext): boolean {
   return narrative.compares && variantSeriesOf(state) === null;
 }

@@ -3,7 +3,7 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { simulatesRollingRestart, realRegionCountOf } from '../../scenario/document/imported.ts';
 
-/** Helpers shared by the sentence and the picture of an imported cluster, which count in the operator's real Regions. */
+/** Helpers shared by the headline and the picture of an imported cluster, which count in the operator's real Regions. */
 
 /**
  * Returns the total number of steps in an imported cluster's change: from the plan, or else the replicas that the leaving stores held. 0 if

@@ -26,7 +26,7 @@ import { withoutFlags } from '../base/without-flags.ts';
 import { Select, Button } from '../widgets/controls.tsx';
 import './trade-off.css';
 
-/** The third choice of What if?: the form that chooses the setting to vary, its values and the metrics to plot. It leads to Trade-off. */
+/** The What if? tab's form for a trade-off plot: the setting to vary, its values, and the metrics to plot. */
 export function RangeTool() {
   const page = usePage();
   const tradeOff = useUi((state) => state.tradeOff);

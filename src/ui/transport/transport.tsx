@@ -99,7 +99,7 @@ function MessageFlowButton({ state, narrative }: Sentence) {
   );
 }
 
-/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, or replay it. */
+/** Buttons for the event that the headline narrates: break its safety rule, skip its slow motion, or replay it. */
 export function NarrationButtons({ state, narrative }: Sentence) {
   const { controller } = usePage();
   const hasOpened = useHasFirstRunOpened();
@@ -125,7 +125,7 @@ export function NarrationButtons({ state, narrative }: Sentence) {
 }
 
 /**
- * The Undo and Redo buttons of the playback controls, shown after the user's first edit. They are hidden while the Script tool, which has
+ * The Undo and Redo buttons of the playback controls, shown after the user's first edit. They are hidden while the Script tab, which has
  * its own, is open.
  */
 export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {

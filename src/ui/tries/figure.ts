@@ -22,7 +22,7 @@ const GRID = {
 const REGIONS_GRID = { ...GRID, label: (count: number) => (Number.isInteger(count) ? String(count) : '') };
 
 interface Curve {
-  /** '' for a curve that only the table names. */
+  /** The curve's label in the chart; '' if only the table names the curve. */
   readonly name: string;
   readonly colour: string;
   readonly width: number;
@@ -31,8 +31,8 @@ interface Curve {
 }
 
 /**
- * Lays out a curve for each try that has been played, and names those of the winner and of doing nothing. Lag grows downwards, as on the
- * stage. A latency spans decades, so its scale is logarithmic.
+ * Lays out a curve for each simulated remedy, and labels those of the winner and of doing nothing. Lag grows downwards, as in the cluster
+ * diagram. A latency spans decades, so its scale is logarithmic.
  */
 export function triesFigure(
   report: TriesReport,
@@ -82,7 +82,7 @@ export function triesFigure(
   return [...layOutChart({ plots: [plot], axis }, colours), title, ...labelsOf(curves, plot, axis, colours)];
 }
 
-/** Puts each name where it covers no line and no other name, as near its curve's end as that allows. Without such a place it is left out. */
+/** Puts each curve's label as near the curve's end as possible without covering a line or label. One with no such place is left out. */
 function labelsOf(curves: readonly Curve[], plot: Plot, axis: TimeAxis, colours: Palette): Shape[] {
   const { box } = plot;
   const h = LABEL.heightPx;

@@ -24,15 +24,15 @@ function hasWait(outcome: Outcome): boolean {
   );
 }
 
-/** True if something is in force that can make a run worse than its reference, even where no wait shows that. */
+/** True if a fault, a stopped process or a raised load is in force. Any of them can degrade a run even while nothing visibly waits. */
 function hasFault({ faults, processes, load }: Frame): boolean {
   const isStopped = processes.some(({ health, kind }) => health !== 'up' && kind !== 'recovery-tool');
   return faults.length > 0 || isStopped || load.times > 1;
 }
 
 /**
- * The stage's one way to What if?. While something waits or is broken, it reads "What would help?", and asks that at once. It is not offered in a
- * lesson, nor while it would only open what is open.
+ * The main view's button for the What if? tab. While something waits or is broken, it reads "What would help?", and searches for remedies
+ * at once. It is hidden in a lesson, and while it would only open the tab that is already open.
  */
 export function WhatIfButton() {
   const page = usePage();
@@ -55,7 +55,7 @@ export function WhatIfButton() {
   const isWrong = canHelp && (lingers || isBetweenFlaps(flaps, atMs * US_PER_MS));
   if (!isOffered || (isOpen && !isWrong)) return null;
   const ask = async () => {
-    // A returned engine rests in the pool, so its worker starts while the page prepares the tries.
+    // Start a spare engine and return it to the pool at once, so that its worker boots while the search for remedies is being prepared.
     page.startSpareEngine(new AbortController().signal).close();
     await (await import('./help.ts')).askWhatWouldHelp(page);
   };

@@ -16,8 +16,8 @@ export function openTriesOn({ store }: Pick<Page, 'store'>): OpenTries | null {
 }
 
 /**
- * Fills the tries with the remedies for the moment shown. The run goes on as after a click, so that the script does not do the repair.
- * Between two flaps of a fault the script goes on, since the next flap is the trouble.
+ * Searches for remedies at the moment shown. As after a user's action, the story's later commands are dropped, or they would repair the
+ * fault themselves. They stay between two occurrences of a flapping fault, since the next occurrence is the trouble.
  */
 export async function askWhatWouldHelp(page: Page): Promise<void> {
   const { controller, store, engine } = page;
@@ -40,13 +40,13 @@ export async function askWhatWouldHelp(page: Page): Promise<void> {
   await addRemedies(page, 'likely');
 }
 
-/** Searches for remedies at the tries' fork, and adds those that matter. */
+/** Searches for remedies at the moment from which remedies are compared, and adds the best ones to the comparison. */
 export function addRemedies(page: Page, scope: SearchScope): Promise<void> {
   TriesRunner.of(page).search = scope;
   return playTries(page);
 }
 
-/** Plays the page's tries, with any search that is pending, also one that was cancelled. */
+/** Simulates the remedies in the page's comparison. A pending search for more remedies runs too, even if it was cancelled before. */
 export async function playTries(page: Page): Promise<void> {
   const open = openTriesOn(page);
   const runner = TriesRunner.of(page);

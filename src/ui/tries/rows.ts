@@ -22,39 +22,39 @@ import type { PlayedTries } from './runner.ts';
 export const triesStrings = () => lazyStrings('tries', triesEn);
 
 const COLOURS = ['s1', 's2', 's3', 's4', 's5', 's6'] as const;
-/** Once the colours are used up, they come again with dashes. */
+/** The dash pattern for the curves of further remedies, once every colour is in use. */
 const DASHES = [5, 3];
 
-/** One try as the table and the chart show it. */
+/** One remedy, as the comparison's table and chart show it. */
 export interface TryRow {
-  /** Null for doing nothing. */
+  /** The remedy's name and commands; null for doing nothing. */
   readonly kept: Try | null;
   readonly name: string;
   /** False for doing nothing, and for a remedy of a search that is still going on. */
   readonly isKept: boolean;
-  /** Null if Raftide knows no real command for it, or until the run has accepted its commands. */
+  /** Null if Raftide knows no real command for the remedy, or until the simulation has accepted the remedy's commands. */
   readonly runbook: Runbook | null;
   readonly colour: keyof Palette;
   readonly dashes: readonly number[];
   readonly isOpen: boolean;
   readonly isBest: boolean;
-  /** Null until it has been played. */
+  /** Null until the remedy has been simulated. */
   readonly result: TryResult | null;
-  /** Its figures and its price, in words. */
+  /** The remedy's measurements and side effects, as the texts of the table's cells. */
   readonly cells: readonly string[];
 }
 
 export interface ShownTries {
-  /** Best first, and then those that have not been played. */
+  /** The remedies, best first, followed by those that have not been simulated yet. */
   readonly rows: readonly TryRow[];
   readonly report: TriesReport | null;
   /** Why the run is in trouble; '' if nothing is amiss. */
   readonly cause: string;
-  /** Null until all tries have been played. */
+  /** The text that says which remedy is best; null until all have been simulated. */
   readonly verdict: string | null;
 }
 
-/** Matches the tries with what has been played. That may be an earlier list of tries, whose results stay while a new one is played. `looksOf` numbers each try's colour and dashes. */
+/** Pairs remedies with their results, which may be from an earlier list while the new one runs. `looksOf` picks the line styles. */
 export function shownTriesOf(
   { all, open, request }: OpenTries,
   played: PlayedTries,
@@ -67,7 +67,7 @@ export function shownTriesOf(
   const report = isAbout(request.tries) ? played.report : null;
   const isComplete = played.done === 1 && isAbout(played.request?.tries);
   const results = report?.tries ?? [];
-  // The remedies that a search has found so far become kept tries only at its end.
+  // The remedies that a search has found so far are saved in the comparison only when the search ends.
   const found = results
     .filter(
       (each) =>
@@ -96,7 +96,7 @@ export function shownTriesOf(
           : cellsOfTry(result, report, words, tell).map((cell) => asOnStage(cell, scenario)),
     } as const;
   });
-  // The names of the tries are the visitor's own text, so only the sentences on prices and causes get the stage's names.
+  // A remedy's name is the user's own text, so ids are replaced by display names only in the texts on side effects and causes.
   const costs = (parts: readonly string[]) => asOnStage(words.costs(parts), scenario);
   const told = (statement: Statement) => tellOnStage(statement, scenario);
   const nameAt = (index: number) => rows.find(({ result }) => result?.index === index)?.name ?? '';
@@ -107,7 +107,7 @@ export function shownTriesOf(
   };
 }
 
-/** Names each try. Where two would have the same name, each of their commands is named, with its time. */
+/** Names each remedy. Where two would have the same name, each of their commands is named, with its time. */
 function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
   const names = all.map((each) => each.name || nameOf(each, scenario));
   return all.map(({ name, commands }, i) => {
@@ -123,7 +123,7 @@ function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
   });
 }
 
-/** Names what an incident consists of: its switched-off rules, and its commands up to the end of the tries. */
+/** Names what an incident consists of: its switched-off rules, and its commands up to the end of the compared runs. */
 export function incidentPartsOf({ request: { scenario, toggled, until } }: OpenTries): string[] {
   const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= until);
   return [
@@ -133,7 +133,7 @@ export function incidentPartsOf({ request: { scenario, toggled, until } }: OpenT
 }
 
 function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
-  // An update needs a pause before it and a resumption after it, which would only make its name long.
+  // Updating a changefeed needs a pause and a resumption. Leave those two out of the remedy's name, to keep it short.
   const isImplied = (command: ScenarioCommand) =>
     (command.do === 'pauseChangefeed' || command.do === 'resumeChangefeed') &&
     ['pauseChangefeed', 'updateChangefeed', 'resumeChangefeed'].every((kind) =>
@@ -141,7 +141,7 @@ function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
         (each) => each.do === kind && 'changefeed' in each && each.changefeed === command.changefeed,
       ),
     );
-  // To restart a running process, one stops it first. A kill is rougher than that, so it is named.
+  // A restart implies a graceful stop, so the remedy's name omits that stop. A kill is rougher, so it is named.
   const isPartOfRestart = (command: ScenarioCommand, next?: ScenarioCommand) =>
     command.do === 'terminate' && next !== undefined && isRestartOf(command, next);
   const actions = commands.filter(
@@ -165,7 +165,7 @@ export function tellOnStage(statement: Statement, scenario: ScenarioDoc): string
   return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
 }
 
-/** Names servers, zones and Regions as the stage does. */
+/** Replaces the ids of servers, zones and Regions in a text with the names that the cluster diagram shows. */
 export function asOnStage(text: string, scenario: ScenarioDoc): string {
   return withDisplayNames(withZoneNames(text, scenario.cluster));
 }

@@ -11,7 +11,7 @@ import type { Page } from '../state/page.ts';
 const BUDGET_MS = 150;
 
 export interface PlayedTries extends TriesProgress {
-  /** What `report` is about. */
+  /** The request for a comparison of remedies that `report` answers. */
   readonly request: TriesRequest | null;
   readonly isCancelled: boolean;
   readonly error: string | null;
@@ -21,15 +21,15 @@ const NOTHING_PLAYED: PlayedTries = { request: null, done: 0, report: null, isCa
 const runners = new WeakMap<Page, TriesRunner>();
 
 /**
- * Plays a page's tries on a spare engine. It keeps that engine for as long as the tries exist, since the engine keeps the run at their fork,
- * and each try that it has played.
+ * Simulates the page's remedies on a spare engine. That engine is kept for as long as the comparison exists, since it caches the run at the
+ * moment where the remedies diverge, and each remedy's result.
  */
 export class TriesRunner {
   readonly store = createStore(() => NOTHING_PLAYED);
   private lent: { readonly engine: SpareEngine; readonly owner: AbortController } | null = null;
   /** Set from a request for remedies until they have been added, so that the request outlasts Cancel. */
   search: SearchScope | undefined;
-  /** The counts of the last search. They still hold once its remedies have become kept tries. */
+  /** The counts of the last search for remedies. They still hold once the remedies that it found have been saved in the comparison. */
   private searched: { readonly fork: unknown; readonly counts: SearchCounts } | null = null;
   private readonly looks = new Map<string, number>();
   private current: { readonly request: TriesRequest; ended?: Promise<void> } | null = null;
@@ -61,7 +61,7 @@ export class TriesRunner {
     return job === this.current ? this.store.getState().report : null;
   }
 
-  /** Returns a number for the look of each try: the one that it has had, or else the lowest that is free. */
+  /** Returns the index of each remedy's line style: the one that the remedy has had so far, or else the lowest that is free. */
   looksOf(tries: TriesRequest['tries']): number[] {
     const keys = tries.map((commands) =>
       commands.map((action) => formatTimedCommand({ at: action.at, action })).join(),

@@ -89,7 +89,7 @@ const selectText = (input: HTMLInputElement | null) => {
   input?.select();
 };
 
-/** Enter, or leaving the field, keeps the name. An empty one lets the commands name the try again. */
+/** The field for renaming a remedy. Enter, or leaving the field, saves the name. If it is empty, the remedy is named after its commands. */
 function NameField({ kept, name, onDone }: { kept: Try; name: string; onDone: () => void }) {
   const { controller } = usePage();
   return (

@@ -35,7 +35,7 @@ import { TriesRunner } from './runner.ts';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
-/** The first choice of What if?: one curve and one row for each action that was tried, and which is best. */
+/** The What if? tab's comparison of remedies: one curve and one table row for each, and which is best. */
 export function TriesTool() {
   const page = usePage();
   const history = useUi((state) => state.history);
@@ -55,7 +55,7 @@ export function TriesTool() {
   return <Comparison open={open} />;
 }
 
-/** Keeps the visitor's action as a try, and goes back to the moment before it. It is offered once there is such an action. */
+/** The button that saves the user's action as a remedy to compare, and rewinds to before that action. Shown once the user has acted. */
 function TryAnotherButton({ className = 'btn' }: { className?: string }) {
   const { controller } = usePage();
   const hasActed = useUi(({ history }) => history !== null && ownCommandsOf(history.present).length > 0);
@@ -74,7 +74,7 @@ function TryAnotherButton({ className = 'btn' }: { className?: string }) {
 
 const button = (label: string, act: () => unknown) => <Button onClick={() => void act()}>{label}</Button>;
 
-/** Says what became of the candidates that the table leaves out, and offers to search, or to search further. */
+/** Says what became of the candidate remedies that the table leaves out, and offers to search, or to search further. */
 function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {
   const page = usePage();
   const words = triesStrings();
@@ -158,7 +158,7 @@ function Figure({ shown: { report, rows } }: { shown: ShownTries }) {
   );
 }
 
-/** Names the incident in one line. Opened, it lets the visitor say what each command is. */
+/** Summarizes the incident in one line. Expanded, it lets the user mark each command as incident, routine or remedy. */
 function IncidentList({ open }: { open: OpenTries }) {
   const { controller } = usePage();
   const [isOpen, setOpen] = useState(false);
@@ -193,7 +193,7 @@ function IncidentList({ open }: { open: OpenTries }) {
   );
 }
 
-/** The runbook of each try that has one. The winner's is open. */
+/** The real cluster's commands (a runbook) for each remedy that has them. The winner's runbook is expanded. */
 function Runbooks({ rows }: { rows: readonly TryRow[] }) {
   const { controller } = usePage();
   const words = triesStrings();

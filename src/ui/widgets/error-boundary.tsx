@@ -9,7 +9,7 @@ import { say } from '../strings/index.ts';
 import { Button } from './controls.tsx';
 import { isModuleLoadError } from './lazy-with-prefetch.ts';
 
-/** The state that closes every screen, tool and dialog, so that the user can get from a part that has failed back to the plain run. */
+/** The state that closes every screen, panel and dialog, so that the user can get from a part that has failed back to the plain run. */
 const ALL_CLOSED: Partial<UiState> = {
   ...{ screen: RUN_SCREEN, lesson: null, tool: null, selection: null },
   ...{ dialog: null, paletteOpen: false, editing: null, asking: null },
@@ -18,7 +18,7 @@ const ALL_CLOSED: Partial<UiState> = {
 interface Props {
   /** The name of the part, for the message. */
   readonly name: string;
-  /** The part is tried again when this value changes. */
+  /** The failed part of the page is rendered again when this value changes. */
   readonly shows?: unknown;
   /** For a part that has no room of its own, such as a dialog: the message then lies over the page. */
   readonly floats?: boolean;

@@ -23,7 +23,7 @@ export const sideEffects = {
   },
   impossible: (command: string, why: string, others: number) =>
     `That also made ${command} impossible: ${why}.${others === 0 ? '' : ` The same goes for ${others === 1 ? 'one more command' : `${others} more commands`}.`}`,
-  /** By the path of a value in the document. A value that is not listed is shown as its path. */
+  /** The names of what an edit can change, by path in the scenario document. A value that is not listed is shown as its path. */
   parts: {
     title: 'the title',
     shows: 'the summary',
@@ -52,7 +52,7 @@ export const sideEffects = {
     'cluster.stores': 'the stores',
     'cluster.tables': 'the tables',
   },
-  /** By the start of the name of a changefeed's field. */
+  /** The names of a changefeed's settings, by the start of their field's name. */
   changefeedParts: {
     after: 'the late start',
     bdrMode: 'the BDR mode',

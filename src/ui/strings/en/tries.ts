@@ -1,6 +1,6 @@
 import { triesWordsEn } from '../../../model/words/tries.ts';
 
-/** English strings for the tries. */
+/** English strings for the comparison of remedies in the What if? tab. */
 export const triesEn = {
   ...triesWordsEn,
   empty:
