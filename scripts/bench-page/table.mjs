@@ -24,7 +24,7 @@ export function frameLines(name, found) {
   line(`${name}: longest task`, found.longestTaskMs, 'ms');
 }
 
-/** Prints `frameLines`, and how often the stage was painted. @type {typeof frameLines} */
+/** Prints `frameLines`, and how often the cluster diagram was painted. @type {typeof frameLines} */
 export function traceLines(name, found) {
   frameLines(name, found);
   line(`${name}: frames painted per second`, found.paintedPerS, '');

@@ -91,7 +91,7 @@ function runOf(story: string, atS: number, ...commands: string[]) {
   return { scenario, engine, frame: engine.frame() };
 }
 
-/** Lays out and paints a run's stage and chart, as `story/stage.tsx` does. */
+/** Lays out and paints a run's cluster diagram and chart, as `story/stage.tsx` does. */
 function stageOf({ scenario, engine, frame }: ReturnType<typeof runOf>) {
   const [journal, series] = [engine.journal(0, frame.at), engine.series(0, frame.at, 100)];
   const known = { scenario, frame, commands: scenario.commands, cursor: frame.at, journal, series };

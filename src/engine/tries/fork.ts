@@ -61,7 +61,7 @@ export class Fork {
     this.incidentAt = this.incident[0]?.at ?? at;
   }
 
-  /** Creates a fork without playing it. Returns an error if the scenario's cluster cannot be built. */
+  /** Sets up the run that all remedies share, without playing it. Returns an error if the scenario's cluster cannot be built. */
   static of(request: ForkRequest, memoryBytes: number = LIMITS.memoryBytes): Result<Fork> {
     const endless = scenarioOfTry({ ...request, until: LIMITS.untilUs }, []);
     const run = startRun(endless, false, MEMORY_SHARE * memoryBytes);
@@ -97,7 +97,7 @@ export class Fork {
     return must(this.played.get(keyOf([], until, SAME_DRAW)), 'a try that was played').refusals;
   }
 
-  /** Plays the run on from the fork with `commands` added, or returns the cached result. Call `playReference` first. */
+  /** Continues the shared run with a remedy's `commands` added, or returns the cached result. Call `playReference` first. */
   *play(commands: Commands, until: SimTime, draw: Draw): Generator<SimTime, PlayedTry> {
     return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
   }

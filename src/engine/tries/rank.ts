@@ -3,7 +3,7 @@ import type { Price, TryResult } from '../../model/tries.ts';
 
 /** Ranks tries (alternative remedies). The thresholds below are in election timeouts, unless they say otherwise. */
 
-/** Two tries whose recovery times differ by at most this many election timeouts are tied. */
+/** Two remedies whose recovery times differ by at most this many election timeouts are tied. */
 const TIE = 0.5;
 /** A remedy ranks lower, even if it recovers sooner, when its outage is this many election timeouts longer than a recovering rival's. */
 const OUTAGE = 0.5;

@@ -68,7 +68,7 @@ export class Reference {
         ExperimentFigures,
       ];
     const [usual, own] = figuresOf(from, to);
-    // The means of the reads cover all time since the fork, so they are compared only if there was no outage in it.
+    // The means of the reads cover all time since the remedy started, so they are compared only if that time had no outage.
     const [a, b] = from > at ? [usual, own] : [withReaders(usual, recorded), withReaders(own, other)];
     const edgeOf = (part: number) => from + Math.floor(((to - from) * part) / PARTS);
     const ofParts = Array.from({ length: PARTS }, (_, part) => figuresOf(edgeOf(part), edgeOf(part + 1)))

@@ -173,7 +173,7 @@ function unmodelledOf({ prices }: TryResult, words: TriesWords): string[] {
   return [...new Set(costs)].map((cost) => words.unmodelled[cost]);
 }
 
-/** The inputs of the verdict's sentences. `untouched` is doing nothing, and `nameOf` returns a try's name in quotes. */
+/** The inputs of the verdict's sentences. `untouched` is doing nothing, and `nameOf` returns a remedy's name in quotes. */
 interface Verdict {
   readonly report: TriesReport;
   readonly untouched: TryResult;
