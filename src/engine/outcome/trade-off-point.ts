@@ -85,7 +85,7 @@ function statusOf(
     ]),
     ...describeCommandProblems({ ...outcome, discouraged: [] }),
   ];
-  // If the run never finished its work because something waits for an operator, name that wait first: it is the real reason.
+  // If the run could not be judged because something waits for a person to act, name that wait first, since it is the root cause.
   const blockedWait = currentWaitsOf(outcome).find(({ cause }) => blocksUntilUserActs(cause));
   if (blockedWait !== undefined && notJudgedReasons[0]?.says[0] === 'unjudged.rest' && unjudged !== undefined)
     return ['unjudged', [describeWait(blockedWait), unjudged]];

@@ -26,7 +26,7 @@ import { say } from '../strings/index.ts';
 import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
 import { describeNewlyRefused } from './refused-commands.ts';
 
-/** How long after a command most of its effects are visible in the cluster's state, on fast timers. */
+/** How long after a command most of its effects are visible in the cluster's state, when the election timeout is 1 s. */
 const AFTERMATH_US = 2 * US_PER_S;
 
 /** A run that is being computed is drawn at most this often, and less often if drawing it is slow. */

@@ -150,7 +150,7 @@ function TraceExportSection({ run }: { run: ShownRun }) {
   );
 }
 
-/** Saves the document of the run on the screen, if there is one, and opens another. */
+/** The controls that save the open scenario as a JSON file, and that load one. `run` is null while no scenario is open. */
 function DocumentSection({ run }: { run: ShownRun | null }) {
   const page = usePage();
   const { controller } = page;
