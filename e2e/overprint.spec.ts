@@ -66,7 +66,7 @@ const pick = <T>(rng: Rng, items: readonly T[]): T => must(items[rng.below(items
 const LAPTOP = 3;
 const AS_OPENED = 'as opened';
 /** Matches a label under a message's arrow. That is allowed at a random moment, when a message in flight may cross a word. */
-const UNDER_ARROW = /under canvas\.stage-canvas$/;
+const UNDER_ARROW = /under canvas\.stage-canvas\b/;
 
 /** Judges the page in windows of `count` different kinds, from the kind `first` on. */
 async function expectReadable(
