@@ -5,10 +5,7 @@ interface Label extends Point {
   readonly w: number;
 }
 
-interface Obstacles {
-  readonly dots: readonly Point[];
-  readonly curves: readonly Point[];
-}
+type Obstacles = Readonly<Record<'dots' | 'curves', readonly Point[]>>;
 
 const LABEL_PX = 18;
 /** The candidate vertical offsets of a label from its point, in text lines. */
