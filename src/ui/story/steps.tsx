@@ -19,7 +19,7 @@ const CAPTIONS_MAX = 9;
 const DOT_PX = 24;
 /** The width of a step's dot and of the line before it, in em. `story.css` draws them. */
 const STEP_EM = 3.3;
-/** The steps' dots are hidden if they would leave the current step's name less room than this. */
+/** If the steps' dots would leave the current step's name less room than this, they follow the name in a row that scrolls. */
 const WORDS_LEAST_PX = 110;
 
 /** Under the sentence: the protocol's steps with their times, or a dot for each of the latest captions. Each is a button that seeks. */
