@@ -20,6 +20,12 @@ test.each<[string, Numbered[], number[], number]>([
     [3, 2, 1, 0],
     1,
   ],
+  [
+    'of two tied tries, one that leaves a changefeed stopped comes second',
+    [tried(0, null), tried(1, 1_000, { prices: [{ is: 'stopped', changefeed: 'cf-1' }] }), tried(2, 1_200)],
+    [2, 1, 0],
+    2,
+  ],
   ['a stop wins by more than two timeouts', [tried(0, 3_100), tried(1, 1_000, { force: 'stop' })], [1, 0], 1],
   [
     'a stop that only shortens an election does not beat waiting',
