@@ -10,14 +10,16 @@ import {
   type HuntPlan,
 } from './state.ts';
 import type { PlannedTrial, TrialPlanner } from './trials.ts';
+import { withSomeLoad } from './vary.ts';
 
 /** The budget for finding a user-visible violation, as a percentage of the smaller of the hunt's budget and the default budget. */
 const BUDGET_PERCENT = 25;
 
 /**
  * Continues a search for failures with only the checks of user-visible guarantees, since a check of an internal invariant often just
- * restates its rule. Half of the trials branch off the run that broke the invariant, at that moment or earlier. The others continue the
- * normal series from trial `from`.
+ * restates its rule. Half of the trials branch off the run that broke the invariant, at that moment or earlier, with clients that could
+ * notice. The others continue the normal series from trial `from`. Pass the run as it was found: shrinking removes whatever the invariant
+ * does not need, and a visible violation needs more.
  */
 export async function huntUserVisibleHarm(
   { scenario, finding }: FailingRun,
@@ -43,7 +45,7 @@ export async function huntUserVisibleHarm(
         ? trials.next(trial)
         : trials.branching(
             trialBranchingFrom(
-              scenario,
+              withSomeLoad(scenario, rng),
               rng.chance(1, 2) ? branchPoint : { ...branchPoint, at: finding.at },
               rng,
             ),

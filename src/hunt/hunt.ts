@@ -60,7 +60,7 @@ export async function hunt(
     // user-visible one may come later.
     const harmFrom = runsGivenScenarioUnchanged(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
-      await huntUserVisibleHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) =>
+      await huntUserVisibleHarm(find, harmFrom, plan, trials.value, runner, (harm) =>
         update({ phase: 'harm', harm }),
       );
     if (plan.futures && !runner.halted)

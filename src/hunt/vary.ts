@@ -88,8 +88,12 @@ export function prepareForFaultInjection(scenario: ScenarioDoc, rng: Rng): Scena
     0,
     rng.chance(1, 2) ? undefined : rng.below(scenario.commands.length + 1),
   );
-  const scenarioWithLoad = scenario.workload.length === 0 ? addLoad(scenario, rng) : scenario;
-  return { ...scenarioWithLoad, commands, untilUs: 2 * scenario.untilUs };
+  return { ...withSomeLoad(scenario, rng), commands, untilUs: 2 * scenario.untilUs };
+}
+
+/** Adds clients to a scenario that has no workload. */
+export function withSomeLoad(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+  return scenario.workload.length === 0 ? addLoad(scenario, rng) : scenario;
 }
 
 function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {

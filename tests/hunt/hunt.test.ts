@@ -145,6 +145,19 @@ describe('a hunt for a rule', () => {
     });
   });
 
+  test('looks for the harm with clients, although the run that broke the invariant has none', async () => {
+    const stop = { aborted: false };
+    const branches: HuntJob[] = [];
+    const untilHarm: HuntJobExecutor = (jobs, onAnswer) => {
+      branches.push(...jobs.filter(({ harmOnly, branch }) => harmOnly === true && branch !== undefined));
+      stop.aborted = branches.length > 0;
+      return stop.aborted ? Promise.resolve() : workers(1)(jobs, onAnswer);
+    };
+    const ended = await hunt({ ...DEFAULT_HUNT_PLAN, off: [RULE], harm: true }, untilHarm, () => {}, stop);
+    expect(ended).toMatchObject({ value: { find: { scenario: { workload: [] } } } });
+    expect(new Set(branches.map(({ scenario }) => scenario.workload.length))).toEqual(new Set([1]));
+  });
+
   test('goes on to the harm where only an internal invariant broke @full', async () => {
     // It stops before the harm is shrunk, which takes long.
     const stop = { aborted: false };
