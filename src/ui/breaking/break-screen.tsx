@@ -151,6 +151,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
     <>
       {halves !== null && <RunsWithAndWithoutRule halves={halves} share={share} />}
       {typeof search === 'number' ? (
+        // The bar is about as high as the cards that replace it, so that the pictures above hardly move.
         <div className="breaking-search grid min-h-[30vh] place-content-center">
           <Progress done={search} total={1} label={forkStrings().searching} />
         </div>

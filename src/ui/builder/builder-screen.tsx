@@ -165,7 +165,7 @@ function Body() {
       aria-label={say.header.builder}
     >
       <p
-        className="story-caption chart-voice flex flex-none items-center"
+        className="story-caption chart-voice"
         data-caption=""
         data-length={widthInLetters(stripMarkup(sentence)) > 76 ? 'middling' : 'short'}
       >
@@ -226,7 +226,7 @@ function Footer() {
     <footer className="builder-foot">
       <span className="builder-row">
         {strings.runsTo}
-        <span className="builder-stepper flex items-center">
+        <span className="builder-stepper">
           {renderLengthButton(-1)}
           <output className="num" aria-label={strings.runsTo}>
             {seconds(moment)}

@@ -16,12 +16,7 @@ export function ChangefeedsCard() {
   const { changefeeds } = scenario.cluster;
   const strings = say.builder;
   return (
-    <section
-      className="builder-card relative flex flex-col overflow-y-auto"
-      data-card="feeds"
-      aria-label={strings.changefeeds}
-      tabIndex={-1}
-    >
+    <section className="builder-card" data-card="feeds" aria-label={strings.changefeeds} tabIndex={-1}>
       {changefeeds.length === 0 ? (
         <div>
           <h2>{strings.changefeeds}</h2>

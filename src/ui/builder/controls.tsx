@@ -63,7 +63,7 @@ export function Stepper({
   return (
     <div className="builder-row">
       {name}
-      <span className="builder-stepper flex items-center" data-repeats="">
+      <span className="builder-stepper" data-repeats="">
         <EditButton edit={next(-1)} aria-label={say.builder.fewer(label)}>
           <Minus aria-hidden="true" />
         </EditButton>

@@ -26,7 +26,7 @@ export function WorkloadCard() {
   const threads = threadCountOf(scenario);
   const reads = readPercentOf(scenario);
   return (
-    <div className="builder-card relative flex flex-col overflow-y-auto">
+    <div className="builder-card">
       <section data-card="load" aria-label={strings.load} tabIndex={-1}>
         <h2>{strings.load}</h2>
         <div className="builder-choices">

@@ -119,7 +119,7 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
   );
   return (
     <span
-      className="log-entry flex h-full flex-col items-center justify-center gap-0.5 whitespace-nowrap"
+      className="log-entry"
       data-parts={`entry:${partOf(shownEntry) ?? state}`}
       data-change={regionChangeOf(shownEntry)}
       data-unapplied={waits || undefined}

@@ -52,7 +52,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                       {zoneMarks.slice(0, MARKS_MAX).map(({ mark, n }) => (
                         <i
                           key={n}
-                          className="layouts-store block w-2.5 h-4"
+                          className="layouts-store"
                           data-mark={mark}
                           title={mark === 'dead' ? say.map.down : undefined}
                         />

@@ -148,10 +148,10 @@ function Table(view: View) {
     ));
   return (
     <div className="layouts-table" style={{ '--columns': columns.length } as CSSProperties}>
-      <ul className="layouts-legend self-end pb-2.5 text-ink-2">
+      <ul className="self-end pb-2.5 text-ink-2">
         {(['leads', 'follows', 'second'] as const).map((mark) => (
           <li className="flex items-center gap-2" key={mark}>
-            <i className="layouts-store block w-2.5 h-4" data-mark={mark} /> {words.marks[mark]}
+            <i className="layouts-store" data-mark={mark} /> {words.marks[mark]}
           </li>
         ))}
       </ul>

@@ -1,5 +1,5 @@
 import { ChevronLeft, Download, Eye, Minus, Plus } from 'lucide-react';
-import { type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -55,7 +55,7 @@ export function MessagesHeader({ note, exports, children }: Props) {
     <header className="tool-head flow-head">
       {children}
       <SelectionFilterChips all={children === undefined ? words.all : say.log.wholeCluster} />
-      <span className="story-joined flex" data-repeats="">
+      <span className="story-joined" data-repeats="">
         <Button
           className="min-h-[25px] px-1"
           aria-label={words.earlier}

@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { widthInLetters } from '../strings/format.ts';
 import { authoredCaptionsSoFar } from './narrate.ts';
-import { type SpeedRange } from './pace.ts';
+import type { SpeedRange } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import { stripMarkup } from './markup.ts';
 

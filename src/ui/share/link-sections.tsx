@@ -7,7 +7,7 @@ import { brokenRuleOf } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { Select, Button } from '../widgets/controls.tsx';
 import { embedSnippet } from './embed-snippet.ts';
-import { ShareSection, copyAndTell } from './share-section.tsx';
+import { ShareSection } from './share-section.tsx';
 import type { SharedLink } from './use-link.ts';
 
 /** The checkbox that shares the run as a lesson. Shown only for a plain run, since an open lesson is always shared as a lesson. */
@@ -136,7 +136,7 @@ export function EmbedSection({ link, title }: { link: SharedLink; title: string 
       <Button
         className="mt-1"
         disabled={snippet === ''}
-        onClick={() => void copyAndTell(controller, snippet, say.sharing.snippetCopied)}
+        onClick={() => void controller.copy(snippet, say.sharing.snippetCopied)}
       >
         {say.sharing.copySnippet}
       </Button>

@@ -22,7 +22,7 @@ import { ModalDialog } from '../widgets/dialog.tsx';
 import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
 import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
-import { ShareSection, copyAndTell } from './share-section.tsx';
+import { ShareSection } from './share-section.tsx';
 import { useLink } from './use-link.ts';
 import { canRecordVideo, VideoSection } from './video-section.tsx';
 
@@ -200,7 +200,7 @@ function DemoScriptSection({ run }: { run: ShownRun }) {
   }, [store]);
   const unreached = useUnreachedCaptions(run.document);
   const words = say.sharing;
-  const copy = () => copyAndTell(controller, script, words.scriptCopied(SCRIPT_FILE));
+  const copy = () => controller.copy(script, words.scriptCopied(SCRIPT_FILE));
   return (
     <ShareSection title={words.demo} words={words.demoWords}>
       <textarea

@@ -1,7 +1,4 @@
 import type { ReactNode } from 'react';
-import { copyText } from '../base/clipboard.ts';
-import type { Page } from '../state/page.ts';
-import { say } from '../strings/index.ts';
 
 /** One section of the Share dialog. */
 export function ShareSection({
@@ -20,14 +17,4 @@ export function ShareSection({
       {children}
     </section>
   );
-}
-
-/** Copies `text`, and says in a toast whether that worked. */
-export async function copyAndTell(
-  controller: Page['controller'],
-  text: string,
-  copied: string,
-): Promise<void> {
-  if (await copyText(text)) controller.toast('info', copied);
-  else controller.toast('problem', say.sharing.clipboard);
 }

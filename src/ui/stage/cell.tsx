@@ -71,7 +71,7 @@ export function ReplicaCell(props: CellProps) {
       innerContent
     ) : (
       <div
-        className="stage-beside absolute grid place-items-center inset-y-0"
+        className="absolute grid place-items-center inset-y-0"
         style={{ left: freeExtent.x - box.x, width: freeExtent.w }}
       >
         {innerContent}

@@ -15,6 +15,7 @@ import { documentDifferences, WHOLE_DOCUMENT } from '../../scenario/document/dif
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import type { EditReply, EngineCalls, RefusalReason } from '../../worker/protocol.ts';
+import { copyText } from '../base/clipboard.ts';
 import { messageOfRef, processOfRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
 import { describeSideEffects } from '../narration/side-effects.ts';
 import { say, tell } from '../strings/index.ts';
@@ -552,6 +553,12 @@ export class Controller {
       toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],
     }));
     setTimeout(() => this.dismiss(id), TOAST_MS[tone]);
+  }
+
+  /** Copies `text` to the clipboard, and shows the toast `copied` if that worked. */
+  async copy(text: string, copied: string): Promise<void> {
+    if (await copyText(text)) this.toast('info', copied);
+    else this.toast('problem', say.sharing.clipboard);
   }
 
   dismiss(id: number): void {

@@ -5,7 +5,7 @@ import { lazyWithPrefetch, lazyComponent } from '../widgets/lazy-with-prefetch.t
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
-import { type StoryViewContents } from '../state/story-view-contents.ts';
+import type { StoryViewContents } from '../state/story-view-contents.ts';
 
 const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const ImportedBoard = lazyComponent(

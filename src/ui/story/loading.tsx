@@ -42,14 +42,9 @@ export function LoadingProgressBar({ wait: { kind, to } }: { wait: LoadingState 
   const at = useUi((state) => state.pendingSeek?.at ?? 0);
   const words = say.waiting;
   if (to === null)
-    return (
-      <div
-        className="story-progress min-w-0 flex-1 whitespace-nowrap"
-        data-working={kind === 'seeking' ? '' : undefined}
-      />
-    );
+    return <div className="story-progress" data-working={kind === 'seeking' ? '' : undefined} />;
   return (
-    <div className="story-progress min-w-0 flex-1 whitespace-nowrap">
+    <div className="story-progress">
       <Progress
         done={at}
         total={to}

@@ -47,17 +47,11 @@ export function ProtocolStepsNav({
         ? []
         : authoredCaptionsSoFar(scenario, marks, cursor, tracedFrom ?? -1);
     return (
-      <nav
-        ref={row}
-        aria-label={say.story.captions}
-        className="story-steps flex min-w-17.5 items-center whitespace-nowrap"
-        data-dots=""
-      >
+      <nav ref={row} aria-label={say.story.captions} className="story-steps" data-dots="">
         {captions
           .slice(-clamp(Math.floor(w / DOT_PX), 1, CAPTIONS_MAX))
           .map(({ at, words }, index, shown) => (
             <button
-              className="flex flex-none min-w-6 h-full items-center"
               key={`${at} ${words}`}
               type="button"
               data-state={index === shown.length - 1 ? 'current' : 'done'}
@@ -89,15 +83,9 @@ export function ProtocolStepsNav({
     'current',
   );
   return (
-    <nav
-      ref={row}
-      aria-label={say.story.steps.title}
-      className="story-steps flex min-w-17.5 items-center whitespace-nowrap"
-      data-fit={fit}
-    >
+    <nav ref={row} aria-label={say.story.steps.title} className="story-steps" data-fit={fit}>
       {steps.map((step, index) => (
         <button
-          className="flex flex-none min-w-6 h-full items-center"
           key={`${index} ${step.words}`}
           type="button"
           data-state={firstTrueKey(

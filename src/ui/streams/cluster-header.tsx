@@ -40,8 +40,7 @@ export function StreamClusterHeader({
     <header className="streams-head flex flex-wrap items-center">
       <h2>
         {say.streams.scopes[params.scope]}
-        {barrierRpc === 'unary' && say.streams.unary}{' '}
-        <span className="streams-commits">{say.streams.commits[params.scope]}</span>{' '}
+        {barrierRpc === 'unary' && say.streams.unary} <span>{say.streams.commits[params.scope]}</span>{' '}
         <span className="num">{id}</span>
       </h2>
       {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'), say.streams.choices)}

@@ -34,7 +34,7 @@ export function EpochCells({
         <Fragment key={epoch}>
           {followsGap && <span>…</span>}
           <span
-            className="epoch flex min-w-0 items-center justify-center whitespace-nowrap"
+            className="epoch"
             data-epoch={epoch}
             data-parts={`epochs:${view.name} ${state}:${view.name}${epoch === read ? ' epochs:read' : ''}`}
             data-state={state}
@@ -56,10 +56,7 @@ export function EpochLegend() {
       <b className="text-ink font-semibold">{say.epochs.name}</b>
       {(['committed', 'logged', 'ready', 'waits'] as const).map((state) => (
         <span key={state}>
-          <i
-            className="epoch flex min-w-0 items-center justify-center whitespace-nowrap"
-            data-state={state}
-          />
+          <i className="epoch" data-state={state} />
           {say.epochs.states[state]}
         </span>
       ))}

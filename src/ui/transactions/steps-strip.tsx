@@ -49,7 +49,7 @@ export function TxnStepsStrip({
   const hasEnded = end !== null && end.is !== 'unknown';
   return (
     <div className="flex min-w-0">
-      <div className="txn-group flex min-w-0 flex-col justify-center" data-side="before">
+      <div className="txn-group" data-side="before">
         <p>
           {hasEnded ? words.waited : words.waits}{' '}
           <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - timeline.from))}</b>
@@ -59,7 +59,7 @@ export function TxnStepsStrip({
       <div className="txn-end" data-end={end?.is}>
         <span>{words.ends[end?.is ?? 'committed']}</span>
       </div>
-      <div className="txn-group flex min-w-0 flex-col justify-center" data-side="after">
+      <div className="txn-group" data-side="after">
         {last !== undefined && (
           <>
             <p>

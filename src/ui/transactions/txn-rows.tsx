@@ -117,9 +117,7 @@ function Followed({ id, ...props }: Props & { id: string }) {
         {timeline !== undefined && <TxnSummary timeline={timeline} />}
       </div>
       {timeline === undefined ? (
-        <p className="txn-note grid h-full place-items-center text-ink-2">
-          {isPlanned ? words.notYet : words.unknown}
-        </p>
+        <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
       ) : (
         <>
           <TxnStepsStrip {...props} timeline={timeline} />

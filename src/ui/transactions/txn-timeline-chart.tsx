@@ -45,8 +45,7 @@ export function TxnTimelineChart({
     Number(txnHasId(timeline, txns.followed)) * 2 + Number(timeline.end === null);
   const keptTimelines = namedTimelines.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
   const shownTimelines = namedTimelines.filter((timeline) => keptTimelines.includes(timeline));
-  if (shownTimelines.length === 0)
-    return <p className="txn-note grid h-full place-items-center text-ink-2">{say.txn.strip.none}</p>;
+  if (shownTimelines.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
   const from = Math.min(...shownTimelines.map((timeline) => timeline.from));
   const until = Math.max(...shownTimelines.map((timeline) => lastMomentOf(timeline, now)));
   const [left, aheadW] = [

@@ -25,7 +25,7 @@ export function StepButtons() {
         <ChevronLeft size={13} aria-hidden="true" />
         {words.back}
       </Button>
-      <span className="story-joined flex">
+      <span className="story-joined">
         <Button
           data-repeats=""
           title={`${words.stepEvent} (.)`}

@@ -18,13 +18,7 @@ function words(what: StepKind): string {
 export function StepList({ byKeyboard, onClose }: { byKeyboard: boolean; onClose: () => void }) {
   const { controller } = usePage();
   return (
-    <Menu
-      label={say.timeline.steps}
-
-      byKeyboard={byKeyboard}
-      side="top"
-      onClose={onClose}
-    >
+    <Menu label={say.timeline.steps} byKeyboard={byKeyboard} side="top" onClose={onClose}>
       {STEPS.map(({ what, key }) => (
         <MenuItem
           key={what}

@@ -5,7 +5,6 @@ import { runbookText } from '../../scenario/actions/runbook.ts';
 import { openTriesOf } from '../../scenario/document/kept-tries.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
 import { writeUpOf, type WriteUpFormat } from '../../scenario/write-up/write-up.ts';
-import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
@@ -81,7 +80,7 @@ function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {
   const search = report?.search ?? null;
   const canGoOn = verdict !== null && search?.untried !== 0;
   return (
-    <p className="tries-searched flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
+    <p className="flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
       {search && words.sentences(words.searched(search))}
       {canGoOn &&
         button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
@@ -197,10 +196,6 @@ function IncidentList({ open }: { open: OpenTries }) {
 function Runbooks({ rows }: { rows: readonly TryRow[] }) {
   const { controller } = usePage();
   const words = triesStrings();
-  const copy = async (text: string) => {
-    if (await copyText(text)) controller.toast('info', words.copied);
-    else controller.toast('problem', say.sharing.clipboard);
-  };
   return rows.map(({ name, runbook, isBest }, place) => {
     if (runbook === null) return null;
     const text = runbookText(runbook, words.runbook);
@@ -208,7 +203,7 @@ function Runbooks({ rows }: { rows: readonly TryRow[] }) {
       <details key={name} className="tries-runbook" open={isBest && place === 0}>
         <summary>{words.onRealCluster(name)}</summary>
         <pre>{text}</pre>
-        <Button onClick={() => void copy(text)}>{words.copy}</Button>
+        <Button onClick={() => void controller.copy(text, words.copied)}>{words.copy}</Button>
       </details>
     );
   });

@@ -148,7 +148,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
         title={waterfallStrings().seek(formatTimeToMs(at))}
         onClick={() => void controller.seek(at)}
       >
-        <span className="waterfall-step">{children}</span>
+        <span>{children}</span>
         <span className="num text-ink text-right whitespace-nowrap">
           {formatDuration(totalDurationOf(bars))}
         </span>

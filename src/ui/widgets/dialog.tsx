@@ -23,7 +23,6 @@ export function ModalDialog({
 }: {
   title: string;
   intro?: string | undefined;
-
   /** The dialog's width. `gallery` takes nearly the whole page, also on a large screen. */
   width?: keyof typeof WIDTHS;
   /** Controls shown beside the dialog's title, which do not scroll away. */

@@ -26,7 +26,7 @@ export function HeadlineSentence({ words, children }: { words: string; children?
   return (
     <p
       ref={box}
-      className="story-caption chart-voice flex flex-none items-center"
+      className="story-caption chart-voice"
       data-caption=""
       data-length={length}
       data-scrolls={letters > 400 || undefined}

@@ -202,9 +202,9 @@ function Endings(
 function Needs({ named, folded, isProved }: ForkDescription['needs'] & { isProved: boolean }) {
   const { needs, moreCommands } = forkStrings();
   const introText = needs(named, isProved);
-  if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{introText}</p>;
+  if (folded.length === 0) return named.length > 0 && <p>{introText}</p>;
   return (
-    <details className="fork-needs">
+    <details>
       <summary>
         {introText}
         {moreCommands(folded.length, named.length > 0)}

@@ -34,23 +34,19 @@ export function CourseCards(handlers: Handlers) {
         <li>
           <button
             type="button"
-            className="design-opener flex flex-1 flex-col"
+            className="design-opener"
             onClick={() => page.openStep({ design: 'basics', step: 1 })}
           >
             <Thumbnail id="one-write" />
-            <span className="design-words flex min-w-0 flex-1 flex-col">
+            <span className="design-words">
               <b>{basics.name}</b>
               <span className="chart-voice">{basics.question}</span>
               <span className="design-figure">{basics.about}</span>
             </span>
           </button>
           <Progress path="basics" label={begin} />
-          <div className="design-foot flex items-center justify-between">
-            <button
-              className="font-medium whitespace-nowrap"
-              type="button"
-              onClick={() => page.openFragment('#/explain')}
-            >
+          <div className="design-foot">
+            <button type="button" onClick={() => page.openFragment('#/explain')}>
               {say.header.explain}
             </button>
           </div>
@@ -70,9 +66,9 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
   const largestFigure = Math.max(figures.own, figures.baseline);
   return (
     <li data-design={design}>
-      <button type="button" className="design-opener flex flex-1 flex-col" onClick={() => onOpen(story)}>
+      <button type="button" className="design-opener" onClick={() => onOpen(story)}>
         <Thumbnail id={story} />
-        <span className="design-words flex min-w-0 flex-1 flex-col">
+        <span className="design-words">
           <b>{words.name}</b>
           <span className="chart-voice">{words.question}</span>
           <span className="design-figure">{words.figure}</span>
@@ -88,14 +84,9 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
         </span>
       </button>
       <Progress path={design} label={say.paths.title} />
-      <div className="design-foot flex items-center justify-between">
+      <div className="design-foot">
         <DesignCitation design={design} />
-        <button
-          className="font-medium whitespace-nowrap"
-          type="button"
-          aria-label={say.stories.storiesOf(words.name)}
-          onClick={() => onList(design)}
-        >
+        <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>
           {say.stories.itsStories}
         </button>
       </div>

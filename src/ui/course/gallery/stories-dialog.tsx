@@ -105,7 +105,7 @@ export function StoriesDialog() {
           </section>
         )}
         {isSearching ? (
-          <section aria-labelledby="found-title" className="gallery-found">
+          <section aria-labelledby="found-title">
             <div className="gallery-heading">
               <h3 id="found-title">{say.stories.found(matches.length)}</h3>
               <p>{noteOn(matches)}</p>

@@ -147,12 +147,7 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
   if (state === undefined) return null;
   const words = { ...say.causes.log.states, ...say.course.scene.copies };
   return (
-    <p
-      className="log-entry flex h-full flex-col items-center justify-center gap-0.5 whitespace-nowrap"
-      style={positionStyle({ slot })}
-      data-state={state}
-      data-parts={`write:${state}`}
-    >
+    <p className="log-entry" style={positionStyle({ slot })} data-state={state} data-parts={`write:${state}`}>
       {state !== 'missing' && <b data-write="">{formatWrite(put)}</b>}{' '}
       <small data-fresh={isFresh || undefined}>{words[isFresh ? 'fresh' : state]}</small>
     </p>
