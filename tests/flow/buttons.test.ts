@@ -130,6 +130,15 @@ describe.each(partOf(DESIGNS, 2))('in %s', (id, at, buttons) => {
   );
 });
 
+test('the flow of a moved span leaves out the three spans that the balancer is moving', () => {
+  const story = storyOf('capture-joins');
+  const engine = acted(story, 4.3 * S, () => [], 0);
+  expect(engine.frame().captures.map(({ spans }) => spans.length)).toEqual([6, 3]);
+  const text = flowToMermaid(must(flowAfter(engine, story, 'move-span', 1.2 * S), 'a flow').diagram);
+  expect(text).toMatch(/prepare span[^]*span prepared[^]*unsubscribe[^]*run span/);
+  expect(text).not.toMatch(/×|unsubscribe[^]*scanned/);
+});
+
 describe.each(['tso', 'hlc'])('on the first screen, with %s', (generation) => {
   const plain = storyOf('a-store-dies');
   const story = generation === 'hlc' ? changedScenario(plain, [], ['config.causalTs.generation=hlc']) : plain;

@@ -13,7 +13,12 @@ import {
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
-import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './scope.ts';
+import {
+  recordsSimilarToSteps,
+  traceRecordOfEachStep,
+  messageFlowScopeOf,
+  withoutRequestsOfOtherSpans,
+} from './scope.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
 const RECORDING_TAIL_US = 20_000;
@@ -56,9 +61,10 @@ function flowAlong(
   like: readonly TraceRecord[],
 ): MessageFlow {
   const { action, from, steps } = spec;
-  const { items } = recording;
   const to = lastStepAt(spec);
   const scope = messageFlowScopeOf(action, own, like);
+  const items =
+    action.do === 'moveSpan' ? withoutRequestsOfOtherSpans(recording, scope.spans) : recording.items;
   const subject = { ...scope, learners: learnersOf(scope.regions, recording.before) };
   const processId = 'process' in action ? (action.process ?? '') : '';
   const target = recording.processes.find(({ id }) => id === processId);

@@ -2,6 +2,7 @@ import type { MessageFlowSpec } from '../../model/flow.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
+import type { MessageFlowRecording } from './recorder.ts';
 
 /** What a command's message diagram is about: the Regions, spans and key named by the command and by the events of its steps. */
 export interface MessageFlowScope {
@@ -42,10 +43,13 @@ export function recordsSimilarToSteps(
   own: readonly (TraceRecord | null)[],
   records: readonly TraceRecord[],
 ): TraceRecord[] {
-  const { regions } = messageFlowScopeOf(action, own, []);
-  const isAboutSubject = ({ event }: TraceRecord) =>
-    entitiesNamedIn(action).regions.length === 0 ||
-    entitiesNamedIn(event).regions.some((id) => regions.includes(id));
+  const { regions, spans } = messageFlowScopeOf(action, own, []);
+  // A command about one span or Region is not the cause of what happens to others, such as the balancer's moves at the same time.
+  const isAboutSubject = ({ event }: TraceRecord) => {
+    const named = entitiesNamedIn(event);
+    if (action.do === 'moveSpan') return named.spans.some((id) => spans.includes(id));
+    return entitiesNamedIn(action).regions.length === 0 || named.regions.some((id) => regions.includes(id));
+  };
   const categoryOf = ({ event }: TraceRecord) => [event.kind, ...valuesAtFieldPath(event, 'role')].join();
   return own.flatMap((record, i) => {
     if (record === null || record.n !== steps[i]?.record) return [];
@@ -75,6 +79,25 @@ export function messageFlowScopeOf(
     key: keyOf(action),
     isPd: events.some(({ kind }) => kind === 'pd.elected'),
   };
+}
+
+/**
+ * Leaves out the requests that captures send to stores for other spans than `spans`. Such a request names only its Region, which several
+ * spans can share, so it is attributed to the spans whose state changed when it was sent.
+ */
+export function withoutRequestsOfOtherSpans(
+  { items, records }: MessageFlowRecording,
+  spans: readonly string[],
+): MessageFlowRecording['items'] {
+  const changes = Map.groupBy(
+    records.filter(({ event }) => event.kind === 'span.table-state'),
+    ({ item }) => item,
+  );
+  const isOwn = ({ event }: TraceRecord) => entitiesNamedIn(event).spans.some((id) => spans.includes(id));
+  return items.filter(
+    ({ sent, cause }) =>
+      sent?.delivery.message.kind.startsWith('cdc.') !== true || (changes.get(cause)?.some(isOwn) ?? true),
+  );
 }
 
 /** The key that a command is about; null if it also names a Region or a changefeed, since the key then only marks a range. */
