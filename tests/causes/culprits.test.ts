@@ -21,7 +21,7 @@ import { drawsOf, TEST_ALL } from '../matrix.ts';
 
 const STORIES = ['a-store-dies', ...PUBLISHED_DESIGN_IDS.map((id) => PUBLISHED_DESIGNS[id].stories[0])];
 /** In seconds: when the first command comes, and how long the run goes on from then. `perS` requests of each workload are enough to meet an outage. */
-const TIMES = { watchable: { from: 2, lasts: 8, perS: 15 }, real: { from: 6, lasts: 22, perS: 5 } } as const;
+const TIMES = { watchable: { from: 2, lasts: 8, perS: 15 }, real: { from: 9, lasts: 22, perS: 5 } } as const;
 /** Leaving the culprit out saves at least this much, and this many times what any other command saves. */
 const CLEAR = { us: 700_000, times: 3 };
 
@@ -96,6 +96,11 @@ test.each(CASES)(
         .filter((drawn) => drawn.some(({ cause }) => cause !== undefined)),
       fc.integer({ min: 2, max: 9 }),
     );
+    // No lag is measured before the first checkpoint, so `measured` would miss a fault that delays it.
+    const calm = coreOf(changedScenario(story, [`${from}s continueRun`]), false);
+    calm.advance(from * US_PER_S);
+    if (story.cluster.changefeeds.length > 0)
+      expect(calm.runAtCursor.watch.lags.checkpointUs).toBeGreaterThanOrEqual(0);
     let judged = 0;
     for (const [drawn, tenths] of await fc.sample(fc.noBias(draw), { seed, numRuns: 30 })) {
       if (judged >= drawsOf(3)) break;
