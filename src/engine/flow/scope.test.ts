@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import type { MessageFlowSpec } from '../../model/flow.ts';
 import { fakeTraceRecord } from '../journal/testing.ts';
-import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './scope.ts';
+import {
+  recordsSimilarToSteps,
+  traceRecordOfEachStep,
+  messageFlowScopeOf,
+  withoutRequestsOfOtherSpans,
+} from './scope.ts';
+import { fakeSentMessage } from './testing.ts';
 
 const PUT = { do: 'put', key: 'k', value: 'v' } as const;
 const SPLIT = { do: 'splitRegion', region: 2, key: 'k' } as const;
@@ -44,6 +50,29 @@ test('the records like a step’s own have its kind and role, lie after the step
     [20, 50],
     [20, 40, 50],
   ]);
+});
+
+test('a span’s move has only the records of that span', () => {
+  const records = ['own', 'other', 'own'].map((span, i) =>
+    fakeTraceRecord(10 + i, { kind: 'span.state-changed', span }),
+  );
+  const action = { do: 'moveSpan', changefeed: 'cf-1', key: 'k', to: 'capture-b' } as const;
+  const spec = { action, from: 0, steps: [{ at: 12, record: 12 }] };
+  expect(recordsSimilarToSteps(spec, records.slice(-1), records).map(({ at }) => at)).toEqual([10, 12]);
+});
+
+test('a request to a store is left out if only other spans changed their state when it was sent', () => {
+  const change = (item: number, span: string) =>
+    fakeTraceRecord(0, { kind: 'span.table-state', span }, { item });
+  const records = [change(1, 'other'), change(2, 'other'), change(2, 'own')];
+  const items = [
+    fakeSentMessage(4, 1, 'capture>store', 'cdc.deregister'),
+    fakeSentMessage(5, 1, 'capture>owner', 'ticdc.heartbeat-response'),
+    fakeSentMessage(6, 2, 'capture>store', 'cdc.deregister'),
+    fakeSentMessage(7, 3, 'capture>store', 'cdc.deregister'),
+  ];
+  const kept = withoutRequestsOfOtherSpans({ items, records }, ['own']);
+  expect(kept.map(({ seq }) => seq)).toEqual([5, 6, 7]);
 });
 
 test('the subject is what the command and its steps name, without lists of Regions', () => {

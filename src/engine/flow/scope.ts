@@ -82,11 +82,11 @@ export function messageFlowScopeOf(
 }
 
 /**
- * Leaves out the requests that captures send to stores for other spans than `spans`. Such a request names only its Region, which several
+ * Leaves out the requests that captures send to stores for any span but `spans`. Such a request names only its Region, which several
  * spans can share, so it is attributed to the spans whose state changed when it was sent.
  */
 export function withoutRequestsOfOtherSpans(
-  { items, records }: MessageFlowRecording,
+  { items, records }: Pick<MessageFlowRecording, 'items' | 'records'>,
   spans: readonly string[],
 ): MessageFlowRecording['items'] {
   const changes = Map.groupBy(
