@@ -5,6 +5,7 @@ import { COVERAGE_POINT_IDS } from '../src/model/coverage-points.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { expect, expectWorkersAtRest, freshTest, open, openMenu, openTool, seek, test } from './helpers.ts';
+import { expectWholeLabels, watchCanvases } from './labels.ts';
 
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
@@ -87,6 +88,19 @@ freshTest(
     await expect(page.locator('[data-view=breaking]')).toContainText('R-FLUSH-LEADER');
     await button(page, 'Back to the hunt').click();
     await expect(harm).toContainText('Yes. In another run');
+  },
+);
+
+freshTest(
+  'on a laptop the picture of the damage keeps its rows apart above the search for harm',
+  async ({ page }) => {
+    await watchCanvases(page);
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto('./#/hunt/R-FLUSH-LEADER');
+    await expect(page.getByRole('region', { name: 'Can it do harm?' })).toBeVisible(LONG);
+    await expect(page.locator('.hunt-picture')).toContainText('Store 3');
+    await button(page, 'Stop').click();
+    await expectWholeLabels(page, 'the hunt');
   },
 );
 
