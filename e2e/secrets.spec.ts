@@ -4,7 +4,9 @@ import { act, expect, open, test } from './helpers.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
 const SAVED = {
-  ...{ v: 1, id: 'saved', cluster: { captures: [{ az: 'az-1' }] } },
+  v: 1,
+  id: 'saved',
+  cluster: { captures: [{ az: 'az-1' }] },
   commands: [{ at: '5s', do: 'createChangefeed', changefeed: 's', sink: SINK }],
 };
 

@@ -28,9 +28,16 @@ async function bundle(tree, name) {
     raft: 'src/raft/bench.ts',
   };
   await build({
-    ...{ configFile: false, root: tree, logLevel: 'error', ssr: { noExternal: true } },
+    configFile: false,
+    root: tree,
+    logLevel: 'error',
+    ssr: { noExternal: true },
     build: {
-      ...{ ssr: true, outDir, target: 'node26', minify: false, copyPublicDir: false },
+      ssr: true,
+      outDir,
+      target: 'node26',
+      minify: false,
+      copyPublicDir: false,
       rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: '[hash].mjs' } },
     },
   });

@@ -63,4 +63,19 @@ function checkEffects(context: Context) {
   };
 }
 
-export default { meta: { name: 'raftide' }, rules: { 'effect-returns-clean-up': { create: checkEffects } } };
+/** Reports `...{ a, b }` in an object or an element. Such a spread hides its fields from the formatter, and from the compiler's check for excess fields. */
+function checkSpreads(context: Context) {
+  const check = (node: Node): void => {
+    if (node.argument?.type === 'ObjectExpression')
+      context.report({ node, message: 'List these fields directly instead of spreading an object literal.' });
+  };
+  return { SpreadElement: check, JSXSpreadAttribute: check };
+}
+
+export default {
+  meta: { name: 'raftide' },
+  rules: {
+    'effect-returns-clean-up': { create: checkEffects },
+    'plain-fields': { create: checkSpreads },
+  },
+};

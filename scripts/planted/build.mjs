@@ -32,7 +32,11 @@ export async function buildWith(bug, outDir) {
     plugins: [planter],
     ssr: { noExternal: true },
     build: {
-      ...{ ssr: true, outDir, target: 'node26', minify: false, copyPublicDir: false },
+      ssr: true,
+      outDir,
+      target: 'node26',
+      minify: false,
+      copyPublicDir: false,
       rolldownOptions: { input: { main: 'src/cli/main.ts' }, output: { entryFileNames: '[name].js' } },
     },
   });

@@ -41,7 +41,11 @@ const baseUrl = site?.root ?? location.href.replace(embedSettings === null ? /#.
 const store = createUiStore();
 keepEntryThroughReload();
 const { page, opener } = createPage({
-  ...{ store, site, baseUrl, startEngine, startSpareEngine },
+  store,
+  site,
+  baseUrl,
+  startEngine,
+  startSpareEngine,
   tab: window,
   environment: BROWSER_PAGE_ENVIRONMENT,
   isEmbedded: embedSettings !== null,

@@ -45,7 +45,11 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
   });
   const withBase = (fragment: Result<string>) => (fragment.ok ? ok(baseUrl + fragment.value) : fragment);
   const page: Page = {
-    ...{ store, controller, engine, startSpareEngine, crashed },
+    store,
+    controller,
+    engine,
+    startSpareEngine,
+    crashed,
     startJobWorker: () => startEngine(() => undefined),
     openDatabase: (process) => host.openDatabase(engine, process),
     openStory: (id) => void opener.openStory(id),

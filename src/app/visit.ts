@@ -44,7 +44,14 @@ export function visitOf(state: UiState, isTouched = true): Visit | null {
   // A trade-off plot opens its point's run by itself, so it starts from the document that it varies.
   const isStaged = runner?.isStaged(history.present) === true;
   const visit = {
-    ...{ screen, playing, rate, openedFromHunt, openedFromRule, isTouched, viewpoint: null, lesson: null },
+    screen,
+    playing,
+    rate,
+    openedFromHunt,
+    openedFromRule,
+    isTouched,
+    viewpoint: null,
+    lesson: null,
     history: (isStaged ? undone(history, 0) : null) ?? history,
   };
   const crash = crashOf(state);

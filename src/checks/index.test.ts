@@ -170,12 +170,23 @@ describe('the list of checks', () => {
       .add({ kind: 'raft.lease-read', region: 1, store: 1, term: 5 })
       .ack(3, 'get', 'a', '2', 0)
       .add({
-        ...{ kind: 'client.scan-began', client: 'client-1', request: 5 },
-        ...{ from: 'a', to: '', limit: 9, reverse: false, keyOnly: true },
+        kind: 'client.scan-began',
+        client: 'client-1',
+        request: 5,
+        from: 'a',
+        to: '',
+        limit: 9,
+        reverse: false,
+        keyOnly: true,
       })
       .add({
-        ...{ kind: 'client.scanned', client: 'client-1', request: 5 },
-        ...{ keys: ['a'], values: [], regionCount: 1, latencyUs: 1 },
+        kind: 'client.scanned',
+        client: 'client-1',
+        request: 5,
+        keys: ['a'],
+        values: [],
+        regionCount: 1,
+        latencyUs: 1,
       })
       .add({ kind: 'sink.sent', capture: 'c', changefeed: 'cf-1', span: 's', request: 78, rows: 1 })
       .write('a', 8, '2', { cluster: 'recovery', sourceTs: 120 as Ts, request: 78 })

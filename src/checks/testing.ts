@@ -390,17 +390,15 @@ export class TraceBuilder {
   inQueue(changefeed: string, changes: string): this {
     const changeParts = changes.split(' ').map((change) => change.split('@'));
     return this.add({
-      ...{
-        kind: 'queue.appended',
-        process: 'q',
-        changefeed,
-        topic: 't',
-        partition: 0,
-        offset: 0,
-        messages: 1,
-        messageKeys: [],
-        messageValues: [],
-      },
+      kind: 'queue.appended',
+      process: 'q',
+      changefeed,
+      topic: 't',
+      partition: 0,
+      offset: 0,
+      messages: 1,
+      messageKeys: [],
+      messageValues: [],
       keys: changeParts.map(([key = '']) => key),
       tss: changeParts.map(([, ts]) => Number(ts) as Ts),
     });

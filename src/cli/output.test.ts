@@ -42,7 +42,10 @@ test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
     { id: 'queue', sink: 'kafka://kafka-1/..?protocol=canal-json' },
   ];
   const scenario = {
-    ...{ v: 1, id: 'outside', untilUs: '8s', cluster: { captures: [{ az: 'az-1' }], changefeeds } },
+    v: 1,
+    id: 'outside',
+    untilUs: '8s',
+    cluster: { captures: [{ az: 'az-1' }], changefeeds },
     workload: [{ kind: 'bank', id: 'b', threads: 1, thinkUs: '300ms' }],
     commands: [{ at: '5s', do: 'backup', storage: 's3://../../elsewhere-too', safeInterval: '500ms' }],
   };

@@ -106,7 +106,10 @@ export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): 
   if (!scenario.ok) return scenario;
   const commandArgs = [command, ...scenario.value, ...work.flags, '--jobs', String(threads), '--json'];
   const job: Job = {
-    ...{ command, words: commandArgs, shards, threads },
+    command,
+    words: commandArgs,
+    shards,
+    threads,
     name: `raftide-${shortHashOf(JSON.stringify([commandArgs, shards])).slice(0, 8)}`,
     program: quoteForShell(io.program ?? ['raftide']),
     image: args.value('--image') ?? `raftide:${VERSION}`,

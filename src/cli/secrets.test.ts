@@ -8,7 +8,9 @@ import { cli } from './testing.ts';
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
 const CREATE = `createChangefeed changefeed=s sink=${SINK}`;
 const SAVED = {
-  ...{ v: 1, id: 'saved', untilUs: '1s' },
+  v: 1,
+  id: 'saved',
+  untilUs: '1s',
   cluster: {
     captures: [{ az: 'az-1' }],
     changefeeds: [{ id: 'a', sink: 's3://b/p?protocol=csv&secret_access_key=hunter2' }],

@@ -76,7 +76,12 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
   const { scenario, toggled } = linked?.request ?? { scenario: document };
   const all = [...(linked?.all ?? []), ...typed.value];
   const compared = await triesComparison({
-    ...{ scenario, at, toggled, tries: all, all: args.has('--all'), base: args.value('--base') },
+    scenario,
+    at,
+    toggled,
+    tries: all,
+    all: args.has('--all'),
+    base: args.value('--base'),
     until: givenUntil.value ?? linked?.tries.until ?? null,
     allowsRefusals,
     memoryBytes: RUN_HEAP_SHARE * deps.heapBytes,

@@ -42,6 +42,22 @@ function usualVoters(
   return completeLists.has('store') ? countedVoters(tikv) : undefined;
 }
 
+/** Returns the label that most likely names a store's zone: the first one used for placement that tells the stores apart. */
+function likelyZoneLabel(
+  labels: readonly string[],
+  stores: readonly Store[],
+  configuredLabels: readonly string[],
+  rules: readonly { readonly locationLabels?: readonly string[] }[],
+): string | null {
+  const ofRules = rules.flatMap(({ locationLabels = [] }) => locationLabels);
+  const placementLabels = [...configuredLabels, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
+    labels.includes(label),
+  );
+  return (
+    placementLabels.find((label) => groupStoresByLabel(label, stores).size > 1) ?? placementLabels[0] ?? null
+  );
+}
+
 /** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */
 export function importCluster(pasted: readonly ParsedText[], chosenLabel: string | null = null) {
   const { readings, members, details, isInvented } = mergeParsedTexts(pasted);
@@ -66,16 +82,10 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
   const labels = unique(tikvStores.flatMap((store) => [...store.labels.keys()])).sort();
   const placement = placementRulesInForce(readings, settings);
   const replicationMode = replicationModeOf(readings);
-  const ofRules = placement.rules.flatMap(({ locationLabels = [] }) => locationLabels);
   const configuredLabels = [replicationMode?.labelKey ?? '', ...settings.locationLabels];
-  const placementLabels = [...configuredLabels, ...ZONE_LABELS, ...ofRules, ...LOCAL_LABELS].filter((label) =>
-    labels.includes(label),
-  );
   const zoneLabel =
     labels.find((label) => label === chosenLabel?.toLowerCase()) ??
-    placementLabels.find((label) => groupStoresByLabel(label, tikvStores).size > 1) ??
-    placementLabels[0] ??
-    null;
+    likelyZoneLabel(labels, tikvStores, configuredLabels, placement.rules);
   const times = [...stores.map((store) => store.heartbeatMs), ...readings.map((each) => each.loggedMs)];
   const timestamps = [
     ...collectAll((each) => each.changefeeds).flatMap((changefeed) => [
@@ -90,7 +100,14 @@ export function importCluster(pasted: readonly ParsedText[], chosenLabel: string
     collectAll((each) => each.schedulers);
   const zones = groupStoresByLabel(zoneLabel ?? '', tikvStores);
   return {
-    ...{ readings: pasted, whole, version, config, settings, labels, zoneLabel, schedulers },
+    readings: pasted,
+    whole,
+    version,
+    config,
+    settings,
+    labels,
+    zoneLabel,
+    schedulers,
     ...placement,
     replicationMode,
     storeLimits: storeLimitsOf(readings, stores, config),

@@ -57,17 +57,22 @@ export function generateRegionsForNewStores(
     for (const id of [...voters, ...storesWithRole('learner')]) addCount(replicas, id, 1);
     addCount(leaders, leader, 1);
     regions.push({
-      ...{
-        id: i + 1,
-        start,
-        end,
-        version: 1,
-        confVer: 1,
-        voters,
-        outgoing: [],
-        learners: storesWithRole('learner'),
-      },
-      ...{ leader, down: [], downMs: 0, pending: [], mib: settings.splitMib, keys: 0, written: 0, read: 0 },
+      id: i + 1,
+      start,
+      end,
+      version: 1,
+      confVer: 1,
+      voters,
+      outgoing: [],
+      learners: storesWithRole('learner'),
+      leader,
+      down: [],
+      downMs: 0,
+      pending: [],
+      mib: settings.splitMib,
+      keys: 0,
+      written: 0,
+      read: 0,
     });
   }
   return regions;

@@ -295,12 +295,10 @@ function completed(
     const leader = hasLeader ? region.leader : (named ?? 0);
     const isLeaderKnown = hasLeader || voters.includes(leader);
     return {
-      ...{
-        ...region,
-        ...detail,
-        voters,
-        learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
-      },
+      ...region,
+      ...detail,
+      voters,
+      learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
       ...(takesKeys ? {} : { start: region.start, end: region.end }),
       leader: isLeaderKnown ? leader : fallbackLeader(region.id, voters),
       lacks: { ...region.lacks, leader: !isLeaderKnown },

@@ -52,14 +52,15 @@ export function pdCtlStoreOutput({ stores, regions }: SyntheticCluster): string 
         state_name: state,
       },
       status: {
-        ...{ capacity: '2TiB', available: '1.4TiB', last_heartbeat_ts: '2025-03-04T10:00:00Z' },
-        ...{ leader_count: ledRegions.length, leader_size: sum(ledRegions, (region) => region.mib ?? 96) },
-        ...{
-          region_count: regionsOnStore.length,
-          region_size: storeMib,
-          region_weight: 1,
-          used_size: `${storeMib / 2}MiB`,
-        },
+        capacity: '2TiB',
+        available: '1.4TiB',
+        last_heartbeat_ts: '2025-03-04T10:00:00Z',
+        leader_count: ledRegions.length,
+        leader_size: sum(ledRegions, (region) => region.mib ?? 96),
+        region_count: regionsOnStore.length,
+        region_size: storeMib,
+        region_weight: 1,
+        used_size: `${storeMib / 2}MiB`,
         ...status,
       },
     };
@@ -89,8 +90,10 @@ export function pdCtlRegionOutput(
         leader: leader ? peer(leader) : { role_name: 'Voter' },
         pending_peers: rest.pending?.map(peer),
         down_peers: rest.down?.map((store) => ({ down_seconds: 700, peer: peer(store) })),
-        ...{ written_bytes: rest.written ?? 0, read_bytes: rest.read ?? 0 },
-        ...{ approximate_size: mib, approximate_keys: rest.keys ?? (mib - 1) * 5_000 },
+        written_bytes: rest.written ?? 0,
+        read_bytes: rest.read ?? 0,
+        approximate_size: mib,
+        approximate_keys: rest.keys ?? (mib - 1) * 5_000,
       };
     },
   );
@@ -114,13 +117,11 @@ export function randomSyntheticCluster(count: number, seed: number): SyntheticCl
       : [11, 14, 17].map((first) => first + skewedRandom());
     const randomTraffic = (): number => rng.below(rng.chance(1, 200) ? 5_000_000 : 50_000);
     return {
-      ...{
-        id: 100 + i,
-        voters,
-        leader: voters[skewedRandom()] ?? 0,
-        written: randomTraffic(),
-        read: randomTraffic(),
-      },
+      id: 100 + i,
+      voters,
+      leader: voters[skewedRandom()] ?? 0,
+      written: randomTraffic(),
+      read: randomTraffic(),
       start: i === 0 ? '' : encodedTidbRowKey(100 + Math.floor(i / 4), (i % 4) * 250_000),
       mib: rng.chance(1, 4) ? 1 : rng.between(2, 140),
     };

@@ -53,12 +53,10 @@ export function logLine(
 export function slowTableLine(checkpoint: number, resolved: number, stages: readonly number[] = []): string {
   const names = ['puller-ingress', 'puller-egress', 'sorter-egress'];
   return logLine('schedulerv3: slow table', {
-    ...{
-      changefeed: 'payroll-copy',
-      tableID: 108,
-      checkpointTs: tsoSecondsAgo(checkpoint),
-      resolvedTs: tsoSecondsAgo(resolved),
-    },
+    changefeed: 'payroll-copy',
+    tableID: 108,
+    checkpointTs: tsoSecondsAgo(checkpoint),
+    resolvedTs: tsoSecondsAgo(resolved),
     tableStatus: stages
       .map(
         (age, i) =>

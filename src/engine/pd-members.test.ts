@@ -105,7 +105,10 @@ describe('a PD whose etcd is apart', () => {
     const splitKeys = ['c', 'f', 'i', 'l', 'o', 'r', 'u', 'x'];
     const pd = { ...story.config.pd, schedulers: ['balance-leader'] as const, tolerantSizeRatio: 1 };
     const late = (to: string): ScenarioCommand => ({
-      ...{ at: at(1_900), do: 'fault', id: to, fault: 'slow-link' },
+      at: at(1_900),
+      do: 'fault',
+      id: to,
+      fault: 'slow-link',
       with: { from: 'store-3', to, ways: 'one', addUs: 800 * US_PER_MS },
     });
     const engine = engineOf(
@@ -220,7 +223,9 @@ test('with the real clocks, PD has a new leader as soon as real etcd gives the l
   const killedAt = 5 * US_PER_S;
   const seconds = Array.from({ length: 31 }, (_, seed) => {
     const outcome = run([{ at: killedAt, do: 'kill', process: 'pd-leader' }], 20 * US_PER_S, {
-      ...{ seed, config: DEFAULT_CONFIG, workload: [] },
+      seed,
+      config: DEFAULT_CONFIG,
+      workload: [],
       cluster: { ...cluster, etcd: null, splitKeys: [], captures: [], changefeeds: [], recovery: null },
     });
     const elected = outcome.records.find((each) => each.at > killedAt && each.event.kind === 'pd.elected');

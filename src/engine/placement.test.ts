@@ -161,7 +161,10 @@ const voters = (count: number, more: object = {}) => ({
 });
 const inZones = (...values: string[]) => [{ key: 'zone', op: 'in', values }];
 const TIFLASH = {
-  ...{ group: 'tiflash', id: 'table', role: 'learner', count: 2 },
+  group: 'tiflash',
+  id: 'table',
+  role: 'learner',
+  count: 2,
   constraints: [{ key: 'engine', op: 'in', values: ['tiflash'] }],
 };
 const WITH_TIFLASH = [

@@ -17,12 +17,10 @@ function played(
 ) {
   const { cluster } = storyOf('ddl-every-kind');
   const scenario = storyOf('ddl-every-kind', {
-    ...{
-      cluster: { ...cluster, ...tablesClusterWithSink(sink), ...more },
-      commands,
-      beats: [],
-      stopWhenDrained: false,
-    },
+    cluster: { ...cluster, ...tablesClusterWithSink(sink), ...more },
+    commands,
+    beats: [],
+    stopWhenDrained: false,
     workload: bankAndJournal(loadS, 150),
   });
   const engine = engineOf(scenario, false);

@@ -71,7 +71,12 @@ test('the schema file of a change has its statement, its commit ts as the versio
   const { path, body } = schemaFile(tableAfterDdlJob(job), 'bucket', job);
   expect(path).toMatch(new RegExp(`^bucket/bank/journal/meta/schema_${formatRealTso(TS)}_\\d{10}\\.json$`));
   const expected = {
-    ...{ Table: 'journal', Schema: 'bank', Version: 1, TableVersion: 'D', Query: ADD_FEE, Type: 5 },
+    Table: 'journal',
+    Schema: 'bank',
+    Version: 1,
+    TableVersion: 'D',
+    Query: ADD_FEE,
+    Type: 5,
     TableColumns: [
       {
         ColumnName: 'id',

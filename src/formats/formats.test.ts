@@ -177,7 +177,9 @@ test('the checksum of a schema is the one that TiCDC expects in its own tests', 
       ['FirstName', 'VARCHAR', '64'],
       ['Birthday', 'DATETIME'],
     ].map(([ColumnName = '', ColumnType = '', ...rest], i) => ({
-      ...{ ColumnName, ColumnType, ColumnDefault: defaults[i] },
+      ColumnName,
+      ColumnType,
+      ColumnDefault: defaults[i],
       ...Object.fromEntries(
         ['ColumnPrecision', 'ColumnNullable', 'ColumnIsPk']
           .slice(0, rest.length)
@@ -192,8 +194,12 @@ test('the checksum of a schema is the one that TiCDC expects in its own tests', 
 
 test('statements of an SQL database are those of TiCDC: one row each, or several at once', () => {
   const options = {
-    ...{ tidb: false, safeMode: false, batch: true },
-    ...{ txnRowsMax: 256, multiUpdateRowsMax: 40, multiUpdateBytesMax: 1_024 },
+    tidb: false,
+    safeMode: false,
+    batch: true,
+    txnRowsMax: 256,
+    multiUpdateRowsMax: 40,
+    multiUpdateBytesMax: 1_024,
   };
   const texts = (changes: readonly RowChange[], more: Partial<typeof options> = {}, replicating = 0) =>
     sqlStatementsForTxns([{ commitTs: TS, changes }], { ...options, ...more }, replicating as typeof TS).map(

@@ -54,8 +54,13 @@ export function schemaFile(
       : { Query: ddlStatement(job), Type: TIDB_DDL_ACTION_CODES[job.op] };
   const fields = columns.map(schemaColumn);
   const definition = {
-    ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...ddlFields },
-    ...{ TableColumns: fields, TableColumnsTotal: fields.length },
+    Table: table,
+    Schema: schema,
+    Version: 1,
+    TableVersion: 0,
+    ...ddlFields,
+    TableColumns: fields,
+    TableColumnsTotal: fields.length,
   };
   // The version is spliced in as text, because it has more digits than a JavaScript number holds.
   const body = indented(definition).replace('"TableVersion": 0', `"TableVersion": ${version}`);
@@ -76,7 +81,9 @@ interface SchemaColumn {
 /** Returns the ten-digit checksum in a schema file's name, which consumers recompute (tiflow: pkg/sink/cloudstorage/table_definition.go). */
 export function schemaChecksum(schema: string, table: string, columns: readonly SchemaColumn[]): string {
   const text = indented({
-    ...{ Table: table, Schema: schema, Version: 0 },
+    Table: table,
+    Schema: schema,
+    Version: 0,
     TableColumns: columns.toSorted((a, b) => (a.ColumnName < b.ColumnName ? -1 : 1)),
     TableColumnsTotal: columns.length,
   });

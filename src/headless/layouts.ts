@@ -155,13 +155,20 @@ export class LayoutResults {
       };
     });
     return {
-      ...{ id: failure.id, from: failure.from, needsPerson: remedy !== null, remedy },
+      id: failure.id,
+      from: failure.from,
+      needsPerson: remedy !== null,
+      remedy,
       stoppedRegions: cell.stoppedRegions,
       step:
         steps[0] === undefined
           ? null
           : { commands: steps[0].commands, writesAfterMs: minMaxOf(steps.map((step) => step.writesAfterMs)) },
-      ...{ withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter, runs: await Promise.all(runs) },
+      withoutServiceMs,
+      lostWrites,
+      writeMsAfter,
+      slowestMsAfter,
+      runs: await Promise.all(runs),
     };
   }
 }

@@ -149,7 +149,12 @@ export class SweepTotals {
   }: Omit<SweepReport, keyof SweepFindings | 'ok' | 'judged'>): SweepReport {
     const { deeds: actions, agents, paths, results } = this.counts;
     const report = {
-      ...{ scenario, timers, seeds: this.seeds, events: this.events, nemesis, mix },
+      scenario,
+      timers,
+      seeds: this.seeds,
+      events: this.events,
+      nemesis,
+      mix,
       ok: this.failures.length === 0,
       judged: this.seeds - new Set(this.notJudged.map(({ seed }) => seed)).size,
       results: byName(results),

@@ -74,7 +74,11 @@ export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
 export async function sweepFindingsOfTrial(trial: SeedTrialResult, base: string): Promise<SweepFindings> {
   const { seed, events, actions, agents, paths } = trial;
   return {
-    ...{ seeds: 1, events, deeds: actions, agents, paths },
+    seeds: 1,
+    events,
+    deeds: actions,
+    agents,
+    paths,
     results: { [trial.result]: 1 },
     failures: trial.failure === null ? [] : [await failedSeed(trial, base)],
     damage: trial.damage.map((caveat) => ({ seed, ...caveat })),

@@ -86,7 +86,12 @@ export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedT
   return ok({
     report,
     source: {
-      ...{ scenario, toggled, report: played, words: triesWordsEn, language: 'en', tell },
+      scenario,
+      toggled,
+      report: played,
+      words: triesWordsEn,
+      language: 'en',
+      tell,
       link: report.tries.find(({ commands }) => commands.length === 0)?.link ?? null,
       nameOfTry: (index) => typedNameOfTry(kept, index),
       nameOfCommand: (each) =>

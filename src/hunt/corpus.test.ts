@@ -11,13 +11,15 @@ const S = US_PER_S;
 
 function played(id: string, ...marks: CoveragePointId[]): TrialResult {
   return {
-    ...{
-      scenario: { ...nemesisTikvStory, id },
-      finding: null,
-      control: null,
-      linkFingerprint: { steps: 0, digits: [] },
-    },
-    ...{ events: 1, refused: [], actions: {}, paths: {}, isJudged: true },
+    scenario: { ...nemesisTikvStory, id },
+    finding: null,
+    control: null,
+    linkFingerprint: { steps: 0, digits: [] },
+    events: 1,
+    refused: [],
+    actions: {},
+    paths: {},
+    isJudged: true,
     marks: marks.map((mark) => ({ mark, process: 'store-1', region: 1, at: 2 * S })),
   };
 }

@@ -44,8 +44,15 @@ function shrunkWith(needed: readonly string[], events: number) {
       run.push(JSON.stringify(job.scenario));
       const faults = job.scenario.commands.flatMap((each) => (each.do === 'fault' ? [each.id] : []));
       const played: TrialResult = {
-        ...{ scenario: job.scenario, linkFingerprint: fingerprint, events, control: null, isJudged: true },
-        ...{ refused: [], actions: {}, paths: {}, marks: [] },
+        scenario: job.scenario,
+        linkFingerprint: fingerprint,
+        events,
+        control: null,
+        isJudged: true,
+        refused: [],
+        actions: {},
+        paths: {},
+        marks: [],
         finding: needed.every((id) => faults.includes(id)) ? finding : null,
       };
       if (!shrinker.hear(played, i)) break;

@@ -13,8 +13,13 @@ import { TrialPlanner } from './trials.ts';
 import { varyScenarioRandomly, withOneIncident } from './vary.ts';
 
 const PLAN: Omit<HuntPlan, 'off'> = {
-  ...{ scenario: null, goal: { on: 'violation' }, seed: 0, from: 0 },
-  ...{ budget: 1, futures: false, harm: false },
+  scenario: null,
+  goal: { on: 'violation' },
+  seed: 0,
+  from: 0,
+  budget: 1,
+  futures: false,
+  harm: false,
 };
 const NEEDY = RULES.filter(({ needs }) => needs !== undefined);
 const story = (id: string): ScenarioDoc => must(libraryDoc(id), id);

@@ -137,7 +137,8 @@ function altered(table: Table, request: DdlRequest): Result<Table, RefusalStatem
     return fail(['no.accounts-needed']);
   if (columns.length === 1) return fail(['no.last-column', table.name]);
   return ok({
-    ...{ ...table, columnIdMax },
+    ...table,
+    columnIdMax,
     columns: columns.filter((each) => each !== column),
     indexes: indexes.filter((each) => each !== name),
   });

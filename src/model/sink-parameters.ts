@@ -40,8 +40,14 @@ export function readIntegerParameter(
 }
 
 const US_PER_UNIT: Readonly<Record<string, number>> = {
-  ...{ ns: 0.001, us: 1, µs: 1, μs: 1, ms: 1_000 },
-  ...{ s: 1_000_000, m: 60_000_000, h: 3_600_000_000 },
+  ns: 0.001,
+  us: 1,
+  µs: 1,
+  μs: 1,
+  ms: 1_000,
+  s: 1_000_000,
+  m: 60_000_000,
+  h: 3_600_000_000,
 };
 const DURATION_PART = /(\d+(?:\.\d*)?|\.\d+)(ns|[uµμm]?s|m|h)/gy;
 /** The longest duration that Go can parse, since it counts nanoseconds in 63 bits. */

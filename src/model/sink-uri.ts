@@ -183,7 +183,10 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   return ok({
     kind: 'kafka',
     server: /^[a-z]/i.test(server) ? server : `kafka-${server}`,
-    ...{ topic, protocol: protocol.value, dispatcher, extension: hasExtension(given) },
+    topic,
+    protocol: protocol.value,
+    dispatcher,
+    extension: hasExtension(given),
     partitions: partitions.value,
     partitionsGiven: given.has('partition-num'),
     messageBytesMax: messageBytesMax.value,
@@ -218,7 +221,10 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
       `CDC:ErrStorageSinkInvalidConfig: file-size: expected a whole number, got ${JSON.stringify(fileSize)}`,
     );
   return ok({
-    ...{ kind: 's3', server: 's3', root: `${bucket}${prefix}`, protocol },
+    kind: 's3',
+    server: 's3',
+    root: `${bucket}${prefix}`,
+    protocol,
     extension: hasExtension(given),
     flushIntervalUs: Math.min(Math.max(flushIntervalUs, 2 * US_PER_S), 600 * US_PER_S),
     fileBytesMax: Math.min(Math.max(Number(fileSize), MIB), 512 * MIB),

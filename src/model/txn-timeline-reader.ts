@@ -151,9 +151,24 @@ class Reader {
 
   private add(at: SimTime, client: ProcessId, request: number, name: string | null): Draft {
     const timeline: Draft['timeline'] = {
-      ...{ name, startTs: TS_ZERO, commitTs: null, says: null, mode: 'pessimistic', from: at, rows: 0 },
-      ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
-      ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
+      name,
+      startTs: TS_ZERO,
+      commitTs: null,
+      says: null,
+      mode: 'pessimistic',
+      from: at,
+      rows: 0,
+      steps: [],
+      statements: [],
+      waits: [],
+      heartbeats: [],
+      lost: [],
+      copies: [],
+      changes: [],
+      firstLockAt: null,
+      hold: null,
+      end: null,
+      passedAt: null,
     };
     const keySets = { keys: new Set<string>(), prewritten: new Set<string>(), locked: new Set<string>() };
     const draft: Draft = {

@@ -108,8 +108,15 @@ export function isRecentlyActive(pr: Progress): boolean {
 }
 
 const INITIAL_RELAY_PROGRESS: RelayProgress = {
-  ...{ agent: 0, isLastAgent: false, missed: false, catchUpMatch: -1, wasActive: false },
-  ...{ lastSentAtHeartbeat: 0, sentAtTick: 0, overdue: 0, checkedIndex: -1 },
+  agent: 0,
+  isLastAgent: false,
+  missed: false,
+  catchUpMatch: -1,
+  wasActive: false,
+  lastSentAtHeartbeat: 0,
+  sentAtTick: 0,
+  overdue: 0,
+  checkedIndex: -1,
 };
 
 /** Updates a peer's follower-replication state with the given fields. */

@@ -29,7 +29,11 @@ function placesOf(scenario: ScenarioDoc) {
   const { azs, stores, pd, placement, replicas, clientAz, etcd } = scenario.cluster;
   const place = (zone: string) => azs.findIndex(({ id }) => id === zone);
   return {
-    ...{ placement, replicas, etcd, priorities: pd.priorities, clients: place(clientAz) },
+    placement,
+    replicas,
+    etcd,
+    priorities: pd.priorities,
+    clients: place(clientAz),
     cities: azs.map(({ city }) => city),
     distances: azs.map((a) => azs.map((b) => roundTripUs(scenario, a.id, b.id))),
     stores: stores.map(({ az }) => place(az)),

@@ -130,14 +130,17 @@ function askedBy(
       return among(`reader ${edit.reader}`);
     default: {
       const facts: Partial<Record<ScenarioEdit['do'], string>> = {
-        ...{
-          clients: 'clients',
-          regions: 'number of Regions',
-          replicas: 'number of replicas',
-          table: 'filter',
-        },
-        ...{ threads: 'number of threads', reads: 'share of reads', addChangefeed: 'downstream cluster' },
-        ...{ addCommand: 'command', moveCommand: 'command', removeCommand: 'command', loseCity: 'command' },
+        clients: 'clients',
+        regions: 'number of Regions',
+        replicas: 'number of replicas',
+        table: 'filter',
+        threads: 'number of threads',
+        reads: 'share of reads',
+        addChangefeed: 'downstream cluster',
+        addCommand: 'command',
+        moveCommand: 'command',
+        removeCommand: 'command',
+        loseCity: 'command',
       };
       return (fact) => fact.startsWith(facts[edit.do] ?? '?');
     }

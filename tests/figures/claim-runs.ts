@@ -182,7 +182,9 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
     const run = play(scenario, at);
     const shares = run.frame.captures.map(({ spans }) => spans.length);
     return {
-      ...{ tables: sumOf(shares), captures: shares.length, most: Math.max(...shares) },
+      tables: sumOf(shares),
+      captures: shares.length,
+      most: Math.max(...shares),
       lagS: seconds(run.summary(2).figures.worstLagMs),
     };
   },
@@ -278,8 +280,10 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
   ownLog({ scenario }) {
     const [own, other] = [scenario, withOtherReplicationMode(scenario)].map((each) => play(each).figures);
     return {
-      ...{ writeMs: rounded(own?.writeP50Ms, 1), writeWithoutMs: rounded(other?.writeP50Ms, 1) },
-      ...{ lagMs: rounded(own?.replicaLagP50Ms, 1), lagWithoutMs: rounded(other?.replicaLagP50Ms, 1) },
+      writeMs: rounded(own?.writeP50Ms, 1),
+      writeWithoutMs: rounded(other?.writeP50Ms, 1),
+      lagMs: rounded(own?.replicaLagP50Ms, 1),
+      lagWithoutMs: rounded(other?.replicaLagP50Ms, 1),
     };
   },
   deadAgent({ scenario }) {

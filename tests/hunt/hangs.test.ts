@@ -32,10 +32,16 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
   } as const;
   return {
     ...scenarioFromDefinition({
-      ...{ id: 'small', title: '', shows: '', config: STORY_CONFIG, untilUs: 4 * S },
+      id: 'small',
+      title: '',
+      shows: '',
+      config: STORY_CONFIG,
+      untilUs: 4 * S,
       cluster: { splitKeys: ['m'], captures: [], recovery: null, changefeeds: [] },
     }),
-    ...{ workload: [load], commands, ...changes },
+    workload: [load],
+    commands,
+    ...changes,
   };
 }
 
@@ -179,7 +185,9 @@ describe('a trial', () => {
 
   test('that is only too short is not judged', () => {
     expect(trialOf(small([], { untilUs: S, stopWhenDrained: true }), false)).toMatchObject({
-      ...{ failure: null, isJudged: false, result: 'unjudged' },
+      failure: null,
+      isJudged: false,
+      result: 'unjudged',
     });
   });
 

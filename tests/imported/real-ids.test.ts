@@ -121,7 +121,9 @@ test('a link of 0.10.0, which names stores and Regions by position, means the sa
     },
   ]);
   expect(view).toMatchObject({
-    ...{ selection: 'store:101', pinnedLog: 1, versus: "--do 'at=1s kill process=store-4'" },
+    selection: 'store:101',
+    pinnedLog: 1,
+    versus: "--do 'at=1s kill process=store-4'",
     tries: { kept: [{ commands: [{ store: 4 }] }] },
   });
   expect(parseScenario(omitDefaults(doc))).toEqual({ ok: true, value: doc });

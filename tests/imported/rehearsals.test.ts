@@ -35,7 +35,10 @@ function sketchOf(
       return { id: i + 1, labels: { zone, ...labels }, status: { used_size: used, ...status }, ...rest };
     }),
     regions: Array.from({ length: count }, (_, i) => ({
-      ...{ id: 100 + i, voters, mib, start: i === 0 ? '' : encodedTidbRowKey(100 + i) },
+      id: 100 + i,
+      voters,
+      mib,
+      start: i === 0 ? '' : encodedTidbRowKey(100 + i),
       leader: (own[1]?.state === 'Down' ? voters[1 + (i % 2)] : voters[i % 3]) ?? 0,
     })),
   };

@@ -34,8 +34,11 @@ function randomCluster(seed: number, count = 8): SyntheticCluster {
     const misplaced = [storeIn(zone, 0), storeIn(zone, 1), storeIn(zone + 1)];
     const voters = sometimes() ? misplaced : [storeIn(zone), storeIn(zone + 1), storeIn(zone + 2)];
     return {
-      ...{ id: 100 + 4 * i, start: i === 0 ? '' : encodedTidbRowKey(100 + i), voters },
-      ...{ leader: sometimes() ? 0 : (voters[0] ?? 0), mib: rng.chance(1, 2) ? 1 : 80 },
+      id: 100 + 4 * i,
+      start: i === 0 ? '' : encodedTidbRowKey(100 + i),
+      voters,
+      leader: sometimes() ? 0 : (voters[0] ?? 0),
+      mib: rng.chance(1, 2) ? 1 : 80,
       ...(sometimes() && { down: voters.slice(2) }),
       ...(sometimes() && { outgoing: misplaced }),
     };

@@ -72,7 +72,10 @@ function waitingChanges(records: readonly TraceRecord[], changefeed: string): nu
 function documentWith(workload: object): ScenarioDoc {
   const tables = 'rows' in workload ? { tables: [{ name: 'orders' }] } : {};
   const parsed = parseScenario({
-    ...{ v: DOCUMENT_VERSION, id: 'mine', cluster: tables, config: storyOf('a-store-dies').config },
+    v: DOCUMENT_VERSION,
+    id: 'mine',
+    cluster: tables,
+    config: storyOf('a-store-dies').config,
     workload: [{ id: 'load', threads: 4, ...workload }],
   });
   if (!parsed.ok) throw new Error(parsed.error);

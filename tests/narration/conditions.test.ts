@@ -70,14 +70,12 @@ test('a finished rehearsal names the replicas that it removed, if any', () => {
 test('the move of a span is the one to the capture that the command names', () => {
   const move = fromPartial<Extract<Action, { do: 'moveSpan' }>>({ do: 'moveSpan', to: 'capture-b' });
   const prepared = (span: string, secondary: string) => ({
-    ...{
-      kind: 'span.state-changed',
-      span,
-      from: 'Replicating',
-      to: 'Prepare',
-      primary: 'capture-a#1',
-      secondary,
-    },
+    kind: 'span.state-changed',
+    span,
+    from: 'Replicating',
+    to: 'Prepare',
+    primary: 'capture-a#1',
+    secondary,
   });
   const [other, own] = [prepared('s1', 'capture-c#1'), prepared('s2', 'capture-b#1')];
   expect(spanMoveEventsOf(move, dataWith([other, own])).began).toMatchObject({ span: 's2' });

@@ -41,9 +41,14 @@ export async function playDemo(source: string) {
         );
     const seek = (at: string) => engine.seek(must(parseDuration(at), at), Infinity);
     await script({
-      ...{ record: () => null, hold: () => null, seek, playTo: seek },
-      ...{ split: button('splitRegion'), merge: button('mergeRegion') },
-      ...{ moveLeader: button('transferLeader'), killCapture: button('kill') },
+      record: () => null,
+      hold: () => null,
+      seek,
+      playTo: seek,
+      split: button('splitRegion'),
+      merge: button('mergeRegion'),
+      moveLeader: button('transferLeader'),
+      killCapture: button('kill'),
       do: (text: string, options: Options = {}) => act(orThrow(parseAction(text)), false, options),
       caption: (words: string) => steps.push(words),
     });

@@ -145,6 +145,12 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
   return () => builder?.session ?? null;
 }
 
+/** Fails the test on any crash of the page that the test did not inject itself. */
+function expectNoCrash(state: UiState): void {
+  const crash = crashOf(state);
+  if (crash !== null) expect.soft(crash.error).toMatch(/planted|ended without a word/);
+}
+
 /**
  * The page without its panes, on a real engine, and with a clock that the test steps. It opens a link in a new
  * tab, or loads in a tab that had the page before.
@@ -160,7 +166,11 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   const store = createUiStore(initial);
   let worker: ReturnType<typeof startWorker> | undefined;
   const { page, opener } = createPage({
-    ...{ store, tab: browser, site: null, baseUrl: '', startSpareEngine: startEngine },
+    store,
+    tab: browser,
+    site: null,
+    baseUrl: '',
+    startSpareEngine: startEngine,
     isEmbedded: store.getState().embed !== null,
     startEngine(onCrash) {
       const started = startWorker(onCrash);
@@ -183,11 +193,7 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   });
   const { controller } = page;
   const { address } = opener;
-  // Fail the test on any crash of the page that the test did not inject itself.
-  store.subscribe((state) => {
-    const crash = crashOf(state);
-    if (crash !== null) expect.soft(crash.error).toMatch(/planted|ended without a word/);
-  });
+  store.subscribe(expectNoCrash);
   onTestFinished(() => {
     controller.run.close();
     leaveTradeOff(store);

@@ -42,11 +42,13 @@ async function seenIn({ state, engine }: TestTab) {
   // A "Your turn" exercise that was played is shared as its run, on the whole page.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
-    ...{
-      screen: screen.kind === 'builder' ? 'builder' : 'run',
-      document: omitDefaults(await engine.document()),
-    },
-    ...{ at: Math.round(cursor), fingerprint: frame?.fingerprint, differsFrom, selection, tool },
+    screen: screen.kind === 'builder' ? 'builder' : 'run',
+    document: omitDefaults(await engine.document()),
+    at: Math.round(cursor),
+    fingerprint: frame?.fingerprint,
+    differsFrom,
+    selection,
+    tool,
     ...nonDefaultDisplayChoices(state),
     clicks: commands.filter(
       (command) => !(original?.script ?? original?.commands)?.some((each) => isDeepEqual(each, command)),

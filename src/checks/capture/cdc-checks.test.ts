@@ -176,15 +176,28 @@ describe('resolved timestamps move on', () => {
 
   it('excuses a Region where a lock stands, for as long as it stands, and no other', () => {
     const lock: Omit<EventOf<'txn.rollback-proposed'>, 'kind' | 'index' | 'key'> = {
-      ...{ store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1, startTs: 5 as Ts },
+      store: 1,
+      cluster: 'upstream',
+      region: 1,
+      term: 5,
+      version: 1,
+      request: 1,
+      startTs: 5 as Ts,
     };
     const locked = (key: string): TraceBuilder =>
       changefeed()
         .region(1, 1, 'bootstrap', ['', 'm'], 1)
         .add({
           kind: 'txn.prewrite-proposed',
-          ...{ ...lock, index: 6, key, op: 'put', value: 'v', primary: key },
-          ...{ ttlMs: 3_000, minCommitTs: 6 as Ts, asyncCommit: false },
+          ...lock,
+          index: 6,
+          key,
+          op: 'put',
+          value: 'v',
+          primary: key,
+          ttlMs: 3_000,
+          minCommitTs: 6 as Ts,
+          asyncCommit: false,
         })
         .applied(1, 1, 6, '5:1');
     expect(runCheck(resolvedTsProgressCheck, busy(locked('b'), 12, false)).words).toEqual([]);
@@ -202,8 +215,16 @@ describe('resolved timestamps move on', () => {
         .region(1, 1, 'bootstrap', ['', 'm'], 1)
         .add({
           kind: 'txn.prewrite-proposed',
-          ...{ ...lock, index: 6, key: 'b', startTs: 5 as Ts, op: 'put', value: 'v', primary: 'b' },
-          ...{ ttlMs, minCommitTs: 6 as Ts, asyncCommit: false },
+          ...lock,
+          index: 6,
+          key: 'b',
+          startTs: 5 as Ts,
+          op: 'put',
+          value: 'v',
+          primary: 'b',
+          ttlMs,
+          minCommitTs: 6 as Ts,
+          asyncCommit: false,
         })
         .applied(1, 1, 6, '5:1');
     const words = runCheck(resolvedTsProgressCheck, busy(locked(3_000), 45, false)).words;
@@ -233,22 +254,28 @@ describe('resolved timestamps move on', () => {
         .leader(2, 1, 5)
         .add({
           kind: 'txn.prewrite-proposed',
-          ...{ ...lock, index: 6, key: 'b', startTs: 5 as Ts, op: 'put', value: 'v', primary: 'x' },
-          ...{ ttlMs: 3_000, minCommitTs: 6 as Ts, asyncCommit: false },
+          ...lock,
+          index: 6,
+          key: 'b',
+          startTs: 5 as Ts,
+          op: 'put',
+          value: 'v',
+          primary: 'x',
+          ttlMs: 3_000,
+          minCommitTs: 6 as Ts,
+          asyncCommit: false,
         })
         .applied(1, 1, 6, '5:1');
       for (let beat = 1; beat <= beats; beat++) {
         busy(history, 2, false)
           .add({
             kind: 'txn.heart-beat-proposed',
-            ...{
-              ...lock,
-              region: 2,
-              index: 6 + beat,
-              key: 'x',
-              startTs: 5 as Ts,
-              ttlMs: 3_000 + beat * 2_000,
-            },
+            ...lock,
+            region: 2,
+            index: 6 + beat,
+            key: 'x',
+            startTs: 5 as Ts,
+            ttlMs: 3_000 + beat * 2_000,
           })
           .applied(2, 1, 6 + beat, `5:${beat}`);
       }

@@ -272,7 +272,13 @@ export class DownstreamEquality extends CheckBase {
     const keys = firstKeysSorted([...this.notRestored.keys()].map((key) => this.keys.keyOf(key)));
     return [
       {
-        ...{ id: `${this.id}/backup`, kind: 'damage', check: this.id, cause, size, unit: 'writes', keys },
+        id: `${this.id}/backup`,
+        kind: 'damage',
+        check: this.id,
+        cause,
+        size,
+        unit: 'writes',
+        keys,
         says: ['damage.not-backed-up', size, formatFirstKeys(keys, size)],
       },
     ];
@@ -290,7 +296,13 @@ export class DownstreamEquality extends CheckBase {
     const keys = this.leftBehind.named(true);
     return [
       {
-        ...{ id: this.id, kind: 'damage', check: this.id, cause, size, unit: 'keys', keys },
+        id: this.id,
+        kind: 'damage',
+        check: this.id,
+        cause,
+        size,
+        unit: 'keys',
+        keys,
         says: ['damage.left-behind', size, formatFirstKeys(keys, size)],
       },
     ];

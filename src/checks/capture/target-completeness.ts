@@ -173,8 +173,13 @@ class TargetCompleteness extends CheckBase {
       const count = skipped.keys.size;
       return [
         {
-          ...{ id: `${this.id}/skipped/${changefeed}`, kind: 'damage', check: this.id, cause },
-          ...{ size: changes, unit: 'changes', keys },
+          id: `${this.id}/skipped/${changefeed}`,
+          kind: 'damage',
+          check: this.id,
+          cause,
+          size: changes,
+          unit: 'changes',
+          keys,
           says: ['damage.skipped', changefeed, changes, count, formatFirstKeys(keys, count)],
         },
       ];

@@ -103,15 +103,13 @@ class LogKept extends CheckBase {
     if (cause === undefined) return false;
     const size = commit - lastIndex;
     this.damage.set(process, {
-      ...{
-        id: `${this.id}/${process}`,
-        kind: 'damage',
-        check: this.id,
-        cause,
-        size,
-        unit: 'entries',
-        keys: [],
-      },
+      id: `${this.id}/${process}`,
+      kind: 'damage',
+      check: this.id,
+      cause,
+      size,
+      unit: 'entries',
+      keys: [],
       says: ['damage.entries-forgotten', process, size],
     });
     return true;

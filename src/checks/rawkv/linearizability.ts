@@ -111,8 +111,13 @@ class Linearizability extends CheckBase {
     const keys = firstKeysSorted(givenUp);
     return [
       {
-        ...{ id: this.id, kind: 'not-judged', check: this.id, cause: null },
-        ...{ size: unjudged, unit: 'answers', keys },
+        id: this.id,
+        kind: 'not-judged',
+        check: this.id,
+        cause: null,
+        size: unjudged,
+        unit: 'answers',
+        keys,
         says: ['unjudged.keys', unjudged, givenUp.size, formatFirstKeys(keys, givenUp.size)],
       },
     ];

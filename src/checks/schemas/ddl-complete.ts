@@ -71,13 +71,14 @@ class DdlComplete extends SchemaCheck {
       this.catalogue.jobs
         .filter(({ version }) => marks.has(`building ${version}`) && !marks.has(`judged ${version}`))
         .map((job): Caveat => ({
-          ...{ id: `${this.id}/${id}/${job.version}`, kind: 'not-judged', check: this.id, cause: null },
-          ...{
-            size: 1,
-            unit: 'changes',
-            keys: [],
-            says: ['damage.index-missing', id, ddlVerbAndTable(job)[1]],
-          },
+          id: `${this.id}/${id}/${job.version}`,
+          kind: 'not-judged',
+          check: this.id,
+          cause: null,
+          size: 1,
+          unit: 'changes',
+          keys: [],
+          says: ['damage.index-missing', id, ddlVerbAndTable(job)[1]],
         })),
     );
     return [...this.missed.caveats(this.id), ...buildingJobCaveats];

@@ -78,8 +78,13 @@ export class MissedDdlJobs {
       );
       return [
         {
-          ...{ id: `${check}/missed/${name}`, kind: 'damage', check, cause: newestMissedJob.cause },
-          ...{ size: jobs.length, unit: 'changes', keys: [] },
+          id: `${check}/missed/${name}`,
+          kind: 'damage',
+          check,
+          cause: newestMissedJob.cause,
+          size: jobs.length,
+          unit: 'changes',
+          keys: [],
           says: ['damage.ddl-skipped', newestMissedJob.changefeed, jobs.length, jobListText],
         },
       ];

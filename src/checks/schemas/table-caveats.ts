@@ -45,8 +45,13 @@ export function tableLeftChangefeedCaveats(
     const [, table] = ddlVerbAndTable(job);
     return [
       {
-        ...{ id: `${check}/${id}/${job.version}`, kind: 'damage', check, cause: null },
-        ...{ size, unit: 'changes', keys: [] },
+        id: `${check}/${id}/${job.version}`,
+        kind: 'damage',
+        check,
+        cause: null,
+        size,
+        unit: 'changes',
+        keys: [],
         says: isRename
           ? ['damage.renamed-out', id, table, job.after?.name ?? '', size]
           : ['damage.out-of-range', id, table, job.after?.id ?? 0, size],
@@ -76,13 +81,14 @@ export function nameConflictCaveats(
     if (!isNameTaken) return [];
     return [
       {
-        ...{ id: `${check}/${id}/${job.version}/taken`, kind: 'damage', check, cause: null },
-        ...{
-          size: 1,
-          unit: 'changes',
-          keys: [],
-          says: ['damage.name-taken', id, ddlVerbAndTable(job)[1], name],
-        },
+        id: `${check}/${id}/${job.version}/taken`,
+        kind: 'damage',
+        check,
+        cause: null,
+        size: 1,
+        unit: 'changes',
+        keys: [],
+        says: ['damage.name-taken', id, ddlVerbAndTable(job)[1], name],
       },
     ];
   });
@@ -116,7 +122,12 @@ export function tableAddedLateCaveats(
   if (size === 0) return [];
   return [
     {
-      ...{ id: `${check}/${id}/taken-in`, kind: 'damage', check, size, unit: 'rows', keys },
+      id: `${check}/${id}/taken-in`,
+      kind: 'damage',
+      check,
+      size,
+      unit: 'rows',
+      keys,
       cause,
       says: ['damage.taken-in-late', id, size, formatFirstKeys(keys, size)],
     },

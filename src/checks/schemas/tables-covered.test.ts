@@ -18,18 +18,32 @@ const filter = (...rules: string[]): TraceEvent => ({
 });
 
 const stored = (checkpoint: number): TraceEvent => ({
-  ...{ kind: 'changefeed.persisted', changefeed, process: 'capture-a', state: 'normal' },
-  ...{ checkpoint: checkpoint as Ts, resolved: checkpoint as Ts, fresh: false, revision: 1 },
+  kind: 'changefeed.persisted',
+  changefeed,
+  process: 'capture-a',
+  state: 'normal',
+  checkpoint: checkpoint as Ts,
+  resolved: checkpoint as Ts,
+  fresh: false,
+  revision: 1,
 });
 
 const flushed = (table: number, ts: number): TraceEvent => ({
-  ...{ kind: 'sink.flushed', capture: 'capture-a#1', changefeed },
-  ...{ span: `[t${table}_r0, t${table + 1}_r0)`, ts: ts as Ts },
+  kind: 'sink.flushed',
+  capture: 'capture-a#1',
+  changefeed,
+  span: `[t${table}_r0, t${table + 1}_r0)`,
+  ts: ts as Ts,
 });
 
 const sent = (table: string): TraceEvent => ({
-  ...{ kind: 'ddl.sent', changefeed, process: 'capture-a' },
-  ...{ version: 1, verb: 'ADD INDEX', table, ts: 5 as Ts },
+  kind: 'ddl.sent',
+  changefeed,
+  process: 'capture-a',
+  version: 1,
+  verb: 'ADD INDEX',
+  table,
+  ts: 5 as Ts,
 });
 
 function violations(...events: readonly TraceEvent[]) {

@@ -46,8 +46,14 @@ export class AbandonedChanges {
 
   caveats(): readonly Caveat[] {
     return this.backlogs.map(({ changefeed, changes: { length: size } }, i) => ({
-      ...{ id: `abandoned/${changefeed}/${i}`, kind: 'not-judged', check: null, cause: null },
-      ...{ size, unit: 'changes', keys: [], says: ['unjudged.unfinished', changefeed, size] },
+      id: `abandoned/${changefeed}/${i}`,
+      kind: 'not-judged',
+      check: null,
+      cause: null,
+      size,
+      unit: 'changes',
+      keys: [],
+      says: ['unjudged.unfinished', changefeed, size],
     }));
   }
 

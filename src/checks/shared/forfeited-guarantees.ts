@@ -220,7 +220,11 @@ export class ForfeitedGuarantees {
   writerOf(changefeed: ChangefeedId): Writer {
     return (
       this.writers.get(changefeed) ?? {
-        ...{ changefeed, target: DEFAULT_SINK_TARGET, range: null, checkpoint: TS_ZERO, startTs: TS_ZERO },
+        changefeed,
+        target: DEFAULT_SINK_TARGET,
+        range: null,
+        checkpoint: TS_ZERO,
+        startTs: TS_ZERO,
         cause: this.command('createChangefeed', changefeed),
       }
     );

@@ -90,8 +90,13 @@ export class LostWrites {
       const writtenKeys = new Set(writes.map(({ key }) => key));
       const keys = firstKeysSorted(writtenKeys);
       return {
-        ...{ id: `lost-writes/${cause.command}`, kind: 'damage', check: null, cause },
-        ...{ size: writes.length, unit: 'writes', keys },
+        id: `lost-writes/${cause.command}`,
+        kind: 'damage',
+        check: null,
+        cause,
+        size: writes.length,
+        unit: 'writes',
+        keys,
         says: [
           'damage.writes-lost',
           writes.length,

@@ -221,8 +221,11 @@ export class ReplicatedTables {
 
 function scopeOf({ startKey, endKey, filter }: RangeAndFilter, exists: boolean): Scope {
   return {
-    ...{ startKey: startKey && encodeRawKey(startKey), endKey: endKey && encodeRawKey(endKey) },
-    ...{ periods: [{ fromTs: 0, filter }], filters: [filter], exists },
+    startKey: startKey && encodeRawKey(startKey),
+    endKey: endKey && encodeRawKey(endKey),
+    periods: [{ fromTs: 0, filter }],
+    filters: [filter],
+    exists,
   };
 }
 

@@ -76,21 +76,36 @@ export function changefeedTargetCaveats(
   const damage = { kind: 'damage', check, cause } as const;
   if (size > 0)
     allCaveats.push({
-      ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
+      ...damage,
+      id: `${check}/never-copied/${id}`,
+      size,
+      unit: 'rows',
+      keys,
       cause: forfeited.newestSkip(id) ?? cause,
       says: ['damage.never-copied', id, size, formatFirstKeys(keys, size)],
     });
   if (dropped > 0)
     allCaveats.push({
-      ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
+      ...damage,
+      id: `${check}/dropped/${id}`,
+      size: dropped,
+      unit: 'changes',
+      keys: [],
       cause: cause ?? newestRawWrite(forfeited),
       says: ['damage.not-carried', id, dropped],
     });
   if (changefeed.forgotten.size > 0) allCaveats.push(forgottenCaveat(changefeed, check));
   if (ahead > 0)
     allCaveats.push({
-      ...{ id: `${check}/unfinished/${id}`, kind: 'not-judged', check, cause: null, unfinishedBy: id },
-      ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
+      id: `${check}/unfinished/${id}`,
+      kind: 'not-judged',
+      check,
+      cause: null,
+      unfinishedBy: id,
+      size: ahead,
+      unit: 'changes',
+      keys: [],
+      says: ['unjudged.unfinished', id, ahead],
     });
   return allCaveats;
 }
@@ -103,7 +118,13 @@ function forgottenCaveat(
   const allKeys = new Set(forgotten.values());
   const keys = firstKeysSorted(allKeys);
   return {
-    ...{ id: `${check}/forgotten/${id}`, kind: 'damage', check, cause, size, unit: 'changes', keys },
+    id: `${check}/forgotten/${id}`,
+    kind: 'damage',
+    check,
+    cause,
+    size,
+    unit: 'changes',
+    keys,
     says: ['damage.changes-forgotten', id, server, size, formatFirstKeys(keys, allKeys.size)],
   };
 }

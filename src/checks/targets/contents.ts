@@ -149,9 +149,13 @@ class TargetContents extends CheckBase {
     copy.history = this.history.clone(shared.writes);
     for (const [id, changefeed] of this.changefeeds)
       copy.changefeeds.set(id, {
-        ...{ ...changefeed, scopes: changefeed.scopes.clone(), due: new Set(changefeed.due) },
-        ...{ holders: new Map(changefeed.holders), neverCopied: new Set(changefeed.neverCopied) },
-        ...{ wrong: new Set(changefeed.wrong), forgotten: new Map(changefeed.forgotten) },
+        ...changefeed,
+        scopes: changefeed.scopes.clone(),
+        due: new Set(changefeed.due),
+        holders: new Map(changefeed.holders),
+        neverCopied: new Set(changefeed.neverCopied),
+        wrong: new Set(changefeed.wrong),
+        forgotten: new Map(changefeed.forgotten),
       });
     copy.places = cloned(this.places);
     copy.lyingDisks = new Map(this.lyingDisks);
@@ -168,17 +172,24 @@ class TargetContents extends CheckBase {
     const plannedChangefeed = this.shared.changefeeds.find((each) => each.id === id && each.sink === sink);
     this.changefeeds.set(id, {
       planned: plannedChangefeed,
-      ...{
-        id,
-        sink,
-        server,
-        place: targetKey,
-        isDatabase: target.kind === 'mysql',
-        tablesOnly: !takesRawKeys(target),
-      },
-      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
-      ...{ due: new Set(), holders: new Map(), wrong: new Set(), forgotten: new Map(), forgottenBy: null },
-      ...{ neverCopied: new Set(), neverCopiedNamed: null },
+      id,
+      sink,
+      server,
+      place: targetKey,
+      isDatabase: target.kind === 'mysql',
+      tablesOnly: !takesRawKeys(target),
+      scopes: new ChangefeedScopes(),
+      checkpoint: TS_ZERO,
+      seen: 0,
+      ahead: 0,
+      dropped: 0,
+      due: new Set(),
+      holders: new Map(),
+      wrong: new Set(),
+      forgotten: new Map(),
+      forgottenBy: null,
+      neverCopied: new Set(),
+      neverCopiedNamed: null,
     });
   }
 

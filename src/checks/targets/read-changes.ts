@@ -112,7 +112,9 @@ function readOpenEvent(key: string, value: string, named: TableLookup): readonly
     const { op, v = '', ex } = parsed(value) as { op: number; v?: string; ex?: number };
     return [
       {
-        ...{ type: op === 1 ? 'PUT' : 'DELETE', key: fromBase64(k).slice(4), ts: tsOf(ts) },
+        type: op === 1 ? 'PUT' : 'DELETE',
+        key: fromBase64(k).slice(4),
+        ts: tsOf(ts),
         value: op === 1 ? abbreviatePadding(fromBase64(v)) : null,
         expireS: ex === undefined ? 0 : ex - toUnixMs(0) / 1_000,
       },
@@ -138,7 +140,9 @@ function rowChange(
 ): DecodedChange {
   const { key, value } = toTraceRow(table, cells);
   return {
-    ...{ type, key, value: type === 'DELETE' ? null : value },
+    type,
+    key,
+    value: type === 'DELETE' ? null : value,
     ...(before === undefined ? {} : { old: before === null ? null : toTraceRow(table, before).value }),
     ...(ts === undefined ? {} : { ts: tsOf(ts) }),
   };

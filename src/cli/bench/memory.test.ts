@@ -22,7 +22,9 @@ test.each([
   ['mysql://root@mysql-1:3306/', { kind: 'bank', accounts: 2, sumPercent: 0, noteBytes: 1_048_576 }],
 ])('values of a megabyte that reach %s take no more memory than is counted', (sink, load) => {
   const scenario = parseScenario({
-    ...{ v: 1, id: 'large-values', untilUs: '30s' },
+    v: 1,
+    id: 'large-values',
+    untilUs: '30s',
     cluster: { captures: [{ az: 'az-1' }], changefeeds: [{ id: 'cf-1', sink }] },
     config: { cdc: { minTsIntervalUs: '200ms' }, ticdc: { safeIntervalUs: 0 } },
     workload: [{ id: 'load', threads: 1, thinkUs: '2s', ...load }],

@@ -60,7 +60,10 @@ export function extremeScenario(seed: number): ScenarioDoc {
     { do: 'fault', id: 'f', fault: 'slow-link', with: { from: 'az:az-1', to: 'az:az-2', addUs: 9_000_000 } },
   );
   const scenario = parseScenario({
-    ...{ v: 1, id: `extreme-${seed}`, seed, untilUs: '10s' },
+    v: 1,
+    id: `extreme-${seed}`,
+    seed,
+    untilUs: '10s',
     cluster: {
       stores: arrayOf(pickRandom(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
       replicas: pickRandom(1, 3, LIMITS.replicas),

@@ -84,23 +84,19 @@ export function measurePlanAccuracy(regions: number, seed: number, isUneven = fa
     crossZoneBytes,
   } = must(engine.value.report().rehearsal, 'its figures');
   return {
-    ...{
-      change,
-      state,
-      unforeseen: unforeseenCount,
-      leastS: stuck.length > 0 ? 0 : least.ms / 1_000,
-      tookS: realS,
-    },
+    change,
+    state,
+    unforeseen: unforeseenCount,
+    leastS: stuck.length > 0 ? 0 : least.ms / 1_000,
+    tookS: realS,
     expected: stuck.length > 0 ? 'stalled' : 'done',
     ofMostTraffic:
       isBalanced || change.startsWith('restart')
         ? null
         : crossZoneBytes / ((crossZoneMib + OWN_WRITES_MIB) * MIB),
-    ...{
-      planned: replicas + dropped,
-      range: [range[0] + dropped, range[1] + dropped],
-      rehearsed: moved + removed,
-    },
+    planned: replicas + dropped,
+    range: [range[0] + dropped, range[1] + dropped],
+    rehearsed: moved + removed,
   };
 }
 

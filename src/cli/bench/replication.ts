@@ -74,12 +74,16 @@ export function placementScenario(
     workload: [
       {
         ...DEFAULT_MIXED,
-        ...{ kind: 'mixed', id: 'w', threads: 8, keys: 400, readPercent: 0, deletePercent: 0, valueBytes },
-        ...{
-          startAtUs: WRITES_START_US,
-          endAtUs: WRITES_START_US + WRITE_DURATION_US,
-          thinkUs: 10 * US_PER_MS,
-        },
+        kind: 'mixed',
+        id: 'w',
+        threads: 8,
+        keys: 400,
+        readPercent: 0,
+        deletePercent: 0,
+        valueBytes,
+        startAtUs: WRITES_START_US,
+        endAtUs: WRITES_START_US + WRITE_DURATION_US,
+        thinkUs: 10 * US_PER_MS,
       },
     ],
     untilUs: WRITES_START_US + WRITE_DURATION_US + US_PER_S,

@@ -132,13 +132,11 @@ export function tablesBenchScenario(count: number): ScenarioDoc {
   const scenario = must(libraryDoc('ddl-every-kind'), 'story');
   const tables = Array.from({ length: count }, (_, i) => ({ name: `t${i}` }));
   return {
-    ...{
-      ...scenario,
-      id: 'tables',
-      beats: [],
-      untilUs: 7 * US_PER_S,
-      cluster: { ...scenario.cluster, tables },
-    },
+    ...scenario,
+    id: 'tables',
+    beats: [],
+    untilUs: 7 * US_PER_S,
+    cluster: { ...scenario.cluster, tables },
     workload: scenario.workload.flatMap((spec) =>
       spec.kind === 'journal' ? [{ ...spec, threads: count / 5 }] : [],
     ),

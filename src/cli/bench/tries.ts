@@ -44,7 +44,10 @@ const ZONES = ['az-1', 'az-2', 'az-3'];
 const LETTERS = 'abcdefghijklmnopqrstuvwxy';
 /** Nine stores, 200 Regions and a changefeed, one of whose captures loses its link to a store. */
 const LARGE_INCIDENT = {
-  ...{ v: 2, id: 'large-incident', timers: 'fast', untilUs: '40s' },
+  v: 2,
+  id: 'large-incident',
+  timers: 'fast',
+  untilUs: '40s',
   cluster: {
     stores: [...ZONES, ...ZONES, ...ZONES].map((az) => ({ az })),
     splitKeys: Array.from({ length: 199 }, (_, i) => `${LETTERS.charAt(i >> 3)}${i & 7}`),

@@ -49,7 +49,9 @@ function lostZoneScenario(): ScenarioDoc {
   });
   return orThrow(
     parseScenario({
-      ...{ v: 2, id: 'lost-zone', untilUs: LIMITS.untilUs },
+      v: 2,
+      id: 'lost-zone',
+      untilUs: LIMITS.untilUs,
       cluster: {
         azs: [...zones, 'dr'].map((id) => ({ id, name: id })),
         stores: [...zones, ...zones, ...zones].map((az) => ({ az })),

@@ -126,7 +126,8 @@ export function measureZoneTableCost(
       `bench zones: expected a split and a merge, got ${operations.splits} and ${operations.merges}`,
     );
   return ok({
-    ...{ home, regions },
+    home,
+    regions,
     messages: zoneNews - zoneNewsBefore,
     bytesPerRegion: (zonesKept * ENTRY_BYTES) / regions,
     afterSplitS: afterSplit / US_PER_S,

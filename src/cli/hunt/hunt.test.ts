@@ -170,7 +170,9 @@ test.each([['hunt'], ['sweep', '--seeds', '0..9']])(
   async (command, ...more) => {
     const rng = Rng.fromSeed(1);
     const commands = Array.from({ length: 900 }, () => ({
-      ...{ at: 1, do: 'put', key: 'a' },
+      at: 1,
+      do: 'put',
+      key: 'a',
       value: Array.from({ length: 5 }, () => rng.below(1e9).toString(36)).join(''),
     }));
     const files = { 'large.json': JSON.stringify({ v: 1, id: 'large', commands }) };

@@ -87,15 +87,16 @@ function parsed(text: string): unknown {
 function identityOf({ scenario, nemesis, mix, coverage }: SweepReport): Readonly<Record<string, unknown>> {
   const { options, document, version, to, shard } = coverage;
   return {
-    ...{
-      scenario,
-      'digest of the scenario': document,
-      version,
-      'last seed': to,
-      'number of shards': shard.of,
-    },
-    ...{ '--nemesis': nemesis, '--mix': mix },
-    ...{ '--checks': options.checks ?? 'all', '--shrink': options.shrink, '--base': options.base },
+    scenario,
+    'digest of the scenario': document,
+    version,
+    'last seed': to,
+    'number of shards': shard.of,
+    '--nemesis': nemesis,
+    '--mix': mix,
+    '--checks': options.checks ?? 'all',
+    '--shrink': options.shrink,
+    '--base': options.base,
   };
 }
 
@@ -172,32 +173,26 @@ const OPTIONS_SCHEMA = v.object({
 });
 
 const REPORT_SCHEMA = v.object({
-  ...{
-    scenario: v.string(),
-    seeds: WHOLE_NUMBER_SCHEMA,
-    events: WHOLE_NUMBER_SCHEMA,
-    nemesis: v.boolean(),
-    mix: v.boolean(),
-  },
-  ...{
-    deeds: COUNTS_SCHEMA,
-    agents: COUNTS_SCHEMA,
-    paths: COUNTS_SCHEMA,
-    results: v.optional(COUNTS_SCHEMA),
-  },
+  scenario: v.string(),
+  seeds: WHOLE_NUMBER_SCHEMA,
+  events: WHOLE_NUMBER_SCHEMA,
+  nemesis: v.boolean(),
+  mix: v.boolean(),
+  deeds: COUNTS_SCHEMA,
+  agents: COUNTS_SCHEMA,
+  paths: COUNTS_SCHEMA,
+  results: v.optional(COUNTS_SCHEMA),
   failures: v.array(FAILURE),
   damage: v.array(DAMAGE_SCHEMA),
   notJudged: v.array(v.object(ABOUT_SEED)),
   refused: v.array(v.object({ seed: WHOLE_NUMBER_SCHEMA, command: v.string() })),
   timers: v.optional(v.object({ name: v.string(), changes: WHOLE_NUMBER_SCHEMA })),
   coverage: v.object({
-    ...{
-      from: WHOLE_NUMBER_SCHEMA,
-      to: WHOLE_NUMBER_SCHEMA,
-      next: v.nullable(WHOLE_NUMBER_SCHEMA),
-      document: v.string(),
-      version: v.string(),
-    },
+    from: WHOLE_NUMBER_SCHEMA,
+    to: WHOLE_NUMBER_SCHEMA,
+    next: v.nullable(WHOLE_NUMBER_SCHEMA),
+    document: v.string(),
+    version: v.string(),
     shard: v.object({ index: WHOLE_NUMBER_SCHEMA, of: WHOLE_NUMBER_SCHEMA }),
     options: OPTIONS_SCHEMA,
   }),

@@ -91,7 +91,10 @@ export function scenarioPlacementRules(
     const { role, count, constraints = [], locationLabels = [], isolationLevel = '' } = rule;
     const isDefault = i === 0 && role === 'voter' && from === 0 && to === groups.length - 1;
     return {
-      ...{ id: isDefault ? 'default' : `rule-${i + 1}`, index, role, count },
+      id: isDefault ? 'default' : `rule-${i + 1}`,
+      index,
+      role,
+      count,
       ...(from === 0 ? {} : { startKey: splitKeys[from - 1] ?? '' }),
       ...(to === groups.length - 1 ? {} : { endKey: splitKeys[to] ?? '' }),
       ...(constraints.length === 0

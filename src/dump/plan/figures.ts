@@ -82,7 +82,10 @@ export function planFiguresOf(layout: ReplicaLayout, setup: PlanInputs, inSnapsh
     copies.some(({ site }) => change.remove.includes(site.id));
   const example = stuckRegions.find(isKept) ?? stuckRegions[0];
   return {
-    ...{ replicas, dropped, crossZoneMib, likelyCrossZoneMib },
+    replicas,
+    dropped,
+    crossZoneMib,
+    likelyCrossZoneMib,
     mib: sum(sites, ({ gets }) => gets.mib),
     range: [replicas, replicas],
     reasons: Object.fromEntries(reasons),
@@ -93,7 +96,10 @@ export function planFiguresOf(layout: ReplicaLayout, setup: PlanInputs, inSnapsh
       const { id, zone, first } = site;
       const origin = imported.stores.has(id) ? 'staying' : 'new';
       return {
-        ...{ id, zone, gets: site.gets.replicas, fills: site.wasFull },
+        id,
+        zone,
+        gets: site.gets.replicas,
+        fills: site.wasFull,
         isScarce: site.disk !== null && isDiskNearlyFull(site.disk, changed.settings),
         is: site.isLost ? 'leaving' : origin,
         before: { replicas: first.replicas, mib: first.mib, used: usedShare(first.disk) },

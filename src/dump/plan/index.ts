@@ -77,7 +77,11 @@ export function planClusterChange(
   const bestCase = usageGuessMatters ? tried(setup, isBalanced, lowestUsage, lowestUsage.inSnapshot) : worst;
   return ok({
     ...widened(worst, [worst, bestCase]),
-    ...{ ...setup, isBalanced, refusal, guessed: guessedStores, leastIfLarge },
+    ...setup,
+    isBalanced,
+    refusal,
+    guessed: guessedStores,
+    leastIfLarge,
     otherwise: isSameVerdict(worst, bestCase) ? null : bestCase,
   });
 }

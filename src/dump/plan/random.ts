@@ -56,14 +56,12 @@ export function randomClusterAndChange(
         ? [...(zones[0] ?? []).slice(0, 2), spreadStoreIds.at(-1) ?? 0]
         : spreadStoreIds;
     return {
-      ...{
-        id: 100 + i,
-        voters,
-        leader: pickRandom(
-          voters.filter((id) => id !== deadStoreId),
-          0,
-        ),
-      },
+      id: 100 + i,
+      voters,
+      leader: pickRandom(
+        voters.filter((id) => id !== deadStoreId),
+        0,
+      ),
       learners: tiflashIds.length > 0 && i >= regionCount / 2 ? [pickRandom(tiflashIds, 0)] : [],
       start: i === 0 ? '' : encodedTidbRowKey(100 + i),
       mib: rng.chance(1, 8) ? 1 : rng.between(2, regionMibMax),

@@ -18,7 +18,9 @@ export function planReportOf(plan: ClusterChangePlan, usdPerGb: number) {
     dropped: valueIfAgreed(({ dropped }) => dropped),
     mib: valueIfAgreed(({ mib }) => mib),
     reasons: valueIfAgreed(({ reasons }) => reasons),
-    ...{ range, crossZoneMib, restart },
+    range,
+    crossZoneMib,
+    restart,
     likelyCrossZoneMib: valueIfAgreed(({ likelyCrossZoneMib }) => likelyCrossZoneMib),
     usd: trafficCostUsd(crossZoneMib, usdPerGb),
     least: { ...least, ms: isTimed ? least.ms : null },
@@ -28,7 +30,10 @@ export function planReportOf(plan: ClusterChangePlan, usdPerGb: number) {
     stores: plan.stores.map(({ id, zone, is, before, after }, i) => {
       const isGuessed = guessed.includes(id) && after.mib !== before.mib;
       return {
-        ...{ id, zone, is, before },
+        id,
+        zone,
+        is,
+        before,
         gets: valueIfAgreed(({ stores }) => stores[i]?.gets ?? 0),
         after: {
           replicas: valueIfAgreed(({ stores }) => stores[i]?.after.replicas ?? 0),
@@ -38,7 +43,8 @@ export function planReportOf(plan: ClusterChangePlan, usdPerGb: number) {
       };
     }),
     zones: plan.zones.map(({ zone, before }, i) => ({
-      ...{ zone, before },
+      zone,
+      before,
       meanwhile: valueIfAgreed(({ zones }) => zones[i]?.meanwhile ?? 0),
       after: valueIfAgreed(({ zones }) => zones[i]?.after ?? 0),
     })),

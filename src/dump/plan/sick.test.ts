@@ -185,7 +185,11 @@ describe('what PD will not do', () => {
   test('fill new stores that lack a label which the rule demands', () => {
     const rules = pdCtlOutput('config placement-rules show', [
       {
-        ...{ group_id: 'pd', id: 'default', role: 'voter', count: 3, location_labels: ['zone', 'host'] },
+        group_id: 'pd',
+        id: 'default',
+        role: 'voter',
+        count: 3,
+        location_labels: ['zone', 'host'],
         label_constraints: [{ key: 'disk', op: 'in', values: ['ssd'] }],
       },
     ]);

@@ -37,7 +37,11 @@ function draw(seed: number): { stores: Store[]; regions: SyntheticRegion[]; remo
     const former = ids.find((zone) => zone.includes(odd))?.find((each) => each !== odd) ?? 0;
     const leader = voters.find((each) => stateOf[each - 1] === 'Up' && !down.includes(each)) ?? 0;
     return {
-      ...{ id: 100 + i, start: i === 0 ? '' : encodedTidbRowKey(i), mib: MIB, voters, down },
+      id: 100 + i,
+      start: i === 0 ? '' : encodedTidbRowKey(i),
+      mib: MIB,
+      voters,
+      down,
       leader: is('no leader') ? 0 : leader,
       pending: is('pending') && odd !== leader ? [odd] : [],
       outgoing: is('joint') ? voters.map((each) => (each === odd ? former : each)) : [],
@@ -51,8 +55,14 @@ function draw(seed: number): { stores: Store[]; regions: SyntheticRegion[]; remo
       const size = any([128, 256, 512, 1_024]);
       const free = any([60, 100, 200, 1_000]) * 1_024 + 1;
       return {
-        ...{ id: each, zone: ZONES[z] ?? '', state: stateOf[each - 1] ?? '', weight: any([1, 1, 3]) },
-        ...{ held, each: size, free, capacity: held * size + free + any([0, 50]) * 1_024 },
+        id: each,
+        zone: ZONES[z] ?? '',
+        state: stateOf[each - 1] ?? '',
+        weight: any([1, 1, 3]),
+        held,
+        each: size,
+        free,
+        capacity: held * size + free + any([0, 50]) * 1_024,
       };
     }),
   );
@@ -62,7 +72,9 @@ function draw(seed: number): { stores: Store[]; regions: SyntheticRegion[]; remo
 const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): SyntheticCluster => ({
   regions,
   stores: stores.map(({ id, zone, state, weight, capacity, free, each, held }) => ({
-    ...{ id, state, labels: { zone, host: `h${id}` } },
+    id,
+    state,
+    labels: { zone, host: `h${id}` },
     status: {
       capacity: `${capacity}MiB`,
       available: `${free}MiB`,

@@ -10,8 +10,14 @@ const txnLocks = (ts: string) =>
   `Some((TimeStamp(${ts}), TxnLocks { lock_count: 800, sample_lock: Some(${KEY}) }))`;
 const gapLine = (fields: Readonly<Record<string, string | number>> = {}) =>
   logLine('the max gap of leader resolved-ts is large', {
-    ...{ last_resolve_attempt: attempt('lock'), min_memory_lock: 'None', txn_num: 2, lock_num: 900 },
-    ...{ min_lock: txnLocks(TS), gap: '600000ms', region_id: 412, ...fields },
+    last_resolve_attempt: attempt('lock'),
+    min_memory_lock: 'None',
+    txn_num: 2,
+    lock_num: 900,
+    min_lock: txnLocks(TS),
+    gap: '600000ms',
+    region_id: 412,
+    ...fields,
   });
 
 const STARTED = `Its transaction has start ts ${TS} (2025-03-04 09:50:00 UTC).`;
@@ -28,7 +34,8 @@ test.each([
     'as the manual shows it',
     {
       last_resolve_attempt: `Some(LastAttempt { success: false, ts: TimeStamp(${TS}), reason: "lock", lock: Some(${KEY}) })`,
-      ...{ min_lock: 'None', lock_num: 0 },
+      min_lock: 'None',
+      lock_num: 0,
     },
     `${STOPPED} The lock is gone`,
   ],

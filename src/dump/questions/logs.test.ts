@@ -9,7 +9,9 @@ import { diagnoseCluster } from './index.ts';
 const slowRegion = (agoS: number, Initialized = true): string =>
   `{"RegionID":7788,"ResolvedTs":${tsoSecondsAgo(agoS)},"Initialized":${Initialized},"Created":"2025-03-04T09:40:00Z"}`;
 const SLOW_REGION = logLine('event feed finds a initialized slow region', {
-  ...{ changefeed: 'orders', tableID: 210, slowRegion: slowRegion(3_600) },
+  changefeed: 'orders',
+  tableID: 210,
+  slowRegion: slowRegion(3_600),
 });
 /** A log line from eight hours before `NOW`. */
 const MORNING = logLine(
@@ -124,12 +126,11 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
   [
     'a slow dispatcher',
     logLine('slow dispatcher by checkpointTs', {
-      ...{ changefeedID: 'default/orders', tableID: 9 },
-      ...{
-        checkpointTs: tsoSecondsAgo(600),
-        sentResolvedTs: tsoSecondsAgo(590),
-        receivedResolvedTs: tsoSecondsAgo(2),
-      },
+      changefeedID: 'default/orders',
+      tableID: 9,
+      checkpointTs: tsoSecondsAgo(600),
+      sentResolvedTs: tsoSecondsAgo(590),
+      receivedResolvedTs: tsoSecondsAgo(2),
     }),
     'broken',
     'The event service adds 9 min 48 s.',

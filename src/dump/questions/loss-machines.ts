@@ -35,7 +35,8 @@ export function machineLossFacts(
     const cause = causeOf(machineStores, imported);
     if (regions.length > 0)
       return makeFact('risk', ['loss.machine', machine, stores, regions.length, hasAllRegions], [cause], {
-        ...{ regions, stores },
+        regions,
+        stores,
         ...(hasAllRegions ? { outage: { stores } } : {}),
       });
     if (hasAllRegions || boundsOf === null) return false;

@@ -252,8 +252,14 @@ describe('tables as people save them', () => {
   });
   type Style = typeof styles extends fc.Arbitrary<infer T> ? T : never;
   const CLEAN: Style = {
-    ...{ delimiter: '\t', mark: '.', group: '', digits: 'plain', quotesAll: false },
-    ...{ namesDelimiter: false, newline: '\n', encoding: 'utf8' },
+    delimiter: '\t',
+    mark: '.',
+    group: '',
+    digits: 'plain',
+    quotesAll: false,
+    namesDelimiter: false,
+    newline: '\n',
+    encoding: 'utf8',
   };
 
   function spelt(value: number, { mark, group, digits }: Style): string {

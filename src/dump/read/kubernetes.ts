@@ -108,7 +108,10 @@ function readStatus(groups: readonly Group[], isWhole: boolean, parsed: ParsedTe
   const rows = groups.flatMap(({ role, status }) =>
     [...valuesOf(status['stores']), ...valuesOf(status['peerStores'])].map(
       ({ id, ip, state, leaderCount }) => ({
-        ...{ id, address: ip, state, leader_count: leaderCount },
+        id,
+        address: ip,
+        state,
+        leader_count: leaderCount,
         ...(role === 'tiflash' ? { engine: role } : {}),
       }),
     ),

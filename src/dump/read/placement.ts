@@ -113,7 +113,12 @@ function readRule(fields: JsonFields, path: string, parsed: ParsedText): boolean
   }
   parsed.placement.rules.push({
     ...groupOf(fields['id'], fields['index'], fields['override']),
-    ...{ group: asJsonText(fields['group_id']), startKey, endKey, role, count, constraints },
+    group: asJsonText(fields['group_id']),
+    startKey,
+    endKey,
+    role,
+    count,
+    constraints,
     locationLabels: asJsonArray(fields['location_labels']).map((label) => asJsonText(label).toLowerCase()),
     isolationLevel: asJsonText(fields['isolation_level']).toLowerCase(),
   });

@@ -273,7 +273,13 @@ function flatRegion(row: JsonFields, parsed: ParsedText): Region | null {
   // A leader id that is not one of the Region's stores is a peer id, and cannot be used.
   const hasValidLeader = rawLeader !== undefined && (leader === 0 || voters.includes(leader));
   return {
-    ...{ ...REGION_DEFAULTS, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
+    ...REGION_DEFAULTS,
+    ...detail,
+    voters,
+    learners: [],
+    down: [],
+    downMs: 0,
+    pending: [],
     leader: hasValidLeader ? leader : fallbackLeader(detail.id, voters),
     lacks: { leader: !hasValidLeader, roles: true, health: true },
   };
@@ -323,7 +329,10 @@ function readPeers(
     reportParseProblem(parsed, ['read.some-peers', parsed.name]);
     return addDetails(
       regions.map(({ id, leader, down, pending, lacks }, i) => ({
-        ...{ ...detailOf(groups[i]?.[0] ?? {}), id, down, pending },
+        ...detailOf(groups[i]?.[0] ?? {}),
+        id,
+        down,
+        pending,
         ...(leader === 0 || lacks?.leader === true ? {} : { leader }),
       })),
       parsed,
@@ -364,14 +373,12 @@ function regionOfPeers(peers: readonly JsonFields[]): Region {
     health: isFieldMissing('status'),
   };
   return {
-    ...{
-      ...REGION_DEFAULTS,
-      ...detail,
-      voters,
-      lacks: missingParts,
-      down: inState('DOWN'),
-      pending: inState('PENDING'),
-    },
+    ...REGION_DEFAULTS,
+    ...detail,
+    voters,
+    lacks: missingParts,
+    down: inState('DOWN'),
+    pending: inState('PENDING'),
     learners: storesWhere((peer) => peer['is_learner'] === true),
     leader: missingParts.leader
       ? fallbackLeader(detail.id, voters)

@@ -15,18 +15,28 @@ export function serverAtAddress(
 ): ServerKnownByAddress | null {
   if (role !== 'pd' && role !== 'tikv' && role !== 'tiflash') return null;
   return {
-    ...{ role, address, ports: [], id: 0, state: 'Up', version: '', heartbeatMs: null, silentMs: 0 },
-    ...{ uptimeMs: null, capacity: 0, available: 0, leaders: null, leaderWeight: 1, leaderScore: null },
-    ...{
-      leaderMib: null,
-      replicas: null,
-      replicaMib: null,
-      used: null,
-      regionWeight: null,
-      regionScore: 0,
-      slowScore: 0,
-      sendingSnapshots: 0,
-    },
+    role,
+    address,
+    ports: [],
+    id: 0,
+    state: 'Up',
+    version: '',
+    heartbeatMs: null,
+    silentMs: 0,
+    uptimeMs: null,
+    capacity: 0,
+    available: 0,
+    leaders: null,
+    leaderWeight: 1,
+    leaderScore: null,
+    leaderMib: null,
+    replicas: null,
+    replicaMib: null,
+    used: null,
+    regionWeight: null,
+    regionScore: 0,
+    slowScore: 0,
+    sendingSnapshots: 0,
     lacks: { state: known.state === undefined, labels: known.labels === undefined },
     ...known,
     labels: new Map([...(known.labels ?? []), ...(role === 'tiflash' ? [['engine', role] as const] : [])]),
@@ -156,7 +166,11 @@ function addRows(
       ? rows.some(({ role, status }) => role === 'tikv' && isUpStatus(status))
       : members.some(({ status }) => isUpStatus(status));
   const instances = rows.map(({ address, role, ports, status }) => ({
-    ...{ address, role, status, ports: ports.split('/'), isOfAll: hasAll(role) },
+    address,
+    role,
+    status,
+    ports: ports.split('/'),
+    isOfAll: hasAll(role),
     state: isAsked || (role !== 'tikv' && role !== 'tiflash') ? stateIn(status) : null,
   }));
   const servers = instances.flatMap(
@@ -186,8 +200,10 @@ export function readServers(value: Json | undefined, isWhole: boolean, parsed: P
     const rows = asJsonArray(instances)
       .map(asJsonFields)
       .map(({ id, role, ports, status }) => ({
-        ...{ address: asJsonText(id), role: asJsonText(role).replace(' (patched)', '') },
-        ...{ ports: asJsonText(ports), status: asJsonText(status) },
+        address: asJsonText(id),
+        role: asJsonText(role).replace(' (patched)', ''),
+        ports: asJsonText(ports),
+        status: asJsonText(status),
       }));
     addRows(rows, { extent: completeness, hasAllMembers: isWhole }, () => isWhole, parsed);
     return true;

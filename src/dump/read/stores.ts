@@ -110,7 +110,12 @@ export function readStore(element: JsonFields, path: string, parsed: ParsedText)
     labels.set('engine', 'tiflash');
   const hasLabels = element['hasLabels'] !== false && !('labels' in store && store['labels'] === undefined);
   return {
-    ...{ id, state: state ?? 'Up', address, version, labels, silentMs: 0 },
+    id,
+    state: state ?? 'Up',
+    address,
+    version,
+    labels,
+    silentMs: 0,
     lacks: { state: state === undefined, labels: !hasLabels },
     heartbeatMs:
       parseTimeMs(asJsonText(status['last_heartbeat_ts'])) ??

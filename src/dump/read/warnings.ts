@@ -42,13 +42,15 @@ export function countWarning(
   const plain = plainMessage(message);
   const shownMessage = into.size < MESSAGES_MAX || into.has(`${isError} ${plain}`) ? plain : '…';
   const warning = into.get(`${isError} ${shownMessage}`) ?? {
-    ...{ isError, message: shownMessage, count: 0, firstMs: atMs, lastMs: atMs },
-    ...{
-      regions: new Set<number>(),
-      stores: new Set<number>(),
-      changefeeds: new Set<string>(),
-      codes: new Set<string>(),
-    },
+    isError,
+    message: shownMessage,
+    count: 0,
+    firstMs: atMs,
+    lastMs: atMs,
+    regions: new Set<number>(),
+    stores: new Set<number>(),
+    changefeeds: new Set<string>(),
+    codes: new Set<string>(),
   };
   into.set(`${isError} ${shownMessage}`, warning);
   warning.count++;

@@ -36,7 +36,12 @@ export const CDC_ADMIN_ORDER_PLANS = {
       jobs,
       (world) => resumeTsOf(changefeed, world),
     ),
-  ...{ begin, pause, resume, remove, move, drain },
+  begin,
+  pause,
+  resume,
+  remove,
+  move,
+  drain,
 };
 
 /**
@@ -46,7 +51,8 @@ export const CDC_ADMIN_ORDER_PLANS = {
 function begin(spec: ChangefeedSpec): AdminOrderPlan {
   const plan = creation(spec);
   return {
-    ...{ ...plan, subject: `creation/${spec.id}` },
+    ...plan,
+    subject: `creation/${spec.id}`,
     look: (state, ageUs) => (state.commandState.generations.has(spec.id) ? 'done' : plan.look(state, ageUs)),
   };
 }
@@ -56,7 +62,8 @@ function creation(spec: ChangefeedSpec): AdminOrderPlan {
   const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ADMIN_MESSAGE_BYTES, spec };
   const { id } = spec;
   return {
-    ...{ subject: subjectOf(id), repeats: true },
+    subject: subjectOf(id),
+    repeats: true,
     send({ world, progress }) {
       progress.expectChangefeed(id);
       // Send the request to create the changefeed only if no capture is working on it: a second attempt could bring the changefeed back
@@ -113,7 +120,8 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): A
 function remove(changefeed: ChangefeedId): AdminOrderPlan {
   const message = setting(changefeed, 'removed');
   return {
-    ...{ subject: subjectOf(changefeed), repeats: true },
+    subject: subjectOf(changefeed),
+    repeats: true,
     send({ world, progress }, isFirst) {
       if (isFirst) progress.expectRemoval(changefeed);
       tellOwner(message, world);
@@ -137,7 +145,9 @@ function remove(changefeed: ChangefeedId): AdminOrderPlan {
 /** Moves the span that contains `key`. The span is looked up on every attempt, because a schema change or an update may replace it. */
 function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): AdminOrderPlan {
   return {
-    ...{ subject: `span/${changefeed}/${key}`, replaces: true, repeats: true },
+    subject: `span/${changefeed}/${key}`,
+    replaces: true,
+    repeats: true,
     send({ world }) {
       const span = spanAt(changefeed, key, world);
       if (span === undefined) return;
@@ -168,7 +178,9 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Admi
 function drain(process: ProcessId, isOwner: boolean): AdminOrderPlan {
   const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ADMIN_MESSAGE_BYTES, process };
   return {
-    ...{ subject: `drain/${process}`, replaces: true, repeats: true },
+    subject: `drain/${process}`,
+    replaces: true,
+    repeats: true,
     send({ world }) {
       if (isOwner || cdcOwner(world) !== process) tellOwner(message, world);
     },
@@ -261,7 +273,8 @@ function toOwner(
 ): AdminOrderPlan {
   const { changefeed } = message;
   return {
-    ...{ subject: subjectOf(changefeed), repeats: true },
+    subject: subjectOf(changefeed),
+    repeats: true,
     send: ({ world }) => tellOwner(message, world),
     look(state): AdminOrderStatus {
       if (isDone(state.world)) return 'done';

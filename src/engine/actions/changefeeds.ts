@@ -75,7 +75,10 @@ export const CHANGEFEED_HANDLERS = {
       const start = startOf(startTs, { sink, ...changefeedFilterField(filter) }, ctx);
       const generation = commandState.generations.get(changefeed) ?? 0;
       const spec = {
-        ...{ id: changefeed, startKey, endKey, spans: 1 },
+        id: changefeed,
+        startKey,
+        endKey,
+        spans: 1,
         ...changefeedFilterField(filter),
         ...(sink === undefined ? {} : { sink }),
         startTs: start,

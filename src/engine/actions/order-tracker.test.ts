@@ -28,11 +28,14 @@ interface Case {
 }
 
 const traced = (line: string, kind: TraceKind, more: Partial<Case> = {}): Case => ({
-  ...{ line, happened: ({ has }) => has(kind), ...more },
+  line,
+  happened: ({ has }) => has(kind),
+  ...more,
 });
 const answered = (line: string): Case => traced(line, 'client.answered');
 const persisted = (line: string, changefeed: string, state: string, before?: string): Case => ({
-  ...{ line, ...(before === undefined ? {} : { before }) },
+  line,
+  ...(before === undefined ? {} : { before }),
   happened: ({ has }) =>
     has('changefeed.persisted', (event) => event.changefeed === changefeed && event.state === state),
 });
@@ -42,7 +45,8 @@ const leavesStore3 = (line: string): Case => ({
 });
 /** A case whose effect is a PD setting, detected by PD refusing `probe` with `reason`. */
 const known = (line: string, probe: Action, reason: string, before?: string): Case => ({
-  ...{ line, ...(before === undefined ? {} : { before }) },
+  line,
+  ...(before === undefined ? {} : { before }),
   happened({ engine }) {
     const [refusal = ''] = engine.impossible(probe) ?? [];
     return ['no.pd-leader', 'no.pd-majority', 'no.process-health'].includes(refusal)
@@ -55,7 +59,8 @@ const toProcess = (
   kind: `process.${'started' | 'crashed' | 'paused' | 'resumed'}`,
   before?: string,
 ): Case => ({
-  ...{ line, ...(before === undefined ? {} : { before }) },
+  line,
+  ...(before === undefined ? {} : { before }),
   happened: ({ has }) => has(kind, ({ process }) => process === 'store-3'),
 });
 const PAUSE = 'pauseChangefeed changefeed=cf-1';

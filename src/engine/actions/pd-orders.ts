@@ -68,7 +68,9 @@ function setting(
   whyNot: (world: World) => RefusalStatement | null = () => null,
 ): AdminOrderPlan {
   return {
-    ...{ subject: `pd/${subject}`, replaces: true, repeats: true },
+    subject: `pd/${subject}`,
+    replaces: true,
+    repeats: true,
     send({ world }) {
       if (whyPdIsUnavailable(world) === null) world.inject(pdLeader(world), message);
     },

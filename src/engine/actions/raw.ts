@@ -19,25 +19,35 @@ import { whyProcessIsNotUp } from './refusals.ts';
 /** Handlers of the RawKV operations that a user types in the console. Each is passed to the client. */
 export const RAWKV_HANDLERS = {
   put: sends<'put'>(({ key, value, bytes = 0, ttl, store }) => ({
-    ...{ op: 'put', key, value: paddedValue(value, bytes) },
+    op: 'put',
+    key,
+    value: paddedValue(value, bytes),
     ...(ttl === undefined ? {} : { ttlS: ttl }),
     ...asking(store),
   })),
   delete: sends<'delete'>(({ key, store }) => ({ op: 'delete', key, value: null, ...asking(store) })),
   get: sends<'get'>(({ key, store }) => ({ op: 'get', key, value: null, ...asking(store) })),
   cas: sends<'cas'>(({ key, expected = null, value, store }) => ({
-    ...{ op: 'cas', key, expected, value },
+    op: 'cas',
+    key,
+    expected,
+    value,
     ...asking(store),
   })),
   batchPut: sends<'batchPut'>(({ pairs, ttl }) => ({
-    ...{ op: 'batchPut', items: pairs.split(',').map(pairOf) },
+    op: 'batchPut',
+    items: pairs.split(',').map(pairOf),
     ...(ttl === undefined ? {} : { ttlS: ttl }),
   })),
   batchGet: sends<'batchGet'>(({ keys }) => ({ op: 'batchGet', items: itemsOf(keys) })),
   batchDelete: sends<'batchDelete'>(({ keys }) => ({ op: 'batchDelete', items: itemsOf(keys) })),
   scan: sends<'scan'>(({ from = '', to = '', limit = SCAN_LIMIT_DEFAULT, reverse, keyOnly }) => ({
-    ...{ op: 'scan', from, to, limit },
-    ...{ reverse: reverse === 'yes', keyOnly: keyOnly === 'yes' },
+    op: 'scan',
+    from,
+    to,
+    limit,
+    reverse: reverse === 'yes',
+    keyOnly: keyOnly === 'yes',
   })),
 } satisfies Partial<ActionHandlers>;
 
@@ -49,8 +59,10 @@ function sends<K extends keyof typeof RAW_ACTIONS>(
     whyNot: (_, { world }) => whyProcessIsNotUp(FIRST_CLIENT_ID, world),
     perform: (action, { world, give }) => {
       const order: ClientDo = {
-        ...{ kind: 'client.do', bytes: ADMIN_MESSAGE_BYTES },
-        ...{ spec: specOf(action), typed: typedActionText(action) },
+        kind: 'client.do',
+        bytes: ADMIN_MESSAGE_BYTES,
+        spec: specOf(action),
+        typed: typedActionText(action),
       };
       give(['typed', order, world.process(FIRST_CLIENT_ID).incarnation]);
     },

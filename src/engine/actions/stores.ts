@@ -89,7 +89,9 @@ export const STORE_HANDLERS = {
     // Like TiDB's `SET CONFIG`, this calls each store once, and does not retry for a store that is down.
     perform: ({ name, value, store }, { world }) => {
       const request: SetStoreConfig = {
-        ...{ kind: 'kv.set-config', bytes: ADMIN_MESSAGE_BYTES, name },
+        kind: 'kv.set-config',
+        bytes: ADMIN_MESSAGE_BYTES,
+        name,
         value: must(readStoreOption(name, value), 'a value that was judged'),
       };
       for (const id of store === undefined ? storeIds(world) : [store])
@@ -109,7 +111,9 @@ export const STORE_HANDLERS = {
       whyPdIsUnavailable(world) ?? pdOf(world).state.whyNotFailed(idsOf(stores), world.now),
     perform: ({ stores }, { world }) => {
       const order: RemoveFailedStores = {
-        ...{ kind: 'pd.remove-failed-stores', bytes: ADMIN_MESSAGE_BYTES, stores: idsOf(stores) },
+        kind: 'pd.remove-failed-stores',
+        bytes: ADMIN_MESSAGE_BYTES,
+        stores: idsOf(stores),
       };
       // Send this request without tracking it: the run's outcome already reports an unsafe recovery that has not finished.
       tell(pdLeader(world), order, world);

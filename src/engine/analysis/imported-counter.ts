@@ -116,7 +116,11 @@ function firstCounts(scenario: ScenarioDoc): ImportedRegionCounts {
     leaving: stores.flatMap(({ id, replicas }) =>
       storeSpecOf(scenario.cluster, id)?.offline === true ? { id, had: replicas } : [],
     ),
-    ...{ stopped: [], outage: null, done: 0, doneAt: 0, obstacle: null },
+    stopped: [],
+    outage: null,
+    done: 0,
+    doneAt: 0,
+    obstacle: null,
   };
 }
 

@@ -53,7 +53,8 @@ export function replicationReportOf(
       const name = `${from} ${to}`;
       const link = links.get(name) ?? NO_TRAFFIC;
       links.set(name, {
-        ...{ from, to },
+        from,
+        to,
         payloadBytes: link.payloadBytes + traffic.payload,
         ackBytes: link.ackBytes + traffic.acks,
         heartbeatBytes: link.heartbeatBytes + traffic.heartbeats,

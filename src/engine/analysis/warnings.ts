@@ -95,7 +95,10 @@ export function reportedCaveats(
   scenario: ScenarioDoc,
 ): Pick<Report, 'damage' | 'notJudged'> {
   const toCaveatReport = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
-    ...{ check, size, unit, keys },
+    check,
+    size,
+    unit,
+    keys,
     words: formatStatement(says, english),
   });
   return {

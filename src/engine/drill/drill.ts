@@ -134,7 +134,10 @@ export class DisasterDrill {
     const { losses, judges } = analysis;
     const { refusal } = observations;
     return {
-      ...{ way, refusal, commands: run.scenario.commands, violations: judges.total },
+      way,
+      refusal,
+      commands: run.scenario.commands,
+      violations: judges.total,
       report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,
       missing: losses.acked.missing().slice(0, MISSING_MAX),
       sql: [...run.world.allProcesses()].map(undoSqlOf).join(''),

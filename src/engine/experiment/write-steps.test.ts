@@ -24,8 +24,15 @@ function stepsAfter(...events: PartialEvent[]) {
 test('each step has the time of its first event', () => {
   const delivery = [RESOLVED, WROTE, CHECKPOINT];
   expect(stepsAfter(PROPOSED, COMMITTED, ACKED, ...delivery, COMMITTED, ...delivery)).toEqual({
-    ...{ region: 2, store: 1, ts: TS, stampedAt: 0 },
-    ...{ committedAt: 2, answeredAt: 3, resolvedAt: 4, copiedAt: 5, checkpointedAt: 6 },
+    region: 2,
+    store: 1,
+    ts: TS,
+    stampedAt: 0,
+    committedAt: 2,
+    answeredAt: 3,
+    resolvedAt: 4,
+    copiedAt: 5,
+    checkpointedAt: 6,
   });
 });
 

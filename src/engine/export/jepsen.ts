@@ -60,15 +60,16 @@ export function formatJepsenHistory(
     processByOperation.set(operation, process);
     if (ending !== null && ending.type !== 'info') freeProcesses.push(process);
     const fields: Readonly<Record<string, Edn | undefined>> = {
-      ...{
-        index,
-        time: moment.at * 1_000,
-        type: ednKeyword(ending?.type ?? 'invoke'),
-        process,
-        f: ednKeyword(f),
-      },
-      ...{ value: ending?.value ?? operation.value, error: ending?.error, ttl: ttlS },
-      ...{ client: who.client, workload: who.workload },
+      index,
+      time: moment.at * 1_000,
+      type: ednKeyword(ending?.type ?? 'invoke'),
+      process,
+      f: ednKeyword(f),
+      value: ending?.value ?? operation.value,
+      error: ending?.error,
+      ttl: ttlS,
+      client: who.client,
+      workload: who.workload,
     };
     const fieldTexts = Object.entries(fields).flatMap(([name, value]) =>
       value === undefined ? [] : [`:${name} ${edn(value)}`],

@@ -63,7 +63,20 @@ export function messagePartsOf(
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAtFieldPath(message, field));
     const dueAt = outcome === 'waits' ? delivery.dueAt : item.at;
     return {
-      ...{ item, kind, from, to, at, dueAt, outcome, family, content, label, call, raft, names, isSilent },
+      item,
+      kind,
+      from,
+      to,
+      at,
+      dueAt,
+      outcome,
+      family,
+      content,
+      label,
+      call,
+      raft,
+      names,
+      isSilent,
       isRoutine: isSilent || ROUTINE_LABELS.test(kind),
     };
   };

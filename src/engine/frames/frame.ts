@@ -202,8 +202,11 @@ function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreR
   const storeStatus = cluster === 'upstream' ? pdOf(world).state.storeStatus(id) : null;
   const row = {
     ...status.store,
-    ...{ health, fsyncUs, diskLost: health === 'down' && !hasDisk(world.process(process)) },
-    ...{ service: storeStatus?.state ?? ('Up' as const), evicted: storeStatus?.evicted ?? false },
+    health,
+    fsyncUs,
+    diskLost: health === 'down' && !hasDisk(world.process(process)),
+    service: storeStatus?.state ?? ('Up' as const),
+    evicted: storeStatus?.evicted ?? false,
   };
   if (health !== 'down') return row;
   return {

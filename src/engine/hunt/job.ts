@@ -49,21 +49,17 @@ function playToEnd({ scenario }: HuntJob): HuntJobResult {
   // If the run stopped early, it cannot show that the violation would have gone unnoticed by clients.
   const isKnown = noticed.length > 0 || !(isCutShort || engine.state === 'full');
   return ok({
-    ...{
-      scenario,
-      finding: null,
-      control: null,
-      linkFingerprint: engine.linkFingerprint(0),
-      events: engine.events,
-    },
-    ...{
-      refused: [],
-      actions: {},
-      paths: {},
-      marks: [],
-      isJudged: isKnown,
-      noticed: isKnown ? noticed : undefined,
-    },
+    scenario,
+    finding: null,
+    control: null,
+    linkFingerprint: engine.linkFingerprint(0),
+    events: engine.events,
+    refused: [],
+    actions: {},
+    paths: {},
+    marks: [],
+    isJudged: isKnown,
+    noticed: isKnown ? noticed : undefined,
   });
 }
 
@@ -139,14 +135,14 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
       ? { scenario, linkFingerprint: engine.linkFingerprint(0), events: 0 }
       : replayableFailure(cut(scenario, finding), engine, finding.at);
   return ok({
-    ...{
-      ...link,
-      finding,
-      control: null,
-      events: engine.events + link.events,
-      refused: refusedCommandIndexes(engine),
-    },
-    ...{ actions: actionCounts(engine), paths: rareEvents.tally, marks: [...coverageHits.values()] },
+    ...link,
+    finding,
+    control: null,
+    events: engine.events + link.events,
+    refused: refusedCommandIndexes(engine),
+    actions: actionCounts(engine),
+    paths: rareEvents.tally,
+    marks: [...coverageHits.values()],
     isJudged: finding !== null || !(engine.state === 'full' || engine.isCheckingRecovery),
   });
 }

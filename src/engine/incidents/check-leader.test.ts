@@ -5,7 +5,9 @@ describe('a Region without a majority for CheckLeader, on production timers', ()
   /** Store 1 leads both Regions. Region 1 is on stores 1, 2 and 3, Region 2 on 1, 4 and 5. */
   const run = (script: readonly string[], seconds = 9) => {
     const { engine, all } = replayIncident({
-      ...{ seconds, script, realClocks: true },
+      seconds,
+      script,
+      realClocks: true,
       cluster: {
         stores: [1, 2, 3, 2, 3].map((n) => ({ az: `az-${n}` })),
         splitKeys: ['m'],

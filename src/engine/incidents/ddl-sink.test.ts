@@ -16,9 +16,13 @@ function played(
   limits: object = {},
 ) {
   const run = replayIncident({
-    ...{ seconds, script, set, limits },
+    seconds,
+    script,
+    set,
+    limits,
     cluster: {
-      ...{ splitKeys: ['t3_r0', 't998_r0'], captures: [{ az: 'az-1' }, { az: 'az-2' }] },
+      splitKeys: ['t3_r0', 't998_r0'],
+      captures: [{ az: 'az-1' }, { az: 'az-2' }],
       tables: [{ name: 'journal', rows: indexS * 100_000 }],
       changefeeds: sinks.map((sink, i) => ({ id: `cf-${i + 1}`, startKey: 't1_r0', sink })),
     },

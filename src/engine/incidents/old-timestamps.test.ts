@@ -114,7 +114,8 @@ describe('with hybrid clocks a resolved ts holds', () => {
         changefeeds: [{ id: 'cf-1' }],
       },
       set: ['causalTs.generation=hlc', 'ticdc.safeIntervalUs=0', ...set],
-      ...{ workload, script },
+      workload,
+      script,
     });
     expect(played.engine.violations).toEqual([]);
     return played;

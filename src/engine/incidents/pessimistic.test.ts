@@ -56,14 +56,12 @@ describe('a transfer takes', () => {
       cluster: {
         azs: zones.map((id) => ({ id, name: id })),
         stores: zones.slice(0, 3).map((az) => ({ az })),
-        ...{
-          pd: { az: 'pd' },
-          etcd: { az: 'pd' },
-          leaderAz: 'leader',
-          clientAz: 'client',
-          splitKeys,
-          distances,
-        },
+        pd: { az: 'pd' },
+        etcd: { az: 'pd' },
+        leaderAz: 'leader',
+        clientAz: 'client',
+        splitKeys,
+        distances,
       },
       workload: [{ ...BANK, accounts: 2, thinkUs: '100ms', endAtUs: '10s', ...bank }],
       set,
@@ -163,7 +161,10 @@ describe('a changefeed', () => {
         '5.6s kill process=client-1',
       ],
       {
-        ...{ seconds: 40, realClocks: true, cluster: TO_MYSQL, workload: [{ ...IDLE_BANK, accounts: 300 }] },
+        seconds: 40,
+        realClocks: true,
+        cluster: TO_MYSQL,
+        workload: [{ ...IDLE_BANK, accounts: 300 }],
         limits: { 'txn.commit-concurrency': 1, 'txn.batch-bytes': 1 },
       },
     );

@@ -14,7 +14,10 @@ const ALL_KEYS = { recovery: { az: 'az-3' }, changefeeds: [{ id: 'cf-1' }] };
 
 function run({ cluster, ...incident }: Partial<Incident>) {
   return replayIncident({
-    ...{ seconds: 20, realClocks: true, workload: [BANK], script: [] },
+    seconds: 20,
+    realClocks: true,
+    workload: [BANK],
+    script: [],
     cluster: { captures: [{ az: 'az-2' }], changefeeds: [TABLES], ...cluster },
     ...incident,
   });

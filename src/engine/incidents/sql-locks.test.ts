@@ -8,7 +8,10 @@ const TIDB = 'tidb://tidb-1:4000/';
 
 function bank(seconds: number, script: readonly string[], sink = MYSQL) {
   return replayIncident({
-    ...{ seconds, script, realClocks: true, set: ['net.crossClusterUs=20ms'] },
+    seconds,
+    script,
+    realClocks: true,
+    set: ['net.crossClusterUs=20ms'],
     cluster: {
       stores: [{ az: 'az-1' }],
       replicas: 1,

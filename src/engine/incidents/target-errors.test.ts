@@ -22,13 +22,13 @@ function played(
   rows = 0,
 ) {
   const run = replayIncident({
-    ...{ seconds, script, set },
+    seconds,
+    script,
+    set,
     cluster: {
-      ...{
-        splitKeys: ['t3_r0', 't998_r0'],
-        captures: [{ az: 'az-1' }, { az: 'az-2' }],
-        tables: [{ name: 'journal', rows }],
-      },
+      splitKeys: ['t3_r0', 't998_r0'],
+      captures: [{ az: 'az-1' }, { az: 'az-2' }],
+      tables: [{ name: 'journal', rows }],
       changefeeds: [{ id: 'cf-1', startKey: 't1_r0', sink, ...more }],
     },
     workload: [

@@ -45,14 +45,14 @@ function drawLayout(rng: Rng): ScenarioDoc {
       .flatMap((b) => (a[0] === b[0] ? [] : { between: [a, b], roundTripUs: apart.get(`${a[0]}${b[0]}`) })),
   );
   return layoutWith({
-    ...{ azs: zones.map((id) => ({ id, name: id })), distances, stores: stores.map((az) => ({ az })) },
-    ...{
-      replicas: stores.length,
-      leaderAz: 'a1',
-      pd: { az: 'a1', otherAzs: stores.slice(1) },
-      etcd: null,
-      clientAz: anyZone(),
-    },
+    azs: zones.map((id) => ({ id, name: id })),
+    distances,
+    stores: stores.map((az) => ({ az })),
+    replicas: stores.length,
+    leaderAz: 'a1',
+    pd: { az: 'a1', otherAzs: stores.slice(1) },
+    etcd: null,
+    clientAz: anyZone(),
   });
 }
 

@@ -66,9 +66,13 @@ export function requestOfProbe({ op, key }: LivenessProbe): OpSpec {
     return single;
   }
   const txn: TxnSpec = {
-    ...{ op: 'txn', purpose: ['probe.region'], reads: [key] },
+    op: 'txn',
+    purpose: ['probe.region'],
+    reads: [key],
     program: { type: op },
-    ...{ lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false },
+    lockTtlMs: LOCK_TTL_MS,
+    asyncCommit: false,
+    keepAlive: false,
   };
   return txn;
 }

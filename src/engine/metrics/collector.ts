@@ -14,7 +14,13 @@ import type { FamilyName, Sample, Scrape } from './families.ts';
 
 /** The numeric code of each changefeed state (tiflow: cdc/model/changefeed.go, `ToInt`). */
 const STATUS_CODES: Readonly<Record<string, number>> = {
-  ...{ normal: 0, pending: 1, failed: 2, stopped: 3, finished: 4, removed: 5, warning: 6 },
+  normal: 0,
+  pending: 1,
+  failed: 2,
+  stopped: 3,
+  finished: 4,
+  removed: 5,
+  warning: 6,
 };
 
 /** The label `type` of a sink's metrics, in TiCDC (tiflow: pkg/sink/sink_type.go) and in TiKV-CDC (migration: cdc/cdc/sink/). */

@@ -13,31 +13,34 @@ export interface MetricFamily {
 const COMMON_FAMILIES = {
   pd_cluster_tso: { type: 'gauge', help: 'The time that PD has given out, ms.' },
   ticdc_owner_ownership_counter: {
-    ...{ type: 'counter', seconds: true },
+    type: 'counter',
+    seconds: true,
     help: 'Seconds that this capture has been the owner.',
   },
   ticdc_owner_status: { type: 'gauge', help: 'The status of changefeeds.' },
   ticdc_owner_checkpoint_ts: { type: 'gauge', help: 'Checkpoint ts of changefeeds, ms.' },
   ticdc_owner_checkpoint_ts_lag: {
-    ...{ type: 'gauge', seconds: true },
+    type: 'gauge',
+    seconds: true,
     help: 'Checkpoint ts lag of changefeeds in seconds: what a disaster would cost now.',
   },
   ticdc_owner_resolved_ts: { type: 'gauge', help: 'Resolved ts of changefeeds, ms.' },
   ticdc_owner_resolved_ts_lag: {
-    ...{ type: 'gauge', seconds: true },
+    type: 'gauge',
+    seconds: true,
     help: 'Resolved ts lag of changefeeds in seconds.',
   },
   ticdc_scheduler_slow_table_checkpoint_ts: {
-    ...{ type: 'gauge' },
+    type: 'gauge',
     help: 'Checkpoint ts of the slowest span of a changefeed, ms.',
   },
   ticdc_processor_num_of_tables: { type: 'gauge', help: 'Spans of a changefeed on this capture.' },
   ticdc_processor_exit_with_error_count: {
-    ...{ type: 'counter' },
+    type: 'counter',
     help: 'Errors that ended a processor. The series ends with the processor.',
   },
   ticdc_sink_execution_error: {
-    ...{ type: 'counter' },
+    type: 'counter',
     help: 'Errors of a sink. The series ends with the sink.',
   },
   ticdc_sink_batch_row_count_sum: { type: 'counter', help: 'Rows that a sink has sent.' },

@@ -51,20 +51,19 @@ export function changefeedAndViewStates(
     const cause = lag === null ? null : withLastingBacklog(changefeedLagCause(id, waitUs, ctx), id, run);
     const missingCount = arrival?.lacking ?? null;
     return {
-      ...{
-        id,
-        kind: 'changefeed',
-        ...conditionOf(run, id, waitUs, cause),
-        cause,
-        lagMs: inMs(lag),
-        starting: isStarting,
-      },
+      id,
+      kind: 'changefeed',
+      ...conditionOf(run, id, waitUs, cause),
+      cause,
+      lagMs: inMs(lag),
+      starting: isStarting,
       // Changes after a finished changefeed's target ts do not count as missing.
       lacking: missingCount !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : missingCount,
       wrong: run.schedule.lost ? 0 : (arrival?.wrong ?? 0),
       ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
-      ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
+      lost: lostBy(id, targetOf(run, id), caveats),
+      target: targetOf(run, id),
     };
   });
   return [...changefeeds, ...viewPositionsOf(run).map((view) => viewDelivery(run, view, ctx))];
@@ -206,8 +205,13 @@ function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): De
     id,
     kind: 'view',
     state: 'following',
-    ...{ ...NO_STALL, lagMs: inMs(lag), starting: ageUs === null },
-    ...{ lacking: null, wrong: 0, lost: 0, target: null },
+    ...NO_STALL,
+    lagMs: inMs(lag),
+    starting: ageUs === null,
+    lacking: null,
+    wrong: 0,
+    lost: 0,
+    target: null,
   };
   const haltedDelivery = (state: 'failed' | 'stopped', reason: DeliveryReason): Delivery => ({
     ...entry,

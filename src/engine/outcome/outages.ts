@@ -153,8 +153,11 @@ export class RegionOutageTracker {
       .filter(({ region, isOutage }) => isOutage && before.get(region.id)?.isOutage !== true)
       .slice(0, OUTAGES_MAX - this.all.length)
       .map(({ region, since, cause }) => ({
-        ...{ region: region.id, since, until: null },
-        ...{ hasMajority: cause !== 'no-majority', noticedAt: now },
+        region: region.id,
+        since,
+        until: null,
+        hasMajority: cause !== 'no-majority',
+        noticedAt: now,
       }));
     if (pendingOutages.length > 0) this.all = [...this.all, ...pendingOutages];
   }

@@ -13,8 +13,15 @@ const SAME: Change = () => false;
 /** Returns 14 s of health samples with 100 writes a second and a lag of 1 s. `change` overrides fields, by the time in seconds. */
 function samplesOf(change: Change): HealthSample[] {
   return Array.from({ length: 140 }, (_, i) => ({
-    ...{ at: (i + 1) * STEP, ...lag(1), answered: 10 * (i + 1), failed: 0, slowestUs: 4_000 },
-    ...{ hasOutage: false, shortRegions: 0, waits: new Map(), ...change((i + 1) / 10) },
+    at: (i + 1) * STEP,
+    ...lag(1),
+    answered: 10 * (i + 1),
+    failed: 0,
+    slowestUs: 4_000,
+    hasOutage: false,
+    shortRegions: 0,
+    waits: new Map(),
+    ...change((i + 1) / 10),
   }));
 }
 

@@ -46,7 +46,11 @@ test('writes that get no answer count with their age', () => {
 test('a merged Region has no gap, although a store that is cut off still holds it', () => {
   // With this seed, Region 2 is last seen stopped, and is merged before the next check.
   const scenario = parseScenario({
-    ...{ v: 1, id: 'merged', seed: 868_316, untilUs: '40s', cluster: { splitKeys: ['h', 'p'] } },
+    v: 1,
+    id: 'merged',
+    seed: 868_316,
+    untilUs: '40s',
+    cluster: { splitKeys: ['h', 'p'] },
     config: { raft: { hibernate: false } },
     workload: [{ kind: 'mixed', id: 'load', threads: 1, thinkUs: '200ms' }],
   });
@@ -174,7 +178,11 @@ describe('no way of stopping the system reads as ok', () => {
 
 test('short gaps within a long one count once, also when there are too many to keep', () => {
   const scenario = parseScenario({
-    ...{ v: 1, id: 'nested', seed: 1, untilUs: '5s', cluster: { clients: 2 } },
+    v: 1,
+    id: 'nested',
+    seed: 1,
+    untilUs: '5s',
+    cluster: { clients: 2 },
     workload: [1, 2].map((n) => ({
       kind: 'mixed',
       id: `load-${n}`,

@@ -266,7 +266,10 @@ export class WriteAvailabilityMeter {
     ];
     const clients = clientProcesses(world).filter((process) => this.counts(process));
     return {
-      ...{ offered: answered + failed + ages.length, answered, failed, waiting: ages.length },
+      offered: answered + failed + ages.length,
+      answered,
+      failed,
+      waiting: ages.length,
       oldestWaitingMs: ages[0] === undefined ? null : ages[0] / US_PER_MS,
       latency: quantilesOf(latency),
       slow,

@@ -28,7 +28,11 @@ export class ReadsMeter {
       const tookUs = ages.reduce((sum, us) => sum + us, now.tookUs - before.tookUs);
       const hasTooFewReads = answeredCount < READS_MIN;
       return {
-        ...{ id, answered: answeredCount, failed: now.failed - before.failed, gapUs, worstGapUs },
+        id,
+        answered: answeredCount,
+        failed: now.failed - before.failed,
+        gapUs,
+        worstGapUs,
         hasStopped: this.stopped.has(id),
         latencyUs: hasTooFewReads ? null : tookUs / (answeredCount + ages.length),
         bytesPerRead: hasTooFewReads ? null : (now.bytes - before.bytes) / answeredCount,
@@ -43,7 +47,10 @@ function countsOf(run: Run) {
   return readClientTallies(run).map(({ id, process, tally, ages }) => {
     const outageUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     return {
-      ...{ id, answered: tally.answered, failed: tally.failed, tookUs: tally.latencySumUs },
+      id,
+      answered: tally.answered,
+      failed: tally.failed,
+      tookUs: tally.latencySumUs,
       isUp: process.health === 'up',
       ages: ages.filter(isLongWait),
       gapUs: isLongWait(outageUs) ? outageUs : 0,

@@ -83,7 +83,12 @@ export function readerReports(run: Run): ReaderReport[] {
     const { issued, answered, failed, waiting, served, fallbacks } = tally;
     const crossAzBytes = crossAzBytesOf(process, run.world);
     return {
-      ...{ id, az: process.zone, issued, answered, failed, waiting },
+      id,
+      az: process.zone,
+      issued,
+      answered,
+      failed,
+      waiting,
       longestGapMs:
         Math.max(
           ...[tally.longestOutage(run.world.now), ...stopsOf(process.id, run)].map(
@@ -92,12 +97,10 @@ export function readerReports(run: Run): ReaderReport[] {
         ) / US_PER_MS,
       latency: quantilesOf(tally.latency),
       staleness: quantilesOf(tally.staleness),
-      ...{
-        served: { ...served },
-        fallbacks,
-        crossAzBytes,
-        costUsd: crossZoneCostUsd(crossAzBytes, run.scenario),
-      },
+      served: { ...served },
+      fallbacks,
+      crossAzBytes,
+      costUsd: crossZoneCostUsd(crossAzBytes, run.scenario),
     };
   });
 }

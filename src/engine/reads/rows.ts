@@ -52,7 +52,12 @@ export function readClientRowOf(spec: ReadsWorkload, { scenario, world }: Run): 
   const hasEnded = spec.endAtUs > 0 && world.now >= spec.endAtUs;
   const isIdle = isDown || (tally.waiting === 0 && (hasEnded || startsAt > world.now));
   return {
-    ...{ id: spec.id, process: process.id, az: process.zone, replicaRead, stalenessUs, bounded },
+    id: spec.id,
+    process: process.id,
+    az: process.zone,
+    replicaRead,
+    stalenessUs,
+    bounded,
     firstKey: encodeRawKey(accountKey(firstAccount)),
     lastKey: encodeRawKey(accountKey(firstAccount + accounts - 1)),
     gcSafePoint: oracle.gcSafePoint,

@@ -132,7 +132,10 @@ export class DisasterLosses {
         ? lossAt(ended ? this.lacking() : sumOf([]), disasterAt, null)
         : this.lossSince(disasterAt);
     return {
-      ...{ way: recoveryMethod, disasterAtMs: disasterAt / US_PER_MS, claimedTs, rpoMs },
+      way: recoveryMethod,
+      disasterAtMs: disasterAt / US_PER_MS,
+      claimedTs,
+      rpoMs,
       rtoMs: servedAt === null ? null : (servedAt - disasterAt) / US_PER_MS,
       phases: phases
         .map(({ name, at }, i) => ({
@@ -140,7 +143,9 @@ export class DisasterLosses {
           ms: (Math.min(endedAt, phases[i + 1]?.at ?? endedAt) - at) / US_PER_MS,
         }))
         .filter(({ ms }) => ms > 0),
-      ...{ lostTxns, tornTxns, equal: ended ? equal : null },
+      lostTxns,
+      tornTxns,
+      equal: ended ? equal : null,
     };
   }
 
@@ -153,7 +158,13 @@ export class DisasterLosses {
     if (size === 0 && gaveUp === null) return [];
     return [
       {
-        ...{ id: 'disaster', kind: 'damage', check: null, cause, size, unit: 'transactions', keys },
+        id: 'disaster',
+        kind: 'damage',
+        check: null,
+        cause,
+        size,
+        unit: 'transactions',
+        keys,
         says:
           gaveUp === null
             ? ['damage.disaster', lostTxns, tornTxns]

@@ -93,12 +93,14 @@ export function startReversedChangefeed(
   const zone = zoneOfCluster('recovery', scenario);
   const builder = new WorldBuilder(scenario, world);
   const capture = new CaptureActor({
-    ...{ process: SECOND_CAPTURE, zone, config, rules, etcd: SECOND_ETCD },
-    ...{
-      upstreamPd: RECOVERY_PD,
-      recoveryPd: UPSTREAM_PD,
-      recoveryPdMembers: pdMemberIdsOf('upstream', scenario),
-    },
+    process: SECOND_CAPTURE,
+    zone,
+    config,
+    rules,
+    etcd: SECOND_ETCD,
+    upstreamPd: RECOVERY_PD,
+    recoveryPd: UPSTREAM_PD,
+    recoveryPdMembers: pdMemberIdsOf('upstream', scenario),
     safeIntervalFor: rawKvLagSourcesOf(scenario).safeIntervalFor,
     changefeeds: [{ ...changefeed, atUs: 0, endKey: '', spans: 1 }],
   });

@@ -75,7 +75,10 @@ test('a workload without an end never finishes; nor does a run without any', () 
     workload: [
       {
         ...({ kind: 'mixed', id: 'm', threads: 1, keys: 1, startAtUs: 0, endAtUs: 0 } as const),
-        ...{ thinkUs: 1, readPercent: 0, deletePercent: 0, valueBytes: 8 },
+        thinkUs: 1,
+        readPercent: 0,
+        deletePercent: 0,
+        valueBytes: 8,
       },
     ],
   };

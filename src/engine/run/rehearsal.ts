@@ -17,8 +17,14 @@ export interface PlanRehearsalState extends RehearsalProgress {
 }
 
 export const INITIAL_REHEARSAL_STATE: PlanRehearsalState = {
-  ...{ state: 'moving', moved: 0, dropped: 0, bytes: 0, crossZoneBytes: 0, restarted: 0 },
-  ...{ lastAt: 0, busyAt: US_PER_S },
+  state: 'moving',
+  moved: 0,
+  dropped: 0,
+  bytes: 0,
+  crossZoneBytes: 0,
+  restarted: 0,
+  lastAt: 0,
+  busyAt: US_PER_S,
 };
 
 const OPERATOR_EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {

@@ -177,7 +177,10 @@ export class ScheduleRunner implements StateFromCommands {
     const { now } = world;
     const actionContextFor = (source: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
       const ctx: ActionContext = {
-        ...{ scenario, world, commandState: this, progress },
+        scenario,
+        world,
+        commandState: this,
+        progress,
         give: (order) => this.orders.give(order, { ...must(source, 'who gives an order'), at: now }, ctx),
       };
       return ctx;

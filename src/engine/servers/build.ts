@@ -43,14 +43,12 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   const { pd, splitKeys, regions, replicas, recovery } = scenario.cluster;
   addCluster(builder, 'upstream', upstreamStores(scenario), {
     pdZones: [pd.az, ...pd.otherAzs],
-    ...{
-      splitKeys,
-      regions,
-      replicas,
-      rules: initialPlacementRules(scenario.cluster),
-      firstRegionId: regionIdsOf(scenario.cluster)[0] ?? 1,
-      firstPeerId: 1,
-    },
+    splitKeys,
+    regions,
+    replicas,
+    rules: initialPlacementRules(scenario.cluster),
+    firstRegionId: regionIdsOf(scenario.cluster)[0] ?? 1,
+    firstPeerId: 1,
   });
   addEtcd(builder);
   addCaptures(builder);

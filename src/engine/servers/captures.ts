@@ -47,9 +47,15 @@ function addCapture(
   // Each capture starts with a different etcd member, as etcd's clients spread over its members.
   const rotatedMembers = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
   const actor = new CaptureActor({
-    ...{ process, zone, config: captureConfig(scenario), rules: scenario.rules, changefeeds },
-    ...{ etcd: rotatedMembers[0] ?? '', etcdMembers: rotatedMembers },
-    ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
+    process,
+    zone,
+    config: captureConfig(scenario),
+    rules: scenario.rules,
+    changefeeds,
+    etcd: rotatedMembers[0] ?? '',
+    etcdMembers: rotatedMembers,
+    upstreamPd: UPSTREAM_PD,
+    recoveryPd: RECOVERY_PD,
     safeIntervalFor: rawKvLagSourcesOf(scenario).safeIntervalFor,
     ...initialTablesOption(scenario),
     ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),

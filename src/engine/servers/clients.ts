@@ -39,7 +39,10 @@ export function addClients(builder: WorldBuilder): void {
     const othersPut = clientWorkloads.some((each) => each !== workloads && each.some(writesPerThreadKeys));
     const process = i === 0 ? FIRST_CLIENT_ID : `client-${i + 1}`;
     const options = {
-      ...{ process, pd: UPSTREAM_PD, config, rules },
+      process,
+      pd: UPSTREAM_PD,
+      config,
+      rules,
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...initialTablesOption(builder.scenario),
       workloads,

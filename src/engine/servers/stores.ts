@@ -57,7 +57,16 @@ export function addStores(
   for (const { id: storeId, az: zone, labels, disk, learners, rawResolvedTs } of stores) {
     const process = storeProcessIn(cluster, storeId);
     const options: StoreOptions = {
-      ...{ process, storeId, cluster, zone, config, rules, pd, storeProcesses, strings, cachesTimestamps },
+      process,
+      storeId,
+      cluster,
+      zone,
+      config,
+      rules,
+      pd,
+      storeProcesses,
+      strings,
+      cachesTimestamps,
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
       ...(labels === undefined ? {} : { labels }),
       ...(disk === undefined ? {} : { disk }),

@@ -139,9 +139,14 @@ export function sinkTargetRows(run: Run, comparisons: readonly TargetComparison[
       comparisons.find((row) => row.changefeed === changefeed) ?? EMPTY_COMPARISON;
     return [
       {
-        ...{ changefeed, process: server.id, kind: server.kind, health: process.health },
+        changefeed,
+        process: server.id,
+        kind: server.kind,
+        health: process.health,
         difference: difference.keys + difference.extra === 0 ? null : difference,
-        ...{ balances: null, reader: null, ...sinkSpecificRow },
+        balances: null,
+        reader: null,
+        ...sinkSpecificRow,
       },
     ];
   });

@@ -7,7 +7,9 @@ test('joins of many pairs work in small portions, and each counts every pair', (
   const sql = 'SELECT count(*) FROM a x JOIN a y ON x.note = y.note';
   const joins = ['j1', 'j2', 'j3'].map((name) => ({ name, sql, rowUs: 1 }));
   const scenario = parseScenario({
-    ...{ v: 1, id: 'self-joins', untilUs: '12s' },
+    v: 1,
+    id: 'self-joins',
+    untilUs: '12s',
     cluster: {
       captures: [{ az: 'az-1' }],
       changefeeds: [

@@ -138,15 +138,13 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
       ? { scenario: replayScenario, linkFingerprint: engine.linkFingerprint(0) }
       : replayableFailure(replayScenario, engine, failure.at);
   return ok({
-    ...{
-      seed: scenario.seed,
-      failure,
-      possibleCauses: report.checks.find(({ id }) => id === failure?.id)?.first?.possibleCauses ?? [],
-      result,
-      notJudged,
-      damage: report.damage,
-      linkFingerprint: link.linkFingerprint,
-    },
+    seed: scenario.seed,
+    failure,
+    possibleCauses: report.checks.find(({ id }) => id === failure?.id)?.first?.possibleCauses ?? [],
+    result,
+    notJudged,
+    damage: report.damage,
+    linkFingerprint: link.linkFingerprint,
     scenario: failure === null && options.keepScenario !== true ? null : link.scenario,
     events: engine.events,
     commands: engine.doc.commands.length,

@@ -39,7 +39,8 @@ export function historyOf(
   return {
     fromMs,
     servers: [...start.run.world.allProcesses()].map(({ id, zone, health }) => ({
-      ...{ id, zone },
+      id,
+      zone,
       isAffected: health !== 'up' || culprits.has(id),
     })),
     causes: firstOfEachKind(waits).map((wait) => ({

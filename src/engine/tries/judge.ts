@@ -84,7 +84,8 @@ export class TriesJudge {
       ? 'no-command'
       : null;
     return {
-      ...{ ...played, prices },
+      ...played,
+      prices,
       recoveredAfterMs: recoveryAt === null ? null : (recoveryAt - at) / US_PER_MS,
       worstLagMs: this.worstJudged(played.worstLagsMs),
       force: commands.length === 0 ? null : forceOf(commands),
@@ -166,15 +167,19 @@ export class TriesJudge {
       curve: curveOf(each.samples, times, valueOf),
     }));
     return {
-      ...{
-        atMs: fork.at / US_PER_MS,
-        untilMs: until / US_PER_MS,
-        timesMs: times.map((at) => at / US_PER_MS),
-      },
-      ...{ plotted, tries, best, helpsInPart, history: this.history },
+      atMs: fork.at / US_PER_MS,
+      untilMs: until / US_PER_MS,
+      timesMs: times.map((at) => at / US_PER_MS),
+      plotted,
+      tries,
+      best,
+      helpsInPart,
+      history: this.history,
       illWithoutIncident: this.reference.ill,
       leftOut: criteria.leftOut,
-      ...{ search, broken: nothing.broken, repairObstacle: nothing.repairObstacle },
+      search,
+      broken: nothing.broken,
+      repairObstacle: nothing.repairObstacle,
       cdcSystem: cdcSystemOf(fork.start.run.scenario),
       causes: nothing.recoveredAfterMs === 0 ? [] : causesOf(this.symptoms.waits),
       lasting: lastingWaitsOf(nothing, helpsInPart ? [first] : gentle),

@@ -66,12 +66,18 @@ export function playedTryOf(
   const wholeAfterMs = wholeAfterMsOf(run, from);
   const pd = pdOf(world).state;
   return {
-    ...{ commands: own, waits: recorded.waits, broken: brokenIn(run), wholeAfterMs },
+    commands: own,
+    waits: recorded.waits,
+    broken: brokenIn(run),
+    wholeAfterMs,
     needsAction: currentWaitsOf(outcome).some(({ cause }) => waitNeedsUserAction(cause)),
     isRepairing: wholeAfterMs === null ? pd.hasWorkLeft(world.now) : wholeAfterMs > 0,
     repairObstacle:
       wholeAfterMs === null ? pd.obstacle(world.now) : (pd.stalled(world.now)[0]?.reason ?? null),
-    ...{ outcome, hasTimedOut, failedWrites: failedWrites ?? 0, withoutServiceMs: withoutServiceMs ?? 0 },
+    outcome,
+    hasTimedOut,
+    failedWrites: failedWrites ?? 0,
+    withoutServiceMs: withoutServiceMs ?? 0,
     samples: health.samples,
     worstLagsMs: new Map(
       [...meter.changefeeds, ...meter.views].map(([id, log]) => [id, inMs(log.worst(from, world.now))]),

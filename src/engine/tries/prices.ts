@@ -58,7 +58,9 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
     return (pd.storeStatus(store)?.state ?? 'Up') === 'Up' ? [] : [{ is: 'deleted', store }];
   };
   return {
-    ...{ violated: safety.violated, lost, loadFactor: schedule.load?.times ?? 1 },
+    violated: safety.violated,
+    lost,
+    loadFactor: schedule.load?.times ?? 1,
     standing: [
       ...stores.flatMap(removalOf),
       ...servers.flatMap(({ id, health }): Price[] => (health === 'up' ? [] : [{ is: 'down', process: id }])),
@@ -89,8 +91,10 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
         }),
       ),
       ...PD_OPTIONS.map((name) => ({
-        ...{ name, store: null },
-        ...{ value: pdOptionIn(pdConfig, name), text: pdOptionText(name, pdConfig) },
+        name,
+        store: null,
+        value: pdOptionIn(pdConfig, name),
+        text: pdOptionText(name, pdConfig),
       })),
     ],
   };

@@ -4,8 +4,14 @@ import { canBeBeaten, isWithinLuck, losesTo, rankTries, type Contender } from '.
 const ELECTION_MS = 1_000;
 type Numbered = Contender & { index: number };
 const tried = (index: number, recoveredAfterMs: number | null, more: Partial<Contender> = {}): Numbered => ({
-  ...{ index, recoveredAfterMs, worstLagMs: 2_000, withoutServiceMs: 0, prices: [], barred: null },
-  ...{ force: index === 0 ? null : 'none', needsAction: false },
+  index,
+  recoveredAfterMs,
+  worstLagMs: 2_000,
+  withoutServiceMs: 0,
+  prices: [],
+  barred: null,
+  force: index === 0 ? null : 'none',
+  needsAction: false,
   wholeAfterMs: 0,
   remaining: [],
   ...more,

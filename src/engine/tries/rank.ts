@@ -31,11 +31,18 @@ export function forceOf(commands: readonly Action[]): Force {
 /** How disruptive a remedy is, in rising order. Among tied remedies, the least disruptive ranks first. */
 const HARSHNESS = { nothing: 0, move: 1, pause: 2, restart: 3, stop: 4, loss: 5 };
 const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
-  ...{ evicted: HARSHNESS.move, drained: HARSHNESS.move, 'leader-rule': HARSHNESS.move },
-  ...{ setting: HARSHNESS.move, added: HARSHNESS.move },
-  ...{ stopped: HARSHNESS.pause, 'less-load': HARSHNESS.pause },
-  ...{ down: HARSHNESS.stop, deleted: HARSHNESS.stop },
-  ...{ 'given-up': HARSHNESS.loss, lost: HARSHNESS.loss, violated: HARSHNESS.loss },
+  evicted: HARSHNESS.move,
+  drained: HARSHNESS.move,
+  'leader-rule': HARSHNESS.move,
+  setting: HARSHNESS.move,
+  added: HARSHNESS.move,
+  stopped: HARSHNESS.pause,
+  'less-load': HARSHNESS.pause,
+  down: HARSHNESS.stop,
+  deleted: HARSHNESS.stop,
+  'given-up': HARSHNESS.loss,
+  lost: HARSHNESS.loss,
+  violated: HARSHNESS.loss,
 };
 
 /** True if a remedy's side effect stops no server or changefeed, sheds no load and loses no data. */
@@ -207,8 +214,16 @@ export type BestCase = Partial<Pick<Contender, 'recoveredAfterMs' | 'wholeAfterM
  */
 export function canBeBeaten(each: Contender, force: Force, electionMs: number, best: BestCase = {}): boolean {
   const perfect: Contender = {
-    ...{ force, recoveredAfterMs: 0, wholeAfterMs: 0, withoutServiceMs: 0, ...best },
-    ...{ worstLagMs: each.worstLagMs, prices: [], remaining: [], barred: null, needsAction: false },
+    force,
+    recoveredAfterMs: 0,
+    wholeAfterMs: 0,
+    withoutServiceMs: 0,
+    ...best,
+    worstLagMs: each.worstLagMs,
+    prices: [],
+    remaining: [],
+    barred: null,
+    needsAction: false,
   };
   return gainsOver(perfect, each, electionMs);
 }

@@ -54,7 +54,8 @@ export function pdSettingCandidates({ world, scenario, watch }: Run): Candidate[
     const valueIn = (each: typeof config) =>
       isTime ? pdOptionIn(each, name) : Number(pdOptionText(name, each));
     const set = (value: number): Action => ({
-      ...{ do: 'pdConfig', name },
+      do: 'pdConfig',
+      name,
       value: isTime ? exactDurationText(value) : String(value),
     });
     const now = valueIn(config);

@@ -47,9 +47,15 @@ function readers({ data, target, ending }: RandomScenarioOutline, rng: Rng): Rea
   return ['one', 'other'].slice(0, rng.between(1, 2)).map((id) => {
     const stalenessUs = pick([0, 0, 300, 1_500], rng) * US_PER_MS;
     return {
-      ...{ ...DEFAULT_READS, kind: 'reads', id, threads: rng.between(1, 2), thinkUs: 2 * thinkUs(rng) },
-      ...{ replicaRead: pick(REPLICA_READS, rng), keys: pick([0, 1, 2], rng) },
-      ...{ stalenessUs, bounded: stalenessUs > 0 && rng.chance(1, 3) },
+      ...DEFAULT_READS,
+      kind: 'reads',
+      id,
+      threads: rng.between(1, 2),
+      thinkUs: 2 * thinkUs(rng),
+      replicaRead: pick(REPLICA_READS, rng),
+      keys: pick([0, 1, 2], rng),
+      stalenessUs,
+      bounded: stalenessUs > 0 && rng.chance(1, 3),
       ...(rng.chance(3, 4) && { az: pick(ZONES, rng) }),
       ...randomlyIncludedFields(6, rng, { labels: { host: 'h2' } }),
       ...randomlyIncludedFields(4, rng, { firstAccount: 1, accounts: 2 }),
@@ -70,45 +76,44 @@ const mode = (rng: Rng) => ({ mode: pick(TXN_MODES, rng.fork('mode')) });
 
 function bank(rng: Rng): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'bank', threads: rng.between(2, 4), thinkUs: 2 * thinkUs(rng) },
-    ...{
-      ...drawLockingOptions(rng),
-      ...mode(rng),
-      accounts: pick([4, 10], rng),
-      sumPercent: pick([5, 20, 50], rng),
-    },
-    ...{ keepAlive: rng.chance(1, 6), noteBytes: pick([0, 0, 300], rng) },
+    ...DEFAULT_BANK,
+    kind: 'bank',
+    id: 'bank',
+    threads: rng.between(2, 4),
+    thinkUs: 2 * thinkUs(rng),
+    ...drawLockingOptions(rng),
+    ...mode(rng),
+    accounts: pick([4, 10], rng),
+    sumPercent: pick([5, 20, 50], rng),
+    keepAlive: rng.chance(1, 6),
+    noteBytes: pick([0, 0, 300], rng),
   };
 }
 
 function lists(rng: Rng): WorkloadSpec {
   return {
-    ...{
-      ...DEFAULT_APPEND,
-      kind: 'append',
-      id: 'lists',
-      threads: rng.between(2, 4),
-      thinkUs: 2 * thinkUs(rng),
-    },
-    ...{ ...drawLockingOptions(rng), lists: pick([2, 5], rng), rotateAfter: pick([10, 50], rng) },
+    ...DEFAULT_APPEND,
+    kind: 'append',
+    id: 'lists',
+    threads: rng.between(2, 4),
+    thinkUs: 2 * thinkUs(rng),
+    ...drawLockingOptions(rng),
+    lists: pick([2, 5], rng),
+    rotateAfter: pick([10, 50], rng),
   };
 }
 
 function journal(rng: Rng): WorkloadSpec {
   return {
-    ...{
-      ...DEFAULT_JOURNAL,
-      kind: 'journal',
-      id: 'journal',
-      thinkUs: thinkUs(rng),
-      ...drawLockingOptions(rng),
-      ...mode(rng),
-    },
-    ...{
-      rows: pick([4, 12], rng),
-      deletePercent: pick([10, 25, 60], rng),
-      reloadUs: pick([100, 500], rng) * US_PER_MS,
-    },
+    ...DEFAULT_JOURNAL,
+    kind: 'journal',
+    id: 'journal',
+    thinkUs: thinkUs(rng),
+    ...drawLockingOptions(rng),
+    ...mode(rng),
+    rows: pick([4, 12], rng),
+    deletePercent: pick([10, 25, 60], rng),
+    reloadUs: pick([100, 500], rng) * US_PER_MS,
     ...randomlyIncludedFields(6, rng, { tables: ['bank.journal'] }),
   };
 }
@@ -116,28 +121,38 @@ function journal(rng: Rng): WorkloadSpec {
 function rawKeys(rng: Rng): WorkloadSpec[] {
   const sharedFields = { threads: rng.between(2, 4), thinkUs: thinkUs(rng) };
   const mixedWorkload: WorkloadSpec = {
-    ...{ ...DEFAULT_MIXED, kind: 'mixed', id: 'keys', ...sharedFields, keys: pick([8, 48], rng) },
-    ...{
-      readPercent: pick([10, 40], rng),
-      deletePercent: pick([0, 10, 40], rng),
-      valueBytes: pick([16, 64, 400], rng),
-    },
+    ...DEFAULT_MIXED,
+    kind: 'mixed',
+    id: 'keys',
+    ...sharedFields,
+    keys: pick([8, 48], rng),
+    readPercent: pick([10, 40], rng),
+    deletePercent: pick([0, 10, 40], rng),
+    valueBytes: pick([16, 64, 400], rng),
   };
   const ranges = ['a', 'm'].map((from) => ({ from, puts: 2, gets: 1 }));
   const otherWorkloads: readonly [WorkloadSpec, ...WorkloadSpec[]] = [
     { ...DEFAULT_LOCKS, kind: 'locks', id: 'locks', ...sharedFields, locks: pick([1, 3], rng) },
     { ...DEFAULT_RANGES, kind: 'ranges', id: 'ranges', ...sharedFields, ranges },
     {
-      ...{ ...DEFAULT_COUNTER, kind: 'counter', id: 'counter', ...sharedFields, readBack: rng.chance(3, 4) },
+      ...DEFAULT_COUNTER,
+      kind: 'counter',
+      id: 'counter',
+      ...sharedFields,
+      readBack: rng.chance(3, 4),
       pauseBetweenUs: pick([0, US_PER_S], rng),
     },
     {
-      ...{ ...DEFAULT_YCSB, kind: 'ycsb', id: 'ycsb', threads: 4, records: 8, fields: 1, fieldBytes: 32 },
-      ...{
-        mix: pick(['a', 'b', 'c', 'd', 'f'], rng),
-        arrivals: pick(['even', 'random'], rng),
-        targetOpsPerS: 30,
-      },
+      ...DEFAULT_YCSB,
+      kind: 'ycsb',
+      id: 'ycsb',
+      threads: 4,
+      records: 8,
+      fields: 1,
+      fieldBytes: 32,
+      mix: pick(['a', 'b', 'c', 'd', 'f'], rng),
+      arrivals: pick(['even', 'random'], rng),
+      targetOpsPerS: 30,
     },
   ];
   return rng.chance(1, 2) ? [mixedWorkload] : [mixedWorkload, pick(otherWorkloads, rng)];

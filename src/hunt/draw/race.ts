@@ -18,7 +18,12 @@ const RUN_END_US = 80 * US_PER_S;
 
 /** A workload with just enough writes for the log of every Region to grow. */
 const LIGHT_LOAD = {
-  ...{ ...DEFAULT_RANGES, kind: 'ranges', id: 'keys', threads: 4, thinkUs: 150 * US_PER_MS, valueBytes: 16 },
+  ...DEFAULT_RANGES,
+  kind: 'ranges',
+  id: 'keys',
+  threads: 4,
+  thinkUs: 150 * US_PER_MS,
+  valueBytes: 16,
   ranges: ['a', 'k', 'x'].map((from) => ({ from, puts: 4, gets: 1 })),
 } as const satisfies WorkloadSpec;
 

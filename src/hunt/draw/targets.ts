@@ -37,7 +37,9 @@ export function drawChangefeedsAndSinks(plot: RandomScenarioOutline, rng: Rng): 
 function drawSecondCluster({ data }: RandomScenarioOutline, rng: Rng): ClusterSpec['recovery'] {
   const stores = pick([1, 1, 1, 3], rng);
   return {
-    ...{ stores, replicas: stores, az: 'dr' },
+    stores,
+    replicas: stores,
+    az: 'dr',
     // Keep old versions long: a recovery cannot go back to a syncpoint whose versions are gone.
     gcLifeTimeUs: 600 * US_PER_S,
     ...randomlyIncludedFields(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
@@ -59,7 +61,9 @@ function drawChangefeed(plot: RandomScenarioOutline, rng: Rng): ChangefeedSpec {
   const canSplit = !['mysql', 'files'].includes(target) && !data.includes('tables');
   const isCreatedLate = ending === undefined && !['views', 'both-ways'].includes(target) && rng.chance(1, 5);
   return {
-    ...{ id: 'cf-1', ...rangeOf(plot), spans: canSplit ? pick([1, 2, 3], rng) : 1 },
+    id: 'cf-1',
+    ...rangeOf(plot),
+    spans: canSplit ? pick([1, 2, 3], rng) : 1,
     // A changefeed that is created late begins with a scan of all that has been written.
     atUs: isCreatedLate ? rng.between(300, 900) * US_PER_MS : 0,
     ...(sink !== null && { sink }),
@@ -141,15 +145,18 @@ function drawStreaming(rng: Rng): StreamingSpec {
   const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = MATERIALIZED_VIEWS;
   const extraViews = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
   return streamingClusterSpec([accounts, levels, ...extraViews], {
-    ...{ scope: pick(COMMIT_SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },
-    ...{ barrierIntervalUs: pick([250, 1_000], rng) * US_PER_MS, checkpointFrequency: pick([1, 1, 3], rng) },
-    ...{ inFlightBarriers: pick([2, 10_000], rng), maxLagEpochs: pick([0, 0, 2], rng) },
-    ...{
-      channelRows: pick([1, 4, 2_048], rng),
-      logBufferEpochs: pick([1, 4], rng),
-      mergeLagEpochs: pick([1, 2], rng),
-    },
-    ...{ retentionUs: pick([3, 60], rng) * US_PER_S, timeTravelUs: pick([2, 10], rng) * US_PER_S },
+    scope: pick(COMMIT_SCOPES, rng),
+    isolation: rng.chance(3, 4),
+    barrierRpc: pick(BARRIER_RPCS, rng),
+    barrierIntervalUs: pick([250, 1_000], rng) * US_PER_MS,
+    checkpointFrequency: pick([1, 1, 3], rng),
+    inFlightBarriers: pick([2, 10_000], rng),
+    maxLagEpochs: pick([0, 0, 2], rng),
+    channelRows: pick([1, 4, 2_048], rng),
+    logBufferEpochs: pick([1, 4], rng),
+    mergeLagEpochs: pick([1, 2], rng),
+    retentionUs: pick([3, 60], rng) * US_PER_S,
+    timeTravelUs: pick([2, 10], rng) * US_PER_S,
     commitUs: pick([20, 60], rng) * US_PER_MS,
     nodeTimeoutUs: pick([2, 60], rng) * US_PER_S,
   });

@@ -26,22 +26,30 @@ const TIB = 1_024 * 1_024 * MIB;
 
 /** Declares a duration setting in µs, from 0 up to the length of the longest run. */
 export const durationSetting = (real: number, watchable = real): Setting<number> => ({
-  ...{ kind: { type: 'time', min: 0, max: 3_600 * US_PER_S }, real, watchable },
+  kind: { type: 'time', min: 0, max: 3_600 * US_PER_S },
+  real,
+  watchable,
 });
 
 /** Declares an interval setting of at least 1 ms. A shorter interval would flood the event queue and starve everything else. */
 export const intervalSetting = (real: number, watchable = real): Setting<number> => ({
-  ...{ kind: { type: 'time', min: US_PER_MS, max: 3_600 * US_PER_S }, real, watchable },
+  kind: { type: 'time', min: US_PER_MS, max: 3_600 * US_PER_S },
+  real,
+  watchable,
 });
 
 /** Declares a duration setting with a maximum, above which the real system refuses to start. */
 export const boundedDurationSetting = (max: number, real: number, watchable = real): Setting<number> => ({
-  ...{ kind: { type: 'time', min: US_PER_MS, max }, real, watchable },
+  kind: { type: 'time', min: US_PER_MS, max },
+  real,
+  watchable,
 });
 
 /** Declares a duration setting that may be longer than a run: real stores wait hours for a lost leader. */
 export const longDurationSetting = (real: number, watchable = real): Setting<number> => ({
-  ...{ kind: { type: 'time', min: US_PER_MS, max: DAY_US }, real, watchable },
+  kind: { type: 'time', min: US_PER_MS, max: DAY_US },
+  real,
+  watchable,
 });
 
 export const integerSetting = (
@@ -50,7 +58,9 @@ export const integerSetting = (
   real: number,
   watchable = real,
 ): Setting<number> => ({
-  ...{ kind: { type: 'whole', min, max }, real, watchable },
+  kind: { type: 'whole', min, max },
+  real,
+  watchable,
 });
 
 export const ticksSetting = (real: number, watchable = real) => integerSetting(1, 1_000, real, watchable);
@@ -58,15 +68,19 @@ export const countSetting = (real: number, watchable = real) => integerSetting(1
 export const bytesSetting = (real: number, watchable = real) => integerSetting(1, TIB, real, watchable);
 
 export const booleanSetting = (real: boolean, watchable = real): Setting<boolean> => ({
-  ...{ kind: { type: 'flag' }, real, watchable },
+  kind: { type: 'flag' },
+  real,
+  watchable,
 });
 
 export const enumSetting = <const T extends string>(of: readonly T[], real: NoInfer<T>): Setting<T> => ({
-  ...{ kind: { type: 'one', of }, real, watchable: real },
+  kind: { type: 'one', of },
+  real,
+  watchable: real,
 });
 
 /** Declares a setting that is a subset of `of`, with each value at most once. */
 export const subsetSetting = <const T extends string>(
   of: readonly T[],
   real: readonly NoInfer<T>[],
-): Setting<readonly T[]> => ({ ...{ kind: { type: 'some', of }, real, watchable: real } });
+): Setting<readonly T[]> => ({ kind: { type: 'some', of }, real, watchable: real });

@@ -133,7 +133,9 @@ export function planSelect(select: Select, views: readonly ViewDefinition[]): Re
         ...test,
         column: findColumn(test.column, typeof test.value === 'number' ? 'int' : 'text').place,
       })),
-      ...{ groupBy, columns, paths },
+      groupBy,
+      columns,
+      paths,
     };
   });
 }

@@ -153,7 +153,11 @@ export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
     changefeeds.push(
       withFieldChanges(changefeed, {
         spans: spanCountOf(changefeed),
-        ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
+        startKey: '',
+        endKey: '',
+        splitKeys: undefined,
+        after: undefined,
+        bdrMode: undefined,
         filter: undefined,
         sink: keepsSink ? changefeed.sink : sinkUri(sinkKind, changefeed.id, writesOnlyRows(scenario)),
       }),

@@ -66,8 +66,14 @@ export function chosenReadPercentOf(scenario: ScenarioDoc): number | null {
 
 export function bankLoad(threads: number): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: WORKLOAD_START_US },
-    ...{ accounts: ACCOUNT_COUNT, thinkUs: THINK_US, sumPercent: USUAL_READ_PERCENT.bank },
+    ...DEFAULT_BANK,
+    kind: 'bank',
+    id: 'load',
+    threads,
+    startAtUs: WORKLOAD_START_US,
+    accounts: ACCOUNT_COUNT,
+    thinkUs: THINK_US,
+    sumPercent: USUAL_READ_PERCENT.bank,
   };
 }
 
@@ -97,14 +103,13 @@ export function setWorkloadPreset(scenario: ScenarioDoc, load: WorkloadPreset): 
     tables: [
       { ...bank, threads: shareOfTable(threads, 0) },
       ...Object.entries(TABLES).map(([id, pauses], i): WorkloadSpec => ({
-        ...{
-          ...DEFAULT_JOURNAL,
-          kind: 'journal',
-          id,
-          threads: Math.max(1, shareOfTable(threads, i + 1)),
-          startAtUs: WORKLOAD_START_US,
-        },
-        ...{ tables: [qualifiedTableName(id)], thinkUs: pauses * THINK_US },
+        ...DEFAULT_JOURNAL,
+        kind: 'journal',
+        id,
+        threads: Math.max(1, shareOfTable(threads, i + 1)),
+        startAtUs: WORKLOAD_START_US,
+        tables: [qualifiedTableName(id)],
+        thinkUs: pauses * THINK_US,
       })),
     ],
     ycsb: [

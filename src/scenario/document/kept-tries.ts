@@ -18,7 +18,9 @@ export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTr
   const scale = (at: SimTime) => scaleTimeToTimers(former, timers, at);
   const scaled = (commands: Commands) => withTimers({ ...former, commands }, timers).commands;
   return {
-    ...{ at: scale(tries.at), after: tries.after, timers },
+    at: scale(tries.at),
+    after: tries.after,
+    timers,
     ...(tries.toggled && { toggled: scaled(tries.toggled) }),
     ...(tries.until !== undefined && { until: scale(tries.until) }),
     kept: tries.kept.map((each) => ({ ...each, commands: scaled(each.commands) })),
@@ -70,7 +72,9 @@ export function openTriesOf(authored: AuthoredDocument, stored: KeptTries): Open
   const lists = all.map(({ commands }) => commands);
   const { at, until = defaultTriesEnd(scenario, at, lists) } = tries;
   return {
-    ...{ tries, all, open: all.findIndex((each) => haveSameCommands(each, own)) },
+    tries,
+    all,
+    open: all.findIndex((each) => haveSameCommands(each, own)),
     incident: { document: scenario, ...authorshipAfter(authored, scenario.commands, 'click') },
     request: { scenario, at, until, tries: lists, toggled: tries.toggled },
   };

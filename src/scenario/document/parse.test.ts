@@ -255,7 +255,8 @@ describe('a bad document gets one line naming the path and what was expected', (
 
   test('lets a changefeed name its sink, and says which there are', () => {
     const withSink = (sink: string) => ({
-      ...{ v: 1, id: 'named-sink' },
+      v: 1,
+      id: 'named-sink',
       cluster: { recovery: { az: 'az-1' }, captures: [{ az: 'az-1' }], changefeeds: [{ id: 'cf-1', sink }] },
     });
     const named = parseScenario(withSink('tikv://'));

@@ -53,7 +53,9 @@ test.each([
 
 test('what version 1 wrote stays, and the given document is not changed', () => {
   const document = {
-    ...{ v: 1, id: 'mine', config: { pd: { patrolUs: 5_000 }, raft: { hibernate: false } } },
+    v: 1,
+    id: 'mine',
+    config: { pd: { patrolUs: 5_000 }, raft: { hibernate: false } },
     workload: [{ kind: 'bank', id: 'bank', mode: 'pessimistic', onePc: true }],
   };
   const before = JSON.stringify(document);

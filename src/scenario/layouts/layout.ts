@@ -34,18 +34,20 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
     );
   const { recovery, placement } = cluster;
   return ok({
-    ...{
-      ...DEFAULT_RUN,
-      v: DOCUMENT_VERSION,
-      id,
-      title,
-      rules: { off: [] },
-      workload: [],
-      churn: [],
-      beats: [],
-    },
+    ...DEFAULT_RUN,
+    v: DOCUMENT_VERSION,
+    id,
+    title,
+    rules: { off: [] },
+    workload: [],
+    churn: [],
+    beats: [],
     cluster: {
-      ...{ ...places, stores, splitKeys: [], clients: 1, changefeeds: cluster.changefeeds.map(overAllKeys) },
+      ...places,
+      stores,
+      splitKeys: [],
+      clients: 1,
+      changefeeds: cluster.changefeeds.map(overAllKeys),
       ...(regions !== null && {
         regions,
         splitKeys: [...regions.keys()].slice(1).map((i) => String.fromCharCode(97 + i)),
@@ -111,7 +113,11 @@ function isOverAllKeys({ startKey = '', endKey = '' }: { startKey?: string; endK
 
 function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedSpec): ChangefeedSpec {
   return {
-    ...{ id, spans, atUs: 0, startKey: '', endKey: '' },
+    id,
+    spans,
+    atUs: 0,
+    startKey: '',
+    endKey: '',
     ...(sink !== undefined && { sink }),
     ...(redo !== undefined && { redo }),
     ...(syncpointIntervalUs !== undefined && { syncpointIntervalUs }),

@@ -104,9 +104,24 @@ test('a layout keeps the settings of its document, and names those that it does 
 });
 
 const CALM: FailureRunResult = {
-  ...{ is: 'failure', commands: [], untilMs: 70_000, violated: [], remedy: null, withoutServiceMs: 0 },
-  ...{ writeMsBefore: 9, writeMsAfter: 9, lostWrites: 0, lostMs: null, step: null, standby: null },
-  ...{ slowestMsBefore: 9, slowestMsAfter: 9, pdZone: null, leaderZones: [], curve: [], gaps: [] },
+  is: 'failure',
+  commands: [],
+  untilMs: 70_000,
+  violated: [],
+  remedy: null,
+  withoutServiceMs: 0,
+  writeMsBefore: 9,
+  writeMsAfter: 9,
+  lostWrites: 0,
+  lostMs: null,
+  step: null,
+  standby: null,
+  slowestMsBefore: 9,
+  slowestMsAfter: 9,
+  pdZone: null,
+  leaderZones: [],
+  curve: [],
+  gaps: [],
   stoppedRegions: 0,
   regions: 6,
 };

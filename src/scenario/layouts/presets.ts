@@ -121,15 +121,16 @@ export function isPreset(id: string): id is PresetId {
 export function presetLayout(id: PresetId): ScenarioDoc {
   const [title, spec] = PRESETS[id];
   return {
-    ...{
-      ...DEFAULT_RUN,
-      v: DOCUMENT_VERSION,
-      id,
-      title,
-      cluster: spec,
-      config: DEFAULT_CONFIG,
-      rules: { off: [] },
-    },
-    ...{ workload: [], commands: [], churn: [], beats: [] },
+    ...DEFAULT_RUN,
+    v: DOCUMENT_VERSION,
+    id,
+    title,
+    cluster: spec,
+    config: DEFAULT_CONFIG,
+    rules: { off: [] },
+    workload: [],
+    commands: [],
+    churn: [],
+    beats: [],
   };
 }

@@ -15,11 +15,19 @@ export const alertsFireStory = defineStory({
     ...bankClusterWithSink(''),
     changefeeds: [
       {
-        ...{ id: 'cf-queue', atUs: 0, startKey: '', endKey: '', spans: 1 },
+        id: 'cf-queue',
+        atUs: 0,
+        startKey: '',
+        endKey: '',
+        spans: 1,
         sink: 'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true',
       },
       {
-        ...{ id: 'cf-files', atUs: 0, startKey: '', endKey: '', spans: 1 },
+        id: 'cf-files',
+        atUs: 0,
+        startKey: '',
+        endKey: '',
+        spans: 1,
         sink: 's3://bank/files?protocol=csv&flush-interval=2s',
       },
     ],

@@ -3,7 +3,11 @@ import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
 import { defineStory, STORY_CONFIG } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
-  ...{ id, atUs: 0, startKey: '', endKey: '', spans: 1 },
+  id,
+  atUs: 0,
+  startKey: '',
+  endKey: '',
+  spans: 1,
   sink,
 });
 

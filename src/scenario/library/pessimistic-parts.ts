@@ -36,8 +36,15 @@ export function transferWorkload(
   endS: number,
 ): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, kind: 'bank', id, firstAccount, accounts },
-    ...{ threads: 1, sumPercent: 0, thinkUs: 60 * US_PER_MS, endAtUs: seconds(endS) },
+    ...DEFAULT_BANK,
+    kind: 'bank',
+    id,
+    firstAccount,
+    accounts,
+    threads: 1,
+    sumPercent: 0,
+    thinkUs: 60 * US_PER_MS,
+    endAtUs: seconds(endS),
   };
 }
 

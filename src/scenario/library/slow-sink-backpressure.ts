@@ -14,7 +14,11 @@ export const slowSinkBackpressureStory = defineStory({
     ...CDC_CLUSTER,
     changefeeds: [
       {
-        ...{ id: 'cf-queue', atUs: 0, startKey: '', endKey: '', spans: 1 },
+        id: 'cf-queue',
+        atUs: 0,
+        startKey: '',
+        endKey: '',
+        spans: 1,
         sink: 'kafka://kafka-1:9092/changes?protocol=open-protocol',
       },
       { id: 'cf-copy', atUs: 0, startKey: '', endKey: '', spans: 1 },
@@ -28,7 +32,10 @@ export const slowSinkBackpressureStory = defineStory({
   workload: [mixedTraffic({ threads: 6, endAtUs: 8 * US_PER_S })],
   commands: [
     {
-      ...{ at: 2 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
+      at: 2 * US_PER_S,
+      do: 'fault',
+      id: 'slow',
+      fault: 'slow-disk',
       with: { process: 'kafka-1', addUs: 1_500 * US_PER_MS },
     },
     { at: 7 * US_PER_S, do: 'heal', id: 'slow' },

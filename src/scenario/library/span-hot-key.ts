@@ -19,7 +19,11 @@ export const spanHotKeyStory = defineStory({
     recovery: null,
     changefeeds: [
       {
-        ...{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 },
+        id: 'cf-1',
+        atUs: 0,
+        startKey: '',
+        endKey: '',
+        spans: 1,
         sink: 'kafka://kafka-1:9092/changes?protocol=open-protocol&partition-num=6',
       },
     ],
@@ -32,8 +36,14 @@ export const spanHotKeyStory = defineStory({
     mixedTraffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),
     {
       ...OPTIMISTIC_BANK,
-      ...{ kind: 'bank', id: 'bank', threads: 3, accounts: 120, sumPercent: 0 },
-      ...{ endAtUs: 15 * US_PER_S, thinkUs: 80 * US_PER_MS, lockTtlMs: 500 },
+      kind: 'bank',
+      id: 'bank',
+      threads: 3,
+      accounts: 120,
+      sumPercent: 0,
+      endAtUs: 15 * US_PER_S,
+      thinkUs: 80 * US_PER_MS,
+      lockTtlMs: 500,
     },
   ],
   commands: [

@@ -18,7 +18,10 @@ export const sqlSinkStory = defineStory({
   commands: [
     MOVE_SPAN_TO_CAPTURE_A,
     {
-      ...{ at: 4 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
+      at: 4 * US_PER_S,
+      do: 'fault',
+      id: 'slow',
+      fault: 'slow-disk',
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },
     },
     // By now the slow database is well ahead of the checkpoint, so the next capture has much to write again.

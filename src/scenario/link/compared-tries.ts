@@ -54,7 +54,11 @@ export async function comparisonOfTries(
   );
   return {
     ok: report.tries.every(({ violated, stoppedAtMs }) => violated.length === 0 && stoppedAtMs === null),
-    ...{ atMs, untilMs, best, illWithoutIncident, search },
+    atMs,
+    untilMs,
+    best,
+    illWithoutIncident,
+    search,
     incident: {
       commands: incidentCommandsOf(incident.document, tries.toggled).filter(({ at }) => at <= request.until),
       rulesOff: incident.document.rules.off,

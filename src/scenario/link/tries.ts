@@ -41,12 +41,10 @@ function commandsOf(texts: readonly string[], from: SimTime): readonly ScenarioC
 
 export function formatTries({ at, until, after, timers, kept, toggled }: KeptTries): string {
   return JSON.stringify({
-    ...{
-      at,
-      until,
-      after: after || undefined,
-      timers: TIMERS_NAMES.find((name) => TIMERS_BY_NAME[name] === timers),
-    },
+    at,
+    until,
+    after: after || undefined,
+    timers: TIMERS_NAMES.find((name) => TIMERS_BY_NAME[name] === timers),
     kept: kept.map(({ name, commands }) => [name, ...commands.map(textOf)]),
     toggled: toggled?.map(textOf),
   });

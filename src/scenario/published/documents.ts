@@ -22,8 +22,13 @@ export interface ValidationExperiment {
 export const EXPERIMENT_FAULT_AT_US = 10 * US_PER_S;
 
 const BANK_WORKLOAD = {
-  ...{ kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0 },
-  ...{ mode: 'optimistic', onePc: false },
+  kind: 'bank',
+  id: 'bank',
+  threads: 1,
+  thinkUs: '500ms',
+  sumPercent: 0,
+  mode: 'optimistic',
+  onePc: false,
 };
 const READER = { kind: 'reads', id: 'reader', az: 'az-3', replicaRead: 'closest-replicas', thinkUs: '2s' };
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);

@@ -84,8 +84,12 @@ function clusterOf({ scenario, report, words, nameOfZone, withNames }: WriteUpSo
   const { stores, splitKeys, replicas, captures } = scenario.cluster;
   const { servers, lags } = report.history;
   const text = words.writeUp.cluster({
-    ...{ stores: stores.length, zones: new Set(stores.map(({ az }) => az)).size, replicas },
-    ...{ regions: splitKeys.length + 1, captures: captures.length, seed: scenario.seed },
+    stores: stores.length,
+    zones: new Set(stores.map(({ az }) => az)).size,
+    replicas,
+    regions: splitKeys.length + 1,
+    captures: captures.length,
+    seed: scenario.seed,
     changefeeds: lags.filter(({ id }) => isChangefeedOf(scenario, id)).length,
     isProduction: timersReport(scenario).name === 'production',
     hasAffected: servers.some(({ isAffected }) => isAffected),

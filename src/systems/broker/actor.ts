@@ -178,7 +178,11 @@ export class BrokerActor implements Actor {
     const changes = records.flatMap((record) => record.changes);
     if (changes.length > 0)
       ctx.trace({
-        ...{ kind: 'queue.appended', ...partitionFields, request, offset, messages: records.length },
+        kind: 'queue.appended',
+        ...partitionFields,
+        request,
+        offset,
+        messages: records.length,
         messageKeys: records.map(({ key }) => key),
         messageValues: records.map(({ value }) => value),
         keys: changes.map(({ key }) => key),

@@ -69,8 +69,13 @@ export class DdlQueue {
 
 export function transactionOf(job: DdlJob): TxnSpec {
   return {
-    ...{ op: 'txn', purpose: ['ddl.job', ...ddlVerbAndTable(job)], reads: [ddlJobKey(job.version)] },
-    ...{ program: { type: 'job', job }, lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false },
+    op: 'txn',
+    purpose: ['ddl.job', ...ddlVerbAndTable(job)],
+    reads: [ddlJobKey(job.version)],
+    program: { type: 'job', job },
+    lockTtlMs: LOCK_TTL_MS,
+    asyncCommit: false,
+    keepAlive: false,
   };
 }
 

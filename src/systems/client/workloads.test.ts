@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Ts } from '../../model/ts.ts';
 import type { NoTimestampReason } from '../../model/words/servers.ts';
-import type { TsoRequest } from '../pd/msg.ts';
+import type { TsoRequest, TsoResponse } from '../pd/msg.ts';
 import type { RawWrite } from '../tikv/msg.ts';
 import { keyOf, valueOf } from './keys.ts';
 import type { ClientLoad } from './msg.ts';
@@ -76,12 +77,17 @@ describe('a counter workload', () => {
     b.pd();
     for (const ts of [1, 2]) b.ack(1, b.requestsTo(1)[0] as RawWrite, ts);
     const tso = (): TsoRequest => b.ctx.takeSent('pd-1')[0] as TsoRequest;
-    const answer = (id: number, last: number, error: NoTimestampReason | null): void =>
-      b.client.receive(
-        'pd-1',
-        { kind: 'pd.tso-response', bytes: 1, ...{ id, last, count: 1, error } },
-        b.ctx,
-      );
+    const answer = (id: number, last: number, error: NoTimestampReason | null): void => {
+      const response: TsoResponse = {
+        kind: 'pd.tso-response',
+        bytes: 1,
+        id,
+        last: last as Ts,
+        count: 1,
+        error,
+      };
+      b.client.receive('pd-1', response, b.ctx);
+    };
     answer(tso().id, 0, ['tso.clock-overflow']);
     b.run(500 * MS);
     answer(tso().id, 99, null);
@@ -168,8 +174,18 @@ describe('a mixed workload', () => {
 
 describe('a throttled YCSB workload with read-modify-writes', () => {
   const YCSB: WorkloadSpec = {
-    ...{ kind: 'ycsb', id: 'y', threads: 1, startAtUs: 0, mix: 'f', records: 5, fields: 1, fieldBytes: 20 },
-    ...{ operations: 0, endAtUs: 0, targetOpsPerS: 100, arrivals: 'even' },
+    kind: 'ycsb',
+    id: 'y',
+    threads: 1,
+    startAtUs: 0,
+    mix: 'f',
+    records: 5,
+    fields: 1,
+    fieldBytes: 20,
+    operations: 0,
+    endAtUs: 0,
+    targetOpsPerS: 100,
+    arrivals: 'even',
   };
   const setLoad = (b: Bench, times: number): void => {
     const message: ClientLoad = { kind: 'client.load', bytes: 0, times };

@@ -91,7 +91,11 @@ export class ObjectStoreActor implements Actor {
       this.bodies.push(body);
       if (request.upToTs !== undefined) this.checkpointByPath.set(path, request.upToTs);
       ctx.trace({
-        ...{ kind: 'storage.put', process: ctx.self, changefeed, path, bytes: body.length },
+        kind: 'storage.put',
+        process: ctx.self,
+        changefeed,
+        path,
+        bytes: body.length,
         ...(SINK_FILE.test(path) ? { from, body } : {}),
         ...(request.flush === undefined ? {} : { request: request.flush }),
         keys: changes.map(({ key }) => key),

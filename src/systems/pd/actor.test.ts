@@ -13,6 +13,7 @@ import type {
   RegionHeartbeat,
   ScanRegionsResponse,
   Step,
+  TsoRequest,
   TsoResponse,
   UpdateSafePointResponse,
 } from './msg.ts';
@@ -432,7 +433,8 @@ it('a clone of PD goes on by itself', () => {
   expect(copy.status().operators).toEqual([]);
   expect(copy.state.regionById(2)?.leaderStore).toBe(2);
   const other = new FakeContext('pd-1');
-  copy.receive('store-1', { kind: 'pd.tso-request', bytes: 1, ...{ id: 1, count: 10 } }, other);
+  const request: TsoRequest = { kind: 'pd.tso-request', bytes: 1, id: 1, count: 10 };
+  copy.receive('store-1', request, other);
   expect((other.takeSent()[0] as TsoResponse).last).toBe(first);
 });
 

@@ -4,7 +4,7 @@ import { composeTs, physicalMs, TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import { FakeContext } from '../testing/fake-context.ts';
 import { PdBench } from '../testing/pd-bench.ts';
-import type { GetGcSafePointResponse, UpdateSafePointResponse } from './msg.ts';
+import type { GetGcSafePoint, GetGcSafePointResponse, UpdateSafePointResponse } from './msg.ts';
 
 const S = 1_000_000;
 /** A PD that begins at 20 s; each write is durable at once. */
@@ -101,10 +101,7 @@ it('is remembered after a crash, and goes on once', () => {
   b.run(1 * S);
   const other = new FakeContext('pd-1');
   other.nowUs = b.ctx.nowUs;
-  copy.receive(
-    'store-1',
-    { kind: 'pd.get-gc-safe-point', bytes: 1, ...{ store: 1, oldestLock: TS_MAX } },
-    other,
-  );
+  const request: GetGcSafePoint = { kind: 'pd.get-gc-safe-point', bytes: 1, store: 1, oldestLock: TS_MAX };
+  copy.receive('store-1', request, other);
   expect(physicalMs((other.takeSent()[0] as GetGcSafePointResponse).ts)).toBe(14_000);
 });

@@ -5,14 +5,26 @@ import { planOf } from './recovery-plan.ts';
 
 /** Five voters, of which 3, 4 and 5 are lost, and two learners. */
 const REGION: Region = {
-  ...{ id: 1, startKey: '', endKey: '', epoch: { confVer: 1, version: 1 } },
+  id: 1,
+  startKey: '',
+  endKey: '',
+  epoch: { confVer: 1, version: 1 },
   peers: [1, 2, 3, 4, 5, 6, 7].map((id) => ({ id, storeId: id, role: id <= 5 ? 'voter' : 'learner' })),
 };
 
 function survivor(store: number, own: Partial<Survivor> = {}): Survivor {
   return {
-    ...{ store, peer: store, region: REGION, term: 6, last: 10, commit: 8 },
-    ...{ commitsMerge: false, leads: false, forced: false, onTiFlash: store === 7, ...own },
+    store,
+    peer: store,
+    region: REGION,
+    term: 6,
+    last: 10,
+    commit: 8,
+    commitsMerge: false,
+    leads: false,
+    forced: false,
+    onTiFlash: store === 7,
+    ...own,
   };
 }
 

@@ -112,13 +112,12 @@ export class StoreStats {
       .filter(({ leaving, failed }) => leaving !== 'tombstone' || failed === true)
       .map(({ store, zone, labels, leaving, wasDown }) => ({
         labels: { ...labels, zone },
-        ...{
-          store,
-          zone,
-          state: this.state({ store, wasDown }, nowUs, config),
-          leaving: leaving !== undefined,
-        },
-        ...{ evicted: evicted.includes(store), slowScore: this.slowScores.get(store) ?? 1 },
+        store,
+        zone,
+        state: this.state({ store, wasDown }, nowUs, config),
+        leaving: leaving !== undefined,
+        evicted: evicted.includes(store),
+        slowScore: this.slowScores.get(store) ?? 1,
       }))
       .sort((a, b) => a.store - b.store);
   }

@@ -197,7 +197,9 @@ function create(
     const knownRows = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
     const version = knownRows.reduce((highest, { region }) => Math.max(highest, region.epoch.version), 0) + 1;
     const region: Region = {
-      ...{ id: ids[i]?.regionId ?? 0, ...hole, epoch: { confVer: 1, version } },
+      id: ids[i]?.regionId ?? 0,
+      ...hole,
+      epoch: { confVer: 1, version },
       peers: [{ id: ids[i]?.peerIds[0] ?? 0, storeId, role: 'voter' }],
     };
     send(storeId, { kind: 'pd.create-region', bytes: 128, region }, pd.stores, ctx);

@@ -157,8 +157,10 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     const { executing } = this.state;
     if (executing !== null)
       context.ctx.trace({
-        ...{ kind: 'ddl.applied', ...changefeedDdlFields(this.changefeed, executing) },
-        ...{ process: context.env.recoveryPd, error: null },
+        kind: 'ddl.applied',
+        ...changefeedDdlFields(this.changefeed, executing),
+        process: context.env.recoveryPd,
+        error: null,
       });
     const duplicate = this.plan.reads.find((_, i) => found[i] !== null);
     if (duplicate === undefined) this.writeNext(context);

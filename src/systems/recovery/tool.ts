@@ -267,8 +267,15 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
     const env = {
-      ...{ process, config, rules, incarnation: this.startCount, capture: `${process}#${this.startCount}` },
-      ...{ upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first, safeIntervalFor },
+      process,
+      config,
+      rules,
+      incarnation: this.startCount,
+      capture: `${process}#${this.startCount}`,
+      upstreamPd: first,
+      upstreamPdMembers: pd,
+      recoveryPd: first,
+      safeIntervalFor,
     };
     return { ctx, env, ids: this.ids, router: this.router };
   }

@@ -219,7 +219,9 @@ export class SqlServerActor implements Actor {
 
   status(): readonly SqlTableRow[] {
     return [...this.tables].map(([name, { columns, indexes, rows }]) => ({
-      ...{ name, indexes, rows: rows.size },
+      name,
+      indexes,
+      rows: rows.size,
       columns: columns.slice(1).map((column) => column.name),
     }));
   }
@@ -377,8 +379,13 @@ export class SqlServerActor implements Actor {
     if (texts.length > 0) this.appendToLog(texts);
     for (const row of unlockedRows) this.versions.set(row, this.committed.length);
     ctx.trace({
-      ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
-      ...{ request: request.id, from, texts },
+      kind: 'sql.committed',
+      process: ctx.self,
+      changefeed,
+      statements: statements.length,
+      request: request.id,
+      from,
+      texts,
       keys: changes.map(({ key }) => key),
       tss: changes.map(({ ts }) => ts),
     });

@@ -6,7 +6,11 @@ function ask(queue: LockQueue, who: string, ids: readonly string[], table = 'acc
   const rows = ids.map((id) => ({ id, cells: [] }));
   return enqueued(queue, who, {
     kind: 'sql.execute',
-    ...{ bytes: 0, id: 1, txn: 1, changefeed: who, changes: [] },
+    bytes: 0,
+    id: 1,
+    txn: 1,
+    changefeed: who,
+    changes: [],
     statements: [{ does: 'delete', text: '', table, columns: [], rows }],
   });
 }

@@ -112,11 +112,9 @@ function altered(table: SqlTable, { op, column: name = '', after }: DdlJob): Res
     case 'dropColumn':
       if (columnIndex < 0) return fail('1091 (cannot drop)');
       return ok({
-        ...{
-          ...table,
-          columns: columns.toSpliced(columnIndex, 1),
-          rows: rows((cells) => cells.toSpliced(columnIndex, 1)),
-        },
+        ...table,
+        columns: columns.toSpliced(columnIndex, 1),
+        rows: rows((cells) => cells.toSpliced(columnIndex, 1)),
         indexes: indexes.filter((column) => column !== name),
       });
     case 'addIndex':

@@ -8,7 +8,8 @@ import type { Ts } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message } from '../../sim/actor.ts';
 import { World } from '../../sim/world.ts';
 import { PdActor } from '../pd/index.ts';
-import type { RawGet, RawWrite, RegionError } from '../tikv/msg.ts';
+import type { RegisterStore } from '../pd/msg.ts';
+import type { RawGet, RawGetResponse, RawWrite, RawWriteResponse, RegionError } from '../tikv/msg.ts';
 import { ClientActor } from '../client/actor.ts';
 import { keyOf, valueOf } from '../client/keys.ts';
 import type { WorkloadSpec } from '../client/workloads/index.ts';
@@ -59,11 +60,14 @@ class PlainStore implements Actor {
   }
 
   start(ctx: ActorContext): void {
-    ctx.send('pd-1', {
+    const registration: RegisterStore = {
       kind: 'pd.register-store',
       bytes: 64,
-      ...{ store: this.store, process: ctx.self, az: 'az-1' },
-    });
+      store: this.store,
+      process: ctx.self,
+      zone: 'az-1',
+    };
+    ctx.send('pd-1', registration);
   }
 
   receive(from: string, message: Message, ctx: ActorContext): void {
@@ -76,20 +80,29 @@ class PlainStore implements Actor {
     const bytes = 64;
     if (request.kind === 'raw.get') {
       const value = this.data.get(request.key) ?? null;
-      ctx.send(from, {
+      const found: RawGetResponse = {
         kind: 'raw.get-response',
         bytes,
-        ...{ request: request.request, call: request.call, ts: this.lastTs as Ts, value, error },
-      });
+        request: request.request,
+        call: request.call,
+        ts: this.lastTs as Ts,
+        value,
+        error,
+      };
+      ctx.send(from, found);
       return;
     }
     if (error === null) for (const { key, value } of request.pairs) this.data.set(key, value);
     this.lastTs++;
-    ctx.send(from, {
+    const written: RawWriteResponse = {
       kind: 'raw.write-response',
       bytes,
-      ...{ request: request.request, call: request.call, ts: this.lastTs as Ts, error },
-    });
+      request: request.request,
+      call: request.call,
+      ts: this.lastTs as Ts,
+      error,
+    };
+    ctx.send(from, written);
   }
 
   timer(): void {}

@@ -24,7 +24,9 @@ export class StreamFlowControl {
     }
     this.consumedByStream.delete(name);
     const update: CdcWindowUpdate = {
-      ...{ kind: 'cdc.window-update', bytes: 13, consumed: consumedBytes },
+      kind: 'cdc.window-update',
+      bytes: 13,
+      consumed: consumedBytes,
       ...(stream === undefined ? {} : { stream }),
     };
     context.ctx.send(from, update);

@@ -71,8 +71,12 @@ export class GcManager {
     const id = context.ids.next();
     const service = serviceOf(reason, changefeed);
     const ensure: Ensure = {
-      ...{ start: existingEnsure?.start ?? start, answered: false, lost: null },
-      ...{ service, id, sentAtUs },
+      start: existingEnsure?.start ?? start,
+      answered: false,
+      lost: null,
+      service,
+      id,
+      sentAtUs,
     };
     this.ensures.set(changefeed, ensure);
     this.ask(service, ensure.start, ENSURE_TTL_US, id, context);

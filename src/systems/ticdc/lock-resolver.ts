@@ -27,8 +27,13 @@ const REQUEST_BYTES = 64;
 /** The `Caller.index` that identifies this resolver's timestamp requests to PD. Its requests to stores have higher indexes. */
 const TSO_CALLER_INDEX = 0;
 const TSO_REQUEST: ResolverRequest = {
-  ...{ index: TSO_CALLER_INDEX, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
-  ...{ scan: null, startTs: TS_ZERO },
+  index: TSO_CALLER_INDEX,
+  request: 0,
+  deadlineUs: Infinity,
+  undetermined: false,
+  calls: [],
+  scan: null,
+  startTs: TS_ZERO,
 };
 
 /** A scan of a Region for the locks of transactions with a start ts up to `upTo`. `nowTs` is PD's time when the scan began. */

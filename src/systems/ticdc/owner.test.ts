@@ -36,7 +36,13 @@ test('goes on after a refused write, though the watch never shows the revision o
   if (purpose.for !== 'status') throw new Error(purpose.for);
   // PD's own keys have advanced the revision meanwhile, which a watch on the captures' keys does not report.
   const refused: EtcdTxnResponse = {
-    ...{ kind: 'etcd.txn-response', bytes: 32, id, succeeded: false, revision: 90, ranges: [], error: '' },
+    kind: 'etcd.txn-response',
+    bytes: 32,
+    id,
+    succeeded: false,
+    revision: 90,
+    ranges: [],
+    error: '',
   };
   owner.onSaved(purpose, refused, context);
   expect(stop().id).not.toBe(id);

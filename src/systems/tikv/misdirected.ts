@@ -20,8 +20,13 @@ export function onMisdirected(
   if (typedMessage.kind === 'cdc.register') {
     // No stream was opened, so the reply has size 0 and uses no flow-control window.
     const refusal: CdcEventBatch = {
-      ...{ kind: 'cdc.events', bytes: 0, region, requestId: typedMessage.requestId },
-      ...{ rows: [], initialized: false, error: { type: 'RegionNotFound' } },
+      kind: 'cdc.events',
+      bytes: 0,
+      region,
+      requestId: typedMessage.requestId,
+      rows: [],
+      initialized: false,
+      error: { type: 'RegionNotFound' },
     };
     ctx.send(from, refusal);
     return;

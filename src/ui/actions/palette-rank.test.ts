@@ -30,7 +30,11 @@ describe('rank', () => {
 
 describe('the row that Enter takes', () => {
   const row = (words: string, hint: string, more: Partial<CommandPaletteRow> = {}): CommandPaletteRow => ({
-    ...{ words, hint, group: 'processes', impossible: '', run: () => undefined },
+    words,
+    hint,
+    group: 'processes',
+    impossible: '',
+    run: () => undefined,
     ...more,
   });
   const already = { impossible: 'That would change nothing.', isRedundant: true };

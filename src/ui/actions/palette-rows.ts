@@ -89,7 +89,10 @@ export function paletteRowsForActionKinds(
     const example = parseAction(ACTION_DECLARATIONS[draft.do].example);
     const offer = example.ok && offerFormAction('processes', draft, '', label, [], example.value);
     return {
-      ...{ ...row, words: label, impossible: '', run: () => ask(draft) },
+      ...row,
+      words: label,
+      impossible: '',
+      run: () => ask(draft),
       ...(offer && { offer: { ...offer, isAnyOfKind: true } }),
     };
   });

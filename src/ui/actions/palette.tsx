@@ -110,11 +110,13 @@ function historyRows({ store, controller }: Page, plain: MakeRow): CommandPalett
   return [
     {
       ...plain('time', strings.undo, 'Ctrl Z', () => void controller.undo()),
-      ...{ searchWords: 'undo', impossible: past.length === 0 ? strings.nothingToUndo : '' },
+      searchWords: 'undo',
+      impossible: past.length === 0 ? strings.nothingToUndo : '',
     },
     {
       ...plain('time', strings.redo, 'Ctrl Shift Z', () => void controller.redo()),
-      ...{ searchWords: 'redo', impossible: future.length === 0 ? strings.nothingToRedo : '' },
+      searchWords: 'redo',
+      impossible: future.length === 0 ? strings.nothingToRedo : '',
     },
   ];
 }
@@ -232,16 +234,16 @@ function paletteRowsForSettings(page: Page): CommandPaletteRow[] {
     const row = { group: 'settings', impossible: '', setting: { field, name } } as const;
     if (online !== undefined)
       return {
-        ...{
-          ...row,
-          words: words.change(online.name),
-          hint: presentValueOf(online, scenario, frame)?.words ?? '',
-        },
+        ...row,
+        words: words.change(online.name),
+        hint: presentValueOf(online, scenario, frame)?.words ?? '',
         run: () => store.setState({ paletteOpen: false, asking: { action: online, asks: 'value' } }),
       };
     if (path.startsWith('commands.') || !isTradeOffPlotAvailable(store.getState())) return [];
     return {
-      ...{ ...row, words: words.vary(name || path.replace(/^config\./, '')), searchWords: path },
+      ...row,
+      words: words.vary(name || path.replace(/^config\./, '')),
+      searchWords: path,
       hint: words.now(fieldText(path, field.value)),
       run: () => {
         store.setState({ paletteOpen: false });

@@ -16,8 +16,8 @@ import './breaking.css';
 export function RunsWithAndWithoutRule({ halves, share }: { halves: RuleComparisonSides; share: number }) {
   return (
     <div className="breaking-sides grid min-h-0 flex-1" data-playing={share < 1 || undefined}>
-      <Side side="safe" {...{ halves, share }} />
-      <Side side="broken" {...{ halves, share }} />
+      <Side side="safe" halves={halves} share={share} />
+      <Side side="broken" halves={halves} share={share} />
     </div>
   );
 }
@@ -52,7 +52,7 @@ function Side({
         </span>
       </div>
       {receipt !== null && <ExpectedVersusFoundView receipt={receipt} />}
-      <CauseMark {...{ cause, share }} isBroken={!isSafe} />
+      <CauseMark cause={cause} share={share} isBroken={!isSafe} />
     </section>
   );
 }

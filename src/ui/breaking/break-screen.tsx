@@ -100,7 +100,12 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
             </div>
           )}
           {comparison !== null && (
-            <Explanation {...{ both: comparison, search, share }} onOpen={(at) => void lookAround(at)} />
+            <Explanation
+              both={comparison}
+              search={search}
+              share={share}
+              onOpen={(at) => void lookAround(at)}
+            />
           )}
         </div>
         <footer className="breaking-foot">

@@ -106,14 +106,12 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
   const shownValue = dragged ?? value;
   const step = nearestStepIndex(steps, shownValue);
   const input: ComponentProps<'input'> = {
-    ...{
-      ref,
-      type: 'range',
-      min: 0,
-      max: steps.length - 1,
-      value: step,
-      'aria-valuetext': words(shownValue),
-    },
+    ref,
+    type: 'range',
+    min: 0,
+    max: steps.length - 1,
+    value: step,
+    'aria-valuetext': words(shownValue),
     onChange: ({ target, nativeEvent }) => {
       if (nativeEvent.type === 'input') setDragged(steps[Number(target.value)] ?? null);
     },

@@ -23,7 +23,9 @@ export interface Countdown {
 /** Lists the processes' running timers and, for each kind of timer on the replicas, the one that ends first. */
 export function countdownsIn(frame: Frame): Countdown[] {
   const countdownOf = (id: string, words: string, timer: TimerRow): Countdown => ({
-    ...{ id, words, shortening: shorteningOf(timer) },
+    id,
+    words,
+    shortening: shorteningOf(timer),
     // A deadline counts as passed only one microsecond later.
     endsAt: frame.at + Math.ceil(timer.leftUs) + 1,
   });

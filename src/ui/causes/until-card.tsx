@@ -63,7 +63,11 @@ function Ask({ offered, onClose }: { offered: string | undefined; onClose: () =>
   const firstKind = region === null ? 'leader' : 'region';
   const [choice, setChoice] = useState<Choice>({
     kind: offered === undefined ? firstKind : 'countdown',
-    ...{ time: '', countdown: offered, lag: 'checkpoint', ms: '1000', words: '' },
+    time: '',
+    countdown: offered,
+    lag: 'checkpoint',
+    ms: '1000',
+    words: '',
   });
   const [problem, setProblem] = useState('');
   const change: Change = (fields) => {

@@ -52,16 +52,17 @@ test('a shade has the height of its plot, and ends at the edges of the window', 
 
 test('the oldest waiting write rises to the playhead, also where the journal has none', () => {
   const journal: WriteAndLagWindow = {
-    ...{ to: 5 * S, waitsUs: 50_000, isSample: true, keptFrom: 0 },
-    ...{
-      writes: [],
-      figures: { writeP50Ms: null, failedWrites: 0 },
-      slowest: [],
-      lags: [],
-      costs: [],
-      copies: [],
-      splitKeys: [],
-    },
+    to: 5 * S,
+    waitsUs: 50_000,
+    isSample: true,
+    keptFrom: 0,
+    writes: [],
+    figures: { writeP50Ms: null, failedWrites: 0 },
+    slowest: [],
+    lags: [],
+    costs: [],
+    copies: [],
+    splitKeys: [],
   };
   const outcome = outcomeWith({ atMs: 5_000 }, { oldestWaitingMs: 2_000, gaps: [gap(3_000, null)] });
   const layers = latencyLayers(

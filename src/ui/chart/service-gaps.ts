@@ -34,7 +34,10 @@ export function mergeGaps(gaps: readonly Gap[], now: SimTime): MergedGap[] {
 export function gapLayers({ service }: Outcome, now: SimTime, colour: string): PlotLayer[] {
   return mergeGaps(service.gaps, now).map(({ from, to, state }) => ({
     is: 'band',
-    ...{ from, to, colour, opacity: GAP_OPACITY },
+    from,
+    to,
+    colour,
+    opacity: GAP_OPACITY,
     title: service.gaps.every(
       (gap) => isLockWaitGap(gap) || gap.fromMs * US_PER_MS < from || gap.fromMs * US_PER_MS > to,
     )

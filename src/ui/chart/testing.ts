@@ -52,27 +52,27 @@ export function testPaintContext({
   ...rest
 }: DeepPartial<PaintContext> = {}) {
   return fromPartial<PaintContext>({
-    ...{
-      colours: TEST_PALETTE,
-      unit: 1,
-      now: 4 * ONE_SECOND_IN_US,
-      changefeed: 'cf-1',
-      isMarked: true,
-      parts: [],
-      placer: new LabelPlacer(),
-    },
+    colours: TEST_PALETTE,
+    unit: 1,
+    now: 4 * ONE_SECOND_IN_US,
+    changefeed: 'cf-1',
+    isMarked: true,
+    parts: [],
+    placer: new LabelPlacer(),
     state: { ...(INITIAL_UI_STATE as object), ...state },
     frame: { ...testFrame(), ...frame },
     narrative: { compares: true, followed: null, ...narrative },
     layout: {
-      ...{ unit: 1, isCompact: false, isStacked: false, showsReads: false, hasChart: true },
-      ...{
-        chart: 'latency',
-        panels: [],
-        latency: UPPER_PLOT_BOX,
-        timeline: TEST_TIME_AXIS.box,
-        lag: LOWER_PLOT_BOX,
-      },
+      unit: 1,
+      isCompact: false,
+      isStacked: false,
+      showsReads: false,
+      hasChart: true,
+      chart: 'latency',
+      panels: [],
+      latency: UPPER_PLOT_BOX,
+      timeline: TEST_TIME_AXIS.box,
+      lag: LOWER_PLOT_BOX,
       ...layout,
     },
     ...rest,
@@ -82,13 +82,14 @@ export function testPaintContext({
 /** Returns a test journal at 4 s, with a median write latency of 3 ms. */
 export function testJournalWindow(parts: DeepPartial<WriteAndLagWindow> = {}): WriteAndLagWindow {
   return fromPartial({
-    ...{
-      to: 4 * ONE_SECOND_IN_US,
-      waitsUs: 50 * ONE_MS_IN_US,
-      keptFrom: 0,
-      figures: { writeP50Ms: 3, failedWrites: 0 },
-    },
-    ...{ writes: [], slowest: [], lags: [], costs: [] },
+    to: 4 * ONE_SECOND_IN_US,
+    waitsUs: 50 * ONE_MS_IN_US,
+    keptFrom: 0,
+    figures: { writeP50Ms: 3, failedWrites: 0 },
+    writes: [],
+    slowest: [],
+    lags: [],
+    costs: [],
     ...parts,
   });
 }

@@ -63,7 +63,7 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
       data-path-step={step}
       data-row={!isInHeader || undefined}
     >
-      <Steps {...{ design, step, steps }} />
+      <Steps design={design} step={step} steps={steps} />
       <Button look="ghost" data-path-next="" aria-label={next.label} title={next.label} onClick={next.open}>
         <ChevronRight size={15} aria-hidden="true" />
       </Button>

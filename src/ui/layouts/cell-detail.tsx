@@ -91,15 +91,13 @@ function WritesChart({ run }: { run: FailureRunResult }) {
   );
   const stopColour = run.remedy === null ? colours.accent : colours.bad;
   const label = (at: number, value: number, text: string, colour: string): PlotLayer => ({
-    ...{
-      is: 'label',
-      sample: { at, value },
-      offset: { x: 0, y: -14 },
-      words: text,
-      colour,
-      weight: 600,
-      align: 'center',
-    },
+    is: 'label',
+    sample: { at, value },
+    offset: { x: 0, y: -14 },
+    words: text,
+    colour,
+    weight: 600,
+    align: 'center',
   });
   const outages = outageIntervalsOf(run);
   const longestOutage = outages.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];

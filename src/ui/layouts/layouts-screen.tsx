@@ -156,7 +156,7 @@ function Table(view: View) {
         ))}
       </ul>
       {mapColumns((column, index) => (
-        <ColumnHead {...{ column, index, request }} />
+        <ColumnHead column={column} index={index} request={request} />
       ))}
       {HEALTHY_METRIC_ROWS.map((row) => (
         <Fragment key={row}>
@@ -226,7 +226,9 @@ function OneAtATime(view: View) {
         return (
           <div key={keyOf(column, index)} className="layouts-card" data-column={index}>
             <ColumnHead
-              {...{ column, index, request }}
+              column={column}
+              index={index}
+              request={request}
               lost={worstFailure === undefined ? [] : zonesLost(worstFailure.failure)}
             >
               {kind !== null && column.problem === null && <BaselineSummary column={column} />}
@@ -280,7 +282,9 @@ function Cells({
     return (
       <FailureCellButton
         key={id}
-        {...{ cell, name, isOpen }}
+        cell={cell}
+        name={name}
+        isOpen={isOpen}
         {...(isListed && { place })}
         onClick={() => open(isOpen ? null : { index, id })}
       />

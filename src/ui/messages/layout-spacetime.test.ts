@@ -146,7 +146,12 @@ it('is copied with the messages that pass the filter, in the order of sending, a
     notes: records.map((record) => ({ ...record, process: record.by })),
   };
   const drawn = layoutSpaceTime({
-    ...{ diagram: data, processes: PROCESSES, replicas: [], cursor: 800, width: 900, height: 300 },
+    diagram: data,
+    processes: PROCESSES,
+    replicas: [],
+    cursor: 800,
+    width: 900,
+    height: 300,
     filter: { region: null, process: null, hidden: [], familiesOff: ['client'], showsPd: false },
   });
   expect(flowToMermaid(asSequenceDiagram(data, drawn))).toBe(`sequenceDiagram

@@ -20,8 +20,19 @@ const SILENT: Gap = {
   cause: 'silence',
 };
 const FEED: Delivery = {
-  ...{ id: 'cf-1', kind: 'changefeed', state: 'following', lagMs: 1_200, starting: false, lacking: 0 },
-  ...{ wrong: 0, lost: 0, target: null, sinceMs: null, why: null, cause: null, restarts: 0 },
+  id: 'cf-1',
+  kind: 'changefeed',
+  state: 'following',
+  lagMs: 1_200,
+  starting: false,
+  lacking: 0,
+  wrong: 0,
+  lost: 0,
+  target: null,
+  sinceMs: null,
+  why: null,
+  cause: null,
+  restarts: 0,
 };
 
 function parts(outcome: Outcome): string[] {

@@ -4,24 +4,38 @@ import { formatTimeRange, timeRangeTableNote, timeRangeTableRows } from './range
 import type { RangeTableOptions } from './range-table.ts';
 
 const EMPTY: RangeFigures = {
-  ...{
-    from: 0,
-    to: 2_000_000,
-    answered: 0,
-    abortedAttempts: 0,
-    failed: 0,
-    waiting: 0,
-    writesPerS: 0,
-    readsPerS: 0,
-  },
-  ...{ latencyCount: 0, writeP50Ms: null, writeP99Ms: null, cdcCount: 0, cdcP99Ms: null },
-  ...{ medianLagMs: null, worstLagMs: null, medianAtRiskMs: null, worstAtRiskMs: null },
-  ...{ crossZoneBytes: null, streams: [], isExact: true },
+  from: 0,
+  to: 2_000_000,
+  answered: 0,
+  abortedAttempts: 0,
+  failed: 0,
+  waiting: 0,
+  writesPerS: 0,
+  readsPerS: 0,
+  latencyCount: 0,
+  writeP50Ms: null,
+  writeP99Ms: null,
+  cdcCount: 0,
+  cdcP99Ms: null,
+  medianLagMs: null,
+  worstLagMs: null,
+  medianAtRiskMs: null,
+  worstAtRiskMs: null,
+  crossZoneBytes: null,
+  streams: [],
+  isExact: true,
 };
 const BUSY: RangeFigures = {
   ...EMPTY,
-  ...{ answered: 1_200, writesPerS: 600, latencyCount: 1_200, writeP50Ms: 3.3, writeP99Ms: 1_270 },
-  ...{ cdcCount: 100, cdcP99Ms: 717, medianLagMs: 900, worstLagMs: 2_450 },
+  answered: 1_200,
+  writesPerS: 600,
+  latencyCount: 1_200,
+  writeP50Ms: 3.3,
+  writeP99Ms: 1_270,
+  cdcCount: 100,
+  cdcP99Ms: 717,
+  medianLagMs: 900,
+  worstLagMs: 2_450,
 };
 
 function tableOf(columns: readonly RangeFigures[], topic: Partial<RangeTableOptions> = {}) {
@@ -75,7 +89,10 @@ test('a range whose counts are not exact says so', () => {
 test('each design adds the figures of its own chart', () => {
   const stream = { scope: 'global', medianAgeMs: 1_500, worstAgeMs: 9_000 } as const;
   const figures = {
-    ...{ ...BUSY, medianAtRiskMs: 1_400, worstAtRiskMs: 2_200, crossZoneBytes: 2_700 },
+    ...BUSY,
+    medianAtRiskMs: 1_400,
+    worstAtRiskMs: 2_200,
+    crossZoneBytes: 2_700,
     streams: ['global', 'partial'].map((id) => ({ ...stream, id })),
   };
   const added = (design: RangeTableOptions['design']) =>

@@ -93,7 +93,10 @@ function offersOf({
     removalOffer,
     evictionOffer,
     offerFormAction('processes', { do: 'storeConfig', store }, 'name', words.storeConfig(store), targetRefs, {
-      ...{ do: 'storeConfig', store, name: 'cdc.min-ts-interval', value: '1s' },
+      do: 'storeConfig',
+      store,
+      name: 'cdc.min-ts-interval',
+      value: '1s',
     }),
     ...reuseOffers,
     offerProcessAction({ do: 'loseDisk', store }, words.loseDisk(store), targetRefs),

@@ -72,10 +72,18 @@ export function ClocksPicture({ picture, area }: { picture: Picture; area: Drawi
         {pastTs !== TS_ZERO && words.unused}
       </Text>
       {clocks.map((clock, index) => (
-        <ClockRow key={clock.process} {...{ clock, area, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
+        <ClockRow
+          key={clock.process}
+          clock={clock}
+          area={area}
+          x={x}
+          rowH={rowH}
+          pastTs={pastTs}
+          y={top + (index + 0.5) * rowH}
+        />
       ))}
       <Arrow from={[left, axisY]} to={[w - 2, axisY]} tone="ink" />
-      <Versions {...{ picture, area, x, axisY }} />
+      <Versions picture={picture} area={area} x={x} axisY={axisY} />
     </SvgFigure>
   );
 }
@@ -206,7 +214,7 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
   const radius = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
   const tone = firstTrueKey({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
 
-  if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
+  if (ts === TS_ZERO || health === 'down') return <ClockName clock={clock} em={em} y={y} rowH={rowH} />;
   const tag = area.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, area) : null;
   // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
@@ -214,14 +222,17 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
   const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(readingText, em);
   return (
     <g>
-      <ClockName {...{ clock, em, y, rowH }} />
+      <ClockName clock={clock} em={em} y={y} rowH={rowH} />
       {boundTs !== null && boundTs > ts && (
         <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
       {isMaxTsTagVisible(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
       {jumpedFrom !== null && (
         <Jump
-          {...{ clock, y, radius, em }}
+          clock={clock}
+          y={y}
+          radius={radius}
+          em={em}
           from={x(jumpedFrom)}
           to={tag !== null && tag.ts > jumpedFrom && tag.ts <= ts ? tag.x : dialX - radius}
         />

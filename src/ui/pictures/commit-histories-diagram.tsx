@@ -146,7 +146,9 @@ function Commit({
     >
       <Box
         x={x - w / 2}
-        {...{ y, w, h }}
+        y={y}
+        w={w}
+        h={h}
         tone={firstTrueKey({ hollow: isUndone, card: !isFilled, accent: isSumWrong }, 'deep')}
       />
       <g data-struck={isUndone || undefined}>
@@ -370,7 +372,7 @@ function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em
       ))}
       {hasTimestamps && (
         <>
-          <Box x={x / 2} {...{ y, w, h }} tone="card" round={8} />
+          <Box x={x / 2} y={y} w={w} h={h} tone="card" round={8} />
           <Text x={x} y={y + em} tone="water" isBold>
             {words.map}
           </Text>

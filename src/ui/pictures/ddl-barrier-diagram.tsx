@@ -35,7 +35,11 @@ export function layoutDdlBarriers(
   const columnCount = Math.ceil(captures.length / 3);
   const rowCount = Math.ceil(captures.length / Math.max(1, columnCount));
   return {
-    ...{ isWide, tide: lanesBox, jobs, foot, cardH },
+    isWide,
+    tide: lanesBox,
+    jobs,
+    foot,
+    cardH,
     lane: (index: number): Rect => ({ ...lanesBox, x: left + index * laneW, w: laneW - gap }),
     capture: (index: number): Rect =>
       rect(
@@ -90,7 +94,8 @@ export function DdlBarrierDiagram({ picture, area }: { picture: Picture; area: D
                 other={upstream}
                 box={{ ...box, y: foot.y, h: cardH }}
                 showsGaps
-                {...{ area, isShort: isMissingRows }}
+                area={area}
+                isShort={isMissingRows}
               />
             )}
             {downstream === null && partitions === null && (

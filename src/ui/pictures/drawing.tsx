@@ -49,7 +49,7 @@ export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: ColourRole; 
   const rx = Math.min(round, width / 4, height / 4);
   return (
     <>
-      <rect {...{ x, y, width, height, rx }} data-tone={tone} />
+      <rect x={x} y={y} width={width} height={height} rx={rx} data-tone={tone} />
       {tone === 'dead' && <path className="drawing-hatch" d={hatch({ x, y, w: width, h: height })} />}
     </>
   );
@@ -92,7 +92,8 @@ export function Text({
 }: TextProps) {
   return (
     <text
-      {...{ x, y }}
+      x={x}
+      y={y}
       textAnchor={align}
       fontSize={`${size}em`}
       fontWeight={isBold === true ? 650 : undefined}
@@ -110,7 +111,7 @@ export function SqlText({ x, y, w, px, text }: Point & { w: number; px: number; 
   const font = { px, mono: true };
   const fittedText = textWidth(text, font) <= w ? text : fitTextToWidth(text.replaceAll(' = ', '='), font, w);
   return (
-    <text {...{ x, y }} className="num" fontSize={px} data-tone="ink">
+    <text x={x} y={y} className="num" fontSize={px} data-tone="ink">
       {fittedText.split(/(?<== ?)(-?\d+)/).map((part, index) =>
         index % 2 === 0 ? (
           part

@@ -41,7 +41,9 @@ export function InteractiveSpansPicture({ picture, frame }: { picture: Picture; 
               );
               const name = say.pictures.spans.move(table ?? words.range(startWords, endWords));
               return (
-                from >= 0 && <DragHandle key={span} box={cell(from, column)} {...{ name, destinations }} />
+                from >= 0 && (
+                  <DragHandle key={span} box={cell(from, column)} name={name} destinations={destinations} />
+                )
               );
             })}
           </>

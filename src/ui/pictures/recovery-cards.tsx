@@ -179,7 +179,9 @@ function Sql({
   return (
     <>
       <Box
-        {...{ x, y, w }}
+        x={x}
+        y={y}
+        w={w}
         h={(0.6 + 1.5 * shownRows.length) * em}
         tone={state === 'running' ? 'pale' : 'card'}
       />
@@ -230,7 +232,7 @@ function Card({
   const valueOf = (value: string | null = null) => parseAccountBalance(value) ?? (value === null ? '∅' : '…');
   return (
     <>
-      <Box {...{ x, y, w }} h={(2.6 + 1.5 * usedLines) * em} tone="card" round={8} />
+      <Box x={x} y={y} w={w} h={(2.6 + 1.5 * usedLines) * em} tone="card" round={8} />
       <Text x={x + pad} y={y + 1.2 * em} tone={tone} isBold>
         {hasIds ? words.card(number) : number}
       </Text>

@@ -60,12 +60,15 @@ export function ReplicationRouteComparison({
         return (
           <>
             <ReplicationRouteDiagram
-              {...{ picture, area, hasBill, against: otherUsdPerMonth }}
+              picture={picture}
+              area={area}
+              hasBill={hasBill}
+              against={otherUsdPerMonth}
               title={
                 isPhone && otherUsdPerMonth !== null ? words.against(title, usd(otherUsdPerMonth)) : title
               }
             />
-            {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}
+            {box !== undefined && <DragHandle box={box} destinations={destinations} name={words.move} />}
           </>
         );
       }}

@@ -58,7 +58,7 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
   return (
     <SvgFigure area={area} name={words.name(repeatedCount)}>
       {senders.map((sender, index) => (
-        <Sender key={sender.process} {...{ sender, area }} box={senderBox(index)} />
+        <Sender key={sender.process} sender={sender} area={area} box={senderBox(index)} />
       ))}
       {tapes.map(({ target, tape }, index) => {
         const y = top + index * rowH;
@@ -76,7 +76,11 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
               </Text>
             )}
             <TapeRow
-              {...{ target, tape, box, area, followed: highlightedKey }}
+              target={target}
+              tape={tape}
+              box={box}
+              area={area}
+              followed={highlightedKey}
               rise={Math.min(0.8 * em, rowH * 0.12)}
             />
             {only === undefined && (
@@ -89,7 +93,8 @@ export function SinkPicture({ picture, area }: { picture: Picture; area: Drawing
       })}
       {balances !== null && (
         <Balances
-          {...{ balances, area }}
+          balances={balances}
+          area={area}
           box={rect(left, top + tapesH + em, right - left, bottom - top - tapesH - em)}
         />
       )}
@@ -168,7 +173,9 @@ function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps)
       {placedTiles.map(({ tile, x }) => (
         <TileMark
           key={x}
-          {...{ tile, isFiles: isObjectStore, em }}
+          tile={tile}
+          isFiles={isObjectStore}
+          em={em}
           box={rect(x, box.y + pad, tilePitch - Math.max(2, tilePitch * 0.12), box.h - 2 * pad)}
           isFollowed={tile.key === followed}
         />
@@ -305,7 +312,8 @@ function Figure({
   return (
     <>
       <Text
-        {...{ x, tone }}
+        x={x}
+        tone={tone}
         y={y - 0.5 * em}
         align="middle"
         size={figure > 99 ? 2.2 : 3}
@@ -314,7 +322,7 @@ function Figure({
       >
         {formatCount(figure)}
       </Text>
-      <Text {...{ x, tone }} y={y + 1.5 * em} align="middle" size={0.9} isBold>
+      <Text x={x} tone={tone} y={y + 1.5 * em} align="middle" size={0.9} isBold>
         {words}
       </Text>
     </>
@@ -335,7 +343,7 @@ function Lag({
   em: number;
 }) {
   return (
-    <Text {...{ x, y }} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
+    <Text x={x} y={y} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
       {lagUs !== null && firstFittingLabel(say.pictures.sink.lag(secondsWithTenths(lagUs)), 0.9 * em, room)}
     </Text>
   );

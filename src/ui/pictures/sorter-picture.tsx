@@ -341,7 +341,7 @@ function Sent({
             {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
-          <SqlText key={key} {...point} {...{ w, px: fontPx }} text={valueWithoutPadding(text)} />
+          <SqlText key={key} {...point} w={w} px={fontPx} text={valueWithoutPadding(text)} />
         );
       })}
     </g>

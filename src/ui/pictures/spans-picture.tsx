@@ -58,7 +58,7 @@ export function SpansPicture({ picture, area }: { picture: Picture; area: Drawin
         {words.target}
       </Text>
       {columns.map((span, column) => (
-        <SpanColumn key={span.span} {...{ span, column, captures, layout, em }} />
+        <SpanColumn key={span.span} span={span} column={column} captures={captures} layout={layout} em={em} />
       ))}
     </SvgFigure>
   );
@@ -142,7 +142,9 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
           holding !== null && (
             <Held
               key={row}
-              {...{ holding, isShared: hasMultipleWriters, em }}
+              holding={holding}
+              isShared={hasMultipleWriters}
+              em={em}
               box={cell(row, column)}
               isFrozen={captures[row]?.health === 'paused'}
             />

@@ -292,7 +292,10 @@ function agePlot(
     // Move the plot's title if the dashed line of the requested staleness would run through it.
     Math.abs(askedY - titleY) < 9 ? askedY - 10 : titleY,
     {
-      ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },
+      colour: colours.deep,
+      size: layout.isStacked ? 12 : 14,
+      weight: 600,
+      halo: colours.panel,
     },
   );
   const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOfValue(values, ageUs);

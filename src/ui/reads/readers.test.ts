@@ -16,30 +16,37 @@ const NOW = 30_000_000;
 function read(agoUs: number, change: Partial<ReadRow> = {}): ReadRow {
   const until = NOW - agoUs;
   return {
-    ...{ at: until - 1_000, stampedAt: until - 500, until, key: 't1_r0', region: 1, store: 1, refusedBy: 0 },
-    ...{ isOfPast: false, way: 'lease', bytes: 60, ageUs: 0, trouble: null, ...change },
+    at: until - 1_000,
+    stampedAt: until - 500,
+    until,
+    key: 't1_r0',
+    region: 1,
+    store: 1,
+    refusedBy: 0,
+    isOfPast: false,
+    way: 'lease',
+    bytes: 60,
+    ageUs: 0,
+    trouble: null,
+    ...change,
   };
 }
 
 function readersOf(...changes: Partial<ReadClientRow>[]) {
   const readers = changes.map((change, i): ReadClientRow => ({
-    ...{
-      id: `r${i}`,
-      process: `reader-r${i}`,
-      az: 'az-3',
-      replicaRead: 'leader',
-      stalenessUs: 0,
-      bounded: false,
-    },
-    ...{
-      firstKey: '',
-      lastKey: '',
-      gcSafePoint: TS_ZERO,
-      startsAt: null,
-      silentSince: null,
-      open: null,
-      ended: [],
-    },
+    id: `r${i}`,
+    process: `reader-r${i}`,
+    az: 'az-3',
+    replicaRead: 'leader',
+    stalenessUs: 0,
+    bounded: false,
+    firstKey: '',
+    lastKey: '',
+    gcSafePoint: TS_ZERO,
+    startsAt: null,
+    silentSince: null,
+    open: null,
+    ended: [],
     ...change,
   }));
   return readClientsAt({ ...testFrame(), reads: { readers, replicas: [], roundUs: 500_000 } }, null, NOW);
@@ -83,7 +90,11 @@ test('pills lie in their zones, below the stores and apart, at any size', async 
       const unit = w <= 700 ? 0.8 : Math.max(0.66, Math.min(w / 1_376, h / 640));
       const parts = { hasChangefeed, captures: 2, hasPd: false, hasSubject: false, hasSwitch: true };
       const layout = layoutStage({ zones, stores: frame.stores }, { w, h }, w <= 700, unit, {
-        ...{ ...parts, readerZones, showsReads: true, openZone: null, only: null },
+        ...parts,
+        readerZones,
+        showsReads: true,
+        openZone: null,
+        only: null,
       });
       const axis = keyAxisOf(
         upstreamRegions(frame.regions),

@@ -71,8 +71,12 @@ export async function renderVideo(
     await drawSvg(ctx, paneToSvg(pane, height, fonts, line));
     const { data } = ctx.getImageData(0, 0, canvas.width, canvas.height);
     const sample = new media.VideoSample(limitedRangeI420(data, canvas.width, canvas.height), {
-      ...{ format: 'I420', codedWidth: canvas.width, codedHeight: canvas.height, colorSpace: LIMITED_RANGE },
-      ...{ timestamp: i / FRAMES_PER_S, duration: 1 / FRAMES_PER_S },
+      format: 'I420',
+      codedWidth: canvas.width,
+      codedHeight: canvas.height,
+      colorSpace: LIMITED_RANGE,
+      timestamp: i / FRAMES_PER_S,
+      duration: 1 / FRAMES_PER_S,
     });
     await source.add(sample);
     sample.close();

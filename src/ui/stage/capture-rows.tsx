@@ -124,7 +124,9 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
             >
               {hasWords && gaps.length === 0 && text}
             </StageButton>
-            {gaps.length > 0 && <SubscriptionGapOverlay {...{ gaps, box, hasWords, axis, layout }} />}
+            {gaps.length > 0 && (
+              <SubscriptionGapOverlay gaps={gaps} box={box} hasWords={hasWords} axis={axis} layout={layout} />
+            )}
           </Fragment>
         );
       })}

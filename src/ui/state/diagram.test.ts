@@ -9,8 +9,18 @@ import type { UiState } from './store.ts';
 
 /** A Raft append that was sent 40 ms before the playhead. */
 const APPEND: SpaceTimeMessage = {
-  ...{ seq: 7, cause: 0, from: 'store-1', to: 'store-2', sentAt: 2_960_000, dueAt: 2_961_000 },
-  ...{ label: 'MsgApp', family: 'raft', shape: 'request', region: 4, bytes: 0, dropped: false },
+  seq: 7,
+  cause: 0,
+  from: 'store-1',
+  to: 'store-2',
+  sentAt: 2_960_000,
+  dueAt: 2_961_000,
+  label: 'MsgApp',
+  family: 'raft',
+  shape: 'request',
+  region: 4,
+  bytes: 0,
+  dropped: false,
 };
 
 /** The times, in ms, that are drawn with the playhead at 3 s in a run that has only these messages. */
@@ -55,8 +65,13 @@ test('it stops widening at the selected message, or where the piece is cut', asy
 test('with streaming clusters it shows the last barrier, unless a message arrives at the playhead', async () => {
   const frame = { ...testFrame(), streams: [{ id: 'global' } as StreamRow] };
   const sent = (label: string, atMs: number, from = 'node-1', to = 'node-2'): SpaceTimeMessage => ({
-    ...{ ...APPEND, label, from, to, family: 'sink' },
-    ...{ sentAt: 1_000 * atMs, dueAt: 1_000 * (atMs + 1) },
+    ...APPEND,
+    label,
+    from,
+    to,
+    family: 'sink',
+    sentAt: 1_000 * atMs,
+    dueAt: 1_000 * (atMs + 1),
   });
   const barrier = [
     sent('stream.inject', 2_700, 'meta', 'node-1'),

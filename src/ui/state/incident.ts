@@ -34,7 +34,8 @@ export function commandRolesOf({ request, incident, all }: OpenTries): CommandWi
       (each) => each.at <= until && !isContinueRunCommand(each) && !isTestWrite(each, scenario.commands),
     )
     .map((command): CommandWithRole => ({
-      ...{ command, role: ofIncident.has(command) ? 'incident' : 'routine' },
+      command,
+      role: ofIncident.has(command) ? 'incident' : 'routine',
       choices:
         own.has(command) && command.at <= at ? ['incident', 'routine', 'remedy'] : ['incident', 'routine'],
     }));

@@ -151,12 +151,11 @@ export function switchingTo(commands: Commands, { tries, all, incident, request 
   const untilUs =
     interactiveEndTime(incident.document) < request.until ? request.until : incident.document.untilUs;
   return withinLimit({
-    ...{ document: { ...incident.document, commands: next, untilUs }, names: ['commands', 'untilUs'] },
-    ...{
-      authorship: authorshipAfter(incident, next, 'click'),
-      tries: { ...tries, kept: all },
-      moment: () => tries.at,
-    },
+    document: { ...incident.document, commands: next, untilUs },
+    names: ['commands', 'untilUs'],
+    authorship: authorshipAfter(incident, next, 'click'),
+    tries: { ...tries, kept: all },
+    moment: () => tries.at,
   });
 }
 

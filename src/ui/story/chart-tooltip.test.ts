@@ -5,8 +5,14 @@ import { writeTooltipText } from './chart-tooltip.tsx';
 
 const NOW = 5_000_000;
 const WRITE: WriteRow = {
-  ...{ request: 1, op: 'put', key: 'apple', ts: TS_ZERO },
-  ...{ at: 4_330_000, until: 4_794_000, outcome: 'acked', retries: 8 },
+  request: 1,
+  op: 'put',
+  key: 'apple',
+  ts: TS_ZERO,
+  at: 4_330_000,
+  until: 4_794_000,
+  outcome: 'acked',
+  retries: 8,
 };
 
 test('a write shows its latency, key, start and retries', () => {

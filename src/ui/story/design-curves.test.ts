@@ -19,7 +19,9 @@ import type { DesignMetricCurve } from './design-curves.ts';
 const endingAt = (value: number, words = String(value)): DesignMetricCurve => ({
   samples: [{ at: 4 * ONE_SECOND_IN_US, value }],
   figure: { words, meaning: '' },
-  ...{ colour: 'deep', isFilled: false, describe: String },
+  colour: 'deep',
+  isFilled: false,
+  describe: String,
 });
 
 test('a column has what was measured from one bucket before the window up to the playhead', () => {

@@ -28,7 +28,10 @@ const down = (process: string) => ['cause.down', process] as const;
 
 function spike(from: number, to: number, says: CauseStatement, isFailure = true): Disruption {
   return {
-    ...{ of: 'changefeed', id: 'cf-1', from: from * ONE_SECOND_IN_US, to: to * ONE_SECOND_IN_US },
+    of: 'changefeed',
+    id: 'cf-1',
+    from: from * ONE_SECOND_IN_US,
+    to: to * ONE_SECOND_IN_US,
     peak: { at: to * ONE_SECOND_IN_US, us: 3 * ONE_SECOND_IN_US, usualUs: ONE_SECOND_IN_US },
     causes: [{ says, chain: [], from: from * ONE_SECOND_IN_US, us: ONE_SECOND_IN_US, isFailure }],
   };

@@ -153,7 +153,8 @@ export function ddlBarrierPictureAt(
     isPaused: changefeed?.state === 'stopped',
     ...(changefeed?.state === 'failed' ? { hasFailed: true } : {}),
     captures: frame.captures.map(({ process, health, owner }) => ({
-      ...{ process, health },
+      process,
+      health,
       isOwner: owner && health !== 'down',
     })),
   };
@@ -185,7 +186,11 @@ function gateOf(
   status = inRecovery(job, events) ?? status;
   if (status === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > DONE_DDL_SHOWN_MS) return null;
   return {
-    ...{ verb: ddlVerbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is: status, lane },
+    verb: ddlVerbOf(job.op),
+    column: job.column ?? '',
+    ageMs: ageOf(job.ts),
+    is: status,
+    lane,
     runningUs: status === 'running' ? runningUs : null,
     barsAll: isGlobalBarrier(job.op),
   };
@@ -232,7 +237,11 @@ function laneOf(line: TableHistory, known: Known): TableLane {
     upstream: isTableDropped(line)
       ? null
       : { name, columns: columns.map((each) => each.name), indexes, rows },
-    ...{ downstream, resolvedMs, dots, early: early.length, lost: lost.length },
+    downstream,
+    resolvedMs,
+    dots,
+    early: early.length,
+    lost: lost.length,
     waiting: pending.filter(({ ts }) => ageOf(ts) >= (resolvedMs ?? 0)).length,
   };
 }

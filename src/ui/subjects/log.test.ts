@@ -4,7 +4,12 @@ import { TS_ZERO } from '../../model/ts.ts';
 import { raftLogPictureAt } from './log.ts';
 
 const appended = (store: number, from: number, ...terms: number[]): TraceEvent => ({
-  ...{ kind: 'raft.appended', region: 1, store, from, terms, digests: terms },
+  kind: 'raft.appended',
+  region: 1,
+  store,
+  from,
+  terms,
+  digests: terms,
   kinds: terms.map((_, i) => (from + i === 1 ? 'empty' : 'write')),
 });
 const persisted = (store: number, index: number, term: number): TraceEvent => ({
@@ -15,20 +20,29 @@ const persisted = (store: number, index: number, term: number): TraceEvent => ({
   term,
 });
 const proposed = (index: number, term: number, value: string): TraceEvent => ({
-  ...{ kind: 'raw.proposed', cluster: 'upstream', store: 1, region: 1, version: 1, index, term },
-  ...{ key: 'a', value, ts: TS_ZERO, sourceTs: TS_ZERO, request: index, waitedUs: 0 },
+  kind: 'raw.proposed',
+  cluster: 'upstream',
+  store: 1,
+  region: 1,
+  version: 1,
+  index,
+  term,
+  key: 'a',
+  value,
+  ts: TS_ZERO,
+  sourceTs: TS_ZERO,
+  request: index,
+  waitedUs: 0,
 });
 const acked = (request: number): TraceEvent => ({
-  ...{
-    kind: 'client.acked',
-    client: 'client-1',
-    op: 'put',
-    key: 'a',
-    value: null,
-    ts: TS_ZERO,
-    request,
-    latencyUs: 3_000,
-  },
+  kind: 'client.acked',
+  client: 'client-1',
+  op: 'put',
+  key: 'a',
+  value: null,
+  ts: TS_ZERO,
+  request,
+  latencyUs: 3_000,
 });
 
 function logOf(events: readonly TraceEvent[], line: number | null = null) {

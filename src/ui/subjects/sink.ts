@@ -73,7 +73,10 @@ export function sinkPictureAt(
       const showsPartitions = kind === 'broker' && frame.targets.length === 1;
       const partitions = showsPartitions ? parts.slice(0, TAPES_MAX).map((_, index) => index) : [];
       return {
-        ...{ process, kind, health, balances },
+        process,
+        kind,
+        health,
+        balances,
         tapes: tapesOf(targetRecords, partitions.length === 0 ? [null] : partitions),
         lagUs: changefeedLagUs(frame, changefeed),
         backwards: reader?.backwards ?? 0,

@@ -96,7 +96,12 @@ export function drawnTxns(
       if (txn === undefined && txnLocks.length === 0) return [];
       const name = (txn ?? timeline)?.name ?? null;
       return {
-        ...{ name, startTs, open: txn, timeline, locks: txnLocks, leaderLocks: txnLocks.filter(isOnLeader) },
+        name,
+        startTs,
+        open: txn,
+        timeline,
+        locks: txnLocks,
+        leaderLocks: txnLocks.filter(isOnLeader),
         colour: colourOfTxn(name, names, name === null ? unnamedCount++ : 0),
         wait:
           closingWaitOf(timeline, txnLocks) ??

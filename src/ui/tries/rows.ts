@@ -83,7 +83,10 @@ export function shownTriesOf(
     const result = results[place] ?? null;
     const look = looks[index - 1] ?? 0;
     return {
-      ...{ kept, result, place: place < 0 ? results.length : place, isOpen: index - 1 === open },
+      kept,
+      result,
+      place: place < 0 ? results.length : place,
+      isOpen: index - 1 === open,
       isKept: kept !== null && all.includes(kept),
       name: names[index - 1] ?? words.nothing,
       runbook: result?.isRefused === false ? runbookOf(result.commands, scenario, words.runbook) : null,
@@ -101,7 +104,8 @@ export function shownTriesOf(
   const told = (statement: Statement) => tellOnStage(statement, scenario);
   const nameAt = (index: number) => rows.find(({ result }) => result?.index === index)?.name ?? '';
   return {
-    ...{ report, rows: rows.toSorted((a, b) => a.place - b.place) },
+    report,
+    rows: rows.toSorted((a, b) => a.place - b.place),
     cause: report ? describeCause(report, words, told) : '',
     verdict: isComplete && report ? describeTries(report, nameAt, { ...words, costs }, told) : null,
   };

@@ -219,7 +219,11 @@ async function saveWriteUp(
   const link = await page.link();
   const text = writeUpOf(
     {
-      ...{ scenario, toggled, report, words: triesStrings(), language: document.documentElement.lang },
+      scenario,
+      toggled,
+      report,
+      words: triesStrings(),
+      language: document.documentElement.lang,
       link: link.ok ? link.value : null,
       tell: (statement) => tellOnStage(statement, scenario),
       nameOfTry: (index) => rows.find(({ result }) => result?.index === index)?.name ?? '',

@@ -11,8 +11,14 @@ import { isModuleLoadError } from './lazy-with-prefetch.ts';
 
 /** The state that closes every screen, panel and dialog, so that the user can get from a part that has failed back to the plain run. */
 const ALL_CLOSED: Partial<UiState> = {
-  ...{ screen: RUN_SCREEN, lesson: null, tool: null, selection: null },
-  ...{ dialog: null, paletteOpen: false, editing: null, asking: null },
+  screen: RUN_SCREEN,
+  lesson: null,
+  tool: null,
+  selection: null,
+  dialog: null,
+  paletteOpen: false,
+  editing: null,
+  asking: null,
 };
 
 interface Props {
@@ -33,7 +39,7 @@ export function ErrorBoundary({ name, shows, floats = false, children }: Props) 
       shows={shows}
       // A browser does not fetch a failed module again, so only a reload helps, which the crash alert offers.
       onError={(error) => isModuleLoadError(error) && crashed(error)}
-      fallback={(error, retry) => <Failure {...{ name, error, floats, retry }} />}
+      fallback={(error, retry) => <Failure name={name} error={error} floats={floats} retry={retry} />}
     >
       {children}
     </Catcher>

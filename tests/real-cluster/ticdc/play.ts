@@ -32,7 +32,10 @@ function documentOf({ end, isIdle, hasHalves }: TicdcExperiment, seed: number, z
   // Store 1 leads the Regions before and after the tables, and so that of the DDL jobs.
   const leaders = [1, ...TABLES.map(({ store }) => store), ...(hasHalves ? [3] : []), 1];
   return {
-    ...{ v: 2, id: 'real-ticdc', seed, untilUs: us(zero + end) },
+    v: 2,
+    id: 'real-ticdc',
+    seed,
+    untilUs: us(zero + end),
     cluster: {
       pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
       etcd: null,
@@ -51,8 +54,15 @@ function documentOf({ end, isIdle, hasHalves }: TicdcExperiment, seed: number, z
     },
     config: { pd: { schedulers: ['joint-state-checker'] } },
     workload: TABLES.map(({ name }) => ({
-      ...{ kind: 'journal', id: name, threads: 1, tables: [`bank.${name}`], thinkUs: us(0.5) },
-      ...{ mode: 'optimistic', deletePercent: 0, reloadUs: us(22.5), lockTtlMs: 3_000 },
+      kind: 'journal',
+      id: name,
+      threads: 1,
+      tables: [`bank.${name}`],
+      thinkUs: us(0.5),
+      mode: 'optimistic',
+      deletePercent: 0,
+      reloadUs: us(22.5),
+      lockTtlMs: 3_000,
       ...(isIdle && { endAtUs: us(zero) }),
     })),
   };
@@ -131,8 +141,14 @@ export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun &
   const rig = new Rig(documentOf(experiment, seed, zero), zero);
   const { engine } = rig;
   const run: TicdcRun = {
-    ...{ experiment, statuses: [], writes: [], arrivals: [] },
-    ...{ elections: [], lostSessions: new Map(), exits: [], holders: [] },
+    experiment,
+    statuses: [],
+    writes: [],
+    arrivals: [],
+    elections: [],
+    lostSessions: new Map(),
+    exits: [],
+    holders: [],
   };
   const observe = observer(run, rig);
   engine.onRecord = ({ at, event }) => observe(at / US_PER_S - zero, event);

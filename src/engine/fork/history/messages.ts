@@ -52,7 +52,11 @@ export function raceDiagramMessages(
   return allMessages
     .filter((message) => allMessages.find((each) => isSameMessage(each, message)) === message)
     .map(({ kind, from, to, sentAt, at, batch = [] }) => ({
-      ...{ kind, from, to, sentAt, at },
+      kind,
+      from,
+      to,
+      sentAt,
+      at,
       types: batch.flatMap(([region, type]) => (scope.regions.has(region) ? type : [])),
     }));
 }

@@ -53,14 +53,8 @@ export function drawLoad(
     const threads = oneOf(needs.length > 0 ? [16, 32] : [2, 4, 8, 16], rng);
     if (spec.kind === 'mixed') {
       const keys = oneOf([spec.keys, threads, 4 * threads], rng);
-      return [
-        {
-          ...spec,
-          threads,
-          keys,
-          thinkUs: thinkUs(threads, needsRaw ? DENSE_OPS_PER_TRIAL : oneOf(RAW_OPERATIONS, rng)),
-        },
-      ];
+      const operations = needsRaw ? DENSE_OPS_PER_TRIAL : oneOf(RAW_OPERATIONS, rng);
+      return [{ ...spec, threads, keys, thinkUs: thinkUs(threads, operations) }];
     }
     const asyncCommit = spec.asyncCommit || rng.chance(1, 4);
     if (asyncCommit) names.push('async commit');
@@ -106,13 +100,14 @@ export function drawLoad(
             thinkUs: thinkUs(sharedFields.threads, operations),
           }
         : {
-            ...{
-              ...sharedFields,
-              kind: 'ycsb',
-              mix: oneOf(['a', 'a', 'b'], rng),
-              records: oneOf([2, 4, 12], rng),
-            },
-            ...{ fields: 1, fieldBytes: 32, operations: 0, arrivals: 'random' },
+            ...sharedFields,
+            kind: 'ycsb',
+            mix: oneOf(['a', 'a', 'b'], rng),
+            records: oneOf([2, 4, 12], rng),
+            fields: 1,
+            fieldBytes: 32,
+            operations: 0,
+            arrivals: 'random',
             targetOpsPerS: Math.ceil((operations * US_PER_S) / lengthUs),
           },
     );

@@ -85,7 +85,12 @@ export const batch: OperationKind = {
       });
     });
     const work: BatchWork = {
-      ...{ requests, parts: [], outstanding: items.length, answered: 0, how: 'acked', error: null },
+      requests,
+      parts: [],
+      outstanding: items.length,
+      answered: 0,
+      how: 'acked',
+      error: null,
       found: items.map(() => null),
     };
     thread.work = work;
@@ -144,7 +149,9 @@ export const batch: OperationKind = {
       });
     });
     thread.work = {
-      ...{ ...work, requests, found: results },
+      ...work,
+      requests,
+      found: results,
       outstanding: work.outstanding - part.length,
       answered: work.answered + part.length,
     };
@@ -195,11 +202,11 @@ function send(thread: ClientThread, part: readonly number[], host: OperationHost
   for (const { key, value } of partItems) bytes += key.length + simulatedSizeOf(value);
   const body =
     op === 'batchGet'
-      ? { kind: 'raw.batch-get', bytes, ...{ keys: partItems.map(({ key }) => key) } }
+      ? { kind: 'raw.batch-get', bytes, keys: partItems.map(({ key }) => key) }
       : {
           kind: 'raw.write',
           bytes,
-          ...{ pairs: partItems.map(({ key, value }) => rawPair(key, value, ttlS)) },
+          pairs: partItems.map(({ key, value }) => rawPair(key, value, ttlS)),
         };
   const encodedKey = must(keys[0], 'first key');
   host.call(thread, { encodedKey, keys, body, readOnly: op === 'batchGet', tag, pinned: 0 }, ctx);

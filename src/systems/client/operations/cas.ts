@@ -43,7 +43,7 @@ export const cas: OperationKind = {
     const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value) + (expected?.length ?? 0);
     const call = {
       encodedKey: encodeRawKey(key),
-      body: { kind: 'raw.cas', bytes, ...{ key, expected, value } },
+      body: { kind: 'raw.cas', bytes, key, expected, value },
       readOnly: false,
       tag: 0,
       pinned: store,

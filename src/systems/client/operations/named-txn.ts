@@ -21,8 +21,15 @@ const LOCK_TTL_MS = 3_000;
 
 export function namedTxn(name: string, mode: TxnMode): TxnSpec {
   return {
-    ...{ op: 'txn', purpose: ['bank.named', name], reads: [], statements: [], ending: 'open' },
-    ...{ ...TIDB_DEFAULTS, mode, lockTtlMs: LOCK_TTL_MS, keepAlive: false },
+    op: 'txn',
+    purpose: ['bank.named', name],
+    reads: [],
+    statements: [],
+    ending: 'open',
+    ...TIDB_DEFAULTS,
+    mode,
+    lockTtlMs: LOCK_TTL_MS,
+    keepAlive: false,
     program: { type: 'script', name, updates: [], queue: [], busyUs: 0 },
   };
 }

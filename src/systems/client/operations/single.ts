@@ -5,7 +5,7 @@ import type { Ts } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { ConsoleAnswer as Answered, ClientFailure } from '../../../model/words/clients.ts';
 import type { ActorContext, Message } from '../../../sim/actor.ts';
-import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
+import type { RawGet, RawGetResponse, RawPair, RawWrite, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { OpSpec, ClientThread } from '../client-thread.ts';
@@ -102,8 +102,13 @@ export function rawPair(key: string, value: string | null, ttlS?: number): RawPa
 }
 
 /** Returns the request's body, without routing fields. */
-function bodyOf({ op, key, value, ttlS }: SingleSpec): Message {
+function bodyOf({
+  op,
+  key,
+  value,
+  ttlS,
+}: SingleSpec): Message & (Pick<RawGet, 'key'> | Pick<RawWrite, 'pairs'>) {
   const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value);
-  if (op === 'get') return { kind: 'raw.get', bytes, ...{ key } };
-  return { kind: 'raw.write', bytes, ...{ pairs: [rawPair(key, value, ttlS)] } };
+  if (op === 'get') return { kind: 'raw.get', bytes, key };
+  return { kind: 'raw.write', bytes, pairs: [rawPair(key, value, ttlS)] };
 }

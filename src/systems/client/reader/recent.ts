@@ -19,8 +19,18 @@ export class RecentReads {
 
   begin(thread: number, at: number, key: string, isOfPast: boolean): void {
     this.inProgress.set(thread, {
-      ...{ at, stampedAt: null, until: null, key, region: 0, store: 0, refusedBy: 0, isOfPast },
-      ...{ way: null, bytes: 0, ageUs: 0, trouble: null },
+      at,
+      stampedAt: null,
+      until: null,
+      key,
+      region: 0,
+      store: 0,
+      refusedBy: 0,
+      isOfPast,
+      way: null,
+      bytes: 0,
+      ageUs: 0,
+      trouble: null,
     });
   }
 

@@ -76,15 +76,16 @@ export class ReadsWorkload extends Workload {
 
   readOf(reads: readonly string[], pinned: StoreId): ReadSpec {
     return {
-      ...{ op: 'txn', purpose: ['bank.read', reads.length], reads, program: { type: 'read' } },
-      ...{
-        lockTtlMs: 0,
-        asyncCommit: false,
-        keepAlive: false,
-        pinned,
-        policy: this.spec,
-        isOfPast: this.spec.stalenessUs > 0,
-      },
+      op: 'txn',
+      purpose: ['bank.read', reads.length],
+      reads,
+      program: { type: 'read' },
+      lockTtlMs: 0,
+      asyncCommit: false,
+      keepAlive: false,
+      pinned,
+      policy: this.spec,
+      isOfPast: this.spec.stalenessUs > 0,
     };
   }
 

@@ -2,7 +2,7 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { keyOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { CasResult, CasSpec } from '../operations/cas.ts';
-import type { SingleResult } from '../operations/single.ts';
+import type { SingleResult, SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
@@ -55,7 +55,10 @@ export class LocksWorkload extends Workload {
     if (this.isOver(this.spec.endAtUs, nowUs)) return DONE;
     const { lock, held, free, unconfirmedValue } = this.viewOf(thread);
     const key = keyOf(this.context.firstThread, lock);
-    if (unconfirmedValue !== '') return { type: 'op', op: { op: 'get', ...{ key, value: null } } };
+    if (unconfirmedValue !== '') {
+      const read: SingleSpec = { op: 'get', key, value: null };
+      return { type: 'op', op: read };
+    }
     const swap: CasSpec =
       held === ''
         ? { op: 'cas', key, expected: free, value: `thread ${thread}, ${this.context.run}.${opsStarted}` }

@@ -9,8 +9,19 @@ const OPERATIONS = 20_000;
 
 function workload(mix: YcsbSpec['mix'], more: Partial<YcsbSpec> = {}): YcsbWorkload {
   const spec: YcsbSpec = {
-    ...{ kind: 'ycsb', id: 'y', threads: 1, startAtUs: 0, mix, records: RECORDS, fields: 2, fieldBytes: 50 },
-    ...{ operations: OPERATIONS, endAtUs: 0, targetOpsPerS: 0, arrivals: 'even', ...more },
+    kind: 'ycsb',
+    id: 'y',
+    threads: 1,
+    startAtUs: 0,
+    mix,
+    records: RECORDS,
+    fields: 2,
+    fieldBytes: 50,
+    operations: OPERATIONS,
+    endAtUs: 0,
+    targetOpsPerS: 0,
+    arrivals: 'even',
+    ...more,
   };
   return new YcsbWorkload(spec, { firstThread: 0, run: 0 });
 }

@@ -171,8 +171,13 @@ export class DdlSink {
       case 's3': {
         const file = schemaFile(tableAfterDdlJob(job), sinkSpec.root, job);
         const putRequest: PutObject = {
-          ...{ kind: 's3.put', bytes: REQUEST_BYTES + file.body.length, id, changefeed },
-          ...{ ...file, changes: [], ddl: job },
+          kind: 's3.put',
+          bytes: REQUEST_BYTES + file.body.length,
+          id,
+          changefeed,
+          ...file,
+          changes: [],
+          ddl: job,
         };
         return this.ask(sinkSpec.server, putRequest, context);
       }
@@ -214,8 +219,14 @@ export class DdlSink {
     }
     const record = { ...bytes, changes: [], watermark: TS_ZERO };
     const message: Produce = {
-      ...{ kind: 'mq.produce', bytes: REQUEST_BYTES + bytesOf(record), id, changefeed, topic },
-      ...{ partitions, partitionsGiven, ddl: { job, everywhere: sendsToAllPartitions } },
+      kind: 'mq.produce',
+      bytes: REQUEST_BYTES + bytesOf(record),
+      id,
+      changefeed,
+      topic,
+      partitions,
+      partitionsGiven,
+      ddl: { job, everywhere: sendsToAllPartitions },
       batches: [{ partition: 0, records: [record] }],
     };
     this.ask(target.server, message, context);

@@ -49,7 +49,10 @@ export class SqlDdl {
       return;
     }
     const showJobs: ShowDdlJobs = {
-      ...{ kind: 'sql.show-ddl-jobs', bytes: REQUEST_BYTES, id: requestNumber(context), tidb: true },
+      kind: 'sql.show-ddl-jobs',
+      bytes: REQUEST_BYTES,
+      id: requestNumber(context),
+      tidb: true,
       tables: [before.name, after?.name ?? before.name],
     };
     this.send(showJobs, true, context);
@@ -108,8 +111,12 @@ export class SqlDdl {
   private execute(context: CaptureContext): void {
     const { changefeed, job, target } = this;
     const statement: ExecuteDdl = {
-      ...{ kind: 'sql.ddl', bytes: REQUEST_BYTES + ddlStatement(job).length, id: requestNumber(context) },
-      ...{ changefeed, job, tidb: target.tidb },
+      kind: 'sql.ddl',
+      bytes: REQUEST_BYTES + ddlStatement(job).length,
+      id: requestNumber(context),
+      changefeed,
+      job,
+      tidb: target.tidb,
     };
     this.stage = 'sent';
     this.send(statement, !REORG_DDL_OPS.includes(job.op), context);
@@ -119,7 +126,8 @@ export class SqlDdl {
     this.atUs = context.ctx.monotonicUs();
     this.request = new ServerRequest(this.target.server, {
       ...databasePolicy(this.target),
-      ...{ tries: 'sink.ddl-tries', statement: 'ddl' },
+      tries: 'sink.ddl-tries',
+      statement: 'ddl',
       ...(timesOut ? {} : { statementTimeoutUs: Infinity }),
     });
     this.request.send(message, context);

@@ -50,7 +50,11 @@ export class DdlLog {
     const id = requestNumber(context);
     const body = ddlJobText(job);
     const putRequest: PutObject = {
-      ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
+      kind: 's3.put',
+      bytes: REQUEST_BYTES + body.length,
+      id,
+      changefeed,
+      body,
       path: ddlLogFilePath(context.env.capture, changefeed, job.ts, id),
       changes: [{ key: ddlJobKey(job.version), ts: job.ts }],
     };

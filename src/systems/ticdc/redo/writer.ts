@@ -159,7 +159,11 @@ export class RedoWriter {
     for (const { commitTs } of rows) if (commitTs > maxTs) maxTs = commitTs;
     const body = rowsText(rows);
     const putRequest: PutObject = {
-      ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
+      kind: 's3.put',
+      bytes: REQUEST_BYTES + body.length,
+      id,
+      changefeed,
+      body,
       path: rowLogFilePath(context.env.capture, changefeed, maxTs, id),
       changes: rows.map(({ key, commitTs: ts }) => ({ key, ts })),
     };

@@ -18,8 +18,13 @@ function asking(tries: number) {
   const retryPolicy = { tries, backoff: DATABASE_BACKOFF, timeoutUs: TIMEOUT_US, statement: 'dml' } as const;
   const request = new ServerRequest(SERVER, retryPolicy);
   const statements: TxnRequest = {
-    ...{ kind: 'sql.execute', bytes: 1, id: -1, txn: 1 },
-    ...{ changefeed: 'cf-1', statements: [], changes: [] },
+    kind: 'sql.execute',
+    bytes: 1,
+    id: -1,
+    txn: 1,
+    changefeed: 'cf-1',
+    statements: [],
+    changes: [],
   };
   request.send(statements, context);
 

@@ -50,8 +50,14 @@ function putMetadata(
 ): number {
   const body = metadataText(checkpoint);
   const putRequest: PutObject = {
-    ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id: requestNumber(context) },
-    ...{ changefeed, path: metadataPath(target.root), body, changes: [], upToTs: checkpoint },
+    kind: 's3.put',
+    bytes: REQUEST_BYTES + body.length,
+    id: requestNumber(context),
+    changefeed,
+    path: metadataPath(target.root),
+    body,
+    changes: [],
+    upToTs: checkpoint,
   };
   context.ctx.send(target.server, putRequest);
   return putRequest.id;
@@ -73,12 +79,14 @@ function produceWatermark(
   const { topic, partitions, partitionsGiven } = target;
   const batches = Array.from({ length: partitions }, (_, partition) => ({ partition, records: [record] }));
   const produce: Produce = {
-    ...{
-      kind: 'mq.produce',
-      bytes: REQUEST_BYTES + partitions * bytesOf(record),
-      id: requestNumber(context),
-    },
-    ...{ changefeed, topic, partitions, partitionsGiven, batches },
+    kind: 'mq.produce',
+    bytes: REQUEST_BYTES + partitions * bytesOf(record),
+    id: requestNumber(context),
+    changefeed,
+    topic,
+    partitions,
+    partitionsGiven,
+    batches,
   };
   ctx.send(target.server, produce);
   return produce.id;

@@ -10,9 +10,19 @@ import { workOf } from './send.ts';
  * `BackOffWeight`).
  */
 const BUDGET_BY_PHASE: Readonly<Record<TxnPhase, number>> = {
-  ...{ 'start-ts': 0.75, 'for-update-ts': 0.75, 'min-commit-ts': 0.75, 'commit-ts': 0.75 },
-  ...{ prewrite: 2, commit: 2, secondaries: 2 },
-  ...{ idle: 1, read: 1, lock: 1, release: 1, rollback: 1, cleanup: 1 },
+  'start-ts': 0.75,
+  'for-update-ts': 0.75,
+  'min-commit-ts': 0.75,
+  'commit-ts': 0.75,
+  prewrite: 2,
+  commit: 2,
+  secondaries: 2,
+  idle: 1,
+  read: 1,
+  lock: 1,
+  release: 1,
+  rollback: 1,
+  cleanup: 1,
 };
 
 /** Resets a transaction's deadline to the full retry budget of its current phase. An infinite deadline stays infinite. */

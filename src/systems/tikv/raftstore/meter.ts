@@ -64,8 +64,12 @@ export class StoreTraffic {
 
   clone(): StoreTraffic {
     const copy = Object.assign(new StoreTraffic(), {
-      ...{ payload: this.payload, snapshots: this.snapshots, acks: this.acks },
-      ...{ heartbeats: this.heartbeats, rest: this.rest, copies: this.copies },
+      payload: this.payload,
+      snapshots: this.snapshots,
+      acks: this.acks,
+      heartbeats: this.heartbeats,
+      rest: this.rest,
+      copies: this.copies,
     });
     for (const [cause, count] of this.direct) copy.direct.set(cause, count);
     for (const [leader, sum] of this.relayed) copy.relayed.set(leader, sum);

@@ -47,8 +47,14 @@ function reportOf({ region, id, raft, appliedIndex, isLeader }: Peer): PeerRepor
     if (entry !== null && commandOf(entry)?.type === 'commit-merge') commitsMerge = true;
   }
   return {
-    ...{ region, peer: id, term: raft.term, commit: raft.committed, last: raft.lastIndex, commitsMerge },
-    ...{ leads: isLeader, forced: isLeader && raft.isForced },
+    region,
+    peer: id,
+    term: raft.term,
+    commit: raft.committed,
+    last: raft.lastIndex,
+    commitsMerge,
+    leads: isLeader,
+    forced: isLeader && raft.isForced,
   };
 }
 

@@ -11,7 +11,15 @@ import { simulatedSizeOf } from '../../../model/value.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import { epochNotMatch, PERMANENT_FAILURE_BYTES } from '../errors.ts';
-import type { RawBatchGet, RawFound, RawScan, RegionError, ScannedRow } from '../msg.ts';
+import type {
+  RawBatchGet,
+  RawBatchGetResponse,
+  RawFound,
+  RawScan,
+  RawScanResponse,
+  RegionError,
+  ScannedRow,
+} from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
@@ -39,12 +47,16 @@ export class MultiKeyReads {
         const permanentFailure = permanentFailureOf('raw_batch_get', key, null);
         if (permanentFailure === null) continue;
         const { request, call } = message;
-        const answer = {
+        const answer: RawBatchGetResponse = {
           kind: 'raw.batch-get-response',
           bytes: ANSWER_BYTES + PERMANENT_FAILURE_BYTES,
           found: [],
+          request,
+          call,
+          error: null,
+          never: permanentFailure,
         };
-        ctx.send(from, { ...answer, ...{ request, call, error: null, never: permanentFailure } });
+        ctx.send(from, answer);
         return;
       }
     } else if (message.flushes === true && this.s.timestamps.clock === null) {
@@ -80,24 +92,37 @@ export class MultiKeyReads {
       const results = message.keys.map((key) => this.raw.read(peer, key, ctx));
       let bytes = ANSWER_BYTES;
       for (const { value } of results) bytes += ANSWER_BYTES + simulatedSizeOf(value);
-      ctx.send(from, {
+      const response: RawBatchGetResponse = {
         kind: 'raw.batch-get-response',
         bytes,
-        ...{ request, call, found: results, error: null },
-      });
+        request,
+        call,
+        found: results,
+        error: null,
+      };
+      ctx.send(from, response);
       return;
     }
     const rows = this.scan(peer, message, ctx);
     let bytes = ANSWER_BYTES;
     for (const { key, value } of rows) bytes += key.length + simulatedSizeOf(value);
-    ctx.send(from, { kind: 'raw.scan-response', bytes, ...{ request, call, rows, error: null } });
+    const response: RawScanResponse = { kind: 'raw.scan-response', bytes, request, call, rows, error: null };
+    ctx.send(from, response);
   }
 
   refuse(from: ProcessId, message: MultiKeyRead, error: RegionError, ctx: ActorContext): void {
     const { request, call } = message;
     const kind = message.kind === 'raw.scan' ? 'raw.scan-response' : 'raw.batch-get-response';
     const emptyResult: { rows: readonly ScannedRow[]; found: readonly RawFound[] } = { rows: [], found: [] };
-    ctx.send(from, { kind, bytes: ANSWER_BYTES, ...{ request, call, ...emptyResult, error } });
+    const response: RawBatchGetResponse | RawScanResponse = {
+      kind,
+      bytes: ANSWER_BYTES,
+      request,
+      call,
+      ...emptyResult,
+      error,
+    };
+    ctx.send(from, response);
   }
 
   /** Returns the live rows of a range. Each key's newest version counts, although a reverse scan visits the oldest first. */

@@ -80,7 +80,14 @@ function admit(
 
 function pessimisticLock({ primary, startTs, ttlMs }: KvPessimisticLock, forUpdateTs: Ts): Lock {
   return {
-    ...{ type: 'pessimistic', primary: encodeRawKey(primary), startTs, forUpdateTs, ttlMs },
-    ...{ minCommitTs: (forUpdateTs + 1) as Ts, shortValue: null, secondaries: null, asyncCommit: false },
+    type: 'pessimistic',
+    primary: encodeRawKey(primary),
+    startTs,
+    forUpdateTs,
+    ttlMs,
+    minCommitTs: (forUpdateTs + 1) as Ts,
+    shortValue: null,
+    secondaries: null,
+    asyncCommit: false,
   };
 }

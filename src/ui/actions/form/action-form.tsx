@@ -81,6 +81,10 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
     setDraft(parsedAction.value);
     setEntries(initialFieldTexts(parsedAction.value, frame));
   };
+  const handleFieldChange = (name: string, text: string) => {
+    edit(name, text).forEach(clearFieldError);
+    setTyped(null);
+  };
   const trySubmit = async (): Promise<FieldErrors | null> => {
     const parsedTime = parseFieldValue(timeField, when);
     if (!action.ok || !parsedTime.ok)
@@ -119,14 +123,12 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
           <FieldRow
             key={`${actionOrFaultKind(draft)}/${field.name}`}
             ref={field.name === focusedFieldName ? first : undefined}
-            {...{ field, options }}
+            field={field}
+            options={options}
             text={entries[field.name] ?? ''}
             note={field.name === 'value' ? present?.words : undefined}
             problem={problems[field.name]}
-            onChange={(text) => {
-              edit(field.name, text).forEach(clearFieldError);
-              setTyped(null);
-            }}
+            onChange={(text) => handleFieldChange(field.name, text)}
           />
         ))}
         {at !== undefined && (
@@ -140,17 +142,32 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
         )}
         <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={handleTyping} />
         <FieldErrorMessage words={problems['']} />
-        <footer>
-          <Button type="submit" look="ink">
-            {at === undefined ? strings.submit : say.timeline.edit.save}
-          </Button>
+        <FormFooter
+          submitLabel={at === undefined ? strings.submit : say.timeline.edit.save}
+          onClose={onClose}
+        >
           {children}
-          <Button look="ghost" onClick={onClose}>
-            {say.timeline.edit.cancel}
-          </Button>
-        </footer>
+        </FormFooter>
       </form>
     </ModalDialog>
+  );
+}
+
+function FormFooter({
+  submitLabel,
+  onClose,
+  children,
+}: Pick<Props, 'onClose' | 'children'> & { submitLabel: string }) {
+  return (
+    <footer>
+      <Button type="submit" look="ink">
+        {submitLabel}
+      </Button>
+      {children}
+      <Button look="ghost" onClick={onClose}>
+        {say.timeline.edit.cancel}
+      </Button>
+    </footer>
   );
 }
 

@@ -80,7 +80,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
             <span>{lane}</span>
           </p>
         ))}
-        <StepButtons {...{ shown: shownCount, move }} count={cards.length} />
+        <StepButtons shown={shownCount} move={move} count={cards.length} />
         <ol>
           {cards.map((card, i) => (
             <li
@@ -110,9 +110,16 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
         </ol>
       </div>
       {layout === 'race' && race !== null && (
-        <RaceHistoryDiagram history={race} {...{ shown: shownCount, scale }} />
+        <RaceHistoryDiagram history={race} shown={shownCount} scale={scale} />
       )}
-      <Endings {...{ fork, both, description, without, pair: misorderedPair, onOpen }} />
+      <Endings
+        fork={fork}
+        both={both}
+        description={description}
+        without={without}
+        pair={misorderedPair}
+        onOpen={onOpen}
+      />
       <div className="fork-notes flex flex-wrap justify-between gap-x-6 gap-y-0.5">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>

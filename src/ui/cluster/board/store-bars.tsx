@@ -86,7 +86,10 @@ export function StoreBars() {
               {bars.map((bar) => (
                 <Bar
                   key={bar.row.id}
-                  {...{ bar, scale, selection, choose: selectTarget }}
+                  bar={bar}
+                  scale={scale}
+                  selection={selection}
+                  choose={selectTarget}
                   holdsChosen={replicaStores.includes(bar.row.id)}
                 />
               ))}

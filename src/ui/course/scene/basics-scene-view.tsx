@@ -44,10 +44,10 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
         {words.client}
       </h2>
       {puts.map((put, slot) => (
-        <Request key={slot} {...{ put, slot, now }} isNewest={put === newestPut} />
+        <Request key={slot} put={put} slot={slot} now={now} isNewest={put === newestPut} />
       ))}
       {stores.map((store, row) => (
-        <Store key={store.id} {...{ scene, store, row }} panes={lesson.panes} />
+        <Store key={store.id} scene={scene} store={store} row={row} panes={lesson.panes} />
       ))}
       {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
       {lastCommittedIndex >= 0 && (
@@ -129,7 +129,7 @@ function Store({ scene: { puts, exchange, count, staleRead }, store, row, panes 
         <span>{isStalled ? words.stalls : words.disk}</span>
       </p>
       {puts.map((put, slot) => (
-        <Entry key={slot} {...{ put, slot, row }} />
+        <Entry key={slot} put={put} slot={slot} row={row} />
       ))}
       {exchange !== null && <SpeechBubble exchange={exchange} store={id} />}
       {puts.length > 0 && staleRead === null && (

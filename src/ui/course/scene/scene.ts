@@ -86,7 +86,9 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
   const timerFraction = role === 'candidate' && electionLeft === 1 ? 0 : electionLeft;
   const electionTimer = timers.find(({ what, owner }) => what === 'election' && owner === process);
   return {
-    ...{ id, role, term },
+    id,
+    role,
+    term,
     isStalled: faults.some(({ says }) => says[0] === 'fault.disk-stalled' && says[1] === process),
     timer: role === 'leader' || role === 'down' ? null : { share: timerFraction, overdue: electionTimer },
   };

@@ -75,7 +75,11 @@ export function writeProgressAt(
       return { state: 'disk', isFresh: isJustAppended, savedUs: entry.term === term ? onDiskAt - at : null };
     });
     return {
-      ...{ at, key, value, copies, isCommitted },
+      at,
+      key,
+      value,
+      copies,
+      isCommitted,
       answeredUs: answer?.tookUs ?? null,
     };
   };

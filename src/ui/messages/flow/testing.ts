@@ -10,13 +10,16 @@ export function makeTestMessage(
   more: Partial<MessageFlowArrow> = {},
 ): MessageFlowArrow {
   return {
-    ...{ at, dueAt: at + 100, timer: '', seq: at, from: `store-${from}`, to: `store-${to}` },
-    ...{
-      outcome: 'arrives',
-      family: 'raft',
-      content: { what, of: [], name: what.startsWith('Msg') ? what : '', facts: [] },
-      count: 1,
-    },
+    at,
+    dueAt: at + 100,
+    timer: '',
+    seq: at,
+    from: `store-${from}`,
+    to: `store-${to}`,
+    outcome: 'arrives',
+    family: 'raft',
+    content: { what, of: [], name: what.startsWith('Msg') ? what : '', facts: [] },
+    count: 1,
     ...more,
   };
 }

@@ -128,8 +128,10 @@ export class QueueSink extends ServerSink {
           ? []
           : [
               {
-                ...{ key: '', value: canalJson(each.change, sentMs, extension) },
-                ...{ changes: changesOf([each]), watermark: TS_ZERO },
+                key: '',
+                value: canalJson(each.change, sentMs, extension),
+                changes: changesOf([each]),
+                watermark: TS_ZERO,
               },
             ],
       );

@@ -5,7 +5,8 @@ import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
 
 const txn = (ts: number, keys: string): RowTxn => ({
-  ...{ ts: ts as Ts, startTs: (ts - 1) as Ts },
+  ts: ts as Ts,
+  startTs: (ts - 1) as Ts,
   rows: [...keys].map((key) => ({ key, value: '', ts: ts as Ts })),
 });
 

@@ -68,7 +68,8 @@ export class SqlSink implements SpanSink {
     this.markedTs = startTs;
     this.dispatch = new Dispatch(target.workers);
     this.lanes = Array.from({ length: target.workers }, () => ({
-      ...{ queue: [], inFlightTxns: [] },
+      queue: [],
+      inFlightTxns: [],
       request: databaseRequest(target),
     }));
   }

@@ -194,8 +194,14 @@ export class StorageSink extends ServerSink {
     const request: ObjectRequest =
       job.do === 'put'
         ? {
-            ...{ kind: 's3.put', bytes: REQUEST_BYTES + job.body.length, id, changefeed },
-            ...{ path: job.path, body: job.body, changes: job.changes, flush: this.flushId },
+            kind: 's3.put',
+            bytes: REQUEST_BYTES + job.body.length,
+            id,
+            changefeed,
+            path: job.path,
+            body: job.body,
+            changes: job.changes,
+            flush: this.flushId,
           }
         : { kind: 's3.get', bytes: REQUEST_BYTES, id, path: this.pathOf(job) };
     this.request.send(request, context);

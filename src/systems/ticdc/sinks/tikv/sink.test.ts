@@ -164,7 +164,12 @@ class SinkBench {
   answer(request: RawWrite, error: RegionError | null = null, store = 'r-store-101'): void {
     const { request: number, call } = request;
     const response: RawWriteResponse = {
-      ...{ kind: 'raw.write-response', bytes: 1, request: number, call, ts: 1 as Ts, error },
+      kind: 'raw.write-response',
+      bytes: 1,
+      request: number,
+      call,
+      ts: 1 as Ts,
+      error,
     };
     if (this.sink.receive(store, response, this.context) && error === null)
       this.written.push(...request.pairs.map(rowOf));

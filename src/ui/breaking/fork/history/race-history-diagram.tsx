@@ -51,7 +51,7 @@ export function RaceHistoryDiagram({
           fontSize={LABEL_FONT.px}
           fontWeight={LABEL_FONT.weight}
         >
-          <Race {...{ history, layout, shown }} />
+          <Race history={history} layout={layout} shown={shown} />
         </svg>
       )}
     </figure>
