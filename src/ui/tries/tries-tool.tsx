@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
-import { runbookText } from '../../scenario/actions/runbook.ts';
 import { openTriesOf } from '../../scenario/document/kept-tries.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
 import { writeUpOf, type WriteUpFormat } from '../../scenario/write-up/write-up.ts';
@@ -26,10 +25,10 @@ import {
   type ShownTries,
   incidentPartsOf,
   labelOf,
-  type TryRow,
   asOnStage,
   tellOnStage,
 } from './rows.ts';
+import { Runbooks } from './runbooks.tsx';
 import { TriesRunner } from './runner.ts';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
@@ -190,23 +189,6 @@ function IncidentList({ open }: { open: OpenTries }) {
       </ul>
     </details>
   );
-}
-
-/** The real cluster's commands (a runbook) for each remedy that has them. The winner's runbook is expanded. */
-function Runbooks({ rows }: { rows: readonly TryRow[] }) {
-  const { controller } = usePage();
-  const words = triesStrings();
-  return rows.map(({ name, runbook, isBest }, place) => {
-    if (runbook === null) return null;
-    const text = runbookText(runbook, words.runbook);
-    return (
-      <details key={name} className="tries-runbook" open={isBest && place === 0}>
-        <summary>{words.onRealCluster(name)}</summary>
-        <pre>{text}</pre>
-        <Button onClick={() => void controller.copy(text, words.copied)}>{words.copy}</Button>
-      </details>
-    );
-  });
 }
 
 async function saveWriteUp(
