@@ -4,14 +4,13 @@ import process from 'node:process';
 import { ensureInstalled } from './install.mjs';
 import { runNode } from './run.mjs';
 import { listFiles, root } from './sources.mjs';
-import { EVENT_BUDGET } from './test/budget.mjs';
 import { EMPTY, Results } from './test/results.mjs';
-import { closingLine, eventReport, rerunCommands, slowestFiles } from './test/summary.mjs';
+import { closingLine, eventCounts, rerunCommands, slowestFiles } from './test/summary.mjs';
 import { FULL, NOT_FULL, QUICK } from './test/tags.mjs';
 
 /**
- * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, exactly the rest (`npm run test:long`). Either
- * installs what is missing first. A step that is not a test counts only when it fails, as one failure.
+ * Runs one of the two tiers of tests: the quick one (`npm test`) or, with `--long`, the long one (`npm run test:long`). `TEST_ALL=1` adds
+ * the tests marked `@full`. Either tier installs what is missing first. A step that is not a test counts only when it fails, as one failure.
  *
  * A test file or static check that has passed with the same inputs is not run again, unless `--no-cache` is given or `CI` is set.
  * `--built` keeps the page that is in `dist/`.
@@ -203,10 +202,12 @@ function build() {
 const [, isBuilt] = await Promise.all([unitTests(), isLong ? longSteps() : quickSteps()]);
 if (isBuilt) await browserTests();
 
-const events = eventReport(outcomes, isAll ? null : EVENT_BUDGET[tier]);
-if (events.failure !== null) fail('budget', events.failure);
 print(`\n── slowest files\n${slowestFiles(outcomes).join('\n')}`);
-print(`\n── simulated events\n${events.lines.join('\n')}\n`);
+print(`\n── simulated events\n${eventCounts(outcomes).join('\n')}\n`);
+if (!isAll)
+  print(
+    `A pull request runs both tiers with TEST_ALL=1, which adds the tests marked ${FULL} and every case of each matrix.`,
+  );
 const failed = outcomes.filter(({ failures }) => failures.length > 0);
 for (const { name, failures } of failed) for (const why of failures) print(`${name} failed: ${why}`);
 const names = failed.map(({ name }) => name);

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterEach, expect, test, vi } from 'vitest';
 import { must } from '../src/base/assert.ts';
 import { Rng } from '../src/base/rng.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { Rng } from '../src/base/rng.ts';
 import type { Engine } from '../src/engine/index.ts';

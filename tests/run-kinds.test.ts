@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { engineOf } from '../src/engine/testing.ts';
 import type { TraceEvent } from '../src/model/trace.ts';

@@ -27,23 +27,13 @@ export function slowestFiles(outcomes) {
   return largest(outcomes, 'ms').map(({ name, ms }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${name}`);
 }
 
-/**
- * Lists the files that simulate most, and then the total beside its budget.
- *
- * @param {readonly Named[]} outcomes
- * @param {number | null} budget null if there is none
- */
-export function eventReport(outcomes, budget) {
+/** Lists the files that simulate the most events, and then the total. @param {readonly Named[]} outcomes */
+export function eventCounts(outcomes) {
   const total = sum(outcomes.map(({ events }) => events));
-  const lines = [
+  return [
     ...largest(outcomes, 'events').map(({ name, events }) => `${millions(events).padStart(9)}  ${name}`),
-    `${millions(total).padStart(9)}  in all${budget === null ? '' : `, of a budget of ${millions(budget)}`}`,
+    `${millions(total).padStart(9)}  in total`,
   ];
-  const isOver = budget !== null && total > budget;
-  return {
-    lines,
-    failure: isOver ? `the unit tests simulate ${total} events: expected at most ${budget}` : null,
-  };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EMPTY } from './results.mjs';
-import { closingLine, eventReport, failureLine, rerunCommands, slowestFiles } from './summary.mjs';
+import { closingLine, eventCounts, failureLine, rerunCommands, slowestFiles } from './summary.mjs';
 
 const OUTCOMES = [
   { ...EMPTY, name: 'a.test.ts', passed: 2, ms: 2_500, events: 1_000_000 },
@@ -28,20 +28,12 @@ test('the slowest file comes first', () => {
   ]);
 });
 
-test('the events are listed by file, and in all beside their budget', () => {
-  expect(eventReport(OUTCOMES, 4_000_000).lines).toEqual([
+test('the events are listed by file, and in total', () => {
+  expect(eventCounts(OUTCOMES)).toEqual([
     '   2.50 M  b.test.ts',
     '   1.00 M  a.test.ts',
-    '   3.50 M  in all, of a budget of 4.00 M',
+    '   3.50 M  in total',
   ]);
-});
-
-test('one event over the budget is a failure', () => {
-  expect(eventReport(OUTCOMES, 3_500_000).failure).toBeNull();
-  expect(eventReport(OUTCOMES, null).failure).toBeNull();
-  expect(eventReport(OUTCOMES, 3_499_999).failure).toBe(
-    'the unit tests simulate 3500000 events: expected at most 3499999',
-  );
 });
 
 test('failed files are run again by one command for each runner', () => {

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import { DeltaPacker, unpackDelta } from './pack.ts';

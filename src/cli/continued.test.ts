@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Report } from '../model/report.ts';
 import { cli } from './testing.ts';

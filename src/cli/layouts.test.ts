@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { LayoutsReport } from '../headless/layouts.ts';
 import { cli } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import type { CompareReport } from '../model/figures.ts';
 import type { SweepReport } from '../headless/sweep-report.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { userCommandTexts } from '../headless/commands.ts';
 import type { SweepReport } from '../headless/sweep-report.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { RELEASE_NAME } from '../model/release.ts';
 import { cli } from './testing.ts';

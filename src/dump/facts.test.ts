@@ -1,3 +1,5 @@
+// @module-tag long
+
 import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { setScenarioFields } from '../scenario/document/set-fields.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { partOf } from '../../tests/matrix.ts';
 import { LIMIT_IDS, type LimitId, SERVER_LIMITS } from '../model/server-limits.ts';

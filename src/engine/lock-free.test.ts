@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../model/ts.ts';
 import { QueryableTestRun, storyVariantOf } from './recovery/testing.ts';

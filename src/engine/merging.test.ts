@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { replayIncident } from './incidents/testing.ts';
 

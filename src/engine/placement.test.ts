@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { ok } from '../base/result.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { must } from '../base/assert.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine } from './api.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { checkArguments, STEP_ARGUMENTS } from './arguments.ts';
 import { Demo } from './demo.ts';

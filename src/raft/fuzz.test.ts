@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { RuleId } from './config.ts';
 import { DEFAULT_HISTORY, fuzz, RULE_IDS, runHistory, type Property } from './fuzz.ts';

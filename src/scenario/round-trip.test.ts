@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { readFileSync, readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

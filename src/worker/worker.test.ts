@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expose } from 'comlink';
 import { afterEach, describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterAll, describe, expect, test } from 'vitest';
 import { currentWaitsOf } from '../../src/model/cause.ts';
 import { partOf } from '../matrix.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterAll, expect, test } from 'vitest';
 import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { simulateTradeOffPoint } from '../../src/engine/figures/trade-off-point.ts';
 import type { RecordedResults } from '../../src/ui/subjects/recorded.ts';
 import { expectRecorded, readRecording } from './recording.ts';

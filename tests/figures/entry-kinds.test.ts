@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { REGION_CHANGES } from '../../src/model/events/raft.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { comparisonVerdictText, outcomeText, resultLine } from '../../src/cli/outcome-text.ts';
 import { differencesBetweenRuns } from '../../src/engine/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import { storyOf } from '../../src/engine/testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';

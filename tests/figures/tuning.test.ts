@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Report } from '../../src/model/report.ts';
 import { orThrow } from '../../src/model/arguments.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { env } from 'node:process';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { messageSummarizer } from '../../src/engine/flow/index.ts';
 import { messageContentLabel } from '../../src/ui/messages/labels.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { cli } from '../../src/cli/testing.ts';
 import { engineAt } from '../../src/engine/testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { layoutFailureResultOf, type FinishedLayoutRuns } from '../../src/scenario/layouts/cells.ts';

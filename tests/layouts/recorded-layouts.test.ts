@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulateLayoutJob } from '../../src/engine/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterEach, describe, expect, it } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { CHECKS } from '../../src/checks/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Action } from '../../src/model/command.ts';
 import type { ExperimentState } from '../../src/model/experiment.ts';

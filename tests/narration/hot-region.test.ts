@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { performClickedAction } from '../../src/engine/free-play.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';

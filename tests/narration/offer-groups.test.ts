@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterEach, expect, test } from 'vitest';
 import { storyOf } from '../../src/engine/testing.ts';
 import { groupMenuActionsByTarget } from '../../src/ui/actions/group-menu-actions.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
 import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { runActionButtonVerb, actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';

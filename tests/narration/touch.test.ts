@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { runToOpenFromUrl } from '../../src/app/address.ts';

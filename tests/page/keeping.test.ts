@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { UNLINKED } from '../../src/app/address.ts';
 import { fail, ok } from '../../src/base/result.ts';

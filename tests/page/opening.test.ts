@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test, vi } from 'vitest';
 import { guessInitialScreen, runToOpenFromUrl, releaseNamedInLink } from '../../src/app/address.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { US_PER_S } from '../../src/model/time.ts';

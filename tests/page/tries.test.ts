@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { compareTries } from '../../src/app/scripted-tries.ts';
 import { must } from '../../src/base/assert.ts';

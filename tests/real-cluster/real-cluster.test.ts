@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { TEST_ALL } from '../matrix.ts';
 import { valuesText } from './agreement.ts';

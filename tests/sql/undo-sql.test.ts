@@ -1,3 +1,5 @@
+// @module-tag long
+
 import initSqlJs from 'sql.js';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { afterEach, describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/rule-events.ts';
 import { storyVariantOf } from '../../src/engine/recovery/testing.ts';

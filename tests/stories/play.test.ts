@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { storyOf } from '../../src/engine/testing.ts';
 import { triesComparison } from '../../src/headless/tries.ts';

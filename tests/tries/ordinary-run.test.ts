@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { RUN_HEAP_SHARE } from '../../src/cli/memory.ts';

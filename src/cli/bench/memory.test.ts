@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { ok } from '../../base/result.ts';
 import { createEngine } from '../../engine/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { engineOf } from '../../engine/testing.ts';
 import type { Report } from '../../model/report.ts';

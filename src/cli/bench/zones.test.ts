@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { createEngine } from '../../engine/index.ts';
 import { measureZoneTableCost } from './zones.ts';

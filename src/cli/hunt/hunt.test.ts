@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { type SyntheticRegion, encodedTidbRowKey, type SyntheticCluster } from '../synthetic-cluster.ts';

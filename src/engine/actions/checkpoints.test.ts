@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { physicalMs } from '../../model/ts.ts';

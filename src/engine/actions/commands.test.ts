@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import type { TraceRecord } from '../../model/trace.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { MESSAGE_ACTIONS } from '../../model/actions/messages.ts';
 import type { ActionOf } from '../../model/command.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { libraryList } from '../../scenario/library/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import type { TraceEvent } from '../../model/trace.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { engineAt, FULL_CLUSTER_SCENARIO, refusalText } from '../testing.ts';
 

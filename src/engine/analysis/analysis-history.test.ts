@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { maxAnalysisCopies } from './analysis-history.ts';
 import { engineOf, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { SharedCheckState, CHECKS, createChecks } from '../../checks/index.ts';
 import type { TraceRecord } from '../../model/trace.ts';

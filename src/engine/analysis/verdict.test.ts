@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, playScript } from '../testing.ts';

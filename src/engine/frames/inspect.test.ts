@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { SERVER_TRAITS } from '../../model/servers.ts';
 import type { Engine } from '../api.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { setScenarioFields } from '../../scenario/document/set-fields.ts';
 import { engineOf, storyOf } from '../testing.ts';

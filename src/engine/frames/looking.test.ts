@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action } from '../../model/command.ts';
@@ -12,9 +14,8 @@ test('a step is one item, one message or one raft tick', () => {
   const { events } = engine;
   engine.step('event');
   expect(engine.events).toBe(events + 1);
-  const flights = engine.frame().flightsTotal;
-  expect(flights).toBeGreaterThanOrEqual(0);
   engine.step('message');
+  expect(engine.frame().flightsTotal).toBeGreaterThan(0);
   expect(engine.events).toBeGreaterThan(events + 1);
   const moment = engine.at;
   engine.step('tick');

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
 import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, storyOf } from '../testing.ts';

@@ -1,3 +1,6 @@
+// @module-tag long
+// @module-tag unbundled
+
 import { expect, test, vi } from 'vitest';
 import { readGolden } from '../../../tests/goldens.ts';
 import { engineOf, storyOf } from '../testing.ts';

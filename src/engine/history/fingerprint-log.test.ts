@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { Fingerprint } from '../../base/hash.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { GraphCodec } from '../../base/graph-codec.ts';
 import { makeEntry } from '../../raft/index.ts';

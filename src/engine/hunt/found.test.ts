@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { QueryableTestRun, storyVariantOf } from '../recovery/testing.ts';
 

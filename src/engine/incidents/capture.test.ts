@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
 import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { storyVariantOf } from '../recovery/testing.ts';
 import { engineAt, refusalText } from '../testing.ts';

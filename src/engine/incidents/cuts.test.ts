@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';
 

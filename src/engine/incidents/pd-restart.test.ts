@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { refusalText } from '../testing.ts';
 import type { Incident } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';

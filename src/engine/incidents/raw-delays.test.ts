@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';

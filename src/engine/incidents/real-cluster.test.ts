@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { replayIncident, WRITE_ONLY_WORKLOAD, type Incident } from './testing.ts';

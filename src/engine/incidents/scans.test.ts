@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { deliveryStateById } from '../outcome/testing.ts';
 import { replayIncident, WRITE_ONLY_WORKLOAD } from './testing.ts';

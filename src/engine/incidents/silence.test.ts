@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { replayIncident, THREE_PDS } from './testing.ts';
 

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { CDC_CLUSTER } from '../../scenario/library/cdc-cluster.ts';
 import { playScript } from '../testing.ts';

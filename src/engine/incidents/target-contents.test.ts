@@ -1,3 +1,6 @@
+// @module-tag long
+// @module-tag unbundled
+
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ObjectResponse } from '../../systems/object-store/msg.ts';
 import { Matcher } from '../../systems/ticdc/matcher.ts';

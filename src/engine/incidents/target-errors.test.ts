@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';

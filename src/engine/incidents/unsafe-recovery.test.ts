@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { playScript, refusalText } from '../testing.ts';
 import { replayIncident, THREE_PDS, WRITE_ONLY_WORKLOAD } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';

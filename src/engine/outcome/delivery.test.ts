@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { withLighterLoad, storyOf } from '../testing.ts';
 import { storyWithoutCommands, deliveryStateById, playToEnd, outcomeInEnglish } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import { isLagGrowing, trendAfterMove, type LagTrend } from './lag-trend.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { HealthSample } from './health.ts';
 import { recoveredAt, usualOf, type RecoveryCriteria } from './recovered.ts';

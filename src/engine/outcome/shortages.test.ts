@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { timeUntilWholeUs } from '../../model/shortage.ts';
 import { US_PER_S as S } from '../../model/time.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, SHORT_STORY, refusalText } from '../testing.ts';

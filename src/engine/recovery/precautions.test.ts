@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
 import { runTrial } from '../sweep/trial.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { NO_WRITES_YET, withWriteTotals, writeRateOf } from './write-rate.ts';
 

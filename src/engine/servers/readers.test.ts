@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';

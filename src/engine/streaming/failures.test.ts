@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';

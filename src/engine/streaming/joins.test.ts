@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { StreamingTestRun } from './testing.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import {

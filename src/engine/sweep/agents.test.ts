@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../testing.ts';
 import { relayAgentFaultName } from './agents.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { US_PER_S } from '../../model/time.ts';

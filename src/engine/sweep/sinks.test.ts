@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { drawsOf, partOf } from '../../../tests/matrix.ts';
 import { storyOf } from '../testing.ts';

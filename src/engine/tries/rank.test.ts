@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { canBeBeaten, isWithinLuck, losesTo, rankTries, type Contender } from './rank.ts';
 

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { Rng } from '../../base/rng.ts';

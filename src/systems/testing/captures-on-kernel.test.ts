@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import type { CreateChangefeed } from '../ticdc/msg.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { PdSchedulerName } from '../../model/config.ts';
 import { isInJointConsensus } from '../../model/region.ts';

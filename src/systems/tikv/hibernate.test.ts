@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { SystemConfig } from '../../model/config.ts';
 import { clusterWithListener, subscribe } from '../testing/listener.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { createChecks } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { TEST_CONFIG } from '../testing/mini-cluster.ts';

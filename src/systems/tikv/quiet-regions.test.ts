@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import { checkedCluster } from '../testing/watched.ts';

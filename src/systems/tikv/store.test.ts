@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { bank, counter, MiniCluster, TEST_CONFIG } from '../testing/mini-cluster.ts';

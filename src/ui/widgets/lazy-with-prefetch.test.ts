@@ -1,3 +1,6 @@
+// @module-tag long
+// @module-tag unbundled
+
 import { describe, expect, it } from 'vitest';
 import { prefetchWhenIdle, lazyWithPrefetch } from './lazy-with-prefetch.ts';
 

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import { ok } from '../../../base/result.ts';
 import type { Action } from '../../../model/command.ts';

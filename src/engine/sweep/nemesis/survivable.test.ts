@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { expect, test } from 'vitest';
 import type { Action } from '../../../model/command.ts';
 import { US_PER_S } from '../../../model/time.ts';
