@@ -12,9 +12,9 @@ export const LONG_WAIT_US = 100_000;
 /**
  * The kinds of timers that a frame shows. `lease`: a leader may answer reads alone. `vote-ban`: a restarted store does not vote. `session`:
  * the etcd lease of a capture or of PD's leader. `lock`: the TTL of a transaction's lock. `store-down`: PD waits for a silent store before
- * it replaces its replicas.
+ * it replaces its replicas. `peer-down`: PD has declared the store Down, and waits for the leaders to report its peers as down.
  */
-export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock' | 'store-down';
+export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock' | 'store-down' | 'peer-down';
 
 /** A running timer worth showing: one that has missed a renewal, a vote ban, or the TTL of a lock that somebody waits for. */
 export interface TimerRow {
@@ -31,6 +31,8 @@ export interface TimerRow {
   readonly leftUs: number;
   /** The longest that a timer of this kind runs, so that all its progress bars share a scale. */
   readonly fullUs: number;
+  /** For `store-down`, the stores' `max-peer-down-duration`. A shorter `max-store-down-time` starts no repair sooner. */
+  readonly floorUs?: number;
 }
 
 /** The kinds of quorum rounds. `commit` counts the replicas that have an entry on disk, and `rollback` those that ask to roll a merge back. */

@@ -1,7 +1,7 @@
 import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { runsScheduler } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
@@ -35,7 +35,12 @@ export function systemConfigOfCluster(imported: ImportedCluster, regions: number
   return {
     ...FAST_TIMERS_CONFIG,
     raft: { ...raft, hibernate: imported.regions.length >= HIBERNATE_FROM },
-    store: { ...store, regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB },
+    store: {
+      ...store,
+      regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB,
+      // A repair waits for both this and `max-store-down-time`, which keeps its real value.
+      maxPeerDownUs: DEFAULT_CONFIG.store.maxPeerDownUs,
+    },
     pd: {
       ...pd,
       schedulers: withoutFalse<PdSchedulerName>([

@@ -100,7 +100,12 @@ export function planSimulationSettings(
         replicaScheduleLimit: repairs ? pd.replicaScheduleLimit : 0,
         maxStoreDownUs: Math.max(2 * pd.storeDisconnectedUs, Math.round(pd.maxStoreDownUs / speedup)),
       },
-      store: { ...store, regionSplitBytes: 0, snapshotBytesPerS: speedUpRate(store.snapshotBytesPerS) },
+      store: {
+        ...store,
+        regionSplitBytes: 0,
+        maxPeerDownUs: Math.max(pd.storeDisconnectedUs, Math.round(store.maxPeerDownUs / speedup)),
+        snapshotBytesPerS: speedUpRate(store.snapshotBytesPerS),
+      },
       net: { ...net, bandwidthBytesPerS: speedUpRate(net.bandwidthBytesPerS) },
       disk: { ...disk, bytesPerS: speedUpRate(disk.bytesPerS) },
     },

@@ -30,7 +30,7 @@ export function pendingTimersAndQuorums(
     timers: [
       ...runningStores.flatMap((store) => storeActor(store).timers(world.now)),
       ...sessionTimers(world),
-      ...downTimers(world, stores),
+      ...downTimers(run, stores),
       ...lockTimers(run, regions, runningStores),
     ],
     rounds: runningStores.flatMap((store) => storeActor(store).rounds(actors, world.now)),
@@ -69,14 +69,25 @@ function sessionTimers(world: World): TimerRow[] {
   return rows;
 }
 
-function downTimers(world: World, stores: readonly Process[]): TimerRow[] {
+/** Returns the two waits before PD replaces a silent store's replicas, one at a time: until it is Down, then until its peers are reported. */
+function downTimers({ world, scenario }: Run, stores: readonly Process[]): TimerRow[] {
   const owner = pdLeader(world);
   const pd = pdOf(world, owner);
   if (world.process(owner).health !== 'up' || !pd.serving) return [];
-  return stores.flatMap((store) => {
-    const timer =
-      store.cluster === 'upstream' ? pd.state.downTimerOf(storeActor(store).storeId, world.now) : null;
-    return timer === null ? [] : { what: 'store-down' as const, owner, of: store.id, region: 0, ...timer };
+  const { maxPeerDownUs } = scenario.config.store;
+  const upstreamStores = stores.filter(({ cluster }) => cluster === 'upstream');
+  return upstreamStores.flatMap((store): TimerRow[] => {
+    const { storeId } = storeActor(store);
+    const place = { owner, of: store.id, region: 0 };
+    const timer = pd.state.downTimerOf(storeId, world.now);
+    if (timer !== null) return [{ what: 'store-down', ...place, ...timer, floorUs: maxPeerDownUs }];
+    if (!pd.state.needsDownPeerReports(storeId, world.now)) return [];
+    const waitsUs = upstreamStores
+      .filter(({ health }) => health === 'up')
+      .flatMap((other) => storeActor(other).untilReportedDownUs(storeId, world.now) ?? []);
+    if (waitsUs.length === 0) return [];
+    const leftUs = Math.max(...waitsUs);
+    return [{ what: 'peer-down', ...place, leftUs, fullUs: Math.max(maxPeerDownUs, leftUs) }];
   });
 }
 

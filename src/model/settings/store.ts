@@ -55,6 +55,11 @@ export const STORE_SETTINGS = {
   abnormalLeaderMissingUs: longDurationSetting(600 * US_PER_S, 3 * US_PER_S),
   /** After this long without a leader, a voter or a learner asks PD whether it still belongs. TiKV: `raftstore.max-leader-missing-duration`. */
   maxLeaderMissingUs: longDurationSetting(7_200 * US_PER_S, 10 * US_PER_S),
+  /**
+   * After this long without a response from a peer, its leader reports it to PD as down. PD replaces the replicas of a Down store only
+   * after that report. TiKV: `raftstore.max-peer-down-duration`.
+   */
+  maxPeerDownUs: longDurationSetting(600 * US_PER_S, 2 * US_PER_S),
   /** How fast snapshots are made and sent. TiKV: `server.snap-io-max-bytes-per-sec` (tikv: src/server/config.rs). */
   snapshotBytesPerS: bytesSetting(100 * MIB),
   /**

@@ -24,6 +24,7 @@ export type PdIdleSentences = {
   'rest.joint-state': [region: RegionId];
   'rest.learner-behind': [region: RegionId, store: StoreId];
   'rest.store-limit': [region: RegionId, store: StoreId];
+  'rest.peer-not-down': [region: RegionId, store: StoreId];
   'rest.store-silent': [region: RegionId, store: StoreId];
   'rest.spare-replica': [region: RegionId, store: StoreId];
   'rest.cannot-lead': [region: RegionId, store: StoreId];
@@ -84,6 +85,8 @@ export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
   'rest.learner-behind': (region, store) => `the learner of Region ${region} on store ${store} is behind`,
   'rest.store-limit': (region, store) =>
     `Region ${region} waits for store ${store}, whose store limit is used up`,
+  'rest.peer-not-down': (region, store) =>
+    `store ${store} is Down, but the leader of Region ${region} has not reported its peer there as down (max-peer-down-duration)`,
   'rest.store-silent': (region, store) =>
     `Region ${region} waits for store ${store}, which is the best isolated, but disconnected`,
   'rest.spare-replica': (region, store) =>

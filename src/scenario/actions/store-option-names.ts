@@ -30,6 +30,7 @@ const FIXED_FOR_A_RUN: Readonly<Record<string, string>> = {
   'raftstore.peer-stale-state-check-interval': 'store.peerStaleCheckUs',
   'raftstore.abnormal-leader-missing-duration': 'store.abnormalLeaderMissingUs',
   'raftstore.max-leader-missing-duration': 'store.maxLeaderMissingUs',
+  'raftstore.max-peer-down-duration': 'store.maxPeerDownUs',
   'raftstore.pd-heartbeat-tick-interval': 'store.regionHeartbeatUs',
   'raftstore.pd-store-heartbeat-tick-interval': 'store.storeHeartbeatUs',
   'coprocessor.region-split-size': 'store.regionSplitBytes',

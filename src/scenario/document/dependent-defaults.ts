@@ -1,4 +1,4 @@
-import type { NetConfig, PdConfig, SystemConfig } from '../../model/config.ts';
+import type { NetConfig, PdConfig, StoreConfig, SystemConfig } from '../../model/config.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 
 /*
@@ -24,12 +24,23 @@ function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {
   return { scheduleIntervalUs: (usesFastTimers ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
 }
 
+/**
+ * Returns the default `max-peer-down-duration`: fast if PD's timeouts for a silent store are shortened. An imported cluster has fast timers
+ * but its real `max-store-down-time`, and so gets the production value.
+ */
+export function defaultPeerDown({ storeDisconnectedUs, maxStoreDownUs }: PdConfig): Partial<StoreConfig> {
+  const { pd, store } = DEFAULT_CONFIG;
+  const isShortened = storeDisconnectedUs < pd.storeDisconnectedUs && maxStoreDownUs < store.maxPeerDownUs;
+  return { maxPeerDownUs: (isShortened ? FAST_TIMERS_CONFIG.store : store).maxPeerDownUs };
+}
+
 /** Returns the default settings for a document with this configuration, which are those that it may omit. */
 export function defaultConfigFor({ net, pd }: SystemConfig): SystemConfig {
   return {
     ...DEFAULT_CONFIG,
     net: { ...DEFAULT_CONFIG.net, ...defaultHandshakeTimers(net) },
     pd: { ...DEFAULT_CONFIG.pd, ...defaultPace(pd) },
+    store: { ...DEFAULT_CONFIG.store, ...defaultPeerDown(pd) },
   };
 }
 
@@ -38,12 +49,13 @@ export function defaultConfigFor({ net, pd }: SystemConfig): SystemConfig {
  * schema.
  */
 export function withDependentDefaults(config: SystemConfig, written: unknown): SystemConfig {
-  const { net = {}, pd = {} } = (written ?? {}) as { net?: object; pd?: object };
+  const { net = {}, pd = {}, store = {} } = (written ?? {}) as { net?: object; pd?: object; store?: object };
   const missingIn = (group: object, defaults: object) =>
     Object.fromEntries(Object.entries(defaults).filter(([name]) => !(name in group)));
   return {
     ...config,
     net: { ...config.net, ...missingIn(net, defaultHandshakeTimers(config.net)) },
     pd: { ...config.pd, ...missingIn(pd, defaultPace(config.pd)) },
+    store: { ...config.store, ...missingIn(store, defaultPeerDown(config.pd)) },
   };
 }

@@ -7,7 +7,7 @@ import {
   FAST_TIMERS_CONFIG,
 } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
-import { defaultConfigFor } from './dependent-defaults.ts';
+import { defaultConfigFor, defaultPeerDown } from './dependent-defaults.ts';
 import { workloadDefaults } from '../workloads/index.ts';
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { TimersName } from '../../model/timers.ts';
@@ -21,7 +21,10 @@ export type JsonObject = { readonly [name: string]: Json };
  */
 export function omitDefaults(scenario: ScenarioDoc, timers: TimersName = 'production'): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
-  const defaultConfig = timers === 'fast' ? FAST_TIMERS_CONFIG : defaultConfigFor(config);
+  const defaultConfig =
+    timers === 'fast'
+      ? { ...FAST_TIMERS_CONFIG, store: { ...FAST_TIMERS_CONFIG.store, ...defaultPeerDown(config.pd) } }
+      : defaultConfigFor(config);
   return {
     v,
     id,

@@ -89,7 +89,9 @@ function readFields(json: unknown): ParsedScenario {
  */
 function withNamedTimers(document: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   if (document['timers'] !== 'fast') return document;
-  return { ...document, config: filledIn(document['config'], FAST_TIMERS_CONFIG) };
+  // `maxPeerDownUs` is left to `withDependentDefaults`, since its default follows PD's timeouts on fast timers too.
+  const { maxPeerDownUs: _, ...store } = FAST_TIMERS_CONFIG.store;
+  return { ...document, config: filledIn(document['config'], { ...FAST_TIMERS_CONFIG, store }) };
 }
 
 /**

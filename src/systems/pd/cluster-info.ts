@@ -37,6 +37,8 @@ export interface Member extends Replica, StoreFacts {
   readonly peer: PeerId;
   /** True if the Region's leader reports the replica as lagging. */
   readonly pending: boolean;
+  /** True if the Region's leader reports the replica as down. */
+  readonly isReportedDown: boolean;
 }
 
 /** A read-only view of the cluster at one moment, for schedulers and checkers. */
@@ -139,7 +141,8 @@ export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
     const facts = factsOf(info, store) ?? { ...UNKNOWN_STORE, store };
     const unlessLeader = staysVoter(peer) ? 'follower' : 'learner';
     const role = store === row.leaderStore ? 'leader' : unlessLeader;
-    return { ...facts, role, peer: peer.id, pending: row.pending.includes(peer.id) };
+    const isReportedDown = facts.wasDown === true || row.down?.includes(peer.id) === true;
+    return { ...facts, role, peer: peer.id, pending: row.pending.includes(peer.id), isReportedDown };
   });
   const severity = ({ state, leaving, pending }: Member): number => {
     if (state !== 'up') return 3;
@@ -163,6 +166,7 @@ const UNKNOWN_STORE = {
   zone: '',
   labels: {},
   state: 'down',
+  wasDown: false,
   leaving: false,
   evicted: false,
   slowScore: 1,

@@ -10,7 +10,7 @@ import type { RegionRow } from './operators.ts';
  */
 const FIT_CACHE = new WeakMap<Region, Entry>();
 
-interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending'> {
+interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending' | 'down'> {
   readonly cacheKey: string;
   readonly fit: RegionFit<Member>;
 }
@@ -24,15 +24,16 @@ export function cachedFit(
   cacheKey: string,
   compute: () => RegionFit<Member>,
 ): RegionFit<Member> {
-  const { region, leaderStore, pending } = row;
+  const { region, leaderStore, pending, down } = row;
   const cachedEntry = FIT_CACHE.get(region);
   if (
     cachedEntry?.cacheKey === cacheKey &&
     cachedEntry.leaderStore === leaderStore &&
-    String(cachedEntry.pending) === String(pending)
+    String(cachedEntry.pending) === String(pending) &&
+    String(cachedEntry.down) === String(down)
   )
     return cachedEntry.fit;
   const fit = compute();
-  if (fit.orphans.length === 0) FIT_CACHE.set(region, { cacheKey, leaderStore, pending, fit });
+  if (fit.orphans.length === 0) FIT_CACHE.set(region, { cacheKey, leaderStore, pending, down, fit });
   return fit;
 }

@@ -51,6 +51,15 @@ export interface RegionHeartbeat extends Message {
   /** The time since the previous heartbeat. */
   readonly intervalUs: number;
   readonly pendingPeers: readonly PeerId[];
+  /** The peers that have not responded for `max-peer-down-duration`. Absent if there are none. */
+  readonly downPeers?: readonly PeerId[];
+}
+
+/** The down peers of a Region, according to its leader in `term`. */
+export interface DownPeersReport {
+  readonly region: RegionId;
+  readonly term: number;
+  readonly peers: readonly PeerId[];
 }
 
 export interface StoreHeartbeat extends Message {
@@ -58,6 +67,8 @@ export interface StoreHeartbeat extends Message {
   readonly store: StoreId;
   readonly regionCount: number;
   readonly leaderCount: number;
+  /** The Regions whose down peers have changed. Sent only on shortened timeouts (`tikv/raftstore/down-peers.ts`). */
+  readonly downPeers?: readonly DownPeersReport[];
   /** The slowness of the store's disk, from 1 to 100. Absent means 1. */
   readonly slowScore?: number;
   /** True while the store shuts down gracefully. */

@@ -22,6 +22,8 @@ export interface RegionRow {
   readonly keys: number;
   /** Peers that are behind, as the leader reported. */
   readonly pending: readonly PeerId[];
+  /** Peers that the leader reported as down. */
+  readonly down?: readonly PeerId[] | undefined;
 }
 
 /** An immutable record of a running change to a Region. A merge also occupies its target. */

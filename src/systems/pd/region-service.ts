@@ -4,7 +4,7 @@ import { sameEpoch } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import type { ActorContext } from '../../sim/actor.ts';
 import type { PdWork } from './disk.ts';
-import type { RegionHeartbeat, RegionRoute, ReportSplit } from './msg.ts';
+import type { DownPeersReport, RegionHeartbeat, RegionRoute, ReportSplit } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
 const REGION_BYTES = 200;
@@ -41,9 +41,16 @@ export class RegionService {
         bytes: beat.approximateBytes,
         keys: beat.approximateKeys,
         pending: beat.pendingPeers,
+        down: beat.downPeers,
       },
       ctx,
     );
+  }
+
+  /** Records a Region's down peers from a store heartbeat, unless the report is from a former leader. */
+  onDownPeers({ region, term, peers }: DownPeersReport): void {
+    const row = this.table.byId(region);
+    if (row !== null && row.term <= term) this.table.upsert({ ...row, down: peers });
   }
 
   /**

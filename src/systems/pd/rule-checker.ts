@@ -77,7 +77,8 @@ function checkFit(check: Check): Advice | null {
       checkLost(check, ruleFit) ??
       checkCount(check, ruleFit) ??
       checkRoles(check, ruleFit) ??
-      checkIsolation(check, ruleFit);
+      checkIsolation(check, ruleFit) ??
+      awaitedDownReport(check, ruleFit);
     if (advice !== null && isProposal(advice)) return advice;
     reason ??= advice;
   }
@@ -168,10 +169,16 @@ function checkLearners(check: Check, { wrongRole }: RuleFit<Member>): Advice | n
   return takesReplicas(learner) ? promote(check.row, learner) : remove(check, learner);
 }
 
-/** Replaces a replica whose store is down or Offline. */
+/** Returns why a replica on a Down store is not replaced yet; null if there is no such replica. */
+function awaitedDownReport({ row }: Check, { replicas }: RuleFit<Member>): Advice | null {
+  const replica = replicas.find(({ state }) => state === 'down');
+  return replica === undefined ? null : ['rest.peer-not-down', row.region.id, replica.store];
+}
+
+/** Replaces a replica whose store is Offline, or whose store is Down and whose leader reports it down. */
 function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, stores } = check;
-  const down = own.replicas.find(({ state }) => state === 'down');
+  const down = own.replicas.find(({ state, isReportedDown }) => state === 'down' && isReportedDown);
   // PD tries to replace only the first down or Offline replica, and sorts those on live stores first (pd: pkg/schedule/placement/fit.go).
   const replicaToReplace =
     own.replicas.find(({ leaving, state }) => leaving && state === 'up') ??

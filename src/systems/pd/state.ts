@@ -187,6 +187,13 @@ export class PdState {
       : this.patrol.picture.downTimerOf(record, nowUs);
   }
 
+  /** True if the store became Down during the run and is not being removed, so that its repair needs the leaders' reports of down peers. */
+  needsDownPeerReports(store: StoreId, nowUs: number): boolean {
+    const record = this.stores.get(store);
+    if (record === null || record.leaving !== undefined || record.wasDown === true) return false;
+    return this.patrol.picture.stateOf(record, nowUs) === 'down';
+  }
+
   /** Returns the stores whose leaders an administrator has asked to evict. */
   evicted(): readonly StoreId[] {
     return this.patrol.picture.schedule.evicted;

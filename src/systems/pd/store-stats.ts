@@ -12,7 +12,8 @@ import type { StoreHeartbeat } from './msg.ts';
  *      ▲                              │                             │
  *      └───────────── a heartbeat ────┴─────────────────────────────┘
  *
- * A disconnected store gets no new replicas or leaders. The replicas of a store that is down are replaced on other stores.
+ * A disconnected store gets no new replicas or leaders. The replicas of a store that is down are replaced on other stores, once their
+ * leaders have reported them down too.
  */
 export type StoreState = 'up' | 'disconnected' | 'down';
 
@@ -28,6 +29,8 @@ export interface StoreFacts {
   /** The store's labels, including its zone. */
   readonly labels: Labels;
   readonly state: StoreState;
+  /** True if the store was already Down when the run began, so that its peers were reported down before. */
+  readonly wasDown?: boolean | undefined;
   /** True if the store is being emptied, so that it gets no new replicas or leaders. */
   readonly leaving: boolean;
   /** True if a scheduler evicts the store's leaders. */
@@ -115,6 +118,7 @@ export class StoreStats {
         store,
         zone,
         state: this.state({ store, wasDown }, nowUs, config),
+        wasDown,
         leaving: leaving !== undefined,
         evicted: evicted.includes(store),
         slowScore: this.slowScores.get(store) ?? 1,

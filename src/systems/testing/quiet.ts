@@ -37,6 +37,7 @@ export const STORE_QUIET = {
   peerStaleCheckUs: 1_000_000,
   abnormalLeaderMissingUs: 60_000_000,
   maxLeaderMissingUs: 120_000_000,
+  maxPeerDownUs: 2_000_000,
   snapshotBytesPerS: 100 << 20,
   loadSplitQps: 1_000_000,
   loadSplitWindowUs: 100_000,

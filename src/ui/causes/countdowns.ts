@@ -49,9 +49,9 @@ export function countdownsIn(frame: Frame): Countdown[] {
   ];
 }
 
-/** Lowers `max-store-down-time` to the next whole minute of the store's silence. */
-function shorteningOf({ what, leftUs, fullUs }: TimerRow): Countdown['shortening'] {
-  const minutes = Math.floor((fullUs - leftUs) / MINUTE_US) + 1;
+/** Lowers `max-store-down-time` to the next whole minute of the store's silence, but not below `max-peer-down-duration`. */
+function shorteningOf({ what, leftUs, fullUs, floorUs = 0 }: TimerRow): Countdown['shortening'] {
+  const minutes = Math.max(Math.floor((fullUs - leftUs) / MINUTE_US) + 1, Math.ceil(floorUs / MINUTE_US));
   return what === 'store-down' && minutes * MINUTE_US < fullUs
     ? { do: 'pdConfig', name: 'max-store-down-time', value: `${minutes}m` }
     : null;

@@ -1,5 +1,5 @@
 import type { Frame, StoreRow } from '../../model/frame.ts';
-import type { TimerRow } from '../../model/waits.ts';
+import type { TimerKind, TimerRow } from '../../model/waits.ts';
 
 /** The used fraction of a store's CDC memory quota from which a note is shown. Below it, changes waiting for a capture are normal. */
 const QUOTA_SHOWN = 0.5;
@@ -29,6 +29,11 @@ export function storeWarningStates({
   return states;
 }
 
+/** True for the two timers that must end before PD replaces a silent store's replicas. */
+export function isRepairWait(what: TimerKind): what is 'store-down' | 'peer-down' {
+  return what === 'store-down' || what === 'peer-down';
+}
+
 /**
  * Returns the running session timers, and PD's wait for a silent store if another store could take a replica from that store. No replica
  * cell shows these.
@@ -37,7 +42,7 @@ export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[
   return timers.filter(({ what, of, leftUs }) => {
     // An overdue timer is not shown, since it is unknown when its process will act on it.
     if (leftUs <= 0) return false;
-    if (what !== 'store-down') return what === 'session';
+    if (!isRepairWait(what)) return what === 'session';
     const silentStoreId = stores.find(({ process }) => process === of)?.id ?? 0;
     const upStores = stores.filter(({ cluster, service }) => cluster === 'upstream' && service === 'Up');
     return regions.some(

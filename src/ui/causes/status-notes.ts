@@ -9,7 +9,7 @@ import { withZoneNames } from '../base/zone-name.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
-import { storeWarningStates, timersOfProcesses } from './process-states.ts';
+import { isRepairWait, storeWarningStates, timersOfProcesses } from './process-states.ts';
 import type { StoreWarningState } from './process-states.ts';
 import { formatTimeLeft } from './timer.ts';
 
@@ -44,9 +44,9 @@ export function statusNotesInFrame(frame: Frame): StatusNote[] {
     const sentence = noteTextWithLocation({ ends, words: label }, (end) => endpointName(end, frame));
     return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words: label, sentence };
   });
-  // Group PD's `max-store-down-time` countdowns by zone, so that a zone with several silent stores gets one note.
+  // Group the countdowns to a repair by zone, so that a zone with several silent stores gets one note.
   const zoneOf = ({ what, of }: TimerRow) =>
-    what === 'store-down' && frame.stores.find(({ process }) => process === of)?.az;
+    isRepairWait(what) && frame.stores.find(({ process }) => process === of)?.az;
   const timers = Map.groupBy(timersOfProcesses(frame), (timer) => zoneOf(timer) || timer)
     .entries()
     .flatMap(([zone, own]) =>
@@ -100,19 +100,23 @@ export function activeFaultLabels(frame: Frame): string[] {
 
 function timerNote(timer: TimerRow, frame: Frame): StatusNote {
   const holder = timer.of.split('#')[0] ?? '';
-  const { session, storeDown } = say.causes.timers;
+  const { session, storeDown, peersDown } = say.causes.timers;
   const left = formatTimeLeft(timer);
   const timerFields = { icon: 'timer', timer } as const;
-  if (timer.what === 'store-down')
-    return { ...noteAt(holder, storeDown(left), frame), ...timerFields, id: `${holder}/down` };
+  if (isRepairWait(timer.what)) {
+    const words = (timer.what === 'store-down' ? storeDown : peersDown)(left);
+    return { ...noteAt(holder, words, frame), ...timerFields, id: `${holder}/down` };
+  }
   const label = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));
   return { ...noteAt(timer.owner, label, frame), ...timerFields, id: `${timer.owner}/${timer.of}`, holder };
 }
 
-/** Returns the note that counts down until PD has declared the last of a zone's silent stores down. */
+/** Returns the note that counts down the longest wait for a repair among a zone's silent stores. */
 function zoneTimerNote(zone: string, timers: readonly TimerRow[], frame: Frame): StatusNote {
   const timer = timers.reduce((last, each) => (each.leftUs > last.leftUs ? each : last));
-  const words = say.causes.timers.storesDown(timers.length, formatTimeLeft(timer));
+  const { storesDown, peersDown } = say.causes.timers;
+  const left = formatTimeLeft(timer);
+  const words = timer.what === 'peer-down' ? peersDown(left) : storesDown(timers.length, left);
   return { ...noteAt(`az:${zone}`, words, frame), icon: 'timer', timer, id: `${zone}/down` };
 }
 

@@ -2,6 +2,7 @@ import type { TimerRow } from '../../model/waits.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { ReplicaCellMark } from './cell-mark.tsx';
+import { isRepairWait } from './process-states.ts';
 import { shortKey } from '../base/short-text.ts';
 
 /** Formats a timer's remaining time, as `0.25 s`. Below 10 s it has two decimals, which distinguish the timers of one election. */
@@ -18,7 +19,7 @@ export function fractionLeft({ leftUs, fullUs }: TimerRow): number {
 export function timerCellMark(timer: TimerRow, rivals: readonly TimerRow[]): ReplicaCellMark {
   const left = formatTimeLeft(timer);
   const { what, of } = timer;
-  const label = what === 'session' || what === 'store-down' ? null : say.causes.timers[what];
+  const label = what === 'session' || isRepairWait(what) ? null : say.causes.timers[what];
   const isFirstToExpire = rivals.every((rival) => rival.what !== what || rival.leftUs >= timer.leftUs);
   return {
     is: 'timer',

@@ -12,7 +12,7 @@ interface Known {
   readonly regions: readonly { readonly bytes: number }[];
 }
 
-/** A `max-store-down-time` of at least this counts as long. With the fast timers it is only seconds, and its end is not worth a hint. */
+/** A `max-store-down-time` of at least this counts as long. The end of a shorter one is worth a hint only if a repair is possible. */
 const LONG_DOWN_TIME_US = 60 * US_PER_S;
 
 /** The settings that decide when lost replicas are replaced, and how fast. */
@@ -41,18 +41,33 @@ export function shortageText(last: Action, from: SimTime, { shortage, regions: a
   return say.shortage.endedWithLittleData(time, isStoreLimit);
 }
 
-/** True if PD's long wait for lost stores is over, but nothing replaces their replicas, since its checkers are off. */
+/** True if PD's wait for lost stores is over, but nothing replaces their replicas, since its checkers are off. */
 export function waitsForRuleChecker(
-  { at, shortage, timers, pd }: Pick<Frame, 'at' | 'shortage' | 'timers' | 'pd'>,
+  {
+    at,
+    shortage,
+    timers,
+    pd,
+    stores,
+    regions,
+  }: Pick<Frame, 'at' | 'shortage' | 'timers' | 'pd' | 'stores' | 'regions'>,
   { maxStoreDownUs, storeDisconnectedUs }: PdConfig,
 ): boolean {
   const schedulers = pd.find((member) => member.schedulers !== undefined)?.schedulers;
+  if (shortage?.until !== null) return false;
+  const spareStores = stores.filter(
+    ({ cluster, health, service }) => cluster === 'upstream' && health === 'up' && service === 'Up',
+  );
+  const canRepair = regions.some(
+    (region) =>
+      region.stores.some((id) => shortage.stores.includes(id)) &&
+      spareStores.some(({ id }) => !region.stores.includes(id)),
+  );
   return (
-    shortage?.until === null &&
-    maxStoreDownUs >= LONG_DOWN_TIME_US &&
+    (maxStoreDownUs >= LONG_DOWN_TIME_US || canRepair) &&
     // Before PD counts a store as disconnected there is no `store-down` timer either, so its absence means "expired" only after that.
     at - shortage.since > storeDisconnectedUs &&
-    timers.every(({ what }) => what !== 'store-down') &&
+    timers.every(({ what }) => what !== 'store-down' && what !== 'peer-down') &&
     schedulers?.some((name) => /^(rule|replica)-/.test(name)) === false
   );
 }

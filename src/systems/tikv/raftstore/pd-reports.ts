@@ -4,6 +4,7 @@ import type { Region } from '../../../model/region.ts';
 import type { OperatorStepFailure } from '../../../model/words/operators.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { OperatorStepFailed, RegionHeartbeat, ReportSplit, StoreHeartbeat } from '../../pd/msg.ts';
+import { changedDownPeers, collectDownPeers } from './down-peers.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -15,6 +16,7 @@ export const NO_OPERATOR = 0;
 
 export function heartbeatPd(s: Store, peer: Peer, ctx: ActorContext): void {
   if (!peer.isLeader) return;
+  const downPeers = collectDownPeers(s, peer, ctx.monotonicUs());
   const message: RegionHeartbeat = {
     kind: 'pd.region-heartbeat',
     bytes: HEARTBEAT_BYTES,
@@ -28,6 +30,7 @@ export function heartbeatPd(s: Store, peer: Peer, ctx: ActorContext): void {
     keysRead: peer.readsServed - peer.reportedReads,
     intervalUs: ctx.monotonicUs() - peer.reportedUs,
     pendingPeers: pendingPeers(s, peer),
+    ...(downPeers.length > 0 && { downPeers }),
   };
   peer.reportedPending = sliceOrSharedEmpty(message.pendingPeers);
   peer.reportedWrites = peer.writesApplied;
@@ -58,6 +61,7 @@ export function lagging(s: Store, peer: Peer, id: PeerId): boolean {
 export function heartbeatStore(s: Store, ctx: ActorContext): void {
   let leaderCount = 0;
   for (const peer of s.peers.values()) if (peer.isLeader) leaderCount++;
+  const downPeers = changedDownPeers(s, ctx.monotonicUs());
   const message: StoreHeartbeat = {
     kind: 'pd.store-heartbeat',
     bytes: 64,
@@ -66,6 +70,7 @@ export function heartbeatStore(s: Store, ctx: ActorContext): void {
     leaderCount,
     ...(s.slowScore.now > 1 ? { slowScore: s.slowScore.now } : {}),
     ...(s.isStopping ? { isStopping: true } : {}),
+    ...(downPeers.length > 0 && { downPeers }),
   };
   s.sendPd(message, ctx);
 }

@@ -233,6 +233,10 @@ export class Peer {
   agents: Map<StoreId, StoreId> | null = null;
   /** The count of applied writes as of the last heartbeat to PD. */
   reportedWrites = 0;
+  /** The peers that this leader last reported to PD as down. */
+  reportedDown: readonly PeerId[] = SHARED_EMPTY_LIST;
+  /** The last time at which this leader was found hibernating (monotonic µs). Its followers were not expected to respond until then. */
+  hibernatingAtUs = 0;
   /** The time of the last heartbeat to PD (monotonic µs). */
   reportedUs = 0;
   /** The time at which the stale check first found no leader (monotonic µs). Null while there is a leader. */
@@ -356,6 +360,8 @@ export class Peer {
     copy.lastSnapshotSent = this.lastSnapshotSent;
     copy.forcedWithout = this.forcedWithout;
     copy.reportedPending = this.reportedPending;
+    copy.reportedDown = this.reportedDown;
+    copy.hibernatingAtUs = this.hibernatingAtUs;
     copy.reportedWrites = this.reportedWrites;
     copy.reportedUs = this.reportedUs;
     copy.leaderMissingUs = this.leaderMissingUs;

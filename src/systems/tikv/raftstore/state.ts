@@ -198,6 +198,8 @@ export class Store {
   reportToPd = false;
   /** True while the store waits in a graceful shutdown for PD to move its leaders away. */
   isStopping = false;
+  /** The time of the last periodic report of down peers, or else of the store's start (monotonic µs). Used only for display. */
+  downPeersReportedUs = 0;
   observers: RaftstoreObserver[] = [];
   /** Completes the reads and writes that waited for a read index. Set by `StoreActor`. */
   readServer: ReadServer | null = null;
@@ -356,6 +358,7 @@ export class Store {
     copy.locks = this.locks.clone();
     copy.pd = this.pd.clone();
     copy.isStopping = this.isStopping;
+    copy.downPeersReportedUs = this.downPeersReportedUs;
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
     copy.hasOutgoing = this.hasOutgoing;

@@ -97,6 +97,7 @@ export const causes = {
       other: (left: string, holder: string) => `drops ${holder} in ${left}`,
     },
     storesDown: (count: number, left: string) => `PD declares ${count} stores down in ${left}`,
+    peersDown: (left: string) => `leaders report its peers down in ${left}`,
     storeDown: (left: string) => `PD declares it down in ${left}`,
   },
   drained: 'drained until it restarts',

@@ -112,7 +112,7 @@ export const balance = {
   isOff: 'It stays empty, since PD’s scheduling is off.',
   note: (store: number) => `A real PD would move replicas to store ${store}.`,
   unreplaced:
-    'PD has declared the lost stores down. A real PD would now replace their replicas, but here its scheduling is off.',
+    'PD has declared the lost stores down. A real PD would now replace their replicas, but its rule checker is off in this scenario.',
   did: 'let PD balance',
   replicas: (store: number, count: number) =>
     marked`[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replica yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,

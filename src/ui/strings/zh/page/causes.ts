@@ -80,6 +80,7 @@ export const causes: Strings['causes'] = {
     lock: { long: (left, key) => `“${key}”的锁 ${left} 后过期`, short: (left) => `锁：${left}` },
     session: { own: (left) => `租约还剩 ${left}`, other: (left, holder) => `${left} 后移除 ${holder}` },
     storesDown: (count, left) => `PD 在 ${left} 后判定 ${count} 个 store 宕机`,
+    peersDown: (left) => `leader 在 ${left} 后上报 down peer`,
     storeDown: (left) => `PD 在 ${left} 后判定其宕机`,
   },
   drained: '重启之前保持排空',

@@ -105,7 +105,7 @@ export const balance: Strings['balance'] = {
   added: (zone) => `在${zone}增加了一个 store`,
   isOff: 'PD 调度未开启，新 store 上不会有副本。',
   note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
-  unreplaced: 'PD 已判定失联的 store 宕机。真实的 PD 现在会补副本，但这里没有开启调度。',
+  unreplaced: 'PD 已判定失联的 store 宕机。真实的 PD 现在会补副本，但本场景未开启 rule checker。',
   did: '开启了 PD 调度',
   replicas: (store, count) =>
     marked`[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,

@@ -27,6 +27,8 @@ export const pdIdleReasonsZh: TranslationsFor<PdIdleSentences> = {
   'rest.learner-behind': (region, store) => `Region ${region} 在 store ${store} 上的 learner 落后`,
   'rest.store-limit': (region, store) =>
     `Region ${region} 正在等待 store ${store}：该 store 的 store limit 额度已用完`,
+  'rest.peer-not-down': (region, store) =>
+    `store ${store} 已是 Down 状态，但 Region ${region} 的 leader 尚未将该 store 上的副本上报为 down peer（max-peer-down-duration）`,
   'rest.store-silent': (region, store) =>
     `Region ${region} 正在等待 store ${store}：其隔离级别最高，但已失联`,
   'rest.spare-replica': (region, store) =>
