@@ -60,7 +60,9 @@ describe('hibernating Regions', () => {
   it('survive a long partition without an election where nobody writes', () => {
     const c = checkedCluster({ config: hibernating(2) });
     c.run(6);
-    const roles = c.count('raft.role-changed');
+    const roleChanges = () =>
+      c.trace.flatMap(({ event }) => (event.kind === 'raft.role-changed' ? event : []));
+    const before = roleChanges();
     c.world.external(() =>
       c.world.beginFault('cut', [
         { type: 'link-cut', from: 'store-3', to: 'store-1' },
@@ -71,7 +73,12 @@ describe('hibernating Regions', () => {
     c.world.external(() => c.world.healFault('cut'));
     c.run(5);
     expect(c.leaderOf(1)).toBe(1);
-    expect(c.count('raft.role-changed')).toBe(roles);
+    // The leader's ping reveals the partition. The follower behind it starts a pre-vote, which raises no term.
+    const term = before.at(-1)?.term;
+    expect(roleChanges().slice(before.length)).toMatchObject([
+      { store: 3, role: 'pre-candidate', term },
+      { store: 3, role: 'follower', term },
+    ]);
   });
 });
 
