@@ -27,6 +27,8 @@ export interface TradeOffDial {
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
   /** The alternative configurations whose curves a trade-off chart shows beside the scenario's own. If absent, the default baseline is used. */
   readonly alternatives?: TradeOffBaselines;
+  /** The set of names that the legend uses for the curves of `alternatives`. */
+  readonly legend?: 'timestamps' | 'lease';
 }
 
 export type TradeOffBaselines = Readonly<
@@ -65,6 +67,7 @@ export const TRADE_OFF_DIALS = {
         distances: ZONES.map((zone) => ({ between: [zone, 'pd'], roundTripUs: US_PER_MS })),
       },
     }),
+    legend: 'timestamps',
     alternatives: {
       baseline: withoutTimestampCache,
       hlc: ({ config, ...own }) => ({
@@ -83,6 +86,7 @@ export const TRADE_OFF_DIALS = {
       ...story,
       commands: story.commands.filter((each) => !isKillOf(each, 'capture-a')),
     }),
+    legend: 'lease',
     alternatives: {
       baseline: (own) => ({
         ...own,

@@ -1,6 +1,6 @@
 import { ok } from '../../base/result.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
+import { storyFeaturesOf } from '../../scenario/library/staging.ts';
 import { refTo } from '../base/refs.ts';
 import { clientActionButtonVerb } from '../narration/client-verb.ts';
 import { RECOVERY_DELAY_US } from '../narration/design-verbs/recovery.ts';
@@ -91,9 +91,9 @@ function verbIn(state: UiState, id: ActionButtonVerbId): ActionButtonVerb | unde
   return allActionButtonVerbs(state).find((verb) => verb.id === id);
 }
 
-/** True for the story `a-store-dies`, whose load is too light to show what Split and Move leader cost without an extra write. */
+/** True if the story's load is too light to show what Split and Move leader cost without an extra write. */
 export function storyNeedsTestWrite({ scenario }: Pick<UiState, 'scenario'>): boolean {
-  return scenario?.id === aStoreDiesStory.id;
+  return storyFeaturesOf(scenario).needsTestWrite === true;
 }
 
 /**

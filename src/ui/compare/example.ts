@@ -2,8 +2,8 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { type VariantChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
-import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { storyFeaturesOf } from '../../scenario/library/staging.ts';
 import {
   RULES_WITH_FAILING_STORY,
   ruleHolds,
@@ -33,7 +33,7 @@ export interface ExampleVariant {
  */
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
-  if (scenario.id === ('txn-fair-queue' satisfies StoryId)) {
+  if (storyFeaturesOf(scenario).comparesFairLocking) {
     const nextFairLocking = !scenario.config.txn.fairLocking;
     const changes = { ...NO_VARIANT_CHANGES, set: [`config.txn.fairLocking=${nextFairLocking}`] };
     return { question: words.fairLocking(nextFairLocking), changes, until: scenario.untilUs };

@@ -72,7 +72,10 @@ export function plotLineName(
   const design = publishedDesignOf(points[0]?.run ?? null);
   if (points.every((point) => point.line === 'own')) return '';
   if (line === 'hlc') return 'HLC';
-  if (against === 'dial') return lines[dial === 'ycsb-a' ? 'timestamps' : 'lease'][line];
+  if (against === 'dial' && dial !== null) {
+    const { legend }: TradeOffDial = TRADE_OFF_DIALS[dial];
+    return lines[legend ?? 'flags'][line];
+  }
   if (against === 'clicks') return lines.clicks[line];
   if (against === 'flags' || design === null) return lines.flags[line];
   const recoveryMethod = run.commands.findLast((each) => each.do === 'recover')?.way;

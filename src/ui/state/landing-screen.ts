@@ -1,4 +1,4 @@
-import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
+import { storyFeaturesOf } from '../../scenario/library/staging.ts';
 import type { UiState } from './store.ts';
 
 /**
@@ -6,6 +6,6 @@ import type { UiState } from './store.ts';
  * This screen offers a tour of itself, and lessons on the five designs.
  */
 export function isLandingScreen({ scenario, screen, embed, lesson }: UiState): boolean {
-  const isFirstStory = scenario?.id === aStoreDiesStory.id;
-  return isFirstStory && screen.kind === 'run' && embed === null && lesson === null;
+  const { isLandingStory = false } = storyFeaturesOf(scenario);
+  return isLandingStory && screen.kind === 'run' && embed === null && lesson === null;
 }
