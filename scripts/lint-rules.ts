@@ -1,3 +1,6 @@
+import { checkStoryIds } from './lint/story-ids.ts';
+import { checkStyling } from './lint/styling.ts';
+
 /** The project's own lint rules, which `.oxlintrc.json` loads as the plugin `raftide`. */
 
 interface Node {
@@ -77,5 +80,7 @@ export default {
   rules: {
     'effect-returns-clean-up': { create: checkEffects },
     'plain-fields': { create: checkSpreads },
+    'style-in-one-place': { create: checkStyling },
+    'no-story-id-checks': { create: checkStoryIds },
   },
 };

@@ -70,7 +70,7 @@ export function ActionButtonBar({
             {ACTION_BUTTON_ICONS[verb.id]}
           </svg>
           <b>{actionButtonLabel(verb)}</b>{' '}
-          <small className="truncate" title={verb.action === null ? undefined : verb.target}>
+          <small title={verb.action === null ? undefined : verb.target}>
             {verb.action === null ? verb.why : verb.target}
           </small>
         </button>

@@ -74,9 +74,7 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
         </MenuItem>
       ))}
       {verbs.length > 0 && <MenuSeparator />}
-      <MenuLabel className="menu-subject px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">
-        {name}
-      </MenuLabel>
+      <MenuLabel className="menu-subject">{name}</MenuLabel>
       {!isZoneRef(target) && (
         <MenuItem
           onSelect={() => {
@@ -146,7 +144,7 @@ function GroupedActionMenuItems({ offers, frame }: { offers: readonly OfferedMen
           </div>
         ))}
       </div>
-      <p className="offer-in-full flex overflow-hidden w-full h-8.5 flex-wrap" aria-hidden="true">
+      <p className="offer-in-full" aria-hidden="true">
         {offer === undefined ? menuStrings().hint : offer.words}
         {offer !== undefined && <span className="text-warn">{offer.impossible}</span>}
       </p>

@@ -123,7 +123,7 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
                   <span className="flex items-baseline gap-3">
                     <span className="min-w-0 flex-1 truncate">{action.words}</span>
                     {/* The label matters more than the hint, so a narrow page hides the hint and gives the label the whole line. */}
-                    <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-sm:hidden">
+                    <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-tablet-sm:hidden">
                       {action.hint}
                     </span>
                   </span>

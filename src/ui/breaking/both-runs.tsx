@@ -15,7 +15,7 @@ import './breaking.css';
  */
 export function RunsWithAndWithoutRule({ halves, share }: { halves: RuleComparisonSides; share: number }) {
   return (
-    <div className="breaking-sides grid min-h-0 flex-1" data-playing={share < 1 || undefined}>
+    <div className="breaking-sides" data-playing={share < 1 || undefined}>
       <Side side="safe" halves={halves} share={share} />
       <Side side="broken" halves={halves} share={share} />
     </div>
@@ -37,7 +37,7 @@ function Side({
   const { receipt, cause, judged } = halves[side];
   return (
     <section
-      className="breaking-side flex min-w-0 min-h-0 flex-col overflow-y-auto"
+      className="breaking-side"
       data-side={side}
       data-cause={cause.is}
       aria-label={isSafe ? say.breaking.withRule : say.breaking.without}
@@ -47,7 +47,7 @@ function Side({
           <i aria-hidden="true">{ruleHolds ? <Check /> : <X />}</i>
           {isSafe ? safeTitle : say.breaking.without}
         </h2>
-        <span className="breaking-verdict contents">
+        <span className="breaking-verdict">
           <OutcomeBadge run={judged} inHeader />
         </span>
       </div>
@@ -79,7 +79,7 @@ function CauseMark({
 /** Shows the chain of waits from a changefeed's checkpoint down through everything that it waits for. */
 function WaitChainPicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
   return (
-    <ol className="breaking-line grid flex-1 content-center" data-stuck={isStuck || undefined}>
+    <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
       {legs.map((statement) => (
         <li key={statement.join()}>{withDisplayNames(tell(statement))}</li>

@@ -93,7 +93,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
         aria-label={say.breaking.screen}
       >
         <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, givenRule !== null)} />
-        <div className="breaking-body relative flex min-h-0 flex-1 flex-col gap-2 overflow-y-auto">
+        <div className="breaking-body">
           {'share' in state && (
             <div className="m-auto">
               <Progress done={state.share} total={1} label={say.breaking.working} />

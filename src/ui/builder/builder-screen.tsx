@@ -71,7 +71,7 @@ function WhyButton() {
   return (
     <Button
       look="ink"
-      className="max-sm:px-2"
+      className="max-tablet-sm:px-2"
       onClick={() => void session.settled().then(() => showBrokenRule(store, EXPLAIN_ANY_VIOLATION))}
     >
       {say.breaking.why}
@@ -122,10 +122,10 @@ function Header() {
         ))}
       </select>
       <UndoButtons />
-      <Button className="max-sm:px-2" aria-haspopup="dialog" onClick={() => setShowsJson(true)}>
+      <Button className="max-tablet-sm:px-2" aria-haspopup="dialog" onClick={() => setShowsJson(true)}>
         {strings.showJson}
       </Button>
-      <Button className="max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
+      <Button className="max-tablet-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
         {say.layouts.open}
       </Button>
       <WhyButton />
@@ -234,7 +234,7 @@ function Footer() {
           {renderLengthButton(1)}
         </span>
       </span>
-      <span className="builder-verdict contents">
+      <span className="builder-verdict">
         <RunBadge />
       </span>
       <span className="story-offers">

@@ -25,11 +25,7 @@ export function EditButton({ edit, children, ...rest }: { edit: ScenarioEdit } &
 
 export function RemoveButton({ edit, name }: { edit: ScenarioEdit; name: string }) {
   return (
-    <EditButton
-      edit={edit}
-      className="builder-remove w-6 h-6 flex-none"
-      aria-label={say.builder.remove(name)}
-    >
+    <EditButton edit={edit} className="builder-remove" aria-label={say.builder.remove(name)}>
       <X aria-hidden="true" />
     </EditButton>
   );
@@ -124,7 +120,7 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
 export function Slider({ name, ...sliding }: { name: string } & Sliding) {
   const { input, shown } = useSlider(sliding);
   return (
-    <div className="builder-row builder-slider flex-wrap">
+    <div className="builder-row builder-slider">
       {name}
       <b className="num">{shown}</b>
       <input {...input} aria-label={name} />

@@ -29,7 +29,7 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
       width="text"
       onClose={close}
     >
-      <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
+      <div className="grid gap-x-8 gap-y-2 pt-1 tablet-sm:grid-cols-2">
         {zonePairs.map(([a, b]) => {
           const roundTripMs = serverRoundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {

@@ -47,7 +47,7 @@ function PreviewProgress() {
   const { session } = useBuilder();
   const { at, to } = useUi(({ pendingSeek }) => ({ at: pendingSeek?.at ?? 0, to: pendingSeek?.to ?? 0 }));
   return (
-    <div className="builder-change flex">
+    <div className="builder-change builder-change-pending">
       <Progress
         done={at}
         total={to}

@@ -87,7 +87,7 @@ export function Timeline() {
   const pendingAt = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
 
   return (
-    <section className="builder-timeline flex flex-none flex-col" aria-label={strings.timeline}>
+    <section className="builder-timeline" aria-label={strings.timeline}>
       <header className="justify-between">
         <Legend />
         <Chips

@@ -53,13 +53,8 @@ export function ZonesEditor() {
     </ZoneCard>
   );
   return (
-    <section
-      className="builder-zones flex min-w-0 flex-col"
-      data-card="zones"
-      aria-label={strings.zones}
-      tabIndex={-1}
-    >
-      <div className="builder-zones-bar flex items-center gap-y-1.5 gap-x-2.5">
+    <section className="builder-zones" data-card="zones" aria-label={strings.zones} tabIndex={-1}>
+      <div className="builder-zones-bar">
         <EditButton edit={{ do: 'addZone' }} className="builder-add">
           + {strings.zone}
         </EditButton>
@@ -127,7 +122,7 @@ function Line({ name, zones, edit, children }: LineProps) {
   const style: CSSProperties & { '--share': number } = { '--share': hasClientZone ? 0 : share };
   return (
     <li style={style} data-far={(!hasClientZone && share > 0.2) || undefined} aria-label={name}>
-      <span className="builder-wire flex flex-none justify-center">
+      <span className="builder-wire">
         <b className="num">
           {hasClientZone && <Users aria-hidden="true" />}
           {hasClientZone ? strings.clients : shown}
@@ -294,7 +289,7 @@ function Replicas({ frame, store }: { frame: Frame; store: StoreId }) {
   const counts = say.builder.holds(peers.length, regions.filter(({ leader }) => leader === store).length);
   if (regions.length > CELLS_MAX) return <small>{counts}</small>;
   return (
-    <span className="builder-cells flex gap-0.5" title={counts}>
+    <span className="builder-cells" title={counts}>
       <span className="sr-only">{counts}</span>
       {regions.map(({ id, leader }) => {
         const peer = peers.find(({ region }) => region === id);

@@ -59,7 +59,7 @@ export function ReplicaCellMarkView({
   return (
     <>
       <span
-        className="cause-cell flex items-center justify-center gap-1"
+        className="cause-cell"
         data-mark={is}
         data-low={isShortCell}
         data-first={bar?.isFirst || undefined}
@@ -68,7 +68,7 @@ export function ReplicaCellMarkView({
         {is === 'lock' && <Lock size={12} strokeWidth={2.6} />}
         {name !== undefined && (
           <span>
-            <b className="font-medium">{name}</b>
+            <b>{name}</b>
             {detailLine !== '' && <small>{detailLine}</small>}
           </span>
         )}
@@ -83,7 +83,7 @@ export function ReplicaCellMarkView({
 export function TimerBar({ share }: { share: number }) {
   return (
     <i className="cause-bar">
-      <i className="block h-full bg-accent" style={{ width: `${share * 100}%` }} />
+      <i style={{ width: `${share * 100}%` }} />
     </i>
   );
 }

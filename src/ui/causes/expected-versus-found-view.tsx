@@ -12,7 +12,7 @@ import './receipt.css';
 export function ExpectedVersusFoundView({ receipt }: { receipt: ExpectedVersusFound }) {
   return (
     <fieldset
-      className="receipt w-full min-w-0 flex-none"
+      className="receipt"
       data-parts="run:receipt"
       aria-label={say.receipt[verdictOf(receipt)]}
       data-receipt={receipt.form}
@@ -71,7 +71,7 @@ function SlipCard({
   const words = say.receipt;
   const hasKey = WITH_KEY.has(label);
   return (
-    <p className="receipt-slip flex min-w-0 flex-1 flex-col justify-between">
+    <p className="receipt-slip">
       <small>
         {at !== null && `${(at / 1e6).toFixed(2)} s: `}
         {!hasKey && of !== '' && `${keyInSentence(of)}: `}

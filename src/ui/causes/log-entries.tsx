@@ -52,11 +52,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
   const slotW = w / Math.max(1, totalWidthInSlots(log, indexes));
   return (
-    <ol
-      className="log-entries flex min-w-0 h-full flex-1"
-      aria-label={say.causes.log.of(log.region, row.store)}
-      data-store={row.store}
-    >
+    <ol className="log-entries" aria-label={say.causes.log.of(log.region, row.store)} data-store={row.store}>
       {slots.map((slot, i) => {
         const state = stateOf(slot, row, maxCommitIndex);
         const width = slotW * entryWidthInSlots(log, slot.index);
@@ -176,7 +172,7 @@ function namesOf(entry: ReplicaLogEntry | null): readonly string[] {
 export function LogLegend({ hasUnapplied }: { hasUnapplied: boolean }) {
   const { states, committed, unapplied } = say.causes.log;
   return (
-    <span className="log-key flex items-center whitespace-nowrap" aria-hidden="true">
+    <span className="log-key" aria-hidden="true">
       <i data-state="disk" /> {states.disk} <i data-state="memory" /> {states.memory} <i data-commit="" />{' '}
       {committed}
       {hasUnapplied && (

@@ -9,7 +9,7 @@ export type VoteDot = 'yes' | 'no' | 'none';
  */
 export function VoteDots({ dots }: { dots: readonly VoteDot[] }) {
   return (
-    <span className="cause-dots flex flex-none gap-0.5" aria-hidden="true">
+    <span className="cause-dots" aria-hidden="true">
       {dots.map((dot, voter) => (
         <i key={voter} data-dot={dot}>
           {dot === 'yes' && <Check />}

@@ -156,7 +156,7 @@ function Findings({ sides }: { sides: RunComparison }) {
   const isTooSoon = endsTooSoonAfterDivergence(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
-      <p className="chart-voice what-if-answer mb-1" data-effects={sides.effects.length}>
+      <p className="chart-voice what-if-answer variant-answer" data-effects={sides.effects.length}>
         {describeRunDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">

@@ -58,7 +58,7 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
   );
   const stepButtons = (
     <div
-      className="course-steps flex flex-none items-center justify-center"
+      className="course-steps"
       data-path={design}
       data-path-step={step}
       data-row={!isInHeader || undefined}
@@ -122,7 +122,7 @@ function WayButton({ label, open, className }: Way & { className: string }) {
 
 function Steps({ design, step, steps }: PathStepRef & { steps: readonly Way[] }) {
   return (
-    <nav aria-label={say.paths.title} className="course-parts flex gap-0.5 whitespace-nowrap">
+    <nav aria-label={say.paths.title} className="course-parts">
       {steps.map(({ label, open }, index) => {
         const stepRef = { design, step: index + 1 };
         const isCurrentStep = stepRef.step === step;

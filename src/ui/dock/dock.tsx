@@ -43,7 +43,7 @@ export function Dock() {
     hasSelection && !isPhone && openTool !== null && openTool !== 'inspector' && !isWhatIf(openTool);
   return (
     <section
-      className="dock relative grid flex-none"
+      className="dock"
       style={{ ...cssScaleUnitStyle(displayMode), height }}
       aria-label={say.dock.title}
       data-view="details"
@@ -80,7 +80,7 @@ function ViewChoices({ shown, children }: { shown: ToolId; children: ReactNode }
   const show = (id: ToolId) => showTool(controller, id);
   if (isWhatIf(shown))
     return (
-      <div className="what-if grid min-h-0 flex-1">
+      <div className="what-if">
         <fieldset aria-label={whatIf}>
           {WHAT_IF_CHOICES.filter((id) => id !== 'range' || hasRange).map((id) => (
             <button key={id} type="button" aria-pressed={id === shown} onClick={() => show(id)}>

@@ -48,7 +48,10 @@ function TermList({ terms }: { terms: readonly Term[] }) {
   return (
     <dl>
       {terms.map(({ id, names }) => (
-        <div key={id} className="grid gap-x-5 border-t border-hairline py-[7px] sm:grid-cols-[170px_1fr]">
+        <div
+          key={id}
+          className="grid gap-x-5 border-t border-hairline py-[7px] tablet-sm:grid-cols-[170px_1fr]"
+        >
           <dt className="text-xs font-medium">
             {termName(id, language)}
             <span className="block text-2xs font-normal text-ink-3">

@@ -89,7 +89,7 @@ export function HeatMapTool() {
   });
   return (
     <section aria-label={say.heat.label} className="flex min-h-0 min-w-0 flex-1 flex-col" data-view="heat">
-      <header className="tool-head text-2xs">
+      <header className="tool-head heat-head">
         <Switch
           className="chips"
           label={say.heat.by}

@@ -12,7 +12,7 @@ export function FidelityDialog() {
       <p className="max-w-[52em] text-sm">{say.fidelity.is}</p>
       <p className="mt-2 max-w-[52em] text-sm text-ink-2">{say.fidelity.isNot}</p>
       <p className="mt-5 mb-2 text-sm font-semibold">{say.fidelity.title}</p>
-      <div className="grid grid-cols-1 gap-6 md:grid-cols-3">
+      <div className="grid grid-cols-1 gap-6 tablet-lg:grid-cols-3">
         {columns.map(({ title, kind }) => (
           <section key={kind}>
             <h3 className="mb-1 text-xs font-semibold text-ink-2">{title}</h3>

@@ -16,7 +16,7 @@ export function HelpDialog() {
   const seenTerms = new Set<TermId>();
   return (
     <ModalDialog title={say.help.title} intro={say.guide.intro}>
-      <div className="grid grid-cols-1 gap-x-10 gap-y-6 md:grid-cols-[1fr_1.2fr]">
+      <div className="grid grid-cols-1 gap-x-10 gap-y-6 tablet-lg:grid-cols-[1fr_1.2fr]">
         <section>
           <h3 className="mb-2 text-xs font-semibold">{say.help.legend}</h3>
           <ul className="flex flex-col gap-[7px] text-xs text-ink-2">

@@ -30,7 +30,7 @@ function Card({
   children: ReactNode;
 }) {
   return (
-    <section className="hunt-card flex min-w-0 flex-col" aria-label={name}>
+    <section className="hunt-card" aria-label={name}>
       <h2 className="flex items-center whitespace-nowrap">
         <i aria-hidden="true">{number}</i>
         {name}
@@ -130,12 +130,7 @@ export function ShrinkProgressCard({
   return (
     <Card number={2} name={words.name} note={words.note(find.trial + 1, commands.length, shrunk.kept.length)}>
       {commands.length === 0 && <p>{words.loadAlone}</p>}
-      <section
-        className="hunt-scrolls min-h-0 flex-1 overflow-y-auto"
-        data-scrolls=""
-        tabIndex={0}
-        aria-label={words.steps}
-      >
+      <section className="hunt-scrolls" data-scrolls="" tabIndex={0} aria-label={words.steps}>
         <ol className="hunt-steps">
           {shrunkCommandRows(find, shrunk).map((row) =>
             row.is === 'folded' ? (
@@ -177,7 +172,7 @@ function Tried({ actions }: { actions: CountsByName }) {
   if (topCount === undefined) return null;
   return (
     <>
-      <ol className="hunt-tried min-h-0 flex-1 overflow-hidden text-ink-2">
+      <ol className="hunt-tried">
         {counts.slice(0, TRIED_MAX).map(([name, count]) => (
           <li key={name}>
             <code>{name}</code>
@@ -235,7 +230,7 @@ export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSe
       name={words.name}
       note={finding === undefined ? words.waiting : words.at(formatTimeToMs(finding.at))}
     >
-      <div className="hunt-picture flex min-h-0 flex-1 flex-col justify-center">
+      <div className="hunt-picture">
         {picture !== null &&
           ('receipt' in picture.shown ? (
             <ExpectedVersusFoundView receipt={picture.shown.receipt} />

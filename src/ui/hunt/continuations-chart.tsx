@@ -48,7 +48,7 @@ export function FailingContinuationsChart({ state, onOpen }: { state: HuntState;
           ))}
         </fieldset>
       </header>
-      <div className="hunt-plot relative flex min-h-0 flex-1 flex-col overflow-hidden">
+      <div className="hunt-plot">
         {shrunk === null || futures === null ? (
           <p>{words[whyNone(state)]}</p>
         ) : (
@@ -114,7 +114,7 @@ function Plot({
           );
         })}
       </div>
-      <div className="hunt-run relative h-1 flex-none bg-ink">
+      <div className="hunt-run">
         {from !== undefined && (
           <i className="absolute inset-y-0 right-0 bg-accent" style={{ left: `${percent(from)}%` }} />
         )}

@@ -98,7 +98,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         ) : (
           <FailingContinuationsChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         )}
-        <footer className="hunt-foot flex flex-none items-center">
+        <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
           {hasChoices(request) && <SearchForm plan={plan} onChange={(change) => session.startOver(change)} />}
           <p>
@@ -242,7 +242,7 @@ function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmProps) {
   const words = say.hunt.harm;
   const violatingRun = harm.shrunk ?? harm.find;
   return (
-    <section className="hunt-harm flex flex-none flex-wrap items-center" aria-label={words.name}>
+    <section className="hunt-harm" aria-label={words.name}>
       <h2>{words.name}</h2>
       {violatingRun === null ? (
         <p>{words[whyNone(state, isWorking)](harm.runs)}</p>

@@ -24,7 +24,7 @@ export function SearchForm({
   const words = say.hunt.search;
   const hasChangefeed = scenario === null || scenario.cluster.changefeeds.length > 0;
   return (
-    <span className="hunt-search flex-wrap">
+    <span className="hunt-search">
       <GoalFields
         goal={goal}
         lags={hasChangefeed ? STOP_CONDITION_METRICS : ['write']}

@@ -27,7 +27,7 @@ export function BaselineMetrics({
   const words = say.layouts;
   const figures = column.problem === null ? FIGURES[row](column) : [];
   return (
-    <p className="layouts-rest flex flex-wrap items-baseline gap-x-2.5" data-row={row}>
+    <p className="layouts-rest" data-row={row}>
       {figures.map(([figure, meaning]) => (
         <span className="whitespace-nowrap" key={meaning}>
           <b>{figure}</b> {meaning}

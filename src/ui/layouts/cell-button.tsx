@@ -25,7 +25,7 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
   return (
     <button
       type="button"
-      className="layouts-cell w-full bg-panel"
+      className="layouts-cell"
       data-failure={cell.failure.id}
       data-tone={tone}
       aria-label={`${name}: ${[head, stoppedRegionsLabel, `${note} ${cost}`.trim()].filter((part) => part !== '').join('; ')}`}
@@ -71,7 +71,7 @@ function Sparkline({ run }: { run: FailureRunResult }) {
       lineSegments.at(-1)?.push({ x: second + 0.5, y: 1 - Math.min(1, SCALE.heightOf(ms)) });
   }
   return (
-    <span className="layouts-spark relative w-full flex-none" aria-hidden="true">
+    <span className="layouts-spark" aria-hidden="true">
       <svg className="size-full" viewBox={`0 0 ${run.curve.length} 1`} preserveAspectRatio="none">
         {lineSegments
           .filter((points) => points.length > 1)

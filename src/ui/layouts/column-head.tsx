@@ -38,7 +38,7 @@ interface HeadProps {
 export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
   const words = say.layouts;
   return (
-    <div className="layouts-head relative grid flex-1 content-start gap-x-2 gap-y-1.5">
+    <div className="layouts-head">
       <h2 className="truncate" title={layoutTitle(column)}>
         {layoutTitle(column)}
       </h2>

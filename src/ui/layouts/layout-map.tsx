@@ -22,7 +22,7 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
   const marks = marksOf(layout);
   const words = say.layouts;
   return (
-    <div className="layouts-map flex flex-wrap items-end gap-y-1">
+    <div className="layouts-map">
       {cities.map(({ id, zones }, i) => {
         const previousCityZone = cities[i - 1]?.zones[0];
         const isStandby = zones.includes(layout.cluster.recovery?.az ?? '');

@@ -89,11 +89,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
       <HeaderBar title={say.header.layouts} hasLink={false} link={copy}>
         {isWide && loadSwitch}
       </HeaderBar>
-      <main
-        className="layouts flex min-h-0 flex-1 flex-col gap-2"
-        data-view="layouts"
-        aria-label={say.header.layouts}
-      >
+      <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
           {parseMarkup(isStopped ? words.stopped(done, all) : comparisonSentence(columns)).map((piece, i) =>
             piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
@@ -206,7 +202,7 @@ function OneAtATime(view: View) {
   const turnPage = (step: number) => go((position + step + pages.length) % pages.length);
   return (
     <>
-      <nav className="layouts-pager grid h-11 gap-1.5" data-repeats="" aria-label={words.pages}>
+      <nav className="layouts-pager" data-repeats="" aria-label={words.pages}>
         <button type="button" aria-label={words.previous} onClick={() => turnPage(-1)}>
           <ChevronLeft size={18} />
         </button>

@@ -39,8 +39,8 @@ function Row({ id }: { id: PublishedId }) {
       true,
     );
   return (
-    <li className="grid grid-cols-[1fr_auto] items-center gap-x-5 gap-y-1 border-t border-hairline py-2 text-xs md:grid-cols-[1fr_1fr_8rem_auto]">
-      <div className="max-md:col-span-2">
+    <li className="grid grid-cols-[1fr_auto] items-center gap-x-5 gap-y-1 border-t border-hairline py-2 text-xs tablet-lg:grid-cols-[1fr_1fr_8rem_auto]">
+      <div className="max-tablet-lg:col-span-2">
         <div className="font-medium">{title}</div>
         <div className="flex gap-2 text-2xs text-ink-2">
           {row.sources.map(([name, url]) => (
@@ -51,7 +51,7 @@ function Row({ id }: { id: PublishedId }) {
           {row.release}
         </div>
       </div>
-      <div className="max-md:col-span-2">
+      <div className="max-tablet-lg:col-span-2">
         <div className="text-2xs text-ink-2">{say.published.real}</div>
         {cell(id, 'published', row.published)}
       </div>

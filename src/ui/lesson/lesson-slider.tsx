@@ -31,7 +31,7 @@ export function LessonSlider({ lesson }: { lesson: Lesson }) {
     void goToLessonStop(controller, to);
   };
   return (
-    <span className="lesson-track relative flex h-1 min-w-0 flex-1 items-center justify-between">
+    <span className="lesson-track">
       {stops.map(({ id }, index) => (
         <i key={id} data-ahead={index > lesson.index || undefined} />
       ))}

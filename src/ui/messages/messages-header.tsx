@@ -83,9 +83,9 @@ export function MessagesHeader({ note, exports, children }: Props) {
         </Button>
       ))}
       <span
-        className={`min-w-0 flex-1 text-xs text-ink-2 ${remark === null ? '' : 'max-[700px]:order-last max-[700px]:basis-full'}`}
+        className={`min-w-0 flex-1 text-xs text-ink-2 ${remark === null ? '' : 'max-tablet:order-last max-tablet:basis-full'}`}
       >
-        {remark ?? <span className="max-[1379px]:hidden">{words.hint}</span>}
+        {remark ?? <span className="max-desktop-lg:hidden">{words.hint}</span>}
       </span>
       <PopoverButton card={(place) => <MessageFamiliesCard {...place} />} className="btn min-h-[25px]">
         {words.kinds}
@@ -114,11 +114,11 @@ function ExportButton({ children }: { children: ReactNode }) {
           {children}
         </FloatingCard>
       )}
-      className="btn min-h-[25px] max-[700px]:px-[5px]"
+      className="btn min-h-[25px] max-tablet:px-[5px]"
       aria-label={say.spacetime.export}
     >
-      <Download size={13} aria-hidden="true" className="min-[701px]:hidden" />
-      <span className="max-[700px]:hidden">{say.spacetime.export}</span>
+      <Download size={13} aria-hidden="true" className="tablet:hidden" />
+      <span className="max-tablet:hidden">{say.spacetime.export}</span>
     </PopoverButton>
   );
 }

@@ -58,7 +58,7 @@ export function InspectorPanel() {
       </div>
       {previousInspection !== null && <Changes before={previousInspection} now={now} />}
       <div className="inspector-grid">
-        <div className="inspector-lead flex min-w-0 flex-col gap-2 pb-1.5">
+        <div className="inspector-lead">
           {changefeed !== undefined && <LagCause frame={frame} changefeed={changefeed} />}
           {target !== undefined && <DownloadFilesButton />}
           {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
@@ -163,7 +163,7 @@ function FollowerProgressTable({ log }: { log: LogMatrix }) {
   if (followers.length === 0) return null;
   const words = say.inspector;
   return (
-    <HorizontalScroll className="inspector-progress pt-1.5">
+    <HorizontalScroll className="inspector-progress">
       <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
         <thead>
           <tr className="text-ink-3">

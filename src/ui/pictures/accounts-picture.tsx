@@ -23,10 +23,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
   const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
   const maxBalance = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
-    <figure
-      className="subject subject-accounts flex h-full items-center justify-center"
-      aria-label={`${together}: ${sum}`}
-    >
+    <figure className="subject subject-accounts" aria-label={`${together}: ${sum}`}>
       <Source picture={picture} />
       {accounts.length > CARDS_MAX ? (
         <ol className="subject-bars" data-many={accounts.length > FIGURES_MAX || undefined}>
@@ -43,7 +40,7 @@ export function AccountsPicture({ picture }: { picture: PictureDataOfKind<'accou
           ))}
         </ol>
       ) : (
-        <div className="subject-cards flex min-w-0 items-center justify-center">
+        <div className="subject-cards">
           {accounts.map(({ key, balance, pending, isPrimary = false }, index) => (
             <Fragment key={key}>
               {index > 0 && <span className="subject-sign">+</span>}

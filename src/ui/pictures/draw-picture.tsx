@@ -77,14 +77,14 @@ function RaftLogPicture({ picture, area }: { picture: Picture; area: DrawingArea
   const roles = { ...say.roles, down: say.story.stage.health.down };
   return (
     <figure
-      className="log-picture absolute inset-0 flex flex-col justify-center"
+      className="log-picture"
       data-mark="log"
       style={{ width: w, height: h, scale, transformOrigin: '0 0' }}
     >
       {picture.rows.map((row) => (
         <div
           key={row.store}
-          className="log-store flex flex-none items-center rounded-lg bg-shade"
+          className="log-store"
           data-parts={`log:${row.store}`}
           data-role={row.role}
           style={{ height: rowH, paddingBlock: pad }}

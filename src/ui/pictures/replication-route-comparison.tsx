@@ -78,7 +78,7 @@ export function ReplicationRouteComparison({
     <SizedContainer key="other">
       {(area) =>
         other === null ? (
-          <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
+          <p className="tool-empty tool-empty-overlay chart-voice">{say.waiting.twin}</p>
         ) : (
           <ReplicationRouteDiagram
             picture={other}
@@ -91,11 +91,7 @@ export function ReplicationRouteComparison({
       }
     </SizedContainer>
   );
-  return (
-    <div className="subject-pair flex min-h-0 flex-1">
-      {isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}
-    </div>
-  );
+  return <div className="subject-pair">{isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}</div>;
 }
 
 /**
@@ -135,7 +131,7 @@ export function LessonReplicationRoutes({
     </SizedContainer>
   );
   return (
-    <div className="subject-pair max-[700px]:flex-col flex min-h-0 flex-1">
+    <div className="subject-pair subject-pair-stacking">
       {ribbons !== 'own' &&
         half(baseline && replicationRoutePictureAt(baseline, picture.region), words.direct)}
       {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}

@@ -26,7 +26,7 @@ export function SizedContainer({
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   return (
-    <div ref={box} className="subject-frame relative min-w-0 min-h-0 flex-1">
+    <div ref={box} className="subject-frame">
       {size.w > 0 && size.h > 0 && children(drawingAreaOf(size, hasLabels))}
     </div>
   );

@@ -54,8 +54,8 @@ export function RulesTool() {
   const showsModeSelect = query === '' && area === 'replication';
 
   return (
-    <div className="flex h-full min-h-0 flex-col max-sm:overflow-y-auto" data-view="rules">
-      <div className="tool-head sm:flex-nowrap! max-sm:[&_.chips]:contents [&_.chips_button]:px-2">
+    <div className="flex h-full min-h-0 flex-col max-tablet-sm:overflow-y-auto" data-view="rules">
+      <div className="tool-head rules-head">
         <Switch
           className="chips"
           label={words.area}
@@ -75,7 +75,7 @@ export function RulesTool() {
           className="field ml-auto w-[128px] min-w-[128px] max-w-[220px] flex-1 placeholder:text-ink-3"
         />
       </div>
-      <div className="min-h-0 flex-1 px-[14px] sm:overflow-y-auto">
+      <div className="min-h-0 flex-1 px-[14px] tablet-sm:overflow-y-auto">
         {showsModeSelect && (
           <ReplicationModeSelect
             cluster={scenario.cluster}

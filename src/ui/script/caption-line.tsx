@@ -49,8 +49,8 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
       ? ''
       : capitaliseWithServerNames(playButtonLabel(commands, captionAt, nextAt));
   return (
-    <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
-      <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
+    <li className="flex items-start gap-3 border-t border-hairline py-2 max-tablet-sm:flex-wrap max-tablet-sm:justify-between max-tablet-sm:gap-1">
+      <div className="flex w-[168px] shrink-0 flex-col gap-1 max-tablet-sm:w-[240px]">
         {'at' in on ? (
           <TextField
             name={`${id}/moment`}
@@ -74,7 +74,7 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
           </>
         )}
       </div>
-      <div className="flex min-w-0 flex-1 flex-wrap gap-x-4 gap-y-1 max-sm:order-last max-sm:w-full max-sm:flex-none">
+      <div className="flex min-w-0 flex-1 flex-wrap gap-x-4 gap-y-1 max-tablet-sm:order-last max-tablet-sm:w-full max-tablet-sm:flex-none">
         <TextField
           name={`${id}/caption`}
           value={translateStory(story, beat.caption)}

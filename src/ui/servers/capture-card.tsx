@@ -51,7 +51,7 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
     : '–';
   return (
     <span
-      className="flex flex-[1_1_240px] items-center gap-2 sm:max-w-[244px]"
+      className="flex flex-[1_1_240px] items-center gap-2 tablet-sm:max-w-[244px]"
       title={say.lane.initialized(span.regionsInitialized, span.regions)}
     >
       <span className="w-[68px] shrink-0 break-words">

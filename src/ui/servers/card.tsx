@@ -12,8 +12,8 @@ import { say } from '../strings/index.ts';
  * columns of spans.
  */
 const WIDTHS = {
-  rest: 'flex-[1_1_100px] sm:max-w-[236px]',
-  narrow: 'flex-[1_1_190px] sm:max-w-[236px]',
+  rest: 'flex-[1_1_100px] tablet-sm:max-w-[236px]',
+  narrow: 'flex-[1_1_190px] tablet-sm:max-w-[236px]',
   usual: 'w-[236px]',
   wide: 'w-[264px]',
   double: 'w-[520px]',
@@ -60,7 +60,7 @@ export function Card({
       aria-label={name ?? described ?? title}
       aria-pressed={chosen}
       onClick={select}
-      className={`flex max-w-full flex-col max-sm:grow rounded-[7px] border bg-panel px-[9px] py-px text-left text-2xs/[13px] text-ink-2 ${WIDTHS[width]} ${chosen ? 'border-ink ring-1 ring-ink' : 'border-line hover:border-ink-3'}`}
+      className={`flex max-w-full flex-col max-tablet-sm:grow rounded-[7px] border bg-panel px-[9px] py-px text-left text-2xs/[13px] text-ink-2 ${WIDTHS[width]} ${chosen ? 'border-ink ring-1 ring-ink' : 'border-line hover:border-ink-3'}`}
       style={
         health === 'up'
           ? {}

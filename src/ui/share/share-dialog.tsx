@@ -42,7 +42,7 @@ export function ShareDialog() {
   return (
     <ModalDialog title={say.sharing.title} intro={say.sharing.intro(RELEASE_NAME)}>
       <ShareAsLessonToggle link={link} onChange={setLesson} />
-      <div className="gap-x-8 md:columns-2">
+      <div className="gap-x-8 tablet-lg:columns-2">
         <LinkSection link={link} />
         <SingleFileSection link={link} name={run?.document.id ?? shown?.address.kind ?? 'run'} />
         {run !== null && <EmbedSection link={link} title={run.document.title} />}

@@ -171,7 +171,7 @@ function BuilderOutline() {
   return (
     <>
       <HeaderBar title={say.header.builder} hasLink={false} />
-      <main className="builder-outline grid flex-1 gap-4" aria-label={say.header.builder} aria-busy="true">
+      <main className="builder-outline" aria-label={say.header.builder} aria-busy="true">
         <p className="chart-voice">{say.app.loading}</p>
         <i />
         <i />

@@ -33,7 +33,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
   const isDocked = useUi((state) => hasDock(state) && state.tool !== null);
   return (
     <>
-      <div className="embedded flex h-full min-h-0 flex-col">
+      <div className="embedded">
         <EmbedHeader isFramed={isLessonOrRuleView} />
         <HeaderNotes hasRun />
         <ErrorBoundary name={say.errors.part.screen} shows={screen}>
@@ -68,10 +68,10 @@ function EmbedHeader({ isFramed }: { isFramed: boolean }) {
   const title = useUi(pageTitleOf);
   return (
     <header className="flex h-[36px] shrink-0 items-center gap-2 border-b border-line bg-panel px-[14px]">
-      <span className="embedded-extra shrink-0">
+      <span className="embedded-extra embedded-logo">
         <Logo size={18} />
       </span>
-      <div className="embedded-title text-sm flex min-w-0 flex-col">
+      <div className="embedded-title">
         <h1 className="min-w-0 truncate font-semibold" title={title}>
           {title}
         </h1>

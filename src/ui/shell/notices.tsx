@@ -15,13 +15,13 @@ export function Toasts() {
   return (
     <output
       aria-live="polite"
-      className="pointer-events-none fixed inset-x-[20vw] top-1 z-50 flex flex-col items-center gap-1 max-[1000px]:inset-x-1"
+      className="pointer-events-none fixed inset-x-[20vw] top-1 z-50 flex flex-col items-center gap-1 max-laptop:inset-x-1"
     >
       {toasts.map((toast) => (
         <div
           key={toast.id}
           data-toast={toast.id}
-          className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-1.5 pr-2 pl-3 text-xs shadow-float max-[1000px]:gap-1.5 max-[1000px]:px-2 max-[1000px]:py-0.5 ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
+          className={`pointer-events-auto flex max-w-full items-center gap-2 rounded-xl border bg-raised py-1.5 pr-2 pl-3 text-xs shadow-float max-laptop:gap-1.5 max-laptop:px-2 max-laptop:py-0.5 ${toast.tone === 'problem' ? 'border-bad' : 'border-line'}`}
         >
           {toast.tone === 'problem' ? (
             <TriangleAlert size={14} className="shrink-0 text-bad" aria-hidden="true" />

@@ -21,7 +21,7 @@ export function MessageArrowButtons() {
       <Fragment key={key}>
         <button
           type="button"
-          className="stage-arrow rounded-md"
+          className="stage-arrow"
           data-ref={ref}
           data-spot=""
           style={rectStyle(box)}

@@ -267,7 +267,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
         target={ref}
         id={barId}
         name={`${name}: ${texts[0]}`}
-        className="stage-target flex items-center justify-between"
+        className="stage-target"
         hasActions
         state={server?.health ?? 'up'}
         box={
@@ -281,7 +281,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
       </StageButton>
       {tabs.length > 0 && (
         <fieldset
-          className="switch stage-tabs min-w-0"
+          className="switch stage-tabs"
           aria-label={words.changefeeds}
           style={rectStyle({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
         >

@@ -174,7 +174,7 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
   const figuresW = textWidth(termCommitText, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
   const neededWidth = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
   return (
-    <span className="stage-detail flex items-center gap-1">
+    <span className="stage-detail">
       {hasTimer && (
         <svg
           className="w-2.5 h-2.5 flex-none"

@@ -169,7 +169,7 @@ function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & {
           describeBoundary(region.startKey, 'start'),
           describeBoundary(region.endKey, 'end'),
         )}
-        className="stage-head flex items-center justify-center"
+        className="stage-head"
         hasActions
         box={{ ...header, ...cellExtentOf(column) }}
         state={isChosen ? 'chosen' : undefined}
@@ -219,7 +219,7 @@ function Boundary({
   return (
     <span
       aria-hidden="true"
-      className="stage-boundary num grid place-items-center pointer-events-none"
+      className="stage-boundary num"
       style={rectStyle(rect(after.x - w / 2, header.y, w, header.h))}
     >
       {hasTxns ? <span className="stage-over-threads">{key}</span> : key}

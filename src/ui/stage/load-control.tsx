@@ -36,7 +36,7 @@ export function LoadControl({ layout, load }: { layout: StageLayout; load: LoadR
   return (
     <PopoverButton
       card={(place) => <LoadCard {...place} />}
-      className="stage-load flex items-center justify-center"
+      className="stage-load"
       data-spot=""
       data-load={load.times}
       tabIndex={-1}

@@ -49,7 +49,7 @@ export function StagePlaceholder({
             columns.map(({ id, x, w }) => (
               <span
                 key={id}
-                className="stage-head text-center flex items-center justify-center"
+                className="stage-head stage-head-placeholder"
                 style={rectStyle({ ...header, x, w })}
               >
                 {w > 96 ? `Region ${id}` : id}

@@ -73,7 +73,7 @@ export function SubscriptionGapOverlay({ gaps, box, hasWords, axis, layout }: Ga
     <span
       key={from}
       aria-hidden="true"
-      className="stage-piece grid place-content-center pointer-events-none"
+      className="stage-piece"
       data-subscription={gap?.state}
       data-parts={`subscription:${gap?.state ?? 'live'}`}
       style={rectStyle({ ...box, x: from, w: to - from })}

@@ -23,7 +23,7 @@ export function StoryBody({
   return (
     <>
       {composed?.own === 'board' && composed.hasSwitch && (
-        <div className="story-board-head flex flex-none items-center justify-between">
+        <div className="story-board-head">
           <ViewSwitch {...composed} />
           {isOnBoard && !isImportedScenario(scenario) && (
             <Suspense fallback={null}>
@@ -46,7 +46,7 @@ export function StoryBody({
 }
 
 function Board({ scenario, isWaiting }: { scenario: ScenarioDoc; isWaiting: boolean }) {
-  const outline = <div className="outline-shape flex-1" />;
+  const outline = <div className="outline-shape outline-fill" />;
   if (isWaiting) return outline;
   return (
     <Suspense fallback={outline}>

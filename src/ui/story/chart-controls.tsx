@@ -291,7 +291,7 @@ const ARROWHEAD_ICONS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', 
 function Legend() {
   const words = say.story.legend;
   return (
-    <div className="stage-legend grid content-center h-full">
+    <div className="stage-legend">
       <small>{words.title}</small>
       {(['append', 'ack', 'vote', 'heartbeat'] as const).map((kind) => (
         <span key={kind}>

@@ -30,10 +30,7 @@ export function RangeButtons({ box }: { box: Rect }) {
     );
   };
   return (
-    <div
-      className="range-buttons flex items-center justify-end gap-0.5 pointer-events-none"
-      style={rectStyle(box)}
-    >
+    <div className="range-buttons" style={rectStyle(box)}>
       {zoom !== null && rangeToZoom !== null && zoomButton(null)}
       {/* One button zooms in and then out, so that it keeps the focus. */}
       {zoomButton(rangeToZoom)}
@@ -60,7 +57,7 @@ export function SelectedRangeTable({ range, ...topic }: RangeTableOptions & { ra
   }, []);
   const columns = [table?.selected ?? [], table?.before ?? []].flat();
   return (
-    <div ref={box} className="range-figures grid h-full place-items-center">
+    <div ref={box} className="range-figures">
       {table !== null &&
         (table.selected.from === table.selected.to ? (
           <Button onClick={() => void controller.seek(range.to)}>

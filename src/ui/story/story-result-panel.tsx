@@ -55,7 +55,7 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
   const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
   const headline = firstSentence(announced.words);
   return (
-    <aside className="story-ending flex flex-none items-center" aria-label={say.result.title}>
+    <aside className="story-ending" aria-label={say.result.title}>
       <p className="min-w-0 flex-1" aria-live="polite">
         <strong className="font-semibold">{headline}</strong>
         {announced.words.slice(headline.length)}

@@ -37,14 +37,14 @@ export function StreamClusterHeader({
   );
   const alter = (name: string) => (value: string) => `ALTER SYSTEM SET ${name} = ${value}`;
   return (
-    <header className="streams-head flex flex-wrap items-center">
+    <header className="streams-head">
       <h2>
         {say.streams.scopes[params.scope]}
         {barrierRpc === 'unary' && say.streams.unary} <span>{say.streams.commits[params.scope]}</span>{' '}
         <span className="num">{id}</span>
       </h2>
       {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'), say.streams.choices)}
-      <span className="streams-more contents">
+      <span className="streams-more">
         {choice(
           say.streams.interval,
           params.barrierIntervalUs / US_PER_MS,

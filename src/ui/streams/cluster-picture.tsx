@@ -93,7 +93,7 @@ export function ClusterPicture({
         ))}
       </div>
       {isWide && (
-        <svg aria-hidden="true" className="streams-pipes absolute inset-0 size-full pointer-events-none">
+        <svg aria-hidden="true" className="streams-pipes">
           {places.flatMap((to) =>
             to.view.inputs
               .map((pipe) => ({ pipe, from: sourceOf(pipe) }))

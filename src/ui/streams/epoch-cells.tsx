@@ -24,12 +24,7 @@ export function EpochCells({
   const digits = String(numberOf(view.epochs.at(-1)?.epoch ?? 0)).length;
   const cells = isStacked || size.w === 0 ? view.epochs : epochCellsThatFit(view.epochs, read, digits, size);
   return (
-    <span
-      ref={strip}
-      className="epochs flex flex-none gap-0.5"
-      data-stacked={isStacked || undefined}
-      aria-hidden="true"
-    >
+    <span ref={strip} className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
       {cells.map(({ epoch, state, followsGap }) => (
         <Fragment key={epoch}>
           {followsGap && <span>…</span>}

@@ -33,7 +33,7 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
   const wasAsked = streams.some(({ answer, running }) => answer !== null || running !== '');
   return (
     <div
-      className="streams flex min-h-0 flex-1 flex-col whitespace-normal"
+      className="streams"
       data-alone={streams.length === 1 || undefined}
       data-crowded={streams.length > 2 || undefined}
     >
@@ -65,7 +65,7 @@ const PIPELINE_STAGES = ['tikv', 'topic', 'actor', 'published'] as const;
 function BalanceByStageStrip({ way }: { way: BalanceAlongPipeline }) {
   const words = say.streams.way;
   return (
-    <section className="streams-way flex flex-wrap items-center" aria-label={words.title(way.account)}>
+    <section className="streams-way" aria-label={words.title(way.account)}>
       <h2 className="font-semibold">{words.title(way.account)}</h2>
       <ol>
         {PIPELINE_STAGES.map((stop) => (

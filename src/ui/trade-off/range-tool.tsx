@@ -66,7 +66,7 @@ function RangeForm({ tradeOff, runner }: { tradeOff: TradeOffState | null; runne
   const figures = request.figures?.split(',') ?? dial?.figures ?? defaultPlottedMetrics(scenario);
   return (
     <form
-      className="range-form grid items-baseline gap-x-3 gap-y-2"
+      className="range-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (!plan.ok) return;

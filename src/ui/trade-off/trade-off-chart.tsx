@@ -261,7 +261,7 @@ export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { 
     if (changedPlan.ok) void runner.run(changedPlan.value);
   };
   return (
-    <p className="trade-off-note min-w-0 flex-1 text-ink-2 leading-tight" data-status={warns}>
+    <p className="trade-off-note" data-status={warns}>
       {words}
       {offer !== undefined && <Button onClick={acceptOffer}>{offer.label}</Button>}
     </p>

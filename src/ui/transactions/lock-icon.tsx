@@ -19,7 +19,7 @@ export function LockIcon({ kind, isPrimary }: { kind: LockMark['row']['kind']; i
 export function LockLegend({ isShort = false }: { isShort?: boolean }) {
   const words = say.txn.legend;
   return (
-    <div className="txn-legend grid h-full content-center" data-short={isShort || undefined}>
+    <div className="txn-legend" data-short={isShort || undefined}>
       {!isShort && <small>{words.title}</small>}
       <span>
         <LockIcon kind="logged" isPrimary={false} />

@@ -25,7 +25,7 @@ export function LockMarks({ txns: { drawn }, ...props }: StageRowProps & { txns:
   const pills = layoutTxnPills(drawn, marks, layout, axis, state.cursor);
   return (
     <>
-      <svg className="txn-lines absolute size-full inset-0 pointer-events-none" aria-hidden="true">
+      <svg className="txn-lines" aria-hidden="true">
         {pills.map((pill) => (
           <g key={pill.txn.startTs} className={`txn-${pill.txn.colour}`}>
             <path className="txn-thread" d={threadsOf(pill, marks, layout.header.y + layout.header.h)} />
@@ -98,7 +98,7 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
       {label !== null && (
         <span
           aria-hidden="true"
-          className="txn-row-name grid place-items-center pointer-events-none"
+          className="txn-row-name"
           data-on-leader={isOnLeader || undefined}
           style={rectStyle(rect(label.x, y - 8, label.w, 16))}
         >

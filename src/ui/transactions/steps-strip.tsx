@@ -130,7 +130,7 @@ export function DownstreamTxnTiles({
     return (
       <div
         key={changefeed}
-        className="txn-pieces grid items-center gap-2"
+        className="txn-pieces"
         data-pieces={pieces.length}
         data-partial={(seenRows > 0 && seenRows < rows) || undefined}
       >

@@ -78,7 +78,7 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
       {state.followedTxn !== null && (
         <button
           type="button"
-          className="txn-close absolute grid w-6 h-6 place-items-center"
+          className="txn-close"
           aria-label={words.stop}
           title={words.stop}
           onClick={() => controller.select(null)}
@@ -104,11 +104,11 @@ function Followed({ id, ...props }: Props & { id: string }) {
       className={`txn-followed txn-${colourOfTxn(timeline?.name ?? id, txns.names)}`}
       style={{ gridTemplateColumns: layout.isCompact ? undefined : `${sideW}px minmax(0, 1fr)` }}
     >
-      <div className="txn-facts flex min-w-0 flex-col whitespace-normal">
+      <div className="txn-facts">
         <StageButton
           target={refTo.txn(timeline ?? { name: id, startTs: 0 })}
           name={words.following(say.txn.quoted(title))}
-          className="txn-title flex-none truncate"
+          className="txn-title"
           hasActions={timeline?.end === null && timeline.name !== null}
           box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
         >
@@ -138,7 +138,7 @@ function FollowLatest({ state: { journal }, layout: { latency } }: Props) {
   return (
     latestTxnWrite !== undefined && (
       <Button
-        className="txn-latest z-2"
+        className="txn-latest"
         style={{ left: latency.x + 6, top: latency.y + 28 }}
         onClick={() => void controller.selectTxnOf(latestTxnWrite)}
       >

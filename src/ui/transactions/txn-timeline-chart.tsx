@@ -209,7 +209,7 @@ function Row({
       <StageButton
         target={refTo.txn(timeline)}
         name={say.txn.spoken(say.txn.state.of(titleOfTxn(timeline), text))}
-        className={`absolute flex items-center txn-name ${colour}`}
+        className={`txn-name ${colour}`}
         state={isTall ? 'tall' : undefined}
         hasActions={timeline.end === null}
         box={rect(4, box.y, left - 10, box.h)}

@@ -85,12 +85,7 @@ export function RunTimelineStrip() {
 
   const commandIndexes = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
   return (
-    <div
-      ref={pane}
-      className="run-strip relative min-w-0"
-      style={{ height: TIMELINE_STRIP_HEIGHT }}
-      data-view="timeline"
-    >
+    <div ref={pane} className="run-strip" style={{ height: TIMELINE_STRIP_HEIGHT }} data-view="timeline">
       <CanvasLayer size={size} paint={paintStill} depends={noDependencies} className="absolute inset-0" />
       <CanvasLayer
         size={size}

@@ -15,7 +15,7 @@ export function StepButtons() {
   const disabled = useUi(({ shown }) => shown === null);
   const words = say.timeline;
   return (
-    <span className="story-stepping flex gap-1 ml-auto">
+    <span className="story-stepping">
       <Button
         data-repeats=""
         title={`${words.stepBack} (,)`}

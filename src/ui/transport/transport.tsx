@@ -37,19 +37,19 @@ export function PlaybackControls({ state, children }: { state: UiState; children
 
   const isBehind = playing && achievedRate !== null && achievedRate < 0.8 * now && now === rate;
   return (
-    <div className="story-transport flex min-w-0 items-center flex-wrap">
+    <div className="story-transport">
       <button
         type="button"
         aria-label={say.timeline[action]}
         title={`${say.timeline[action]} (Space)`}
         disabled={!isReady}
         onClick={() => controller.toggle()}
-        className="story-play flex flex-none items-center justify-center"
+        className="story-play"
       >
         <Icon aria-hidden="true" {...(action === 'again' ? {} : { fill: 'currentColor', strokeWidth: 0 })} />
       </button>
       <span
-        className="story-time flex flex-none flex-col whitespace-nowrap"
+        className="story-time"
         data-behind={isBehind || undefined}
         title={isBehind ? say.timeline.achieved(words.at(achievedRate)) : undefined}
       >
@@ -57,7 +57,7 @@ export function PlaybackControls({ state, children }: { state: UiState; children
         <Speed rate={rate} now={now} own={state.scenario?.rate ?? rate} />
       </span>
       {children}
-      <span className="story-switches flex min-w-35 flex-1 justify-end gap-2">
+      <span className="story-switches">
         <TimerPresetButton />
       </span>
     </div>
@@ -131,7 +131,7 @@ export function NarrationButtons({ state, narrative }: Sentence) {
 export function HistoryButtons({ state: { history, tool } }: { state: UiState }) {
   if (history === null || !hasSteps(history) || tool === 'script') return null;
   return (
-    <span className="story-history flex flex-none gap-1">
+    <span className="story-history">
       <UndoButtons isBrief />
     </span>
   );

@@ -13,7 +13,7 @@ import { triesStrings, type ShownTries, type TryRow } from './rows.ts';
 export function TriesTable({ rows, report }: ShownTries) {
   const columns = columnsOfTries(report, triesStrings());
   return (
-    <table className="tries-table w-full">
+    <table className="tries-table">
       <thead>
         <tr>
           {columns.map((title) => (

@@ -41,8 +41,8 @@ export function TriesTool() {
   if (open === undefined)
     return (
       <div className="flex h-full overflow-y-auto" data-view="tries">
-        <div className="tool-empty grid justify-items-center gap-3">
-          <p className="chart-voice what-if-answer text-ink-2">{triesStrings().empty}</p>
+        <div className="tool-empty tries-empty">
+          <p className="chart-voice what-if-answer tries-prompt">{triesStrings().empty}</p>
           <div className="flex flex-wrap justify-center gap-2">
             <TryAnotherButton className="btn btn-ink" />
             {button(triesStrings().search, () => askWhatWouldHelp(page))}
@@ -165,10 +165,7 @@ function IncidentList({ open }: { open: OpenTries }) {
   const { scenario } = open.request;
   const parts = incidentPartsOf(open);
   return (
-    <details
-      className="tries-incident text-ink-2 wrap-anywhere"
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
+    <details className="tries-incident" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{parts.length === 0 ? writeUp.noIncident : writeUp.title(shortList(parts))}</summary>
       <p>{words.explained}</p>
       <ul className="py-1">

@@ -152,7 +152,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
         <span className="num text-ink text-right whitespace-nowrap">
           {formatDuration(totalDurationOf(bars))}
         </span>
-        <span className="waterfall-track relative h-3 mr-0.5" aria-hidden="true">
+        <span className="waterfall-track" aria-hidden="true">
           {bars.map(({ is, from, to }) => (
             <i
               className="absolute inset-y-0 min-w-0.5"
@@ -169,7 +169,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
             />
           )}
         </span>
-        <span className="waterfall-reason whitespace-pre-line">{reason}</span>
+        <span className="waterfall-reason">{reason}</span>
       </button>
     </li>
   );

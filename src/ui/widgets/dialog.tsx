@@ -4,13 +4,6 @@ import type { ReactNode, RefObject } from 'react';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
-const WIDTHS = {
-  form: 'max-w-[480px]',
-  text: 'max-w-[640px]',
-  wide: 'max-w-[920px]',
-  gallery: 'sheet-gallery max-w-[1180px]',
-} as const;
-
 /** A modal dialog, with a title, a scrolling body and a close button. */
 export function ModalDialog({
   title,
@@ -24,7 +17,7 @@ export function ModalDialog({
   title: string;
   intro?: string | undefined;
   /** The dialog's width. `gallery` takes nearly the whole page, also on a large screen. */
-  width?: keyof typeof WIDTHS;
+  width?: 'form' | 'text' | 'wide' | 'gallery';
   /** Controls shown beside the dialog's title, which do not scroll away. */
   tools?: ReactNode;
   /** The element that gets the focus when the dialog opens, instead of the dialog itself. */
@@ -47,10 +40,11 @@ export function ModalDialog({
             const first = focus?.current ?? event.currentTarget;
             if (first instanceof HTMLElement) first.focus();
           }}
-          className={`fixed top-1/2 left-1/2 z-50 flex max-h-[86vh] w-[calc(100vw-24px)] -translate-x-1/2 -translate-y-1/2 flex-col overflow-hidden rounded-2xl border border-line bg-panel shadow-float outline-none ${WIDTHS[width]}`}
+          className="sheet"
+          data-width={width}
         >
-          <header className="flex items-start gap-4 px-6 pt-5 pb-3">
-            <div className="min-w-0 flex-1">
+          <header>
+            <div>
               <Dialog.Title className="chart-voice text-[24px] leading-[28px] font-medium">
                 {title}
               </Dialog.Title>
@@ -61,7 +55,7 @@ export function ModalDialog({
               <X size={16} />
             </Dialog.Close>
           </header>
-          <div className="sheet-body min-h-0 overflow-y-auto px-6 pb-6">{children}</div>
+          <div className="sheet-body">{children}</div>
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

@@ -16,7 +16,7 @@ export function ExplainButton() {
   return (
     <Button className="explain" data-explain="" disabled={!isReady} onClick={() => page.explainScreen()}>
       {say.header.explain}
-      <small className="max-[900px]:hidden">{say.header.explainTakes}</small>
+      <small className="max-laptop-sm:hidden">{say.header.explainTakes}</small>
     </Button>
   );
 }

@@ -106,4 +106,4 @@ export const MenuItem = (props: DropdownMenu.DropdownMenuItemProps) => (
   <DropdownMenu.Item className="menu-item" {...props} />
 );
 export const MenuLabel = DropdownMenu.Label;
-export const MenuSeparator = () => <DropdownMenu.Separator className="mx-2 my-1 h-px bg-hairline" />;
+export const MenuSeparator = () => <DropdownMenu.Separator className="menu-separator" />;

@@ -43,12 +43,12 @@ export function OutcomeBadge({
   return (
     <PopoverButton
       card={(place) => <OutcomeCard {...place} run={run} onChecks={onChecks} />}
-      className={`btn shrink-0 rounded-full ${inHeader ? 'max-lg:px-[7px]' : ''} ${tone}`}
+      className={`btn shrink-0 rounded-full ${inHeader ? 'max-laptop:px-[7px]' : ''} ${tone}`}
       title={label}
       data-result={outcome.result}
     >
       <Icon size={13} aria-hidden="true" />
-      <span className={inHeader ? 'max-lg:sr-only' : undefined}>{label}</span>
+      <span className={inHeader ? 'max-laptop:sr-only' : undefined}>{label}</span>
     </PopoverButton>
   );
 }

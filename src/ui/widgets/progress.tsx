@@ -23,7 +23,7 @@ interface Props {
 export function Progress({ done, total, label, children = label, cancelLabel, onCancel }: Props) {
   const left = useSecondsLeft(done === null ? null : done / Math.max(1, total));
   return (
-    <div className="progress flex min-w-0 flex-1 items-center">
+    <div className="progress">
       <progress value={done ?? undefined} max={Math.max(1, total)} aria-label={label} />
       <span>
         {children}

@@ -15,7 +15,7 @@ export function BugReports({ story }: { story: string }) {
   const bug = realBugOf(story);
   if (bug === null) return null;
   return (
-    <span className="bug-reports flex flex-none items-baseline gap-x-1.5 text-ink-2">
+    <span className="bug-reports">
       <span>{bugStrings().basedOn}</span>
       {bug.reports.map((report) => (
         <a key={report} href={reportUrl(report)} target="_blank" rel="noreferrer">
@@ -33,8 +33,8 @@ export function UnreproducedBugNote({ story }: { story: string }) {
   const noRuleReason = reasons[story];
   if (bug === null || noRuleReason === undefined) return null;
   return (
-    <div role="note" className="bug-note flex flex-none items-center gap-3">
-      <Info size={14} className="shrink-0 text-ink-3 max-sm:hidden" aria-hidden="true" />
+    <div role="note" className="bug-note">
+      <Info size={14} className="shrink-0 text-ink-3 max-tablet-sm:hidden" aria-hidden="true" />
       <p className="min-w-0 flex-1">{bugStrings().noBrokenRun(noRuleReason)}</p>
       <NextBugButton bug={bug} />
     </div>

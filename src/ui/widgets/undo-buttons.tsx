@@ -21,9 +21,9 @@ export function UndoButtons({ isBrief = false }: { isBrief?: boolean }) {
       aria-disabled={!availableSteps[step]}
       onClick={() => void controller[step]()}
     >
-      <Icon size={13} aria-hidden="true" className={isBrief && step === 'undo' ? 'min-[701px]:hidden' : ''} />
+      <Icon size={13} aria-hidden="true" className={isBrief && step === 'undo' ? 'tablet:hidden' : ''} />
       {!isBrief && say.timeline[step]}
-      {isBrief && step === 'undo' && <span className="max-[700px]:hidden">{say.timeline.undo}</span>}
+      {isBrief && step === 'undo' && <span className="max-tablet:hidden">{say.timeline.undo}</span>}
     </Button>
   );
   return (

@@ -64,7 +64,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   } as CSSProperties;
   return (
     <section
-      className="fork relative flex flex-none flex-col gap-2"
+      className="fork"
       data-layout={layout}
       data-partial={shownCount < cards.length || undefined}
       aria-label={title}
@@ -120,7 +120,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
         pair={misorderedPair}
         onOpen={onOpen}
       />
-      <div className="fork-notes flex flex-wrap justify-between gap-x-6 gap-y-0.5">
+      <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
       </div>
@@ -163,7 +163,7 @@ function Endings(
   const { open, withRule, withRuleAlways, noStep, endings } = forkStrings();
   const step = fork.cards.findIndex(({ isStep }) => isStep);
   return (
-    <div className="fork-endings flex flex-col-reverse gap-2">
+    <div className="fork-endings">
       {rule === null ? (
         <div className="fork-saved" data-ending="harmed">
           <h2>{untried === 0 ? forkStrings().noRule : forkStrings().noRuleFound}</h2>
@@ -242,7 +242,7 @@ function Marked({ text, pair }: { text: string; pair: readonly string[] | null }
     if (i % 2 === 0) return part;
     const orderLabel = ['smaller', 'larger'][pair?.indexOf(part) ?? -1];
     return (
-      <span key={i} className="fork-unit whitespace-nowrap" data-mark={orderLabel}>
+      <span key={i} className="fork-unit" data-mark={orderLabel}>
         {part}
       </span>
     );

@@ -57,11 +57,11 @@ export function ImportedClusterActionButtons() {
           title={hasEnded ? say.story.verbs.why.ended : undefined}
           onClick={() => void (hasEnded || applyClickedAction(controller, action))}
         >
-          <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
+          <b>{say.offers.labels[action.do]}</b> <small>{target}</small>
         </button>
       ))}
       <button type="button" className="story-verb" onClick={() => compareLayoutsWithOpenRun(page.store)}>
-        <b className="max-sm:whitespace-normal!">{say.layouts.open}</b>
+        <b className="story-verb-long">{say.layouts.open}</b>
       </button>
       <MoreActionsMenu target={selection ?? refTo.store(id)} />
     </fieldset>

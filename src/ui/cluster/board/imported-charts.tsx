@@ -34,7 +34,7 @@ export function ImportedClusterCharts() {
   const peakStoppedCount = Math.max(...stopped.map(({ value }) => value));
   const now = realRegionCount(scenario, counts.stopped);
   return (
-    <div className="imported-charts flex min-h-0 flex-1 flex-col" data-both={plannedSteps > 0 || undefined}>
+    <div className="imported-charts" data-both={plannedSteps > 0 || undefined}>
       {plannedSteps > 0 && (
         <CountOverTimeChart
           title={titleOf(scenario)}
@@ -107,7 +107,7 @@ function StoppedRegions({
   const sortedRegions = stopped.toSorted((a, b) => Number(a.hasMajority) - Number(b.hasMajority));
   const listedRegions = isOpen ? sortedRegions : sortedRegions.slice(0, LISTED_REGIONS_MAX);
   return (
-    <fieldset className="imported-regions flex min-w-0 flex-none flex-wrap gap-1" aria-label={words.which}>
+    <fieldset className="imported-regions" aria-label={words.which}>
       {listedRegions.map(({ id, hasMajority }) => {
         const otherRegionCount = realRegionCountOf(scenario, id) - 1;
         const label = words.region(`Region ${id}`, otherRegionCount, hasMajority);

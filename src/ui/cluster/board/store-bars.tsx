@@ -128,7 +128,7 @@ function Bar({
   return (
     <button
       type="button"
-      className="imported-store relative grid items-center whitespace-nowrap"
+      className="imported-store"
       data-ref={target}
       data-spot=""
       data-is={is}

@@ -53,7 +53,7 @@ export function ClusterFindingRow({ fact, imported, regionsById, run }: Props) {
     <li className="relative border-t border-hairline py-[6px] pl-6">
       <Icon size={15} aria-hidden="true" className={`absolute top-3 left-0 ${colour}`} />
       <span className="sr-only">{say.paste.states[fact.state]}</span>
-      <div className="flex items-start gap-x-4 max-md:flex-col">
+      <div className="flex items-start gap-x-4 max-tablet-lg:flex-col">
         <div className="min-w-0 flex-1 py-1 wrap-anywhere">
           <p className={`text-sm ${fact.state === 'broken' || fact.state === 'risk' ? 'font-semibold' : ''}`}>
             <LocalizedSentences of={[fact.says]} />

@@ -209,7 +209,7 @@ function SymptomList() {
   return (
     <section aria-label={say.paste.shelf} className="mt-6">
       <h3 className="chart-voice mb-2 text-[19px]">{say.paste.shelf}</h3>
-      <ul className="grid grid-cols-1 gap-x-8 sm:grid-cols-2">
+      <ul className="grid grid-cols-1 gap-x-8 tablet-sm:grid-cols-2">
         {(Object.keys(SYMPTOM_EVIDENCE) as Symptom[]).map((symptom) => (
           <li key={symptom} className="border-t border-hairline py-2">
             <p className="text-sm font-semibold">{say.paste.symptoms[symptom]}</p>

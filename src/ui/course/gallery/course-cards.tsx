@@ -72,7 +72,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: PublishedDesignId
           <b>{words.name}</b>
           <span className="chart-voice">{words.question}</span>
           <span className="design-figure">{words.figure}</span>
-          <span className="design-bars grid items-center gap-x-1.5 gap-y-0.5 whitespace-nowrap">
+          <span className="design-bars">
             {SIDES.map((side) => (
               <span className="contents" key={side} data-side={side}>
                 <span>{words[side]}</span>

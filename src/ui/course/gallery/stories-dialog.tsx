@@ -78,7 +78,7 @@ export function StoriesDialog() {
           autoComplete="off"
         />
       </label>
-      <fieldset className="gallery-own flex flex-none gap-2 ml-auto" aria-label={say.builder.makeYourOwn}>
+      <fieldset className="gallery-own" aria-label={say.builder.makeYourOwn}>
         <Button onClick={() => openBuilder(page.store, 'new')}>{say.header.builder}</Button>
         <Button onClick={() => openBuilder(page.store, 'open-run')}>{say.header.editScenario}</Button>
         <Button onClick={() => openLayoutComparison(page.store)}>{say.header.layouts}</Button>
@@ -158,7 +158,7 @@ function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
   return (
     <>
       <CourseCards onOpen={onOpen} onList={listDesign} />
-      <div ref={library} className="gallery-library grid content-start gap-x-6 gap-y-2">
+      <div ref={library} className="gallery-library">
         <fieldset aria-label={say.stories.topics}>
           {topics.map((topic) => (
             <button
@@ -210,7 +210,7 @@ function StoryList({
               onClick={() => onOpen(id)}
             >
               <Thumbnail id={id} />
-              <span className="story-list-title flex flex-wrap items-baseline gap-x-2 gap-y-0.5">
+              <span className="story-list-title">
                 <b>{translateStory(id, story.title)}</b>
                 {by !== null && !isByReport && <mark>{by}</mark>}
                 {reports.map((report) => (
@@ -218,7 +218,7 @@ function StoryList({
                 ))}
               </span>
               <span className="story-list-shows">{translateStory(id, story.shows)}</span>
-              <span className="story-list-facts grid content-start whitespace-nowrap">
+              <span className="story-list-facts">
                 {factsOf(id, level)}
                 {id === openStoryId && <b className="text-accent">{say.stories.current}</b>}
               </span>

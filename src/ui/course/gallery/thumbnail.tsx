@@ -18,12 +18,7 @@ export function Thumbnail({ id }: { id: string }) {
   }, []);
   const picture = THUMBNAIL_RECORDINGS[id]?.picture;
   return (
-    <span
-      ref={box}
-      aria-hidden="true"
-      data-thumbnail={id}
-      className="thumbnail flex aspect-[16/9] w-full overflow-hidden bg-paper p-3"
-    >
+    <span ref={box} aria-hidden="true" data-thumbnail={id} className="thumbnail">
       {isNear && picture !== undefined && <StoryDiagram picture={picture} hasLabels={false} />}
     </span>
   );

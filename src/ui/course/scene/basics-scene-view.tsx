@@ -35,7 +35,7 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
   const lastCommittedIndex = puts.findLastIndex(({ isCommitted }) => isCommitted);
   return (
     <section
-      className="write-scene grid min-h-80 flex-1 content-center"
+      className="write-scene"
       aria-label={words.name}
       data-election={showsElection || undefined}
       data-timers={showsTimers || undefined}
@@ -51,10 +51,7 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
       ))}
       {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
       {lastCommittedIndex >= 0 && (
-        <p
-          className="write-commit relative w-0 whitespace-nowrap"
-          style={positionStyle({ slot: lastCommittedIndex })}
-        >
+        <p className="write-commit" style={positionStyle({ slot: lastCommittedIndex })}>
           <span>{say.causes.log.committed}</span>
         </p>
       )}
