@@ -3,12 +3,8 @@ import type { Action } from '../../model/command.ts';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { libraryList } from '../../scenario/library/index.ts';
 import { TOOL_PANEL_IDS } from '../../scenario/link/viewpoint.ts';
-import { fieldText, variableFieldsOf } from '../../scenario/trade-off/fields.ts';
-import { proposedRequest } from '../../scenario/trade-off/proposed-request.ts';
-import { formatVary } from '../../scenario/trade-off/request.ts';
 import { refTo } from '../base/refs.ts';
 import { isWhatIf, TOOL_SHORTCUT_KEYS } from '../base/tool-keys.ts';
-import { nameOfField } from '../narration/field-name.ts';
 import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { allOfferedActions, offeredActionsFor } from '../offers/offers.ts';
@@ -18,21 +14,18 @@ import { usePage, useUi } from '../state/context.ts';
 import { resizeDock } from '../state/dock-height.ts';
 import { selectMessage } from '../state/messages.ts';
 import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
-import { openTradeOffPlot } from '../state/open-trade-off.ts';
 import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/open-waterfall.ts';
 import type { Page } from '../state/page.ts';
 import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { canActOnScreen, isDocumentShown } from '../state/shown.ts';
 import { isInDetailMode, showTool, toggleDock } from '../state/tools.ts';
-import { isTradeOffPlotAvailable } from '../state/trade-off.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { allActionButtonVerbs, runActionButtonVerb } from './action-button-verbs.ts';
-import { formStrings } from './form/fields.ts';
-import { presentValueOf } from './form/present-value.ts';
 import { paletteRowForAction, paletteRowsForActionKinds } from './palette-rows.ts';
 import type { CommandPaletteRow } from './palette-rows.ts';
 import { PaletteSearchDialog } from './palette-search-dialog.tsx';
+import { paletteRowsForSettings } from './palette-settings.ts';
 import { runActionOrOpenForm } from './run-action-or-open-form.ts';
 
 /** The command palette: a searchable list of the actions and page commands at the moment it opens. It also accepts any action typed as text. */
@@ -217,38 +210,4 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
       plain('page', `${say.header.language}: ${name}`, '', () => void page.setLanguage(id)),
     ),
   ];
-}
-
-/**
- * Returns a palette row for each setting. A row opens the form that changes the setting during the run or, if the setting cannot change
- * then, the trade-off chart over its values.
- */
-function paletteRowsForSettings(page: Page): CommandPaletteRow[] {
-  const { store } = page;
-  const { scenario, frame } = store.getState();
-  if (scenario === null || frame === null) return [];
-  const words = formStrings().settings;
-  return variableFieldsOf(scenario).flatMap((field): CommandPaletteRow | [] => {
-    const { path, online } = field;
-    const name = nameOfField(scenario, path);
-    const row = { group: 'settings', impossible: '', setting: { field, name } } as const;
-    if (online !== undefined)
-      return {
-        ...row,
-        words: words.change(online.name),
-        hint: presentValueOf(online, scenario, frame)?.words ?? '',
-        run: () => store.setState({ paletteOpen: false, asking: { action: online, asks: 'value' } }),
-      };
-    if (path.startsWith('commands.') || !isTradeOffPlotAvailable(store.getState())) return [];
-    return {
-      ...row,
-      words: words.vary(name || path.replace(/^config\./, '')),
-      searchWords: path,
-      hint: words.now(fieldText(path, field.value)),
-      run: () => {
-        store.setState({ paletteOpen: false });
-        openTradeOffPlot(page, { vary: formatVary(proposedRequest(scenario, field)) }).catch(page.crashed);
-      },
-    };
-  });
 }

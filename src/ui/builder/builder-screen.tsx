@@ -1,24 +1,18 @@
 import { Minus, Plus } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { US_PER_S } from '../../model/time.ts';
-import { sinkKindOf } from '../../scenario/builder/changefeeds.ts';
-import { upstreamZones } from '../../scenario/builder/distances.ts';
-import { workloadPresetOf } from '../../scenario/builder/load.ts';
 import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
-import { CROSS_CITY_MIN_US, roundTripUs } from '../../scenario/document/distances.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isPreset } from '../../scenario/layouts/presets.ts';
 import { CATALOGUE, STORY_TOPICS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
-import { readWorkloadsOf, nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { huntFailuresInOpenScenario, showBrokenRule, compareLayoutsWithOpenRun } from '../state/navigate.ts';
 import { runHasFindings } from '../state/rules.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import type { BuilderStartingPoint } from '../state/screen.ts';
-import { widthInLetters, seconds, formatRoundTrip } from '../strings/format.ts';
+import { widthInLetters, seconds } from '../strings/format.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
@@ -28,6 +22,7 @@ import { cssScaleUnitStyle, useDisplayMode, useWindowSize } from '../widgets/use
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ScenarioJsonDialog } from './dialogs.tsx';
+import { scenarioSummarySentence } from './sentence.ts';
 import { BuilderSession } from './session.ts';
 import { Timeline } from './timeline.tsx';
 import { nextStepFrom, RUN_LENGTHS_US } from './value-steps.ts';
@@ -248,37 +243,4 @@ function Footer() {
       </span>
     </footer>
   );
-}
-
-/** Describes the scenario in one sentence. Each marked part names the builder card that changes it: `[[zones|Three zones]]`. */
-function scenarioSummarySentence(scenario: ScenarioDoc): string {
-  const { cluster } = scenario;
-  const strings = say.builder.sentence;
-  const zones = upstreamZones(cluster).map(({ id }) => id);
-  const maxRoundTripUs = Math.max(
-    0,
-    ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
-  );
-  const threads = nonReadWorkloadsOf(scenario).reduce((sum, spec) => sum + spec.threads, 0);
-  const load =
-    threads === 0 ? strings.idle : strings.load(threads, strings.does[workloadPresetOf(scenario) ?? 'other']);
-  const readers = readWorkloadsOf(scenario).length;
-  return strings.whole(
-    strings.cluster(
-      zones.length,
-      maxRoundTripUs < CROSS_CITY_MIN_US ? '' : formatRoundTrip(maxRoundTripUs),
-      cluster.splitKeys.length + 1,
-    ),
-    readers === 0 ? load : strings.withReaders(load, readers),
-    copyingWords(scenario),
-  );
-}
-
-function copyingWords({ cluster: { changefeeds } }: ScenarioDoc): string {
-  const strings = say.builder.sentence;
-  const [first] = changefeeds;
-  if (first === undefined) return strings.uncopied;
-  return changefeeds.length === 1
-    ? strings.copied(strings.targets[sinkKindOf(first)])
-    : strings.changefeeds(changefeeds.length);
 }

@@ -1,20 +1,12 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import type { Action } from '../../model/command.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { checkOfferedActions, fetchActionRefusals } from '../actions/check-offered-actions.ts';
-import { ActionForm } from '../actions/form/action-form.tsx';
-import { formStrings } from '../actions/form/fields.ts';
-import { paletteRowForAction, paletteRowsForActionKinds } from '../actions/palette-rows.ts';
-import { PaletteSearchDialog } from '../actions/palette-search-dialog.tsx';
+import { checkOfferedActions } from '../actions/check-offered-actions.ts';
 import { clamp } from '../base/geometry.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
 import { shownCommandLabel } from '../narration/side-effects.ts';
-import { isOneClickAction, type OfferedMenuAction, type ActionFormRequest } from '../offers/offer.ts';
-import { offeredPdBalancingActions } from '../offers/store-offers.ts';
-import { offeredTableActions } from '../offers/table-offers.ts';
 import { formatCommandAction } from '../state/command-text.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -24,6 +16,7 @@ import { useSize } from '../widgets/canvas-layer.tsx';
 import { Button } from '../widgets/controls.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
+import { OFFERS_SHOWN, AddActionSearch } from './add-action-search.tsx';
 import { timeAxisFor, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
 import {
@@ -36,8 +29,7 @@ import {
 import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { Legend, PreviewStatus } from './legend.tsx';
-
-const OFFERS_SHOWN = 80;
+import { useTimeDrag } from './use-time-drag.ts';
 
 type Open =
   | { readonly is: 'more'; readonly at: SimTime }
@@ -207,77 +199,4 @@ function Offers({ at, offers }: { at: SimTime; offers: readonly FaultChipMenuIte
       )}
     </>
   );
-}
-
-/** A search over all actions and faults that adds the chosen one as a command at `at`. The run must already be at that moment. */
-function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => void }) {
-  const page = usePage();
-  const { session } = useBuilder();
-  const [question, setQuestion] = useState<ActionFormRequest | null>(null);
-  const add = (action: Action, gesture?: object) =>
-    session.edit({ do: 'addCommand', command: { at, ...action } }, gesture);
-  const submit = async (action: Action) => {
-    const [refusal = null] = await fetchActionRefusals(page, [action]);
-    if (refusal === null) add(action);
-    return refusal;
-  };
-  if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
-
-  const applyOffer = (offer: OfferedMenuAction) => {
-    if (!isOneClickAction(offer)) return setQuestion(offer);
-    const gesture = {};
-    for (const action of [offer.action, ...(offer.also ?? [])]) add(action, gesture);
-    onClose();
-  };
-  const { frame } = page.store.getState();
-  // Ready-made actions for PD's balancing and for tables. Without them the user would have to fill in several forms, or invent names.
-  const shortcuts =
-    frame === null ? [] : [...offeredPdBalancingActions(frame), ...offeredTableActions(frame)];
-  return (
-    <PaletteSearchDialog
-      choices={[
-        ...shortcuts.map((offer) => paletteRowForAction(offer, applyOffer)),
-        ...paletteRowsForActionKinds(applyOffer, (action) => setQuestion({ action })),
-      ]}
-      placeholder={formStrings().search}
-      onTyped={(action) => setQuestion({ action })}
-      onClose={onClose}
-    />
-  );
-}
-
-/** A press counts as a click, not a drag, until the pointer has moved more than this many pixels. */
-const DRAG_THRESHOLD_PX = 5;
-
-/**
- * Lets buttons be dragged along a time axis. `draggable` returns a button's event handlers; `dragged` is the item being dragged, with its
- * time.
- */
-function useTimeDrag<What>(momentUnder: (clientX: number) => SimTime) {
-  const [dragged, setDragged] = useState<{ readonly at: SimTime; readonly what: What } | null>(null);
-  const pressRef = useRef<{ readonly x: number; readonly y: number; hasMoved: boolean } | null>(null);
-  const dragPropsFor = (
-    what: What,
-    drop: (at: SimTime) => void,
-    click: () => void,
-  ): ComponentProps<'button'> => ({
-    onPointerDown: (event) => {
-      event.currentTarget.setPointerCapture(event.pointerId);
-      pressRef.current = { x: event.clientX, y: event.clientY, hasMoved: false };
-    },
-    onPointerMove: (event) => {
-      const from = pressRef.current;
-      if (from === null || event.buttons === 0) return;
-      from.hasMoved ||= Math.hypot(event.clientX - from.x, event.clientY - from.y) > DRAG_THRESHOLD_PX;
-      if (from.hasMoved) setDragged({ what, at: momentUnder(event.clientX) });
-    },
-    onPointerUp: (event) => {
-      setDragged(null);
-      if (pressRef.current?.hasMoved === true) drop(momentUnder(event.clientX));
-    },
-    onPointerCancel: () => setDragged(null),
-    // `detail` is 0 for a click from the keyboard, which never ends a drag.
-    onClick: ({ detail }) => (detail === 0 || pressRef.current?.hasMoved !== true) && click(),
-  });
-  return { dragged, draggable: dragPropsFor };
 }

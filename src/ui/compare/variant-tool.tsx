@@ -1,18 +1,14 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { describeOutcome } from '../../model/describe-outcome.ts';
-import type { RangeFigures } from '../../model/range.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
-import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { formatChanges, NO_VARIANT_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
-import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import { describeRunDifference } from '../narration/describe-difference.ts';
-import { formatTimeRange } from '../narration/range-table.ts';
 import { COMPARED_RUN_KEYS, defaultComparisonEnd } from '../state/comparison.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -23,8 +19,8 @@ import { say, tell } from '../strings/index.ts';
 import { CodeInput, Button } from '../widgets/controls.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { Progress } from '../widgets/progress.tsx';
-import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 import { CompareForm } from './compare-form.tsx';
+import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
 
 /**
@@ -189,43 +185,5 @@ function SideOutcome({ side: { scenario, report } }: { side: ComparedRunResult }
           : say.compare.firstAt(formatTimeToMs(first.atMs * US_PER_MS), first.words)}
       </span>
     </>
-  );
-}
-
-/** A table of both runs' metrics over the chart's selected range, cut off at `end`, or else from 0 to `end`. */
-function ComparedMetricsTable({ sides, end }: { sides: RunComparison; end: SimTime }) {
-  const selectedRange = useUi((state) => state.range);
-  const hasSelectedRange = selectedRange !== null && selectedRange.from < end;
-  const [from, to] = hasSelectedRange ? [selectedRange.from, Math.min(selectedRange.to, end)] : [0, end];
-  const [measured, setMeasured] = useState<{ name: string; both: readonly RangeFigures[] } | null>(null);
-  useEffect(() => {
-    let isEffectActive = true;
-    Promise.all(COMPARED_RUN_KEYS.map((side) => sides[side].measureRange({ from, to }))).then(
-      (both) => isEffectActive && setMeasured({ name: formatTimeRange({ from, to }), both }),
-      // Measuring fails if the user has closed the comparison, which also closes the engines of both runs.
-      () => isEffectActive && setMeasured(null),
-    );
-    return () => {
-      isEffectActive = false;
-    };
-  }, [sides, from, to]);
-  if (measured === null) return null;
-  const columns = measured.both.map((figures, i) => {
-    const side = say.compare.sides[COMPARED_RUN_KEYS[i] ?? 'a'];
-    // A run may end before the selected time range does. Its column's heading then names the shorter range.
-    return {
-      head: formatTimeRange(figures) === measured.name ? side : `${side}, ${formatTimeRange(figures)}`,
-      figures,
-    };
-  });
-  return (
-    <div className="text-xs leading-[14px] text-ink-2">
-      <RangeMetricsTable
-        corner={measured.name}
-        columns={columns}
-        design={publishedDesignOf(sides.a.scenario)}
-        hasReads
-      />
-    </div>
   );
 }

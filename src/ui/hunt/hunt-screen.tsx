@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { RERUNS_PER_BRANCH_POINT, runsGivenScenarioUnchanged } from '../../hunt/index.ts';
-import type { FailingRun, HuntPlan, HuntState } from '../../hunt/index.ts';
+import type { FailingRun, HuntPlan } from '../../hunt/index.ts';
 import { storyExcludedFromHunt } from '../../hunt/sources.ts';
 import { formatTimeToMs, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -13,7 +13,7 @@ import { usePage } from '../state/context.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN_SCREEN, withBrokenRuleScreen, withoutHuntScreen } from '../state/screen.ts';
 import type { HuntRequest } from '../state/screen.ts';
-import { say, translateRule, translateStory, tell } from '../strings/index.ts';
+import { say, translateRule, translateStory } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { HeadlineSentence } from '../widgets/sentence.tsx';
@@ -25,6 +25,7 @@ import { CoverageChart } from './coverage-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import { allTrials, usesRandomScenarios, huntSessionFor } from './session.ts';
 import type { HuntSession, HuntSessionState } from './session.ts';
+import { VisibleViolationSearchStatus } from './violation-search-status.tsx';
 import './hunt.css';
 
 /** A run opened from the search for failures starts this long before the moment of interest. */
@@ -223,49 +224,4 @@ function HuntHeader({ title, failing }: { title: string; failing: FailingRun | n
     </Button>
   );
   return <HeaderBar title={title} hasLink={false} link={link} />;
-}
-
-interface HarmProps {
-  readonly state: HuntState;
-  /** True while the search is running. The phase alone does not say so, since a search that ends with an error stays in its phase. */
-  readonly isWorking: boolean;
-  readonly onOpen: (harmful: FailingRun) => void;
-}
-
-/**
- * Shown if the failing run that was found breaks only an internal invariant: offers a run with a violation that a client or a changefeed's
- * target can see, or says that none was found.
- */
-function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmProps) {
-  const { harm } = state;
-  if (harm === null) return null;
-  const words = say.hunt.harm;
-  const violatingRun = harm.shrunk ?? harm.find;
-  return (
-    <section className="hunt-harm" aria-label={words.name}>
-      <h2>{words.name}</h2>
-      {violatingRun === null ? (
-        <p>{words[whyNone(state, isWorking)](harm.runs)}</p>
-      ) : (
-        <>
-          <p>
-            {words.found(violatingRun.scenario.commands.length, formatTimeToMs(violatingRun.finding.at))}{' '}
-            <b className="text-accent font-semibold">
-              {tell(violatingRun.finding.says ?? violatingRun.finding.words)}
-            </b>
-          </p>
-          <Button onClick={() => onOpen(violatingRun)}>{words.watch}</Button>
-        </>
-      )}
-    </section>
-  );
-}
-
-/**
- * Returns why no run with a client-visible violation is shown. `futures` is computed only after the search for such a run has used up its
- * budget, so if it is present, none was found.
- */
-function whyNone({ futures }: HuntState, isWorking: boolean): 'hunting' | 'stopped' | 'none' {
-  if (futures !== null) return 'none';
-  return isWorking ? 'hunting' : 'stopped';
 }

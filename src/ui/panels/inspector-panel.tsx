@@ -1,7 +1,6 @@
 import { ChevronDown, Download } from 'lucide-react';
 import type { Frame } from '../../model/frame.ts';
-import type { StoreId } from '../../model/ids.ts';
-import type { Inspection, FollowerProgress, LogMatrix } from '../../model/inspection.ts';
+import type { Inspection } from '../../model/inspection.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { shortenTimestampsInText } from '../../model/ts.ts';
 import { formatInspection } from '../../model/words/format-inspection.ts';
@@ -17,10 +16,10 @@ import { useUiFields, usePage } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { DeselectButton } from '../widgets/deselect-button.tsx';
-import { HorizontalScroll } from '../widgets/horizontal-scroll.tsx';
 import { MenuButton } from '../widgets/menu.tsx';
 import { InspectorFacts } from './facts.tsx';
 import { LagCause } from './lag-cause.tsx';
+import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import './inspector.css';
 
@@ -152,64 +151,5 @@ function DownloadFilesButton() {
       <Download size={13} aria-hidden="true" />
       {say.written.take}
     </Button>
-  );
-}
-
-/** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader, or no follower. */
-function FollowerProgressTable({ log }: { log: LogMatrix }) {
-  const followers = log.rows.flatMap(({ store, progress }) =>
-    progress === null ? [] : [{ store, progress }],
-  );
-  if (followers.length === 0) return null;
-  const words = say.inspector;
-  return (
-    <HorizontalScroll className="inspector-progress">
-      <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
-        <thead>
-          <tr className="text-ink-3">
-            {[words.follower, words.matched, words.next, words.sends, words.inFlight, words.heard].map(
-              (name) => (
-                <th key={name} scope="col" className="pr-3 pb-[2px] text-left font-normal whitespace-nowrap">
-                  {name}
-                </th>
-              ),
-            )}
-          </tr>
-        </thead>
-        <tbody>
-          {followers.map(({ store, progress }) => (
-            <Follower key={store} store={store} progress={progress} />
-          ))}
-        </tbody>
-      </table>
-    </HorizontalScroll>
-  );
-}
-
-function Follower({ store, progress }: { store: StoreId; progress: FollowerProgress }) {
-  const words = say.inspector;
-  const { match, next, state, inflight, paused, pendingSnapshot, recentActive } = progress;
-  const cellClass = 'py-[3px] pr-3 align-baseline';
-  return (
-    <tr className="border-t border-hairline">
-      <th scope="row" className={`${cellClass} text-left font-normal whitespace-nowrap text-ink-2`}>
-        {say.map.storeName(store)}
-      </th>
-      <td className={`num ${cellClass}`}>{match}</td>
-      <td className={`num ${cellClass}`}>{next}</td>
-      <td className={cellClass}>
-        <span className="num">{state}</span>
-        <span className="text-ink-3">
-          : {words.sending[state]}
-          {paused && `, ${words.paused}`}
-        </span>
-      </td>
-      <td className={cellClass}>
-        {pendingSnapshot > 0 ? words.snapshotTo(pendingSnapshot) : words.appends(inflight)}
-      </td>
-      <td className={`${cellClass} ${recentActive ? '' : 'font-semibold'}`}>
-        {recentActive ? words.heardLately : words.heardNot}
-      </td>
-    </tr>
   );
 }

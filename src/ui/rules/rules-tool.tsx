@@ -1,19 +1,10 @@
 import { ChevronDown } from 'lucide-react';
 import { Switch as Toggle } from 'radix-ui';
 import { useState } from 'react';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { formatChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
-import { crossZoneSavingShare } from '../../scenario/document/zone-saving.ts';
-import { CAPTURE_RULES } from '../../scenario/rules/capture.ts';
-import { CDC_RULES } from '../../scenario/rules/cdc.ts';
 import { ruleHolds, RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
-import { RECOVERY_RULES } from '../../scenario/rules/recovery.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
-import { SCHEMA_RULES } from '../../scenario/rules/schemas.ts';
-import { STREAM_RULES } from '../../scenario/rules/streaming.ts';
 import { rulesSwitchedOff } from '../../scenario/rules/switched-off.ts';
-import { TIMESTAMP_RULES } from '../../scenario/rules/timestamps.ts';
-import { TXN_RULES } from '../../scenario/rules/txn.ts';
 import { splitTerms } from '../glossary/split.ts';
 import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -23,9 +14,11 @@ import { ruleById } from '../state/rules.ts';
 import { stateWithToolOpen } from '../state/tools.ts';
 import { say, translateRule } from '../strings/index.ts';
 import type { TermId } from '../strings/terms.ts';
-import { Button, Select } from '../widgets/controls.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { MenuItem, MenuLabel, MenuButton } from '../widgets/menu.tsx';
 import { Switch } from '../widgets/switch.tsx';
+import { type RuleArea, RULE_AREAS, areaOfRule } from './areas.ts';
+import { ReplicationModeSelect } from './replication-mode-select.tsx';
 import { searchRules } from './search.ts';
 
 /**
@@ -167,57 +160,5 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
         </span>
       </span>
     </li>
-  );
-}
-
-const RULES_BY_AREA = {
-  timestamps: TIMESTAMP_RULES,
-  txn: TXN_RULES,
-  capture: [...CDC_RULES, ...CAPTURE_RULES],
-  schemas: SCHEMA_RULES,
-  recovery: RECOVERY_RULES,
-  streaming: STREAM_RULES,
-} as const;
-
-type RuleArea = 'raft' | keyof typeof RULES_BY_AREA;
-const RULE_AREAS: readonly RuleArea[] = [
-  'raft',
-  ...(Object.keys(RULES_BY_AREA) as (keyof typeof RULES_BY_AREA)[]),
-];
-
-/** Returns the area under which a rule is listed. The rules of Raft and Regions have no list of their own, so they are the default. */
-function areaOfRule(rule: RuleSpec): RuleArea {
-  return RULE_AREAS.find((area) => area !== 'raft' && RULES_BY_AREA[area].includes(rule)) ?? 'raft';
-}
-
-type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
-
-const MODES: readonly ReplicationMode[] = ['leader', 'broadcast', 'ranges', 'forward', 'pull'];
-
-/**
- * A menu of the modes that replicate Raft entries to other zones, with the traffic that the mode saves in this cluster, computed without a
- * run.
- */
-function ReplicationModeSelect({
-  cluster,
-  mode,
-  onChange,
-}: {
-  cluster: ScenarioDoc['cluster'];
-  mode: ReplicationMode;
-  onChange: (mode: ReplicationMode) => void;
-}) {
-  const words = say.rules.replication;
-  const savedPercent = mode === 'leader' ? null : Math.round(100 * crossZoneSavingShare(cluster));
-  return (
-    <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1 pb-3 text-xs">
-      <label className="flex items-baseline gap-2">
-        <span>{words.name}</span>
-        <Select className="field" value={mode} options={MODES} onChange={onChange} />
-      </label>
-      <output className="min-w-0 flex-1 basis-[240px] text-ink-2">
-        {words.modes[mode]} {savedPercent !== null && words.saved(savedPercent)}
-      </output>
-    </div>
   );
 }

@@ -1,11 +1,10 @@
-import { ChevronDown, ChevronLeft, Square } from 'lucide-react';
+import { ChevronDown, ChevronLeft } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { UntilCard } from '../causes/lazy-until-card.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { PopoverButton } from '../widgets/popover-button.tsx';
+import { RunUntil } from './run-until.tsx';
 
 const StepList = lazyWithPrefetch(async () => (await import('./step-list.tsx')).StepList);
 
@@ -63,35 +62,5 @@ function StepMenu({ disabled }: { disabled: boolean }) {
         </Suspense>
       )}
     </span>
-  );
-}
-
-/** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
-function RunUntil({ disabled }: { disabled: boolean }) {
-  const { store, controller } = usePage();
-  const { open, waiting } = useUi((state) => ({ open: state.untilOpen, waiting: state.waiting !== null }));
-  if (waiting) {
-    return (
-      <Button
-        className="text-accent"
-        title={`${say.until.running} ${say.until.stop} (Space)`}
-        onClick={() => controller.pause()}
-      >
-        <Square size={11} fill="currentColor" aria-hidden="true" />
-        {say.until.stop}
-      </Button>
-    );
-  }
-  return (
-    <PopoverButton
-      open={open}
-      setOpen={(untilOpen) => store.setState({ untilOpen })}
-      card={(place) => <UntilCard {...place} />}
-      className="btn"
-      title={`${say.until.open} (U)`}
-      disabled={disabled}
-    >
-      {say.until.open}
-    </PopoverButton>
   );
 }

@@ -1,26 +1,21 @@
 import { Search } from 'lucide-react';
-import { useMemo, useRef, useState, useEffect } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
-import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
-import { bugsOf } from '../../../scenario/library/known-bugs.ts';
 import type { PathStepRef } from '../../../scenario/library/paths.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { localizedStorySearch } from '../../base/story-search.ts';
-import { usePage, useUi } from '../../state/context.ts';
+import { usePage } from '../../state/context.ts';
 import { openBuilder, openLayoutComparison } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
-import { say, translateStory } from '../../strings/index.ts';
+import { say } from '../../strings/index.ts';
 import { useSize } from '../../widgets/canvas-layer.tsx';
 import { Button } from '../../widgets/controls.tsx';
 import { ModalDialog } from '../../widgets/dialog.tsx';
-import { CourseCards } from './course-cards.tsx';
-import { storyFilterForDesign, topicFilters } from './filters.ts';
-import type { StoryFilter } from './filters.ts';
+import { GalleryOverview } from './overview.tsx';
 import { searchLessons } from './search-lessons.ts';
-import { THUMBNAIL_RECORDINGS, Thumbnail } from './thumbnail.tsx';
-import { nestStoryVariations } from './variations.ts';
+import { StoryList } from './story-list.tsx';
 import './gallery.css';
 
 /** The search field's placeholder has examples only from this width on, since a narrower field would cut them off. */
@@ -125,129 +120,4 @@ function noteOn([best, second]: readonly StoryMatch[]): string {
   if (best === undefined) return say.stories.none;
   if (best.isPartial) return say.stories.some;
   return second === undefined ? '' : say.stories.bestFirst;
-}
-
-interface OverviewProps {
-  readonly all: readonly StoryMatch[];
-  readonly onOpen: (story: string) => void;
-  readonly onOpenBug: (story: string) => void;
-}
-
-/** The gallery while nothing is typed: the course, and the library one topic at a time. */
-function GalleryOverview({ all, onOpen, onOpenBug }: OverviewProps) {
-  const [topics] = useState(() => topicFilters(all));
-  const opensOnBugs = useUi(({ dialog }) => dialog === 'bugs');
-  const [chosen, setChosen] = useState(topics.find(({ isBugs }) => opensOnBugs && isBugs) ?? topics[0]);
-  const library = useRef<HTMLDivElement>(null);
-  const list = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (opensOnBugs) library.current?.scrollIntoView();
-  }, [opensOnBugs]);
-  const chooseTopic = (topic: StoryFilter) => {
-    setChosen(topic);
-    // The topic buttons stay in view while a long list scrolls, so scroll back to show the new list from its top.
-    const { current } = library;
-    const top = current?.closest('.sheet-body')?.getBoundingClientRect().top ?? 0;
-    if (current !== null && current.getBoundingClientRect().top < top) current.scrollIntoView();
-  };
-  const listDesign = (design: PublishedDesignId) => {
-    setChosen(storyFilterForDesign(all, design));
-    library.current?.scrollIntoView();
-    list.current?.focus({ preventScroll: true });
-  };
-  return (
-    <>
-      <CourseCards onOpen={onOpen} onList={listDesign} />
-      <div ref={library} className="gallery-library">
-        <fieldset aria-label={say.stories.topics}>
-          {topics.map((topic) => (
-            <button
-              key={topic.name}
-              type="button"
-              aria-pressed={topic === chosen}
-              onClick={() => chooseTopic(topic)}
-            >
-              {topic.name} <small className="num">{topic.stories.length}</small>
-            </button>
-          ))}
-        </fieldset>
-        <section ref={list} tabIndex={-1} aria-labelledby="list-title">
-          <div className="gallery-heading">
-            <h3 id="list-title">{chosen?.name}</h3>
-            <p>{chosen?.about}</p>
-          </div>
-          <StoryList
-            stories={chosen?.isTopic ? nestStoryVariations(chosen.stories) : (chosen?.stories ?? [])}
-            onOpen={chosen?.isBugs ? onOpenBug : onOpen}
-          />
-        </section>
-      </div>
-    </>
-  );
-}
-
-/** A vertical list of stories with their descriptions. */
-function StoryList({
-  stories,
-  onOpen,
-}: {
-  stories: readonly (StoryMatch & { readonly variations?: readonly StoryMatch[] })[];
-  onOpen: (story: string) => void;
-}) {
-  const openStoryId = useUi((state) => state.scenario?.id);
-  return (
-    <ul className="story-list">
-      {stories.map(({ id, level, story, by, variations = [] }) => {
-        const reports = bugsOf(id).flatMap((bug) => bug.reports);
-        const isByReport = reports.some((report) => by?.includes(report));
-        return (
-          <li key={id}>
-            <button
-              type="button"
-              data-story={id}
-              aria-current={id === openStoryId}
-              title={id}
-              onClick={() => onOpen(id)}
-            >
-              <Thumbnail id={id} />
-              <span className="story-list-title">
-                <b>{translateStory(id, story.title)}</b>
-                {by !== null && !isByReport && <mark>{by}</mark>}
-                {reports.map((report) => (
-                  <small key={report}>{report}</small>
-                ))}
-              </span>
-              <span className="story-list-shows">{translateStory(id, story.shows)}</span>
-              <span className="story-list-facts">
-                {factsOf(id, level)}
-                {id === openStoryId && <b className="text-accent">{say.stories.current}</b>}
-              </span>
-            </button>
-            {variations.length > 0 && (
-              <ul className="story-variations" aria-label={say.stories.variations}>
-                {variations.map((each) => (
-                  <li key={each.id}>
-                    <button
-                      type="button"
-                      data-story={each.id}
-                      aria-current={each.id === openStoryId}
-                      title={translateStory(each.id, each.story.shows)}
-                      onClick={() => onOpen(each.id)}
-                    >
-                      {translateStory(each.id, each.story.title)}{' '}
-                      <small>{factsOf(each.id, each.level)}</small>
-                    </button>
-                  </li>
-                ))}
-              </ul>
-            )}
-          </li>
-        );
-      })}
-    </ul>
-  );
-}
-
-function factsOf(id: string, level: StoryMatch['level']): string {
-  return `${say.stories.levels[level]} · ${say.stories.duration(THUMBNAIL_RECORDINGS[id]?.seconds ?? 0)}`;
 }
