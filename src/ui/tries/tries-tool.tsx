@@ -1,35 +1,23 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
 import { openTriesOf } from '../../scenario/document/kept-tries.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
-import { writeUpOf, type WriteUpFormat } from '../../scenario/write-up/write-up.ts';
-import { saveFile } from '../base/file.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { commandRolesOf, setCommandRole } from '../state/incident.ts';
-import type { Page } from '../state/page.ts';
 import { lengthenTries, ownCommandsOf, trySomethingElse } from '../state/tries.ts';
-import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { Button, Select } from '../widgets/controls.tsx';
+import { Button } from '../widgets/controls.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
 import { addRemedies, askWhatWouldHelp, playTries } from './help.ts';
-import {
-  shownTriesOf,
-  triesStrings,
-  type ShownTries,
-  incidentPartsOf,
-  labelOf,
-  asOnStage,
-  tellOnStage,
-} from './rows.ts';
+import { IncidentList } from './incident-list.tsx';
+import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
 import { Runbooks } from './runbooks.tsx';
 import { TriesRunner } from './runner.ts';
+import { saveWriteUp } from './save-write-up.ts';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
@@ -154,63 +142,4 @@ function Figure({ shown: { report, rows } }: { shown: ShownTries }) {
       )}
     </figure>
   );
-}
-
-/** Summarizes the incident in one line. Expanded, it lets the user mark each command as incident, routine or remedy. */
-function IncidentList({ open }: { open: OpenTries }) {
-  const { controller } = usePage();
-  const [isOpen, setOpen] = useState(false);
-  const roles = useMemo(() => (isOpen ? commandRolesOf(open) : []), [isOpen, open]);
-  const { shortList, incident: words, writeUp } = triesStrings();
-  const { scenario } = open.request;
-  const parts = incidentPartsOf(open);
-  return (
-    <details className="tries-incident" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{parts.length === 0 ? writeUp.noIncident : writeUp.title(shortList(parts))}</summary>
-      <p>{words.explained}</p>
-      <ul className="py-1">
-        {roles.map((each, i) => (
-          <li key={i}>
-            <label className="flex items-center gap-2">
-              <Select
-                className="field"
-                value={each.role}
-                options={each.choices}
-                labelOf={(role) => words.roles[role]}
-                onChange={(role) => void setCommandRole(controller, each, role)}
-              />
-              {`${formatTimeToMs(each.command.at)}: ${sentenceCase(labelOf(each.command, scenario.commands, scenario))}`}
-            </label>
-          </li>
-        ))}
-      </ul>
-    </details>
-  );
-}
-
-async function saveWriteUp(
-  page: Page,
-  { request: { scenario, toggled } }: OpenTries,
-  { report, rows }: ShownTries,
-  format: WriteUpFormat,
-): Promise<void> {
-  if (report === null) return;
-  const link = await page.link();
-  const text = writeUpOf(
-    {
-      scenario,
-      toggled,
-      report,
-      words: triesStrings(),
-      language: document.documentElement.lang,
-      link: link.ok ? link.value : null,
-      tell: (statement) => tellOnStage(statement, scenario),
-      nameOfTry: (index) => rows.find(({ result }) => result?.index === index)?.name ?? '',
-      nameOfCommand: (command) => labelOf(command, scenario.commands, scenario),
-      nameOfZone: (id) => zoneNameIn(scenario.cluster, id),
-      withNames: (words) => asOnStage(words, scenario),
-    },
-    format,
-  );
-  saveFile(`raftide-incident.${format === 'html' ? 'html' : 'md'}`, text, `text/${format}`);
 }
