@@ -97,7 +97,7 @@ export class Patrol {
     const isPatrolNeeded =
       leaving ||
       evicted.length > 0 ||
-      this.picture.stopping !== null ||
+      this.picture.hasStoppingStores ||
       schedulers.some((name) => name !== 'joint-state-checker');
     if (isPatrolNeeded && !this.running) {
       this.round++;
