@@ -76,17 +76,14 @@ export const DIFFERENCES: readonly Difference[] = [
       'The real changefeed stays `normal`, where Raftide’s turns `pending`. Its tries probably wait for a connection, which client-go does not count towards its 40 s.',
   },
   {
-    figures: [
-      'owner-term.checkpointStall',
-      'owner-term.worstLag',
-      'owner-term.keyGoneAfter',
-      'owner-term.newOwnerAfter',
-      'owner-term.spanRestartedAfter',
-      'worker-term.checkpointStall',
-      'worker-term.worstLag',
-    ],
-    shown: { what: 'The owner gets SIGTERM: stall of the checkpoint', today: [1, 2], unit: 's' },
-    reason: 'TiKV-CDC’s owner keeps its key until its lease ends. Raftide’s resigns, as TiCDC’s does.',
+    figures: ['owner-term.keyGoneAfter'],
+    reason:
+      'The measurement: both owners delete their capture key at once, but Raftide’s figure counts until the next owner sees that.',
+  },
+  {
+    figures: ['worker-term.checkpointStall', 'worker-term.worstLag'],
+    reason:
+      'The real checkpoint stalled about 2 s longer, although the span restarted within 0.6 s on both sides. The cause is unknown.',
   },
   {
     figures: ['capture-from-pd.checkpointStall', 'capture-from-pd.worstLag'],

@@ -4,7 +4,7 @@ import { type ZoneId, captureProcess, type ChangefeedId, type ProcessId } from '
 import { TS_ZERO } from '../../model/ts.ts';
 import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvLagSourcesOf } from '../../scenario/document/rawkv-lag.ts';
+import { rawKvLagSourcesOf, usesRawKeys } from '../../scenario/document/rawkv-lag.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
@@ -50,6 +50,7 @@ function addCapture(
     process,
     zone,
     config: captureConfig(scenario),
+    isTikvCdc: usesRawKeys(scenario),
     rules: scenario.rules,
     changefeeds,
     etcd: rotatedMembers[0] ?? '',

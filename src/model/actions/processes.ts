@@ -19,7 +19,7 @@ export const PROCESS_ACTIONS = {
   }),
   terminate: declareAction({
     words:
-      'Stop a capture, a store or a member of PD gracefully (SIGTERM): it signs off first, so nobody waits for its lease or for an election timeout.',
+      'Stop a capture, a store or a member of PD gracefully (SIGTERM): it signs off first, so nobody waits for its lease or for an election timeout. The exception is the owner in a run with raw keys, which keeps its key until its lease ends, as in TiKV-CDC.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.terminate', process],
     example: 'terminate process=capture-a',

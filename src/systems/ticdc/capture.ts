@@ -200,16 +200,18 @@ export class CaptureActor implements Actor {
 
   /**
    * Shuts down as TiCDC does: it hands over no span and waits for no write, but deletes its keys, so that nobody waits for its lease
-   * (tiflow: cdc/capture/capture.go, Drain and run).
+   * (tiflow: cdc/capture/capture.go, Drain and run). TiKV-CDC's owner fails to resign, because its context is already canceled, so its
+   * successor waits for the lease (migration: cdc/cdc/capture/capture.go, campaignOwner).
    */
   terminate(ctx: ActorContext): void {
     const context = this.context(ctx);
     const { lease } = this.session;
+    const keepsOwnerKey = this.options.isTikvCdc === true && this.owner !== null;
     this.stopWork(context);
     this.session.close();
     this.isClosing = true;
     if (lease === 0) return ctx.exit();
-    leave(lease, this.etcd, context);
+    leave(lease, keepsOwnerKey, this.etcd, context);
     setTimer(context, etcdTimeoutUs('leave', context), 'ticdc.etcd-leave-timeout');
   }
 

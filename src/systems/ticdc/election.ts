@@ -33,9 +33,14 @@ export function resign(
   etcd.txn({ for: purpose }, [sameKeyCompare], [{ type: 'delete', key, prefix: false }], context);
 }
 
-/** Deletes a capture's key and its candidacy at once, so that a successor does not wait for this capture. */
-export function leave(lease: number, etcd: EtcdClient, context: CaptureContext): void {
-  const keys = [ownerKey(lease), captureKey(context.env.capture)];
+/** Deletes a capture's key and, unless `keepsOwnerKey` is set, its candidacy, so that a successor does not wait for this capture. */
+export function leave(
+  lease: number,
+  keepsOwnerKey: boolean,
+  etcd: EtcdClient,
+  context: CaptureContext,
+): void {
+  const keys = [...(keepsOwnerKey ? [] : [ownerKey(lease)]), captureKey(context.env.capture)];
   const deletions = keys.map((key) => ({ type: 'delete', key, prefix: false }) as const);
   etcd.txn({ for: 'leave' }, [], deletions, context);
 }

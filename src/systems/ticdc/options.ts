@@ -12,6 +12,8 @@ export interface CaptureOptions {
   readonly rules: RuleSet;
   /** The spans whose resolved ts is lowered by TiKV-CDC's safe interval (R-SAFE-INTERVAL). Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
+  /** True if the capture stands for TiKV-CDC, which replicates raw keys, and not for TiCDC. */
+  readonly isTikvCdc?: boolean;
   readonly etcd: ProcessId;
   /** All etcd members, if there are several, in the order in which they are tried. */
   readonly etcdMembers?: readonly ProcessId[];

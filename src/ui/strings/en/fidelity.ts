@@ -53,7 +53,7 @@ export const fidelityNotes = {
     ],
     realCluster: [
       'Compared with a real cluster',
-      'A real TiCDC 8.5 behaved much as the captures here, but lagged up to 7 s more after the loss of a member of PD. A real TiKV-CDC fared worse. It ran a whole changefeed on one capture, replaced a stopped owner only after its lease, and lagged about 1 s more. When PD’s leader failed, its captures lost their sessions, and some exited. After a restart of all its members, the real PD still knew few Region leaders 28 s later.',
+      'A real TiCDC 8.5 behaved much as the captures here, but lagged up to 7 s more after the loss of a member of PD. A real TiKV-CDC fared worse. It ran a whole changefeed on one capture, and lagged about 1 s more. When PD’s leader failed, its captures lost their sessions, and some exited. After a restart of all its members, the real PD still knew few Region leaders 28 s later.',
     ],
     targets: [
       'Queues, object storage, SQL databases',

@@ -54,7 +54,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     realCluster: [
       '与真实集群的对比',
-      '实测中 TiCDC 8.5 的表现与这里的 capture 基本一致，只是失去一个 PD 成员后，延迟最多高出 7 秒。TiKV-CDC 的表现较差：整个 changefeed 只由一个 capture 同步，owner 正常退出后也要等租约到期才有接任者，延迟也高约 1 秒。PD leader 故障时，它的 capture 会丢失会话，有时进程还会退出。PD 全部成员重启 28 秒后，仍不知道大多数 Region 的 leader。',
+      '实测中 TiCDC 8.5 的表现与这里的 capture 基本一致，只是失去一个 PD 成员后，延迟最多高出 7 秒。TiKV-CDC 的表现较差：整个 changefeed 只由一个 capture 同步，延迟也高约 1 秒。PD leader 故障时，它的 capture 会丢失会话，有时进程还会退出。PD 全部成员重启 28 秒后，仍不知道大多数 Region 的 leader。',
     ],
     targets: [
       '消息队列、对象存储和 SQL 数据库',
