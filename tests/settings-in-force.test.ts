@@ -39,6 +39,16 @@ test.each(['value=101ms store=3', 'value=1ms store=1', 'value=5ms', 'value=250ms
   },
 );
 
+test('a lock wait is judged by the timeout under which it began', () => {
+  const story = { ...withLighterLoad(storyOf('txn-deadlock'), 10), rules: { off: ['R-TXN-DEADLOCK'] } };
+  const longUntil = (at: string) => [
+    '0s storeConfig name=pessimistic-txn.wait-for-lock-timeout value=1m',
+    `${at} storeConfig name=pessimistic-txn.wait-for-lock-timeout value=100ms`,
+  ];
+  expect(violatedChecks(story, longUntil('1ms'), 3.6)).toEqual(['deadlock-ends']);
+  expect(violatedChecks(story, longUntil('3s'), 3.6)).toEqual([]);
+});
+
 const LIGHT = withLighterLoad(storyOf('sql-sink', { commands: [] }), 10);
 
 test.each([

@@ -36,6 +36,11 @@ export class DurationInForce {
     return this.present.size === 0 ? this.initialUs : Math.min(...this.present.values());
   }
 
+  /** The longest value of the duration that any store has now. */
+  get longest(): number {
+    return this.longestSince(Infinity);
+  }
+
   /** The longest value that has been in force since `since`: on `store`, or without one on any store. */
   longestSince(since: SimTime, store?: StoreId): number {
     const presentValues =

@@ -10,7 +10,7 @@ const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks are resolved',
   words:
-    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice the longest `lockWaitUs` in force on a store. If a store’s is within two round trips, a wait may end before the detector answers. Then the detector must only find the cycle, within ten attempts at a lock. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
+    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice the longest `lockWaitUs` that a store has now, or had when one of these waits began. If a store’s is within two round trips, a wait may end before the detector answers. Then the detector must only find the cycle, within ten attempts at a lock. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',
@@ -43,6 +43,8 @@ interface Wait {
   readonly isPessimistic: boolean;
   readonly since: SimTime;
   readonly until: SimTime;
+  /** The longest lock wait timeout under which an attempt of this wait began. */
+  readonly timeoutUs: number;
 }
 
 /**
@@ -149,9 +151,9 @@ class DeadlockEnds extends CheckBase {
     return copy;
   }
 
-  /** The longest that a deadlock which began at `since` may last. */
-  private boundUs(since: SimTime): number {
-    const [waitUs, retryUs] = [this.lockWaits.longestSince(since), 2 * this.times.roundTripUs];
+  /** The longest that a deadlock may last under the lock wait timeout `waitUs`. */
+  private boundUs(waitUs: number): number {
+    const retryUs = 2 * this.times.roundTripUs;
     const { shortest } = this.lockWaits;
     return Math.max(2 * waitUs, retryUs < shortest ? 0 : SHORT_WAIT_ATTEMPTS * (shortest + retryUs));
   }
@@ -186,10 +188,11 @@ class DeadlockEnds extends CheckBase {
     if (this.faults.length > 0 || at < this.recoveredAt) return;
     const txnWaits = this.waitsOf.get(startTs) ?? [];
     const previousWait = txnWaits.find((each) => each.key === key && each.holderTs === holderTs);
-    const wait = { key, holderTs, isPessimistic, since: previousWait?.since ?? at, until: at };
+    const timeoutUs = Math.max(previousWait?.timeoutUs ?? 0, this.lockWaits.longest);
+    const wait = { key, holderTs, isPessimistic, since: previousWait?.since ?? at, until: at, timeoutUs };
     bounded(this.waitsOf).set(startTs, [...txnWaits.filter((each) => each.key !== key), wait]);
     this.evaluations++;
-    const cycle = this.cycleFrom([wait], startTs, this.boundUs(wait.since));
+    const cycle = this.cycleFrom([wait], startTs);
     if (cycle === null) return;
     for (const each of cycle) this.waitsOf.delete(each.holderTs);
     const statement = [
@@ -207,13 +210,14 @@ class DeadlockEnds extends CheckBase {
    * Extends `path` to a cycle of waits back to the transaction `first`, if all those waits have overlapped for too long. Otherwise returns
    * null.
    */
-  private cycleFrom(path: readonly Wait[], first: Ts, boundUs: number): readonly Wait[] | null {
+  private cycleFrom(path: readonly Wait[], first: Ts): readonly Wait[] | null {
     const last = path.at(-1);
+    const boundUs = this.boundUs(Math.max(...path.map(({ timeoutUs }) => timeoutUs)));
     if (last === undefined || overlapOf(path) <= boundUs) return null;
     if (last.holderTs === first) return path;
     for (const next of this.waitsOf.get(last.holderTs) ?? []) {
       if (path.includes(next) || next.isPessimistic !== last.isPessimistic) continue;
-      const cycle = this.cycleFrom([...path, next], first, boundUs);
+      const cycle = this.cycleFrom([...path, next], first);
       if (cycle !== null) return cycle;
     }
     return null;

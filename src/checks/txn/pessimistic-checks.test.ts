@@ -115,9 +115,8 @@ describe('deadlock-ends', () => {
     expect(waiting(5, [20, 10], changed(5_000_000, 1))).toBe(0);
     expect(waiting(11, [20, 10], changed(5_000_000, 1))).toBe(1);
     expect(waiting(3, [20, 10], changed(900_000, 1))).toBe(1);
-    // The old timeout of 1 s still applies to waits that began before the shorter one had taken full effect.
-    expect(waiting(2, [20, 10], changed(100_000, 1, 2))).toBe(0);
-    expect(waiting(2, [20, 10], changed(100_000, 1, 2).wait(1_000))).toBe(1);
+    // No wait began under the old timeout of 1 s.
+    expect(waiting(2, [20, 10], changed(100_000, 1, 2))).toBe(1);
   });
 
   test('does not judge while a process is down', () => {
