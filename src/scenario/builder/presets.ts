@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts';
+import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
@@ -13,12 +14,29 @@ export type Preset = (typeof PRESETS)[number];
 
 const OWN_ID = 'my-scenario';
 
+/**
+ * The schedulers and checkers that a real PD runs by default, except the merge checker. The builder's Regions stand for full-sized ones but
+ * are nearly empty, so it would merge them all within seconds.
+ */
+const NEW_CLUSTER_SCHEDULERS: readonly PdSchedulerName[] = [
+  'balance-leader',
+  'balance-region',
+  'hot-region',
+  'evict-slow-store',
+  'rule-checker',
+  'joint-state-checker',
+];
+
+function withPdDefaults(config: SystemConfig): SystemConfig {
+  return { ...config, pd: { ...config.pd, schedulers: NEW_CLUSTER_SCHEDULERS } };
+}
+
 const EMPTY_SCENARIO: ScenarioDoc = scenarioFromDefinition({
   id: OWN_ID,
   title: '',
   shows: '',
   cluster: { azs: [{ id: 'az-1', name: 'AZ 1' }], stores: [{ az: 'az-1' }], replicas: 1, etcd: null },
-  config: FAST_TIMERS_CONFIG,
+  config: withPdDefaults(FAST_TIMERS_CONFIG),
   untilUs: 60 * US_PER_S,
   rate: 0.5,
 });
@@ -50,7 +68,11 @@ export function newScenario(title: string): ScenarioDoc {
 /** Returns the scenario of a preset: the empty cluster, or a deployment layout with a workload. */
 export function presetScenario(preset: Preset, title: string): ScenarioDoc {
   if (preset === 'empty') return { ...EMPTY_SCENARIO, title };
-  return after({ ...presetLayout(preset), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 }, LAYOUT_LOAD);
+  const layout = presetLayout(preset);
+  return after(
+    { ...layout, config: withPdDefaults(layout.config), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 },
+    LAYOUT_LOAD,
+  );
 }
 
 function after(start: ScenarioDoc, edits: readonly ScenarioEdit[]): ScenarioDoc {
