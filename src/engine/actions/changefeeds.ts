@@ -22,6 +22,7 @@ import type { RealTsoText } from '../../model/wire-time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { TICDC_ID } from '../../scenario/document/sinks.ts';
+import { isLinkCut } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -60,12 +61,16 @@ export const CHANGEFEED_HANDLERS = {
         whyNoStart(startTs, targetTs, { scenario, world, commandState });
       if (problem !== null) return problem;
       if (commandState.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
+      if (commandState.changefeeds.size >= LIMITS.changefeeds)
+        return ['no.more-changefeeds', LIMITS.changefeeds];
       if (endKey !== '' && encodeRawKey(startKey) >= encodeRawKey(endKey))
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
-    whyNotAnew: ({ changefeed, startTs = 'now', targetTs }, { world, commandState }) => {
+    whyNotAnew: ({ changefeed, sink = DEFAULT_SINK, startTs = 'now', targetTs }, { world, commandState }) => {
       if (!TICDC_ID.test(changefeed)) return ['no.changefeed-name', changefeed];
+      const unreachable = whySinkIsUnreachable(sink, world);
+      if (unreachable !== null) return unreachable;
       if (startTs === 'backup') return whyEndsBefore(targetTs, commandState.failover?.backupTs);
       return startTs === 'now' ? whyEndsBefore(targetTs, tsOf(pdTimeUs(world))) : null;
     },
@@ -141,8 +146,12 @@ export const CHANGEFEED_HANDLERS = {
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, state.scenario, state.world);
     },
-    whyNotAnew: ({ changefeed, targetTs }, { world }) =>
-      whyEndsBefore(targetTs, infoOfChangefeed(changefeed, world)?.startTs),
+    whyNotAnew: ({ changefeed, sink, targetTs }, state) =>
+      whyEndsBefore(targetTs, infoOfChangefeed(changefeed, state.world)?.startTs) ??
+      whySinkIsUnreachable(
+        sink ?? expectedChangefeedState(changefeed, state).info?.sink ?? DEFAULT_SINK,
+        state.world,
+      ),
     perform: (action, ctx) => {
       const { changefeed, targetTs, filter } = action;
       const sink = sinkAfterUpdate(action, ctx);
@@ -279,6 +288,22 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   if (server === null || !world.hasProcess(server.id)) return null;
   const { kind } = world.process(server.id);
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
+}
+
+/**
+ * Refuses a sink whose server is stopped or partitioned from the owner. TiCDC connects to the sink before it creates or updates a changefeed
+ * (tiflow: cdc/api/v2/api_helpers.go).
+ */
+function whySinkIsUnreachable(sink: string, world: World): RefusalStatement | null {
+  const target = parseSinkUri(sink);
+  const id = target.ok ? sinkServerOf(target.value)?.id : undefined;
+  if (id === undefined || !world.hasProcess(id)) return null;
+  const server = world.process(id);
+  const ownerId = cdcOwner(world);
+  const owner = captureProcesses(world).find((capture) => capture.id === ownerId);
+  const isPartitioned =
+    owner !== undefined && (isLinkCut(world, owner, server) || isLinkCut(world, server, owner));
+  return server.health !== 'up' || isPartitioned ? ['no.sink-unreachable', id] : null;
 }
 
 /** Returns a changefeed's sink URI after an update; undefined if the update leaves it alone, or sets workers on a sink that has none. */

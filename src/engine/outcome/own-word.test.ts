@@ -84,7 +84,7 @@ test('a topic that refuses every watermark degrades the run, until it takes one'
     refuse,
   ]).report();
   expect(outcome.result).toBe('degraded');
-  expect(warnings.join()).toContain('refuses its watermarks: TOPIC_AUTHORIZATION_FAILED');
+  expect(warnings.join()).toContain('writing a watermark failed: TOPIC_AUTHORIZATION_FAILED');
   const healed = playToEnd(withLighterLoad(storyWithoutCommands('mq-consumer', 10), 5), [
     refuse,
     '4s heal id=f',

@@ -53,6 +53,7 @@ export type RefusalSentences = {
   'no.free-address': [holder: ProcessId];
   'no.address-in-zone': [store: StoreId, az: ZoneId];
   'no.store-ids-left': [max: number];
+  'no.more-changefeeds': [max: number];
   'no.more-captures': [max: number];
   'no.eviction': [store: StoreId];
   'no.eviction-twice': [store: StoreId];
@@ -160,6 +161,7 @@ export type RefusalSentences = {
   'no.last-column': [table: string];
   'no.more-ids': [];
   'no.whole-tables': [changefeed: ChangefeedId];
+  'no.sink-unreachable': [server: string];
   'no.sink-workers': [changefeed: ChangefeedId];
   'no.second-region': [changefeed: ChangefeedId];
   'no.key-in-range': [startKey: string, endKey: string];
@@ -267,6 +269,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.free-address': (holder) =>
     `duplicated store address: ${holder} is using it, and must be Tombstone before it can be reused`,
   'no.address-in-zone': (store, zone) => `the machine of store ${store} is in zone ${zone}`,
+  'no.more-changefeeds': (max) => `a run has at most ${max} changefeeds at a time`,
   'no.more-captures': (max) => `a run has at most ${max} captures`,
   'no.store-ids-left': (max) =>
     `the upstream cluster has reached its limit of ${max} stores, including removed ones`,
@@ -394,6 +397,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     'the bank workload needs the table bank.accounts, with its rows and its original columns',
   'no.last-column': (table) => `${table} must keep at least one column besides its primary key`,
   'no.more-ids': 'a run has at most 995 tables, with at most 250 columns each',
+  'no.sink-unreachable': (server) =>
+    `${server} is unreachable, and TiCDC connects to the sink before it creates or updates a changefeed`,
   'no.sink-workers': (changefeed) =>
     `the sink of ${changefeed} has no worker-count; expected a mysql:// or tidb:// sink`,
   'no.whole-tables': (changefeed) =>

@@ -139,7 +139,7 @@ export const serverWords: TranslationsFor<ServerSentences> = {
     `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
   'feed.sink-failed': (capture, error) => `the sink on ${capture} gave up: ${error}`,
   'feed.ddl-failed': (verb, table, error) => `${verb} on ${table} failed downstream: ${error}`,
-  'feed.watermark-failed': (error) => `the target refuses its watermarks: ${error}`,
+  'feed.watermark-failed': (error) => `writing a watermark failed: ${error}`,
   'feed.renamed-in': (from, to, ts) =>
     `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${formatTs(ts)}, and the filter has only the new name; add the old one, and resume`,
   'feed.renamed-twice': (table, ts) =>

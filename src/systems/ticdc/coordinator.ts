@@ -4,7 +4,7 @@ import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { LimitId } from '../../model/server-limits.ts';
 import { TS_MAX, type Ts } from '../../model/ts.ts';
 import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
-import type { ChangefeedStateReason, SinkError } from '../../model/words/servers.ts';
+import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import { R_EPOCH_FILTER } from './agent.ts';
 import { CaptureManager } from './capture-manager.ts';
@@ -27,6 +27,12 @@ export interface OwnerMessage {
   readonly to: ProcessId;
   readonly message: OwnerToAgent;
 }
+import {
+  NO_WATERMARKS,
+  withConnectionLost,
+  withWatermarkAnswered,
+  withWatermarkSent,
+} from './sinks/watermark.ts';
 
 /**
  * The owner's scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/coordinator.go). It keeps each span on exactly
@@ -48,11 +54,7 @@ export class Coordinator {
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private tickedAtUs = 0;
-  /** The request id of the newest watermark that the owner sent to the changefeed's target, and the error in the last response, if any. */
-  private watermark: { readonly request: number; readonly error: SinkError | null } = {
-    request: 0,
-    error: null,
-  };
+  private watermark = NO_WATERMARKS;
 
   constructor(
     readonly spec: ChangefeedSpec,
@@ -89,12 +91,16 @@ export class Coordinator {
     return this.ddl?.sink?.reason ?? this.replication.warning ?? (error && ['feed.watermark-failed', error]);
   }
 
-  onAnnounced(request: number): void {
-    this.watermark = { ...this.watermark, request };
+  onAnnounced(request: number, nowUs: number): void {
+    if (request !== 0) this.watermark = withWatermarkSent(this.watermark, request, nowUs);
+  }
+
+  onDisconnected(peer: ProcessId): void {
+    this.watermark = withConnectionLost(this.watermark, this.spec.sink, peer);
   }
 
   /**
-   * Handles the target's response to the newest watermark, and returns false for any other message. An error puts the changefeed in the
+   * Handles the target's response to a watermark, and returns false for any other message. An error puts the changefeed in the
    * state `warning` until a later watermark succeeds (tiflow: cdc/owner/ddl_sink.go, retrySinkAction).
    */
   takesWatermarkAnswer({
@@ -102,8 +108,10 @@ export class Coordinator {
     id,
     error = null,
   }: Message & { readonly id?: number; readonly error?: string | null }): boolean {
-    if (id !== this.watermark.request || !(kind.startsWith('mq.') || kind.startsWith('s3.'))) return false;
-    this.watermark = { request: id, error: error === null ? null : ['sink.error', error] };
+    if (!(kind.startsWith('mq.') || kind.startsWith('s3.'))) return false;
+    const answered = withWatermarkAnswered(this.watermark, id, error);
+    if (answered === null) return false;
+    this.watermark = answered;
     return true;
   }
 

@@ -320,7 +320,7 @@ export class EtcdClient {
       (call) => call.member === member && call.purpose.for !== 'probe' && call.purpose.for !== 'health',
     );
     if (!this.silentSinceUs.has(member) && (calls.length > 0 || this.watchMember === member)) {
-      const sinceUs = Math.min(nowUs, ...calls.map(({ sentAtUs }) => sentAtUs));
+      const sinceUs = calls.reduce((oldestUs, { sentAtUs }) => Math.min(oldestUs, sentAtUs), nowUs);
       this.silentSinceUs.set(member, sinceUs);
       for (const name of ['watch', 'connection'] as const)
         setTimer(context, Math.max(0, sinceUs + etcdTimeoutUs(name, context) - nowUs), 'ticdc.etcd-due');

@@ -213,7 +213,9 @@ export class Owner {
   }
 
   onDisconnected(peer: ProcessId, context: CaptureContext): void {
-    for (const { points, redo, ddl } of this.coordinators.values()) {
+    for (const coordinator of this.coordinators.values()) {
+      const { points, redo, ddl } = coordinator;
+      coordinator.onDisconnected(peer);
       ddl?.sink?.disconnected(peer, context);
       ddl?.log?.disconnected(peer, context);
       points?.disconnected(peer, context);
@@ -327,7 +329,7 @@ export class Owner {
     if (coordinator?.spec.sink === undefined || checkpoint <= BEGINNING) return;
     if (nowUs < (this.announcedUs.get(changefeed) ?? 0) + ANNOUNCE_EVERY_US) return;
     this.announcedUs.set(changefeed, nowUs);
-    coordinator.onAnnounced(announce(coordinator.spec.sink, changefeed, checkpoint, context));
+    coordinator.onAnnounced(announce(coordinator.spec.sink, changefeed, checkpoint, context), nowUs);
   }
 
   /** Saves a new changefeed's first status, which has its start ts. */

@@ -26,7 +26,7 @@ export interface RetryPolicy {
 }
 
 /** The retry policy of the Kafka producer (sarama: Producer.Retry, as TiCDC sets it). It is the default. */
-const PRODUCER_RETRY_POLICY: RetryPolicy = {
+export const PRODUCER_RETRY_POLICY: RetryPolicy = {
   tries: 'sink.tries',
   backoff: { baseMs: 100, capMs: 100 },
   timeoutUs: 10_000_000,

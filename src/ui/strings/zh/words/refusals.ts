@@ -61,6 +61,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.free-address': (holder) =>
     `duplicated store address：该地址正被 ${holder} 使用，待其变为 Tombstone 后才能复用`,
   'no.address-in-zone': (store, zone) => `store ${store} 所在的机器位于可用区 ${zone}`,
+  'no.more-changefeeds': (max) => `一次运行最多同时支持 ${max} 个 changefeed`,
   'no.more-captures': (max) => `一次运行最多支持 ${max} 个 capture`,
   'no.store-ids-left': (max) => `上游集群的 store 数量（含已下线的）已达上限 ${max}`,
   'no.eviction': (store) => `当前没有针对 store ${store} 的 leader 驱逐调度`,
@@ -172,6 +173,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.accounts-needed': 'bank 负载依赖表 bank.accounts 及其数据和原有的列',
   'no.last-column': (table) => `${table} 必须至少保留一个非主键列`,
   'no.more-ids': '一次运行最多支持 995 张表，每张表最多 250 列',
+  'no.sink-unreachable': (server) => `无法连接 ${server}，而 TiCDC 在创建或更新 changefeed 前会先连接下游`,
   'no.sink-workers': (changefeed) => `${changefeed} 的 sink 没有 worker-count；应为 mysql:// 或 tidb:// sink`,
   'no.whole-tables': (changefeed) => `${changefeed} 的 sink 只支持整表同步，不能把表拆分为多个 span`,
   'no.second-region': (changefeed) => `${changefeed} 的范围内没有可用于拆分的 Region 边界`,

@@ -51,7 +51,7 @@ export const serversZh: TranslationsFor<ServerSentences> = {
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 同步`,
   'feed.sink-failed': (capture, error) => `${capture} 上的 sink 已停止重试：${error}`,
   'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
-  'feed.watermark-failed': (error) => `下游拒绝了 watermark：${error}`,
+  'feed.watermark-failed': (error) => `写入 watermark 失败：${error}`,
   'feed.renamed-in': (from, to, ts) =>
     `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新表名；请加入旧表名后恢复同步`,
   'feed.renamed-twice': (table, ts) =>
