@@ -91,6 +91,10 @@ export class Coordinator {
     return this.ddl?.sink?.reason ?? this.replication.warning ?? (error && ['feed.watermark-failed', error]);
   }
 
+  get hasFailedWatermark(): boolean {
+    return this.watermark.error !== null;
+  }
+
   onAnnounced(request: number, nowUs: number): void {
     if (request !== 0) this.watermark = withWatermarkSent(this.watermark, request, nowUs);
   }

@@ -143,6 +143,8 @@ export class Owner {
       coordinator.tickSyncpoints(status, context);
       coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context, coordinator.redo?.checkpoint);
       outgoingMessages.push(...coordinator.tick(this.roster, mirror.revision, context));
+      // A failed watermark is retried even if the checkpoint is not advancing, so that its warning ends when the sink is back.
+      if (coordinator.hasFailedWatermark) this.maybeAnnounce(spec.id, status.checkpoint, context);
       const write =
         this.retries.whileRunning(storedStatus, coordinator, context) ?? progressOf(coordinator, status);
       this.save(storedStatus, write, etcd, context);

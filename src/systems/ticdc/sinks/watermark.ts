@@ -61,7 +61,7 @@ export function withWatermarkAnswered(
 
 /**
  * Sends a watermark to the target's readers: everything up to `checkpoint` has been written at least once (tiflow: cdc/owner/ddl_sink.go).
- * It goes to every partition of a topic, or into the file `metadata`. It is not retried, since the next one follows soon. Returns the
+ * It goes to every partition of a topic, or into the file `metadata`. After a failure the owner sends the latest checkpoint instead. Returns the
  * request's id, or 0 if the target takes no watermarks.
  */
 export function announce(
