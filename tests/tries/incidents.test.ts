@@ -73,13 +73,17 @@ test('a bulk load before the trouble does not count as the usual rate', async ()
 test('an earlier repair wins when nothing else differs', async () => {
   const at = 4_000_000;
   const tries = [orThrow(parseTry('pdConfig name=max-store-down-time value=1s', at))];
-  const plan = { scenario: storyOf('store-lost'), at, tries, until: 8_000_000, base: null };
+  const { config } = storyOf('store-lost');
+  const scenario = storyOf('store-lost', {
+    config: { ...config, pd: { ...config.pd, maxStoreDownUs: 5_500_000 } },
+  });
+  const plan = { scenario, at, tries, until: 8_000_000, base: null };
   const { report, columns } = orThrow(await triesComparison(plan));
   expect(columns).toContain('Whole after');
   expect(report.best).toBe(1);
-  // Store 3 died at 1.5 s, so PD declares it down at once with a limit of 1 s, and at 5.5 s with the story's 4 s. Repair follows.
+  // Store 3 died at 1.5 s, so PD declares it down at 7 s. With a limit of 1 s, the repair waits only for the leaders' reports at 5 s.
   expect(report.tries.map(({ wholeAfterMs }) => Math.floor((wholeAfterMs ?? Infinity) / 750))).toEqual([
-    0, 2,
+    1, 4,
   ]);
   expect(report.verdict).toMatch(
     /With “pdConfig.*”, all Regions are whole after .* max-store-down-time stays at 1s/,
