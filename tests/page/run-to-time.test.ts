@@ -68,3 +68,13 @@ test('a skip pauses the load, brings the same load back in time, and is one step
   await tab.undo();
   expect(tab.state.commands).toEqual(before);
 });
+
+test('on shortened timeouts, the page says when a possible repair waits for the rule checker', async () => {
+  const tab = await openTab('#/store-lost?t=2s');
+  await tab.controller.act({ do: 'pdScheduler', name: 'rule-checker', state: 'off' });
+  const waitsAt = async (seconds: number) => {
+    await tab.controller.seek(seconds * US_PER_S);
+    return waitsForRuleChecker(frameOf(tab), must(tab.state.scenario, 'a run').config.pd);
+  };
+  expect([await waitsAt(4.5), await waitsAt(6.5)]).toEqual([false, true]);
+});
