@@ -1,6 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../../scenario/document/document.ts';
 import { IMPORTED_EVICTION_AT } from '../../scenario/document/imported-state.ts';
+import { FIRST_NEW_ID_MAX } from '../../scenario/document/ids.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { isStoreDead, isStoreDown, replicaStoresOf, missingZonesNote, zoneOfStore } from '../cluster.ts';
@@ -79,6 +80,8 @@ export function scenarioOfImportedCluster(
   const here = (ids: readonly number[]): number[] => ids.filter((id) => stores.includes(id));
   const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
+  // A store that was pasted without its ID has a made-up one, which a runbook must not print as real.
+  const madeUp = stores.filter((id) => pasted.stores.get(id)?.lacks?.id);
   const { labelsOf, ...placement } = scenarioPlacementRules(
     imported,
     groups,
@@ -108,7 +111,7 @@ export function scenarioOfImportedCluster(
       stores: stores.map((id) => ({
         az: idOf(zoneOfStore(id, imported)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
-        ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
+        ...((imported.stores.has(id) && !pasted.stores.has(id)) || madeUp.includes(id) ? {} : { realId: id }),
         ...spaceOf(id, disks, imported),
         ...storeLimitOverrides(limits, id, leaving.includes(id)),
         ...(down.includes(id) ? { down: true } : {}),
@@ -116,7 +119,7 @@ export function scenarioOfImportedCluster(
       })),
       splitKeys,
       regions: groups.map((group) => regionOf(group, here, imported)),
-      firstNewIds: firstNewIdsOf(pasted, voting),
+      firstNewIds: { ...firstNewIdsOf(pasted, voting), ...(madeUp[0] !== undefined && { store: madeUp[0] }) },
       replicas: Math.min(imported.settings.maxReplicas, stores.length),
       ...placement,
       pd,
@@ -182,6 +185,9 @@ function whyNoSimulation(
   if (keyless !== undefined && keyless.lacks?.roles === undefined) return ['run.needs-keys', keyless.id];
   if (!imported.whole.has('region')) return ['run.needs-regions'];
   if (!voting.some((id) => imported.stores.has(id))) return ['run.other-cluster'];
+  const next = firstNewIdsOf(imported, voting);
+  if (next.store > FIRST_NEW_ID_MAX) return ['run.id-too-high', 'store', next.store - 1, FIRST_NEW_ID_MAX];
+  if (next.region > FIRST_NEW_ID_MAX) return ['run.id-too-high', 'Region', next.region - 1, FIRST_NEW_ID_MAX];
   return stores.length > LIMITS.stores ? ['run.too-many-stores', stores.length, LIMITS.stores] : null;
 }
 

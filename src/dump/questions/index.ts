@@ -26,6 +26,7 @@ import { restartScanFacts } from './restart.ts';
 import { slowStoreFacts } from './slow.ts';
 import { trafficFacts, USD_PER_GB } from './traffic.ts';
 import { downgradeUnprovenFacts } from './unproven.ts';
+import { pdLeaseFacts } from './pd-lease.ts';
 import { logWarningFacts } from './warnings.ts';
 
 /**
@@ -54,7 +55,7 @@ const TOPICS = {
   lag: lagFacts,
   gc: gcFacts,
   barrier: stuckBarrierFacts,
-  slow: slowStoreFacts,
+  slow: (imported: ImportedCluster) => [...slowStoreFacts(imported), ...pdLeaseFacts(imported)],
   restart: restartScanFacts,
   leaders: leaderFacts,
   hot: hotSpotFacts,

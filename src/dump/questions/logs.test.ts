@@ -339,3 +339,23 @@ test.each([
   expect(answer).toContain(`Its last error is ${cause}.`);
   expect(answer).not.toContain('?');
 });
+
+test('a PD leader that loses its lease after a slow fsync is a risk', () => {
+  const lines = [
+    logLine('slow fdatasync', { took: '4.871203518s' }),
+    logLine('no longer a leader because lease has expired, pd leader will step down', {}).replace(
+      'WARN',
+      'INFO',
+    ),
+  ];
+  expect(findingsText(lines.join('\n'))).toMatch(/lost its lease.*No timestamps.*fsync .* took 4\.9 s/s);
+  const statesOf = (text: string) =>
+    JSON.stringify(diagnoseCluster(clusterFromTexts(text))).match(/"(risk|note)"/g);
+  expect(statesOf(lines.join('\n'))).toContain('"risk"');
+  expect(statesOf(lines[0] ?? '')).not.toContain('"risk"');
+});
+
+test('the line with which cdc cli announces the new architecture is skipped', () => {
+  const text = `=== Command to ticdc(new arch).\n${changefeed('normal', 2)}`;
+  expect(findingsText(text)).toBe(findingsText(changefeed('normal', 2)));
+});

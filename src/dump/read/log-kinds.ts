@@ -39,6 +39,8 @@ const LOG_KIND_PATTERNS = [
   ['slow-poll', /handle \d+ pending peers/, 'takes'],
   ['scanned', /resolver initialized/],
   ['long-scan', /incremental scan takes too long/, 'regionid'],
+  ['pd-lease', /no longer a leader because lease has expired/],
+  ['pd-fsync', /^slow fdatasync/, 'took'],
   ['safe-point', /update service GC safe point/],
   [
     'operator',

@@ -54,7 +54,7 @@ const TYPED_COMMAND =
   /^(?:sudo |watch )?(?:\S*\/)?(?:tiup|pd-ctl|tikv-ctl|cdc|curl|kubectl|mysql|cat|grep|jq|stores?|regions?|config|scheduler|operator|hot|member|health|service-gc-safepoint)(?:\s|$)/;
 /** Matches lines that carry no data: code fences, comments, horizontal rules, stray JSON punctuation, and the status messages of clients. */
 const FILLER_LINE =
-  /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
+  /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|=== Command to ticdc|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
 
 export const isCommandLine = (words: string): boolean =>
   SHELL_PROMPT.test(words) || TYPED_COMMAND.test(words);

@@ -11,6 +11,12 @@ export const logSentences = {
   'topic.warnings': 'Other warnings and errors in the logs',
   'log.count': (count: number, isError: boolean, message: string) =>
     `${plural(count, isError ? 'error' : 'warning')}: \`${message}\`.`,
+  'pd.lease-lost': (count: number) =>
+    `PD’s leader lost its lease${count > 1 ? ` ${formatInteger(count)} times` : ''}. No timestamps are issued until there is a leader again, so transactions stall.`,
+  'pd.lease-fsync': (ms: number) =>
+    `An fsync of PD’s etcd took ${formatDurationMs(ms)} at that time, so the lease could not be renewed. Check PD’s disk.`,
+  'pd.slow-fsync': (ms: number) =>
+    `An fsync of etcd took ${formatDurationMs(ms)}. On PD, an fsync that outlasts the leader’s lease forces a new election.`,
   'log.between': (fromMs: number, toMs: number) =>
     formatUtc(fromMs) === formatUtc(toMs)
       ? `At ${formatUtc(toMs)}.`

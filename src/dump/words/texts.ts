@@ -77,6 +77,8 @@ export const importSentences = {
     `Region ${region} has no start_key: this looks like \`region check\`; give the output of \`pd-ctl region\`.`,
   'run.other-cluster': 'No voter lies on a listed store: expected stores and Regions of one cluster.',
   'run.too-many-stores': (count: number, max: number) => `At most ${max} stores are simulated, got ${count}.`,
+  'run.id-too-high': (kind: 'store' | 'Region', id: number, limit: number) =>
+    `The ID of ${kind} ${id} is too high to simulate; expected IDs below ${limit}.`,
   'run.invalid': (why: string) => `This cluster cannot be simulated: ${why}`,
   'run.renamed': (pairs: string) => `Zones get new names: ${pairs}.`,
   'run.one-zone': (count: number, max: number) =>

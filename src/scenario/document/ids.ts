@@ -8,6 +8,9 @@ import { LIMITS } from './limits.ts';
  * translated for the user, and code must not treat an id as an index into the document.
  */
 
+/** The highest ID from which new stores or Regions may be numbered, which leaves room for all that a run can add. */
+export const FIRST_NEW_ID_MAX = Math.ceil(ID_MAX / 2);
+
 interface Numbered<Spec> {
   /** The ids, in the document's order. */
   readonly ids: readonly number[];

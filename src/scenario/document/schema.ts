@@ -12,6 +12,7 @@ import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { actionFieldSchemas } from '../actions/shapes.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
+import { FIRST_NEW_ID_MAX } from './ids.ts';
 import { LIMITS } from './limits.ts';
 import {
   keyBoundarySchema,
@@ -166,7 +167,7 @@ const table = strictObjectSchema({
   rows: v.exactOptional(integerSchema(0, 1_000_000_000)),
 });
 
-const firstNewIdSchema = integerSchema(1, Math.ceil(ID_MAX / 2));
+const firstNewIdSchema = integerSchema(1, FIRST_NEW_ID_MAX);
 
 const clusterSchema = strictObjectSchema({
   azs: v.optional(listSchema(zone, LIMITS.azs, 1), () => [...DEFAULT_CLUSTER.azs]),

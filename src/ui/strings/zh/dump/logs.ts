@@ -10,6 +10,12 @@ export const logsZh: typeof logSentences = {
   'topic.warnings': '日志中的其他警告和错误',
   'log.count': (count, isError, message) =>
     `${formatInteger(count)} 条${isError ? '错误' : '警告'}：\`${message}\`。`,
+  'pd.lease-lost': (count) =>
+    `PD leader 失去了租约${count > 1 ? `（${formatInteger(count)} 次）` : ''}。选出新 leader 之前无法分配时间戳，事务会停顿。`,
+  'pd.lease-fsync': (ms) =>
+    `当时 PD 的 etcd 有一次 fsync 耗时 ${formatDurationMs(ms)}，导致租约无法续期。请检查 PD 的磁盘。`,
+  'pd.slow-fsync': (ms) =>
+    `etcd 有一次 fsync 耗时 ${formatDurationMs(ms)}。在 PD 上，fsync 超过 leader 的租约会触发重新选举。`,
   'log.between': (fromMs, toMs) =>
     formatUtc(fromMs) === formatUtc(toMs)
       ? `时间为 ${formatUtc(toMs)}。`

@@ -70,6 +70,7 @@ export const textsZh: typeof importSentences = {
     `Region ${region} 没有 start_key：可能粘贴的是 \`region check\` 的输出；请提供 \`pd-ctl region\` 的输出。`,
   'run.other-cluster': '所列的 store 上没有任何 voter：store 与 Region 应来自同一个集群。',
   'run.too-many-stores': (count, max) => `最多模拟 ${max} 个 store，实有 ${count} 个。`,
+  'run.id-too-high': (kind, id, limit) => `${kind} ${id} 的 ID 过大，无法模拟；ID 应小于 ${limit}。`,
   'run.invalid': (why) => `无法模拟此集群：${why}`,
   'run.renamed': (pairs) => `可用区改名：${pairs}。`,
   'run.one-zone': (count, max) =>
