@@ -7,7 +7,7 @@ const KAFKA = 'kafka://q:9092/t?protocol=canal-json';
 const MYSQL = 'mysql://root@db:3306/';
 
 test.each([
-  ...['word', '1234/ab', 'a@b', 'a?b', 'a#b', 'a?b=c', 'a:b', 'a%40b'].map((word) => [
+  ...['word', '1234/ab', 'a@b', 'a?b', 'a#b', 'a?b=c', '123?a=x', 'a:b', 'a%40b'].map((word) => [
     `mysql://root:${word}@db:3306/`,
     MYSQL,
   ]),
@@ -48,4 +48,13 @@ test.each([
 test('a password is found without a scheme, and with a blank in it', () => {
   expect(withoutSecrets('root:word@tcp(db:3306)/')).toBe('root@tcp(db:3306)/');
   expect(withoutSecrets('mysql://root:two words@db:3306/')).toBe(MYSQL);
+});
+
+test.each([
+  `--over sink=${MYSQL}?worker-count=1,${MYSQL}?worker-count=2`,
+  `[{"sink":"${MYSQL}"},{"sink":"${MYSQL}"}]`,
+  `It writes to ${KAFKA}, while [[peer:3@2|this peer]] waits.`,
+  'See https://example.com:8443 or write to me@example.com.',
+])('a text without a secret stays as it is: %s', (text) => {
+  expect(withoutSecretsInText(text)).toBe(text);
 });

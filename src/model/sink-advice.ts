@@ -1,8 +1,8 @@
 import { fail, ok, type Result } from '../base/result.ts';
-import { parseGoBool, parseGoDurationUs, readParameters } from './sink-parameters.ts';
+import { MODELED_PARAMETERS, parseGoBool, parseGoDurationUs, readParameters } from './sink-parameters.ts';
 import type { UriParameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
-import type { SinkKind, SinkSpec } from './sink-uri.ts';
+import type { SinkSpec } from './sink-uri.ts';
 
 /** Finds the flaws of a sink URI that `parseSinkUri` lets pass, because saved runs have such URIs and must still open. */
 
@@ -32,17 +32,6 @@ export function whySinkUriRefused(uri: string): string | null {
     : null;
 }
 
-/** The URI parameters that have an effect in Raftide, for each kind of sink. */
-const READ: Readonly<Record<SinkKind, string>> = {
-  tikv: '',
-  blackhole: '',
-  kafka: 'protocol enable-tidb-extension partition partition-num max-message-bytes max-batch-size',
-  s3: 'protocol enable-tidb-extension flush-interval file-size',
-  mysql:
-    'transaction-atomicity worker-count max-txn-row max-multi-update-row max-multi-update-row-size ' +
-    'safe-mode batch-dml-enable write-timeout read-timeout timeout',
-};
-
 const CONCURRENCY_HINT = 'the concurrency of a tikv sink is set by config.ticdc.sinkWorkers';
 
 /** Returns a sink URI with one parameter set. Fails for a parameter that Raftide does not model for that kind of sink. */
@@ -50,7 +39,7 @@ export function withSinkParameter(uri: string, name: string, value: string): Res
   const spec = parseSinkUri(uri);
   if (!spec.ok) return spec;
   const { kind } = spec.value;
-  const names = READ[kind].split(' ').filter(Boolean);
+  const names = MODELED_PARAMETERS[kind].split(' ').filter(Boolean);
   if (kind === 'tikv' && name === 'concurrency') return fail(CONCURRENCY_HINT);
   if (!names.includes(name))
     return fail(
@@ -71,7 +60,7 @@ export function ignoredParameters(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;
   const target = spec.value;
-  const read = READ[target.kind].split(' ');
+  const read = MODELED_PARAMETERS[target.kind].split(' ');
   const idle = idleParameter(target);
   const parameterNames = [...parametersOf(uri).keys()];
   const ignored = parameterNames.filter((name) => !read.includes(name));
@@ -91,7 +80,7 @@ export function ineffectiveParamChanges(uris: readonly string[]): string[] {
     uris.flatMap((uri) => {
       const spec = parseSinkUri(uri);
       return spec.ok
-        ? READ[spec.value.kind].split(' ').filter((name) => name !== idleParameter(spec.value))
+        ? MODELED_PARAMETERS[spec.value.kind].split(' ').filter((name) => name !== idleParameter(spec.value))
         : [];
     }),
   );

@@ -65,3 +65,14 @@ export function parseGoDurationUs(text: string): number | null {
   if (read === 0 || read < unsigned.length || us > DURATION_MAX_US) return null;
   return text.startsWith('-') ? 0 - Math.round(us) : Math.round(us);
 }
+
+/** The URI parameters that have an effect in Raftide, for each kind of sink. */
+export const MODELED_PARAMETERS = {
+  tikv: '',
+  blackhole: '',
+  kafka: 'protocol enable-tidb-extension partition partition-num max-message-bytes max-batch-size',
+  s3: 'protocol enable-tidb-extension flush-interval file-size',
+  mysql:
+    'transaction-atomicity worker-count max-txn-row max-multi-update-row max-multi-update-row-size ' +
+    'safe-mode batch-dml-enable write-timeout read-timeout timeout',
+};

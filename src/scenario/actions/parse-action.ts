@@ -2,7 +2,7 @@ import { safeParse } from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
-import { SECRET_IN_URI_ERROR } from '../../model/secrets.ts';
+import { errorWithoutSecrets, SECRET_IN_URI_ERROR } from '../../model/secrets.ts';
 import { whySinkUriRefused } from '../../model/sink-advice.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
 import { isCommandLine, readCommandLine } from './command-lines.ts';
@@ -61,7 +61,7 @@ function leniently<T>(source: string, read: (source: string) => Result<T>): Resu
   const exactResult = read(source);
   if (exactResult.ok) return exactResult;
   const normalizedResult = read(normalizeActionText(source));
-  return normalizedResult.ok ? normalizedResult : exactResult;
+  return normalizedResult.ok ? normalizedResult : fail(errorWithoutSecrets(source, exactResult.error));
 }
 
 function readTimed(source: string): Result<TimedCommand> {

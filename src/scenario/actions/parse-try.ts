@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
-import { withoutSecretsInText } from '../../model/secrets.ts';
+import { errorWithoutSecrets } from '../../model/secrets.ts';
 import type { SimTime } from '../../model/time.ts';
 import { sortCommands } from '../document/commands.ts';
 import type { ScenarioCommand } from '../document/document.ts';
@@ -11,7 +11,7 @@ import { parseAction, parseTimedCommand } from './parse-action.ts';
 export function parseTry(text: string, at: SimTime): Result<Try> {
   const commands: ScenarioCommand[] = [];
   const refuse = (why: string) =>
-    fail(withoutSecretsInText(`try ${JSON.stringify(text.slice(0, 200))}: ${why}`));
+    fail(errorWithoutSecrets(text, `try ${JSON.stringify(text.slice(0, 200))}: ${why}`));
   for (const part of text.match(/(?:[^;"]|"(?:[^"\\]|\\.)*"?)+/g) ?? ['']) {
     const action = parseAction(part);
     const timed = /(^|\s)at=/.test(part) && !action.ok ? parseTimedCommand(part) : action;

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { withoutSecretsInText } from '../../model/secrets.ts';
+import { errorWithoutSecrets, withoutSecretsInText } from '../../model/secrets.ts';
 import { parseTimedCommand } from '../actions/parse-action.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
@@ -40,7 +40,8 @@ export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges)
     const updatedScenario = setScenarioFields(scenario, changes.set);
     if (!updatedScenario.ok)
       return fail(
-        withoutSecretsInText(
+        errorWithoutSecrets(
+          changes.set.join('\n'),
           `--set ${changes.set.length === 1 ? `${changes.set[0]}: ` : ''}${updatedScenario.error}`,
         ),
       );
@@ -58,7 +59,7 @@ export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges)
   }
   for (const text of changes.do) {
     const command = parseTimedCommand(text);
-    if (!command.ok) return fail(withoutSecretsInText(`--do ${JSON.stringify(text)}: ${command.error}`));
+    if (!command.ok) return fail(errorWithoutSecrets(text, `--do ${JSON.stringify(text)}: ${command.error}`));
     const unfit = whySinkIsUnfit(command.value.action, command.value.at, scenario);
     if (unfit !== null) return fail(`--do ${JSON.stringify(text)}: ${unfit}`);
     if (scenario.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);

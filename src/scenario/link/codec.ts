@@ -3,7 +3,6 @@ import { fail, ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { formatArgument } from '../../model/arguments.ts';
 import { isReleaseName, RELEASE_NAME } from '../../model/release.ts';
-import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
@@ -25,6 +24,7 @@ import { isPageMode, isTool, NO_VIEWPOINT, SELECTION_PATTERN, EXPLAIN_ANY_VIOLAT
 import { didYouMean } from '../nearest-spelling.ts';
 import { parseWithIdUpgrade } from '../document/parse.ts';
 import type { RealIdUpgrade } from '../document/real-ids.ts';
+import { withoutSecretsInFlags, withoutSecretsInWord } from './flag-secrets.ts';
 import { upgradeViewpointIds } from './former-ids.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, omitDefaults } from '../document/omit-defaults.ts';
@@ -149,7 +149,9 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   // Ignore the fingerprint in the link's payload if a parameter overrides the seed.
   const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
   const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
-  const { value: view, dropped } = dropSecrets(upgradeViewpointIds(params.value.viewpoint, run.value.ids));
+  const { value: view, dropped } = dropSecrets(
+    upgradeViewpointIds(params.value.viewpoint, run.value.ids, doc),
+  );
   const link = {
     doc,
     view,
@@ -307,7 +309,7 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
     } else if (name === 'vs') {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
         return fail(`link: vs: expected changes such as --off R-SORT, got ${formatArgument(value)}`);
-      otherFields = { ...otherFields, versus: value };
+      otherFields = { ...otherFields, versus: withoutSecretsInFlags(value) };
     } else if (name === 'fp') {
       fingerprint = value;
     } else if (name !== 'r' || !isReleaseName(value)) {
@@ -332,7 +334,7 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
     (value === EXPLAIN_ANY_VIOLATION || RULES_GUARDED_BY_CHECKS.some(({ id }) => id === value))
   )
     return { brokenRule: value };
-  if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
+  if (name === 'vary' || name === 'point') return { [name]: withoutSecretsIn(name, value) };
   const time = name === 'upto' ? parseDuration(value) : null;
   if (time !== null && time > 0 && time <= LIMITS.untilUs) return { comparedUntil: time };
   if (name === 'edit' || name === 'hunt') return { opens: name };
@@ -351,7 +353,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
     ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),
     ...(viewpoint.speed === undefined ? [] : [`speed=${viewpoint.speed}`]),
-    ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
+    ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInFlags(viewpoint.versus))}`]),
     ...(viewpoint.comparedUntil === undefined ? [] : [`upto=${formatSeconds(viewpoint.comparedUntil)}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
@@ -382,7 +384,7 @@ export function checkViewpoint({
     if (
       !isDeepEqual(
         readBackEntry?.[1],
-        typeof givenValue === 'string' ? withoutSecretsInText(givenValue) : givenValue,
+        typeof givenValue === 'string' ? withoutSecretsIn(name, givenValue) : givenValue,
       )
     )
       return fail(
@@ -404,10 +406,14 @@ function readBack(viewpoint: Viewpoint): Viewpoint | null {
   }
 }
 
+function withoutSecretsIn(field: string, text: string): string {
+  return field === 'vary' || field === 'versus' ? withoutSecretsInFlags(text) : withoutSecretsInWord(text);
+}
+
 function varyParams({ vary, point }: Viewpoint): string[] {
   return Object.entries({ vary, point }).flatMap(([name, text]) => {
     if (text === undefined) return [];
-    return text === '' ? name : `${name}=${escapeParam(withoutSecretsInText(text)).replace('%3A', ':')}`;
+    return text === '' ? name : `${name}=${escapeParam(withoutSecretsIn(name, text)).replace('%3A', ':')}`;
   });
 }
 

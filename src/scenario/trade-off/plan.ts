@@ -2,7 +2,7 @@ import { hasReadWorkloads } from '../workloads/traits.ts';
 import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { withoutSecretsInText } from '../../model/secrets.ts';
+import { errorWithoutSecrets } from '../../model/secrets.ts';
 import { parseSize } from '../../model/size.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
 import type { PlottedFigurePair, CurveKind } from '../../model/trade-off.ts';
@@ -73,7 +73,9 @@ export function planVary(
   request: VaryRequest,
 ): Result<VaryPlan> {
   const plan = planOf(scenario, clicks, request);
-  return plan.ok ? plan : fail(withoutSecretsInText(plan.error));
+  return plan.ok
+    ? plan
+    : fail(errorWithoutSecrets([...request.over, request.against ?? ''].join('\n'), plan.error));
 }
 
 function figuresOf(scenario: ScenarioDoc, { figures }: VaryRequest, dial: TradeOffDial | null) {

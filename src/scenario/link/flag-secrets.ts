@@ -1,0 +1,17 @@
+import { withoutSecretsInText } from '../../model/secrets.ts';
+import { shellQuote, splitWords } from '../document/variant.ts';
+
+/** Removes the secrets from a link's flags, such as `vs`. The flags are unquoted first, since only a word's end shows where a secret ends. */
+export function withoutSecretsInFlags(flags: string): string {
+  const words = splitWords(flags);
+  if (!words.ok) return withoutSecretsInWord(flags);
+  const cleaned = words.value.map(withoutSecretsInWord);
+  return cleaned.every((word, i) => word === words.value[i])
+    ? withoutSecretsInText(flags)
+    : cleaned.map(shellQuote).join(' ');
+}
+
+/** Removes the secrets from one value, in which a secret parameter may reach to the very end. */
+export function withoutSecretsInWord(word: string): string {
+  return withoutSecretsInText(`${word}'`).replace(/'$/, '');
+}
