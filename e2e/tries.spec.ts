@@ -49,7 +49,7 @@ test('What would help? names the cause, and its search goes on after Cancel', as
   const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.getByRole('status')).toHaveText(/^“Evict leaders from store 3” is best/, SLOWLY);
   await expect(tool).toContainText(/the link from capture B to store 3 is cut/);
-  await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Take it back/s);
+  await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Roll back/s);
   await tool.getByRole('button', { name: 'Try them too' }).click();
   await tool.getByRole('button', { name: 'Cancel' }).click();
   await expect(tool.getByRole('status')).toHaveText('Not all tries have been played.');

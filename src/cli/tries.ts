@@ -5,7 +5,7 @@ import { formatTimeToMs, US_PER_MS } from '../model/time.ts';
 import { triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
-import { runbookText } from '../scenario/actions/runbook.ts';
+import { runbookOf, runbookText } from '../scenario/actions/runbook.ts';
 import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { openTriesOf, type OpenTries } from '../scenario/document/kept-tries.ts';
@@ -112,7 +112,7 @@ function triesOfLink({ scenario: document, viewpoint }: LoadedScenario): OpenTri
   return viewpoint.tries ? openTriesOf({ document, ...NO_CLICKS, ...viewpoint }, viewpoint.tries) : null;
 }
 
-function asText(document: ScenarioDoc, { report, columns, rows }: ComparedTries): string {
+function asText(document: ScenarioDoc, { report, columns, rows, source }: ComparedTries): string {
   if (report.tries.every(({ stoppedAtMs }) => (stoppedAtMs ?? Infinity) <= report.atMs))
     return report.verdict;
   const { commands, rulesOff } = report.incident;
@@ -121,13 +121,11 @@ function asText(document: ScenarioDoc, { report, columns, rows }: ComparedTries)
     ...commands.map((action) => formatTimedCommand({ at: action.at, action })),
   ];
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
-  const linesOf = (text: string | null) => text?.split('\n') ?? [];
-  const runbooks = report.tries.flatMap(({ name, realCommand, realCheck, realUndo }) => {
-    if (realCommand === null) return [];
-    const runbook = { steps: linesOf(realCommand), check: linesOf(realCheck), undo: linesOf(realUndo) };
-    return escapeControlChars(
-      `${triesWordsEn.onRealCluster(name)}\n${runbookText(runbook, triesWordsEn.runbook)}`,
-    );
+  const runbooks = source.report.tries.flatMap(({ index, commands: steps, isRefused }) => {
+    const runbook = isRefused ? null : runbookOf(steps, source.scenario, triesWordsEn.runbook);
+    if (runbook === null) return [];
+    const heading = triesWordsEn.onRealCluster(source.nameOfTry(index));
+    return escapeControlChars(`${heading}\n${runbookText(runbook, triesWordsEn.runbook)}`);
   });
   const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
   const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to try them.'] : [];

@@ -52,7 +52,9 @@ export type Price =
 
 /** What an operator would do on a real cluster, as lines for a terminal. A line that begins with `#` is a note. */
 export interface Runbook {
-  /** The remedy's shell commands in order, with the waits between them. */
+  /** What to read first: any data loss, then the systems and versions that the commands are for. */
+  readonly notes: readonly string[];
+  /** The remedy's shell commands in order, with the conditions to wait for between them. */
   readonly steps: readonly string[];
   /** The commands that show whether the remedy has worked. */
   readonly check: readonly string[];

@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { whereLeadersAre, zoneWithLeaders } from '../../model/placement/leader-zones.ts';
 import { readPdOption, pdOptionRange } from '../../model/settings/pd-options.ts';
+import { simulatedTextOf } from '../../scenario/document/real-values.ts';
 import type { RemoveOperator } from '../../systems/pd/msg.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import type { ActionHandlers } from './handler.ts';
@@ -64,7 +65,9 @@ export const PD_HANDLERS = {
       name === 'max-replicas' && Number(value) === 0
         ? ['no.store-option-value', name, value, ...pdOptionRange(name)]
         : null,
-    perform: ({ name, value }, { give }) =>
-      give(['config', name, must(readPdOption(name, value), 'a value that was judged')]),
+    perform: (action, { give, scenario }) => {
+      const value = readPdOption(action.name, simulatedTextOf(action, scenario));
+      give(['config', action.name, must(value, 'a value that was judged')]);
+    },
   },
 } satisfies Partial<ActionHandlers>;

@@ -2,6 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { ZoneId, StoreId } from '../../model/ids.ts';
 import { labelOf, parseLabels } from '../../model/placement/labels.ts';
 import { readStoreOption, storeOptionSpec, storeOptionText } from '../../model/settings/store-options.ts';
+import { simulatedTextOf } from '../../scenario/document/real-values.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { handAddressOver } from '../../sim/connections.ts';
@@ -87,12 +88,13 @@ export const STORE_HANDLERS = {
       return ['do.set-store-option', name, value, store, store === null ? missedBy : []];
     },
     // Like TiDB's `SET CONFIG`, this calls each store once, and does not retry for a store that is down.
-    perform: ({ name, value, store }, { world }) => {
+    perform: (action, { world, scenario }) => {
+      const { name, store } = action;
       const request: SetStoreConfig = {
         kind: 'kv.set-config',
         bytes: ADMIN_MESSAGE_BYTES,
         name,
-        value: must(readStoreOption(name, value), 'a value that was judged'),
+        value: must(readStoreOption(name, simulatedTextOf(action, scenario)), 'a value that was judged'),
       };
       for (const id of store === undefined ? storeIds(world) : [store])
         if (isUp(id, world)) tell(storeProcess(id, world), request, world);

@@ -1,30 +1,18 @@
 import type { Action } from '../../model/command.ts';
-import {
-  PD_OPTIONS,
-  pdOptionIn,
-  pdOptionText,
-  pdOptionTimeBounds,
-  type PdOption,
-} from '../../model/settings/pd-options.ts';
-import {
-  STORE_OPTIONS,
-  storeOptionIn,
-  storeOptionSpec,
-  storeOptionText,
-  type StoreOption,
-} from '../../model/settings/store-options.ts';
-import { exactDurationText } from '../../model/time.ts';
+import type { SystemConfig } from '../../model/config.ts';
+import { PD_OPTIONS } from '../../model/settings/pd-options.ts';
+import { isPdOption, realOptionOf, type OnlineOption } from '../../model/settings/real-options.ts';
+import { STORE_OPTIONS } from '../../model/settings/store-options.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isAtRealScale, simulatedValueOf } from '../../scenario/document/real-values.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf } from '../servers/stores.ts';
 import type { Candidate } from './candidates.ts';
 import { REPAIR, REPAIR_RATE } from './suspects.ts';
 
-/** The factor by which a candidate remedy raises or lowers a setting. */
-const STEP_FACTOR = 8;
-
 /** For each limit, the root causes of waits that raising it is likely to relieve. */
-const LIMIT_BEHIND: Partial<Record<StoreOption | PdOption, readonly string[]>> = {
+const LIMIT_BEHIND: Partial<Record<OnlineOption, readonly string[]>> = {
   'cdc.incremental-scan-speed-limit': ['cause.scan', 'cause.scan-queued'],
   'cdc.incremental-scan-concurrency': ['cause.scan-queued'],
   'cdc.sink-memory-quota': ['cause.congested'],
@@ -34,59 +22,53 @@ const LIMIT_BEHIND: Partial<Record<StoreOption | PdOption, readonly string[]>> =
 };
 
 export function storeSettingCandidates({ world, scenario }: Run): Candidate[] {
-  return STORE_OPTIONS.flatMap((name) => {
-    const { min, max, real } = storeOptionSpec(name);
-    const original = storeOptionIn(scenario.config, name);
-    const values = storeIds(world).map((store) => storeOptionIn(storeOf(world, store).config, name));
-    const now = values.find((value) => value !== original) ?? original;
-    const set = (value: number): Action => ({ do: 'storeConfig', name, value: storeOptionText(name, value) });
-    // A limit that was set far too low needs more than one step, so a step up reaches at least TiKV's default.
-    const up = Math.min(max, Math.max(real, STEP_FACTOR * now));
-    return stepsOf({ now, original, up, down: Math.max(min, Math.ceil(now / STEP_FACTOR)) }, set, name);
-  });
+  const configs = storeIds(world).map((store) => storeOf(world, store).config);
+  return STORE_OPTIONS.flatMap((name) => candidatesFor(name, configs, scenario));
 }
 
-export function pdSettingCandidates({ world, scenario, watch }: Run): Candidate[] {
-  const config = { ...scenario.config.pd, ...pdOf(world).state.changedSettings() };
-  // Lowering `max-replicas` would make Regions count as fully replicated without repairing any.
-  return PD_OPTIONS.filter((name) => name !== 'max-replicas').flatMap((name) => {
-    const isTime = pdOptionTimeBounds(name) !== null;
-    const valueIn = (each: typeof config) =>
-      isTime ? pdOptionIn(each, name) : Number(pdOptionText(name, each));
-    const set = (value: number): Action => ({
-      do: 'pdConfig',
-      name,
-      value: isTime ? exactDurationText(value) : String(value),
-    });
-    const now = valueIn(config);
-    const down = Math.ceil(now / STEP_FACTOR);
-    const values = { now, original: valueIn(scenario.config.pd), up: Math.max(1, STEP_FACTOR * now), down };
-    if (name !== 'max-store-down-time') return stepsOf(values, set, name);
-    // An eighth of the default 30 minutes would outlast the run, so try two election timeouts, after which PD notices a silent store.
-    const soonest = Math.min(now, 2 * watch.thresholds.electionUs);
-    return stepsOf({ ...values, down: soonest }, set, name, [REPAIR]);
-  });
+export function pdSettingCandidates({ world, scenario }: Run): Candidate[] {
+  const config = {
+    ...scenario.config,
+    pd: { ...scenario.config.pd, ...pdOf(world).state.changedSettings() },
+  };
+  return PD_OPTIONS.flatMap((name) => candidatesFor(name, [config], scenario));
 }
 
-function stepsOf(
-  { now, original, up, down }: Record<'now' | 'original' | 'up' | 'down', number>,
-  set: (value: number) => Action,
-  name: StoreOption | PdOption,
-  aboutDown: readonly string[] = [],
+/** Returns the candidates that restore a changed setting, and that move it up or down to the next of its declared real values. */
+function candidatesFor(
+  name: OnlineOption,
+  configs: readonly SystemConfig[],
+  scenario: ScenarioDoc,
 ): Candidate[] {
-  const step = (value: number, about: readonly string[]): Candidate[] =>
-    value === now || value === original
+  const option = realOptionOf(name);
+  if (option.tried.length === 0) return [];
+  const original = option.valueIn(scenario.config);
+  const now = configs.map(option.valueIn).find((value) => value !== original) ?? original;
+  const inRun = (real: number) => simulatedValueOf(name, real, scenario);
+  const set = (value: number, isReal: boolean): Action => {
+    const fields = {
+      value: option.text(value),
+      ...(isReal && !isAtRealScale(name, scenario) && ({ scale: 'real' } as const)),
+    };
+    return isPdOption(name) ? { do: 'pdConfig', name, ...fields } : { do: 'storeConfig', name, ...fields };
+  };
+  const step = (real: number | undefined, about: readonly string[] = []): Candidate[] =>
+    real === undefined || inRun(real) === original
       ? []
       : [
           {
-            steps: [set(value)],
+            steps: [set(real, true)],
             about,
             ...(about.some((each) => each === REPAIR || each === REPAIR_RATE) && { isSlow: true }),
           },
         ];
+  const restoration = inRun(option.default) === original ? set(option.default, true) : set(original, false);
+  // A limit that was set far too low needs more than one step, so a step up reaches at least the default.
+  const up = option.tried.find((real) => real >= option.default && inRun(real) > now);
+  const down = option.tried.findLast((real) => inRun(real) < now);
   return [
-    ...(now === original ? [] : [{ steps: [set(original)], about: [], lifts: true } as const]),
-    ...step(up, LIMIT_BEHIND[name] ?? []),
-    ...step(down, aboutDown),
+    ...(now === original ? [] : [{ steps: [restoration], about: [], lifts: true } as const]),
+    ...step(up, LIMIT_BEHIND[name]),
+    ...step(down, name === 'max-store-down-time' ? [REPAIR] : []),
   ];
 }

@@ -104,6 +104,11 @@ export function optional<V extends ParamValueKind, Choice extends string>(
   return { ...given, optional: true };
 }
 
+/** The parameter that marks a setting's value as that of a real cluster. */
+export const SCALE_PARAM = optional(
+  choiceParam(['real'], 'real: the value is a real cluster’s, and is converted to the run’s timers and size'),
+);
+
 /** An action's parameters: one for each field, in the order in which they are written. */
 export type Params = Readonly<Record<string, Param>>;
 

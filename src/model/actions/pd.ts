@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
-import { declareAction, choiceParam, param } from './declaration.ts';
+import { declareAction, choiceParam, param, SCALE_PARAM } from './declaration.ts';
 
 const REFERENCE_SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
@@ -48,6 +48,7 @@ export const PD_ACTIONS = {
     params: {
       name: choiceParam(PD_OPTIONS, `one of ${PD_OPTIONS.join(', ')}`),
       value: param('text', 'a number, MiB for a size, or a time such as 10s'),
+      scale: SCALE_PARAM,
     },
     says: ({ name, value }) => ['do.set-pd-option', name, value],
     example: 'pdConfig name=max-store-down-time value=10m',

@@ -2,7 +2,7 @@ import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
 import { STORE_OPTIONS } from '../settings/store-options.ts';
 import type { TranslationsFor } from '../words/statement.ts';
-import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam, SCALE_PARAM } from './declaration.ts';
 
 /** Actions that add, remove or restart whole stores, evict their leaders, or change their settings. */
 
@@ -61,6 +61,7 @@ export const STORE_ACTIONS = {
       name: choiceParam(STORE_OPTIONS, `one of ${STORE_OPTIONS.join(', ')}`),
       value: param('text', 'a number, a time such as 200ms, or a size such as 64MiB; 0 lifts a speed limit'),
       store: optional(param('store', 'the store; all upstream stores when omitted')),
+      scale: SCALE_PARAM,
     },
     says: ({ name, value, store = null }) => ['do.set-store-option', name, value, store, []],
     example: 'storeConfig name=cdc.incremental-scan-speed-limit value=256MiB',

@@ -1,6 +1,8 @@
+import { must } from '../../base/assert.ts';
 import type { PdConfig } from '../config.ts';
 import { exactDurationText, parseDuration } from '../time.ts';
 import { PD_SETTINGS } from './pd.ts';
+import type { OptionSpec } from './option-spec.ts';
 import { MIB } from './setting.ts';
 
 type NumberSetting = {
@@ -38,6 +40,21 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 
+export function pdOptionSpec(option: PdOption): OptionSpec {
+  const [setting] = OPTIONS[option];
+  const { kind, real, watchable } = PD_SETTINGS[setting];
+  const { min, max } = must('min' in kind ? kind : null, 'the bounds of a number');
+  return {
+    min,
+    max,
+    real,
+    watchable,
+    read: (text) => readPdOption(option, text)?.[setting] ?? null,
+    text: (value) => formatPdOption(option, value),
+    valueIn: (config) => config.pd[setting],
+  };
+}
+
 /** Returns the range that an operator may set a PD option to, as text. A scenario document may also set `max-replicas` to 0. */
 export function pdOptionRange(option: PdOption): readonly [min: string, max: string] {
   const [setting, unit] = OPTIONS[option];
@@ -65,8 +82,11 @@ export function pdOptionIn(config: PdConfig, option: PdOption): number {
 
 /** Formats a PD option's value in `config` as the `pdConfig` action takes it. A size is rounded up to whole MiB. */
 export function pdOptionText(option: PdOption, config: PdConfig): string {
-  const [setting, unit] = OPTIONS[option];
-  const value = config[setting];
+  return formatPdOption(option, pdOptionIn(config, option));
+}
+
+function formatPdOption(option: PdOption, value: number): string {
+  const [, unit] = OPTIONS[option];
   if (unit === 'duration') return exactDurationText(value);
   return String(unit === 'MiB' ? Math.ceil(value / MIB) : value);
 }

@@ -1,84 +1,160 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import type { Runbook } from '../../model/tries.ts';
-import { formatRoundedMs } from '../../model/words/amounts.ts';
 import type { RunbookWords } from '../../model/words/runbook.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
-import { storeSpecOf } from '../document/ids.ts';
 import { usesRawKeys } from '../document/rawkv-lag.ts';
 import { isTestWrite } from '../document/test-write.ts';
-import { withTimers } from '../document/with-timers.ts';
 import { formatAction } from './index.ts';
 import { cdcSystemOf, isMissingCommand } from './missing-command.ts';
-import { note, REAL_COMMANDS, type RealCluster, type RealCommand } from './real-commands.ts';
+import { CHANGEFEED_COMMANDS } from './runbook/changefeeds.ts';
+import { PD_COMMANDS } from './runbook/pd.ts';
+import { note } from './runbook/real-command.ts';
+import type { Check, Lines, RealCluster, RealCommand, RealCommands } from './runbook/real-command.ts';
+import { SERVER_COMMANDS } from './runbook/servers.ts';
+import { SETTING_COMMANDS } from './runbook/settings.ts';
+import { isStreamProcess, SQL_COMMANDS } from './runbook/sql.ts';
 
-/** Returns the runbook for a remedy whose commands were all accepted; null if none of them has a known real equivalent. */
+const REAL_COMMANDS: RealCommands = {
+  ...PD_COMMANDS,
+  ...SETTING_COMMANDS,
+  ...SERVER_COMMANDS,
+  ...CHANGEFEED_COMMANDS,
+  ...SQL_COMMANDS,
+};
+
+/** One command of a mitigation, with its real equivalent if one is known. */
+interface Step {
+  readonly at: number;
+  readonly action: Action;
+  readonly cluster: RealCluster;
+  readonly real: RealCommand | null;
+}
+
+/** Returns the runbook for a mitigation whose commands were all accepted; null if none of them has a known real equivalent. */
 export function runbookOf(
   given: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
   words: RunbookWords,
 ): Runbook | null {
-  // A real cluster runs on production timers, so the waits and the settings' times are converted to those.
-  const { commands } = withTimers(
-    { ...scenario, commands: given.filter((each) => !isTestWrite(each, given)) },
-    'real',
-  );
-  const idOf = (store: number) =>
-    String(storeSpecOf(scenario.cluster, store)?.realId ?? `<id of store-${store}>`);
-  const realOf = (action: Action) =>
-    isMissingCommand(action, scenario)
-      ? null
-      : write(action.do, action, { isRaw: usesRawKeys(scenario), idOf, words });
-  const reals = commands.map(realOf);
-  if (!commands.some((command, i) => reals[i] !== null || isMissingCommand(command, scenario))) return null;
-  const steps = commands.flatMap((command, i) => {
-    const waitUs = command.at - (commands[i - 1] ?? command).at;
-    const missing = isMissingCommand(command, scenario)
-      ? words.lacks(cdcSystemOf(scenario), formatAction(command))
-      : words.unknown(formatAction(command));
-    return [
-      ...(waitUs > 0 ? [note(words.wait(formatRoundedMs(waitUs / US_PER_MS)))] : []),
-      ...(reals[i]?.steps ?? [note(missing)]),
-    ];
+  const commands = given.filter((each) => !isTestWrite(each, given));
+  const before = scenario.commands.filter(({ at }) => at < (commands[0]?.at ?? 0));
+  const isRaw = usesRawKeys(scenario);
+  const steps = commands.map(({ at, ...action }, i): Step => {
+    const cluster = { scenario, isRaw, earlier: [...before, ...commands.slice(0, i)], words };
+    const real = isMissingCommand(action, scenario) ? null : write(action.do, action, cluster);
+    return { at, action, cluster, real };
   });
-  // A step that a later step reverts, such as a pause that is resumed, needs neither a check nor an undo.
-  const lasting = reals
-    .filter(
-      (real, i) => !commands.slice(i + 1).some(({ at: _at, ...later }) => isDeepEqual(real?.undo, later)),
-    )
-    .filter((real) => real !== null);
-  const checks = new Map(lasting.map(({ check }) => [check.join(), check]));
-  return {
-    steps,
-    check: [...checks.values()].flatMap(([expected, command]) => [
-      ...(command === undefined ? [] : [command]),
-      note(words.expect[expected]),
-    ]),
-    undo: undoOf(lasting, realOf, words),
-  };
-}
-
-function undoOf(
-  steps: readonly RealCommand[],
-  realOf: (action: Action) => RealCommand | null,
-  words: RunbookWords,
-): string[] {
-  if (steps.some(({ undo }) => undo === null)) return [note(words.irreversible)];
-  const lines = steps
+  if (!steps.some(({ action, real }) => real !== null || isMissingCommand(action, scenario))) return null;
+  const reverterOf = revertersOf(steps);
+  const lasting = steps.filter((step) => !reverterOf.has(step));
+  // A step and the later one that reverts it, such as a pause and its resumption, leave nothing to roll back.
+  const undo = distinct(lasting.filter((step) => ![...reverterOf.values()].includes(step)).map(undoLinesOf))
     .toReversed()
-    .flatMap(({ undo }) => (undo && 'do' in undo ? realOf(undo)?.steps : undo) ?? []);
-  return lines.length === 0 && steps.length > 0 ? [note(words.nothingToUndo)] : lines;
+    .flat();
+  const parts = {
+    steps: applyLinesOf(steps, lasting, words),
+    check: checkLines(
+      lasting.flatMap(({ real }) => real?.checks ?? []),
+      words.expected,
+    ),
+    undo: undo.length === 0 && steps.some(({ real }) => real !== null) ? [note(words.nothingToUndo)] : undo,
+  };
+  const hasSql = Object.values(parts).some((lines) => lines.some((line) => /^[A-Z].*;$/.test(line)));
+  return {
+    notes: [
+      ...distinct(steps.flatMap(({ real }) => real?.loss ?? [])).map(words.dataLoss),
+      ...systemsOf(steps, words),
+      words.placeholders,
+      ...(hasSql ? [words.sqlLines] : []),
+    ].map(note),
+    ...parts,
+  };
 }
 
 function write<K extends ActionKind>(kind: K, action: ActionOf[K], cluster: RealCluster): RealCommand | null {
   return REAL_COMMANDS[kind]?.write(action, cluster) ?? null;
 }
 
-/** Writes a runbook as one text, with a heading above each part that has lines. */
+function distinct<T>(all: readonly T[]): T[] {
+  return all.filter((each, i) => all.findIndex((other) => isDeepEqual(each, other)) === i);
+}
+
+/** Maps each step that a later one reverts to that later step. */
+function revertersOf(steps: readonly Step[]): ReadonlyMap<Step, Step> {
+  const reverters = new Map<Step, Step>();
+  for (const [i, step] of steps.entries()) {
+    const reverted = steps
+      .slice(0, i)
+      .findLast((each) => !reverters.has(each) && isDeepEqual(each.real?.undo, step.action));
+    if (reverted !== undefined) reverters.set(reverted, step);
+  }
+  return reverters;
+}
+
+function applyLinesOf(steps: readonly Step[], lasting: readonly Step[], words: RunbookWords): Lines {
+  const lines = steps.flatMap((step, i) => {
+    const { action, cluster, real } = step;
+    const previous = steps[i - 1];
+    // A simulated delay says nothing about a real cluster, so a step waits for the checks of the steps that came before it.
+    const awaited =
+      previous === undefined
+        ? []
+        : steps
+            .slice(0, i)
+            .filter((each) =>
+              step.at > previous.at ? each.at === previous.at : each === previous && !lasting.includes(each),
+            );
+    const wait = checkLines(
+      awaited.flatMap((each) => each.real?.ready ?? each.real?.checks ?? []),
+      words.waitUntil,
+    );
+    if (real === null) {
+      const { scenario } = cluster;
+      const missing = isMissingCommand(action, scenario)
+        ? words.lacks(cdcSystemOf(scenario), formatAction(action))
+        : words.unknown(formatAction(action));
+      return [...wait, note(missing)];
+    }
+    const isRecorded = steps.slice(0, i).some((each) => isDeepEqual(each.real?.backup, real.backup));
+    return [
+      ...wait,
+      ...(i > 0 && real.loss !== undefined ? [note(words.dataLoss(real.loss))] : []),
+      ...(isRecorded ? [] : (real.backup ?? [])),
+      ...real.steps,
+    ];
+  });
+  return [...lines, ...distinct(lasting.map(({ real }) => real?.ifLasting ?? [])).flat()];
+}
+
+/** Lists each command once, followed by all that is expected of its output. */
+function checkLines(checks: readonly Check[], sentenceOf: (expected: string) => string): Lines {
+  return [...Map.groupBy(distinct(checks), ([command]) => command)].flatMap(([command, group]) => [
+    command,
+    ...group.map(([, expected]) => note(sentenceOf(expected))),
+  ]);
+}
+
+function undoLinesOf({ real, cluster }: Step): Lines {
+  const undo = real?.undo ?? [];
+  return 'do' in undo ? (write(undo.do, undo, cluster)?.steps ?? []) : undo;
+}
+
+/** Names the systems and versions that the steps' commands are for. */
+function systemsOf(steps: readonly Step[], { systems }: RunbookWords): string[] {
+  return distinct(
+    steps.map(({ action, cluster: { isRaw, scenario } }) => {
+      if (action.do === 'sql' || ('process' in action && isStreamProcess(action.process ?? '')))
+        return systems.risingWave;
+      return systems[isRaw ? 'raw' : 'tidb'](scenario.cluster.captures.length > 0);
+    }),
+  );
+}
+
+/** Writes a runbook as one text: its notes, then a heading above each part that has lines. */
 export function runbookText(runbook: Runbook, { headings }: RunbookWords): string {
-  return (['steps', 'check', 'undo'] as const)
+  const parts = (['steps', 'check', 'undo'] as const)
     .filter((part) => runbook[part].length > 0)
-    .flatMap((part) => [headings[part], ...runbook[part].map((line) => `  ${line}`)])
-    .join('\n');
+    .flatMap((part) => [headings[part], ...runbook[part].map((line) => `  ${line}`)]);
+  return [...runbook.notes, ...parts].join('\n');
 }

@@ -158,6 +158,8 @@ function commandsOn(commands: readonly ScenarioCommand[], timers: TimerPreset): 
 function commandOn(command: ScenarioCommand, timers: TimerPreset): ScenarioCommand {
   const at = scaled(command.at, timers);
   if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
+  // A real cluster's value is converted when the command runs, so it is the same on any timers.
+  if ('scale' in command) return { ...command, at };
   if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
   if (command.do === 'storeConfig') return { ...command, at, value: storeOptionOn(command, timers) };
   // Do not scale `slowView`'s time per row with the timers: it is relative to the workload's rate, which stays the same.

@@ -44,7 +44,7 @@ export async function comparisonOfTries(
       return {
         name: nameOf(index),
         ...figures,
-        realCommand: runbook?.steps.join('\n') || null,
+        realCommand: runbook && [...runbook.notes, ...runbook.steps].join('\n'),
         realCheck: runbook?.check.join('\n') || null,
         realUndo: runbook?.undo.join('\n') || null,
         notCarriedOut: notCarriedOut && tell(notCarriedOut),

@@ -5,7 +5,7 @@ import type { Block, TableRow, ZoneBox } from './blocks.ts';
 const STYLES = {
   body: 'font:15px/1.5 system-ui,sans-serif;max-width:820px;margin:32px auto;padding:0 16px;color:#1d2733;background:#fff;overflow-wrap:break-word',
   title: 'font-size:26px;line-height:1.2',
-  code: 'font-size:12px;white-space:pre-wrap;overflow-wrap:anywhere;background:#f4f6f8;padding:10px',
+  code: 'font-size:12px;font-variant-ligatures:none;white-space:pre-wrap;overflow-wrap:anywhere;background:#f4f6f8;padding:10px',
   cell: 'padding:4px 12px 4px 0;border-bottom:1px solid #ccc;text-align:left;vertical-align:top',
   caption: 'caption-side:bottom;padding-top:4px;text-align:left;font-size:13px',
   zone: 'flex:1 1 150px;border:1px solid #ccc;border-radius:8px;padding:6px 8px',

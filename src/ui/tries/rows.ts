@@ -6,6 +6,7 @@ import type { Statement } from '../../model/words/index.ts';
 import { cellsOfTry, describeCause, describeTries } from '../../model/words/tries.ts';
 import { isRestartOf } from '../../scenario/actions/inverse.ts';
 import { runbookOf } from '../../scenario/actions/runbook.ts';
+import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { incidentCommandsOf } from '../../scenario/document/incident.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
@@ -15,7 +16,7 @@ import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { triesEn } from '../strings/en/tries.ts';
 import { sentenceCase } from '../strings/format.ts';
-import { lazyStrings, tell } from '../strings/index.ts';
+import { lazyStrings, say, tell } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlayedTries } from './runner.ts';
 
@@ -153,7 +154,10 @@ function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
       !isTestWrite(command, commands) && !isImplied(command) && !isPartOfRestart(command, commands[i + 1]),
   );
   const all = [...scenario.commands, ...commands];
-  return sentenceCase(triesStrings().then(actions.map((command) => labelOf(command, all, scenario))));
+  const labels = groupCommandsByUserClick(actions, (command) => command).flatMap((click) =>
+    enablesPdBalancing(click) ? say.balance.did : click.map((command) => labelOf(command, all, scenario)),
+  );
+  return sentenceCase(triesStrings().then(labels));
 }
 
 export function labelOf(

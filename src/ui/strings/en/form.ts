@@ -21,6 +21,7 @@ const endKey = ['Up to key', 'the end'] as const;
 const rateLimitLabels = ['Rate limit (MiB per second)', 'unlimited'] as const;
 const checksum = ['Verify checksums', 'no'] as const;
 const stream = ['Streaming cluster', 'all'] as const;
+const scale = ['Value’s scale', 'this run’s'] as const;
 const link = { from: 'From', to: 'To', ways: 'Direction' };
 
 export const formEn: FormStrings = {
@@ -39,7 +40,7 @@ export const formEn: FormStrings = {
       { name: 'Scheduler', state: 'State' },
       'evict-slow-store slow store balance rule merge checker',
     ],
-    pdConfig: ['Change a PD setting', { name: 'Setting', value }],
+    pdConfig: ['Change a PD setting', { name: 'Setting', value, scale }],
     deleteStore: ['Take a store out of service', { store }, 'scale in'],
     cancelDeleteStore: ['Keep a store in service', { store }],
     addStore: [
@@ -55,7 +56,7 @@ export const formEn: FormStrings = {
     evictLeader: ['Evict leaders', { store, state: ['Eviction', 'on'] }],
     storeConfig: [
       'Change a TiKV setting',
-      { name: 'Setting', value, store: [store, 'all stores'] },
+      { name: 'Setting', value, store: [store, 'all stores'], scale },
       'set config online',
     ],
     rollingRestart: ['Restart every store', { downUs: ['Downtime of each', 'three Raft ticks'] }, 'upgrade'],

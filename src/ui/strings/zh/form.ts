@@ -21,6 +21,7 @@ const endKey = ['结束 key', '直到末尾'] as const;
 const rateLimitLabels = ['限速（MiB 每秒）', '不限'] as const;
 const checksum = ['校验 checksum', '否'] as const;
 const streamLabels = ['流计算集群', '全部'] as const;
+const scale = ['取值的比例', '本次模拟'] as const;
 const link = { from: '从', to: '到', ways: '方向' };
 
 export const formZh: FormStrings = {
@@ -35,7 +36,7 @@ export const formZh: FormStrings = {
     labelStore: ['修改 store 的可用区标签', { store, zone: '可用区' }],
     placeLeaders: ['将 leader 限制在可用区之内或之外', { az: '可用区', where: 'leader 位置' }],
     pdScheduler: ['开关 PD 调度器', { name: '调度器', state: '状态' }, '慢节点 均衡'],
-    pdConfig: ['修改 PD 配置', { name: '配置项', value }],
+    pdConfig: ['修改 PD 配置', { name: '配置项', value, scale }],
     deleteStore: ['下线 store', { store }, '缩容'],
     cancelDeleteStore: ['取消下线 store', { store }],
     addStore: [
@@ -49,7 +50,11 @@ export const formZh: FormStrings = {
       '扩容',
     ],
     evictLeader: ['驱逐 leader', { store, state: ['驱逐', '开'] }],
-    storeConfig: ['修改 TiKV 配置', { name: '配置项', value, store: [store, '所有 store'] }, '在线 参数'],
+    storeConfig: [
+      '修改 TiKV 配置',
+      { name: '配置项', value, store: [store, '所有 store'], scale },
+      '在线 参数',
+    ],
     rollingRestart: ['滚动重启', { downUs: ['每个 store 的停机时间', '3 个 Raft tick'] }, '升级'],
     removeFailedStores: ['放弃故障 store', { stores: 'store 编号' }, '有损恢复'],
     loseDisk: ['损毁磁盘', { store }],
