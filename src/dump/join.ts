@@ -166,11 +166,7 @@ function matchServers(
   );
   const addsStores = coversListedStores && mayNumber;
   const lastId = maxBy(listed, ({ id }) => id)?.id ?? 0;
-  // A run leaves tombstones out, and numbers the other stores without a gap.
-  const tombstonesFirst = otherServers.toSorted(
-    (a, b) => Number(b.state === 'Tombstone') - Number(a.state === 'Tombstone'),
-  );
-  const numberedStores = (addsStores ? tombstonesFirst : []).map((server, i): Store => ({
+  const numberedStores = (addsStores ? otherServers : []).map((server, i): Store => ({
     ...server,
     id: lastId + i + 1,
     lacks: { ...server.lacks, id: true },

@@ -92,7 +92,7 @@ function uriLength(text: string): number {
 }
 
 /**
- * Returns the error for the input `text`, unless the text may contain a secret. An error quotes parts of its input, and a password with a
+ * Returns the error for the input `text`, unless it may repeat a secret from that text. An error quotes parts of its input, and a password with a
  * blank or a semicolon is split into parts that no longer look like one.
  */
 export function errorWithoutSecrets(text: string, error: string): string {
@@ -100,6 +100,10 @@ export function errorWithoutSecrets(text: string, error: string): string {
   const mayHaveSecret =
     withoutSecretsInText(text) !== text || rests.some((rest) => withoutSecrets(rest) !== rest);
   if (!mayHaveSecret) return error;
+  const wordsOf = (each: string) => each.match(/[\p{L}\d]+/gu) ?? [];
+  const harmless = new Set(rests.map(withoutSecrets).flatMap(wordsOf));
+  const repeatsSecret = rests.flatMap(wordsOf).some((word) => !harmless.has(word) && error.includes(word));
+  if (rests.length > 0 && !repeatsSecret && !/["=]/.test(error)) return error;
   // Keep the flag or the action with which the error begins.
   const place = /^(?:--[a-z]+|try\b|[a-z]+[A-Z]\w*(?=:))/.exec(error)?.[0];
   return place === undefined ? SECRET_IN_URI_ERROR : `${place}: ${SECRET_IN_URI_ERROR}`;

@@ -80,8 +80,6 @@ export function scenarioOfImportedCluster(
   const here = (ids: readonly number[]): number[] => ids.filter((id) => stores.includes(id));
   const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
-  // A store that was pasted without its ID has a made-up one, which a runbook must not print as real.
-  const madeUp = stores.filter((id) => pasted.stores.get(id)?.lacks?.id);
   const { labelsOf, ...placement } = scenarioPlacementRules(
     imported,
     groups,
@@ -111,7 +109,7 @@ export function scenarioOfImportedCluster(
       stores: stores.map((id) => ({
         az: idOf(zoneOfStore(id, imported)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
-        ...((imported.stores.has(id) && !pasted.stores.has(id)) || madeUp.includes(id) ? {} : { realId: id }),
+        ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
         ...spaceOf(id, disks, imported),
         ...storeLimitOverrides(limits, id, leaving.includes(id)),
         ...(down.includes(id) ? { down: true } : {}),
@@ -119,7 +117,7 @@ export function scenarioOfImportedCluster(
       })),
       splitKeys,
       regions: groups.map((group) => regionOf(group, here, imported)),
-      firstNewIds: { ...firstNewIdsOf(pasted, voting), ...(madeUp[0] !== undefined && { store: madeUp[0] }) },
+      firstNewIds: firstNewIdsOf(pasted, voting),
       replicas: Math.min(imported.settings.maxReplicas, stores.length),
       ...placement,
       pd,

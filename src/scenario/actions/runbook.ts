@@ -66,10 +66,16 @@ export function runbookOf(
       ...distinct(steps.flatMap(({ real }) => real?.loss ?? [])).map(words.dataLoss),
       ...systemsOf(steps, words),
       words.placeholders,
+      ...(namesPastedStore(parts.steps) ? [words.confirmStores] : []),
       ...(hasSql ? [words.sqlLines] : []),
     ].map(note),
     ...parts,
   };
+}
+
+/** True if a command names a store by number. A paste without IDs, such as a topology file, has made-up ones. */
+function namesPastedStore(lines: Lines): boolean {
+  return lines.some((line) => /^pd-ctl .*(?:delete |scheduler[ -]|failed-stores )\d/.test(line));
 }
 
 function write<K extends ActionKind>(kind: K, action: ActionOf[K], cluster: RealCluster): RealCommand | null {

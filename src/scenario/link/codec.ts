@@ -24,7 +24,7 @@ import { isPageMode, isTool, NO_VIEWPOINT, SELECTION_PATTERN, EXPLAIN_ANY_VIOLAT
 import { didYouMean } from '../nearest-spelling.ts';
 import { parseWithIdUpgrade } from '../document/parse.ts';
 import type { RealIdUpgrade } from '../document/real-ids.ts';
-import { withoutSecretsInFlags, withoutSecretsInWord } from './flag-secrets.ts';
+import { dropViewpointSecrets, withoutSecretsInFlags, withoutSecretsInWord } from './flag-secrets.ts';
 import { upgradeViewpointIds } from './former-ids.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, omitDefaults } from '../document/omit-defaults.ts';
@@ -149,7 +149,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   // Ignore the fingerprint in the link's payload if a parameter overrides the seed.
   const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
   const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
-  const { value: view, dropped } = dropSecrets(
+  const { value: view, dropped } = dropViewpointSecrets(
     upgradeViewpointIds(params.value.viewpoint, run.value.ids, doc),
   );
   const link = {
@@ -309,7 +309,7 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
     } else if (name === 'vs') {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
         return fail(`link: vs: expected changes such as --off R-SORT, got ${formatArgument(value)}`);
-      otherFields = { ...otherFields, versus: withoutSecretsInFlags(value) };
+      otherFields = { ...otherFields, versus: value };
     } else if (name === 'fp') {
       fingerprint = value;
     } else if (name !== 'r' || !isReleaseName(value)) {

@@ -114,9 +114,10 @@ export const PD_COMMANDS: RealCommands = {
         steps: [note(words.allLostStores), `${PD_CTL} unsafe remove-failed-stores ${ids.join()}`],
         ready: [finished],
         // A pasted cluster is simulated with raw keys, but usually has tables.
-        checks: isRaw && !isImportedScenario(cluster.scenario)
-          ? [finished]
-          : [finished, ['ADMIN CHECK TABLE <each affected table>;', words.expect.consistent]],
+        checks:
+          isRaw && !isImportedScenario(cluster.scenario)
+            ? [finished]
+            : [finished, ['ADMIN CHECK TABLE <each affected table>;', words.expect.consistent]],
         undo: [note(words.noRollback.unsafeRecovery)],
       };
     },
