@@ -2,6 +2,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
+import { laterFixesOf } from '../scenario/document/later-fixes.ts';
 import { defaultTriesEnd, whyUnplayable } from '../scenario/document/tries.ts';
 import { comparisonOfTries } from '../scenario/link/compared-tries.ts';
 import type { Page } from '../ui/state/page.ts';
@@ -19,6 +20,8 @@ interface Wanted {
 
 /** Implements `window.raftide.tries`: compares remedies in the What if? tab, and returns their ranking. */
 export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
+  const before = page.store.getState().history?.present;
+  const omitted = wanted && before ? laterFixesOf(before, wanted.at) : [];
   const shown = wanted ? await show(page, wanted) : ok(true);
   if (!shown.ok) return shown;
   if (wanted?.texts.length === 0) await addRemedies(page, 'likely');
@@ -35,6 +38,7 @@ export async function compareTries(page: Page, wanted?: Wanted | null): Promise<
       incident,
       { ...tries, kept: all },
       link.ok ? link.value.replace(/#.*/, '') : '',
+      omitted,
     ),
   );
 }

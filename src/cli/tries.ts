@@ -30,7 +30,7 @@ export const TRIES_COMMAND: CliCommand = {
   name: 'tries',
   summary: 'Play several remedies from one moment, beside doing nothing, and rank them.',
   details:
-    "Without --try, it searches for remedies among the likely ones. The scenario's own later commands happen in every try. A link with tries supplies the defaults of the flags. Exits with 1 if any try violates a check, also doing nothing, or if the memory budget stops one.",
+    "Without --try, it searches for remedies among the likely ones. The scenario's own later fixes are left out; commands given with --do happen in every try. A link with tries supplies the defaults of the flags. Exits with 1 if any try violates a check, also doing nothing, or if the memory budget stops one.",
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --at TIME [--try ACTION]…'],
   flags: {
@@ -63,7 +63,7 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
   if (!format.ok) return format;
   const source = await loadScenario(args.positional[0] ?? '', withoutFlag(args, '--until'), io);
   if (!source.ok) return source;
-  const { scenario: document, allowsRefusals } = source.value;
+  const { scenario: document, allowsRefusals, viewpoint } = source.value;
   const [givenAt, givenUntil] = [readTimeFlag('--at', args, 0), readTimeFlag('--until', args)];
   if (!givenAt.ok) return givenAt;
   if (!givenUntil.ok) return givenUntil;
@@ -73,13 +73,12 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
     return fail('tries: --at is missing; expected the moment of the remedies, such as --at 5s');
   const typed = parseTryTexts(args.all('--try'), at);
   if (!typed.ok) return fail(`--${typed.error}`);
-  const { scenario, toggled } = linked?.request ?? { scenario: document };
-  const all = [...(linked?.all ?? []), ...typed.value];
   const compared = await triesComparison({
-    scenario,
+    ...(linked === null
+      ? { scenario: document, authorship: { ...NO_CLICKS, ...viewpoint } }
+      : asSaved(linked)),
     at,
-    toggled,
-    tries: all,
+    tries: [...(linked?.all ?? []), ...typed.value],
     all: args.has('--all'),
     base: args.value('--base'),
     until: givenUntil.value ?? linked?.tries.until ?? null,
@@ -112,6 +111,11 @@ function triesOfLink({ scenario: document, viewpoint }: LoadedScenario): OpenTri
   return viewpoint.tries ? openTriesOf({ document, ...NO_CLICKS, ...viewpoint }, viewpoint.tries) : null;
 }
 
+/** Returns the incident of a link's comparison. Its sender has set it up, so no command is left out. */
+function asSaved({ request: { scenario, toggled } }: OpenTries) {
+  return { scenario, toggled };
+}
+
 function asText(document: ScenarioDoc, { report, columns, rows, source }: ComparedTries): string {
   if (report.tries.every(({ stoppedAtMs }) => (stoppedAtMs ?? Infinity) <= report.atMs))
     return report.verdict;
@@ -120,6 +124,7 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
     ...rulesOff.map((id) => `${id} off`),
     ...commands.map((action) => formatTimedCommand({ at: action.at, action })),
   ];
+  const omitted = report.omitted.map((action) => formatTimedCommand({ at: action.at, action }));
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
   const runbooks = source.report.tries.flatMap(({ index, commands: steps, isRefused }) => {
     const runbook = isRefused ? null : runbookOf(steps, source.scenario, triesWordsEn.runbook);
@@ -132,7 +137,10 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));
   return [
     `${document.id}, seed ${document.seed}, timers: ${timers}, from ${from} to ${to}\n` +
-      escapeControlChars(`incident: ${triesWordsEn.shortList(incident) || 'none'}`),
+      escapeControlChars(`incident: ${triesWordsEn.shortList(incident) || 'none'}`) +
+      (omitted.length > 0
+        ? escapeControlChars(`\nleft out of the script: ${triesWordsEn.shortList(omitted)}`)
+        : ''),
     escapeControlChars(report.cause),
     formatTable(
       [columns, ...rows.map((row) => row.map(escapeControlChars))],

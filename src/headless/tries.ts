@@ -9,8 +9,10 @@ import { english, type Statement } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { cellsOfTry, columnsOfTries, triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
-import { NO_CLICKS } from '../scenario/document/authorship.ts';
+import { NO_CLICKS, type Authorship } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { suggestedTogglesOf } from '../scenario/document/incident.ts';
+import { laterFixesOf } from '../scenario/document/later-fixes.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
 import {
   defaultTriesEnd,
@@ -34,6 +36,8 @@ export interface TriesPlan {
   /** If true, every candidate remedy is searched, in addition to any `tries`. */
   readonly all?: boolean | undefined;
   readonly base: string | null;
+  /** Which commands the user added. If given, the later fixes among the others are left out. */
+  readonly authorship?: Authorship | undefined;
   /** The commands that a link's sender has reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: KeptTries['toggled'];
   /** True if a refused command of the scenario is not an error, as for a link, which must always open. */
@@ -50,7 +54,13 @@ export interface ComparedTries {
 
 /** Plays and ranks remedies. Returns the report, its table, and the input for a write-up. */
 export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedTries>> {
-  const { scenario, at, until, toggled } = plan;
+  const { scenario: document, at, until, authorship } = plan;
+  const omitted = authorship ? laterFixesOf({ document, ...authorship }, at) : [];
+  const scenario = {
+    ...document,
+    commands: document.commands.filter((command) => !omitted.includes(command)),
+  };
+  const toggled = plan.toggled ?? (authorship && suggestedTogglesOf(scenario, at));
   const lists = plan.tries.map(({ commands }) => commands);
   const request = { scenario, at, until: until ?? defaultTriesEnd(scenario, at, lists), tries: lists };
   const faultError = plan.tries
@@ -81,7 +91,7 @@ export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedT
     ...(toggled && { toggled }),
   };
   const incident = { document: scenario, ...NO_CLICKS };
-  const report = await comparisonOfTries(played, incident, kept, linkBaseUrl(plan.base));
+  const report = await comparisonOfTries(played, incident, kept, linkBaseUrl(plan.base), omitted);
   const tell = (statement: Statement) => formatStatement(statement, english);
   return ok({
     report,

@@ -23,8 +23,11 @@ export const REMAINING_FIGURES = ['latency', 'readLatency', 'crossZoneBytes', 'r
 /** A figure that stays worse after a recovery: `a` is its value without the incident, and `b` its value after the remedy. */
 export type RemainingEffect = Effect & { readonly figure: (typeof REMAINING_FIGURES)[number] };
 
-/** A cost of raising a limit that a real cluster pays but the model omits: the load of scans or snapshots, or memory. */
-export type UnmodelledCost = 'scans' | 'snapshots' | 'memory';
+/**
+ * A cost of changing a setting that the simulation does not show: the load of scans or snapshots, memory, or the replicas that PD would move
+ * away from any store that later takes long to restart.
+ */
+export type UnmodelledCost = 'scans' | 'snapshots' | 'memory' | 'needless-repairs';
 
 /** A side effect of a remedy that doing nothing does not have, such as lost data or a server that stays down. */
 export type Price =
@@ -37,6 +40,11 @@ export type Price =
   | { readonly is: 'deleted'; readonly store: StoreId }
   /** An unsafe recovery has removed the store. */
   | { readonly is: 'given-up'; readonly store: StoreId }
+  /** The changefeed has stopped sending some or all changes to its original downstream. `to` is its new one, if it has another. */
+  | { readonly is: 'diverted'; readonly changefeed: string; readonly to: string | null }
+  /** A view, a table, a table's rows or a column is gone. */
+  | { readonly is: 'dropped'; readonly name: string }
+  /** The load was lowered at some time, down to this factor. */
   | { readonly is: 'less-load'; readonly times: number }
   | { readonly is: 'evicted'; readonly store: StoreId }
   | { readonly is: 'drained'; readonly process: ProcessId }
@@ -79,11 +87,17 @@ export interface TryResult {
   readonly index: number;
   /** The commands that the remedy adds; none for doing nothing. */
   readonly commands: TimedActions;
-  /** Why the remedy may not win: it is an unsafe recovery, the real system has no such command, or its gain vanished in repeats. */
-  readonly barred: 'last-resort' | 'no-command' | 'luck' | null;
+  /**
+   * Why the mitigation may not win: it gives data up for good, it sheds load, the real system has no such command, or its gain vanished in
+   * repeats.
+   */
+  readonly barred: 'last-resort' | 'sheds-load' | 'no-command' | 'luck' | null;
   /** The time from the remedy's start until lag, latency and throughput are normal and stay so; null if that never happens. */
   readonly recoveredAfterMs: number | null;
-  /** The time from the remedy's start until every Region has all its replicas: 0 if none lacks one, and null if that never happens. */
+  /**
+   * The time from the mitigation's start until every Region has all its replicas and no scale-in is stuck: 0 if that is so already, and null
+   * if it never happens.
+   */
   readonly wholeAfterMs: number | null;
   /** The worst lag of any changefeed or view that is judged; null if there is none. */
   readonly worstLagMs: number | null;
@@ -139,12 +153,33 @@ interface WorstAndCurve {
   readonly curve: readonly (number | null)[];
 }
 
+/** Why a mitigation ranks below a slower one. */
+export type OutrankReason =
+  | 'stops-server'
+  | 'longer-outage'
+  | 'slower-repair'
+  | 'slower-writes'
+  | 'side-effects';
+
 export interface TriesReport {
   readonly history: IncidentHistory;
   readonly atMs: number;
   readonly untilMs: number;
-  /** What the remedies' curves show. It is `repair`, the Regions that lack a replica, if no remedy speeds up the recovery itself. */
-  readonly plotted: 'lag' | 'latency' | 'repair';
+  /**
+   * What the curves show. If no mitigation speeds up the recovery itself, it is `repair`, the under-replicated Regions, or `scale-in`, the
+   * stores that are stuck in the Offline state.
+   */
+  readonly plotted: 'lag' | 'latency' | 'repair' | 'scale-in';
+  /** The stores whose scale-in cannot finish without a mitigation. */
+  readonly stuckStores: readonly StoreId[];
+  /** A mitigation that recovers sooner than the winner but ranks below it, and the reason. */
+  readonly outranked: { readonly index: number; readonly why: OutrankReason } | null;
+  /** The index of the best mitigation if none has recovered, but this one looks healthy when the simulation ends. */
+  readonly unconfirmed: number | null;
+  /** When the cause is due to end by itself, if that is known and later than `untilMs`. */
+  readonly expectedEndMs: number | null;
+  /** The changefeeds that cannot be resumed, because GC has removed changes that they have not replicated. */
+  readonly lostToGc: readonly string[];
   readonly timesMs: readonly number[];
   /** The remedies whose simulation has finished, best first. */
   readonly tries: readonly TryResult[];
@@ -160,7 +195,7 @@ export interface TriesReport {
   readonly search: SearchCounts | null;
   /** The waits that explain the incident; empty if the run is healthy or no cause is known. */
   readonly causes: readonly WaitStatement[];
-  /** The faults and stopped servers that remain at the end of the run without a remedy. */
+  /** The faults and stopped servers that remain at the end: of the best mitigation's run if `helpsInPart`, or else without one. */
   readonly broken: readonly (FaultStatement | RootCauseStatement)[];
   /** Why PD cannot replace missing replicas or empty a deleted store in the run without a remedy; null if PD is not stuck. */
   readonly repairObstacle: PdIdleReason | null;
@@ -186,6 +221,8 @@ export interface TriesComparison extends Pick<
   readonly ok: boolean;
   /** The commands and disabled rules that make up the incident. The baseline run omits them. */
   readonly incident: { readonly commands: TimedActions; readonly rulesOff: readonly string[] };
+  /** The script's own later fixes, which are left out of every run so that doing nothing means doing nothing. */
+  readonly omitted: TimedActions;
   /** A sentence on why the run is unhealthy, or that no cause is known; '' if it is healthy. */
   readonly cause: string;
   /** Sentences on which remedy is best and what it costs. */

@@ -23,6 +23,7 @@ import type { SimTime } from '../model/time.ts';
 import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
+import { authorshipAgainst } from '../scenario/document/authorship.ts';
 import { addedCommandIndexes } from '../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
@@ -189,7 +190,17 @@ export async function tries(scenario: Scenario, options: TriesOptions): Promise<
   if (!start.ok) return start;
   const typed = parseTryTexts(overrides.tries, at);
   if (!typed.ok) return typed;
-  const compared = await triesComparison({ scenario: start.value, at, until, tries: typed.value, all, base });
+  const script = overridden(found.value, { ...overrides, set: [], do: [] });
+  const authorship = script.ok ? authorshipAgainst(script.value, start.value.commands) : undefined;
+  const compared = await triesComparison({
+    scenario: start.value,
+    at,
+    until,
+    tries: typed.value,
+    all,
+    base,
+    authorship,
+  });
   return compared.ok ? ok(compared.value.report) : compared;
 }
 

@@ -51,6 +51,11 @@ export class Mailbox {
     return this.queue.slice(this.head).reduce((sum, { cost }) => sum + cost, 0);
   }
 
+  /** The cost of the queued items that have this tag. */
+  costOf(tag: string): number {
+    return this.queue.slice(this.head).reduce((sum, entry) => sum + (entry.tag === tag ? entry.cost : 0), 0);
+  }
+
   push(work: QueuedWork, cost: number, tag = ''): void {
     this.queue = appendedTo(this.queue, { work, cost, tag });
   }
@@ -148,6 +153,8 @@ export class Process {
   health: ProcessHealth = 'up';
   /** When the process was last paused or crashed. */
   stoppedAt: SimTime = 0;
+  /** The message of the panic that ended the process; null while it runs, and after any other kind of stop. */
+  panic: string | null = null;
   /** True if the process's machine is down too, so that nothing resets its connections. */
   isPoweredOff = false;
   /** What happens when the graceful shutdown in progress ends; null if the process is not shutting down. */
@@ -193,6 +200,7 @@ export class Process {
     copy.durable = this.durable?.clone() ?? null;
     copy.health = this.health;
     copy.stoppedAt = this.stoppedAt;
+    copy.panic = this.panic;
     copy.isPoweredOff = this.isPoweredOff;
     copy.shutdown = this.shutdown;
     copy.incarnation = this.incarnation;

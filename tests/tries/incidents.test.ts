@@ -86,6 +86,6 @@ test('an earlier repair wins when nothing else differs', async () => {
     1, 4,
   ]);
   expect(report.verdict).toMatch(
-    /With “pdConfig.*”, all Regions are whole after .* max-store-down-time stays at 1s/,
+    /With “pdConfig.*”, all Regions are whole after .* max-store-down-time is set to 1s/,
   );
 });

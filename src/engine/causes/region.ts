@@ -4,7 +4,7 @@ import type { Region } from '../../model/region.ts';
 import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { pdOf } from '../servers/pd.ts';
-import { storeActor, storeProcess } from '../servers/stores.ts';
+import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 import {
   withExpectedRecovery,
   createObstacle,
@@ -163,7 +163,7 @@ export function whatReplicaWaitsFor(
 
 /**
  * Marks an obstacle as one that PD will end by evicting leaders. That applies if the obstacle is on an upstream store with a stalled disk,
- * and PD has the evict-slow-store scheduler.
+ * and PD has the evict-slow-store scheduler. That scheduler does nothing while several stores are slow.
  */
 export function markIfEvictionWillUnblock(found: MaybeObstacle, ctx: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];
@@ -174,7 +174,12 @@ export function markIfEvictionWillUnblock(found: MaybeObstacle, ctx: CauseSearch
   )
     return found;
   const { schedulers } = pdOf(ctx.world).saved.schedule ?? ctx.run.scenario.config.pd;
-  return schedulers.includes('evict-slow-store') ? withExpectedRecovery('eviction', found) : found;
+  const isOnlySlowStore = storeIds(ctx.world)
+    .map((id) => storeProcess(id, ctx.world))
+    .every((other) => other === store || !blocksAllProgress(diskObstacle(other, ctx)));
+  return schedulers.includes('evict-slow-store') && isOnlySlowStore
+    ? withExpectedRecovery('eviction', found)
+    : found;
 }
 
 function groupOf(region: Region, { world }: CauseSearchContext): RaftGroup {

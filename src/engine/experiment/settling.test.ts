@@ -62,6 +62,27 @@ describe('the run with the commands', () => {
   });
 });
 
+test('a catch-up must hold for three election timeouts, and does not count while the lag is misleading', () => {
+  const catchUp = new CatchUpTracker(1_000 * MS);
+  const sample = (atMs: number, cf: number, isLagMisleading = false) => {
+    catchUp.compare(figures({ cf }), figures({ cf: 1_000 }), ['cf'], atMs * MS, isLagMisleading);
+    return [catchUp.at, catchUp.isUnconfirmed(atMs * MS)];
+  };
+  expect([
+    sample(100, 3_000),
+    sample(200, 1_000, true),
+    sample(300, 1_000),
+    sample(3_200, 1_000),
+    sample(3_300, 1_000),
+  ]).toEqual([
+    [null, false],
+    [null, false],
+    [300 * MS, true],
+    [300 * MS, true],
+    [300 * MS, false],
+  ]);
+});
+
 describe('an experiment waits while the run without the commands is worse off', () => {
   const difference = (figure: Effect['figure'], subject: string | null): Effect => ({
     figure,

@@ -6,18 +6,22 @@ import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { faultDelayUs, viewDelayUs } from '../../scenario/document/observation.ts';
+import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
+import { impendingFailures } from '../causes/changefeed.ts';
 import { blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
+import { destinationsOf, divertedChangefeeds } from '../outcome/destinations.ts';
 import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
+import { offeredLoadOf } from '../outcome/health.ts';
 import { UsualLags } from '../outcome/usual.ts';
 import type { Run } from '../run/run.ts';
 
 /** The conditions under which the comparison of a run with and without some commands may end. */
 
-/** A lag that has come down must stay down for this long to count as caught up. */
-const CONFIRMATION_US = 300_000;
+/** Measuring goes on for this long after a lag has come down, so that the figures and the chart include the recovery itself. */
+const AFTER_CATCH_UP_US = 300_000;
 
 type Compared = Pick<ExperimentFigures, 'lags' | 'readers' | 'withoutServiceMs'>;
 
@@ -28,26 +32,49 @@ export class CatchUpTracker {
   private wasBehind = false;
   private readonly usual: UsualLags;
 
-  constructor(electionUs: number) {
+  constructor(private readonly electionUs: number) {
     this.usual = new UsualLags(electionUs);
   }
 
   /**
    * Takes one sample of the runs with and without the commands. Returns false while a changefeed, view or read client is behind with the
-   * commands, or the changefeeds have only just caught up.
+   * commands, or the changefeeds have only just caught up. They cannot catch up while `isLagMisleading` (see `isOffCourse`).
    */
-  compare(own: Compared, without: Compared, changefeeds: readonly ChangefeedId[], now: SimTime): boolean {
+  compare(
+    own: Compared,
+    without: Compared,
+    changefeeds: readonly ChangefeedId[],
+    now: SimTime,
+    isLagMisleading = false,
+  ): boolean {
     const limitsUs = this.usual.limitsAt(
       now,
       without.lags.map(({ id, us }) => [id, us]),
     );
     const late = own.lags.filter(({ id, us }) => us > (limitsUs.get(id) ?? Infinity));
-    const isBehind = late.some(({ id }) => changefeeds.includes(id));
+    const isBehind = late.some(({ id }) => changefeeds.includes(id)) || (this.wasBehind && isLagMisleading);
     if (isBehind || this.wasBehind) this.at = isBehind ? null : now;
     this.wasBehind = isBehind;
     const hasGap = own.readers?.some(({ gapUs }) => gapUs > 0) === true;
-    return late.length === 0 && !hasGap && now - (this.at ?? -Infinity) >= CONFIRMATION_US;
+    return late.length === 0 && !isBehind && !hasGap && now - (this.at ?? -Infinity) >= AFTER_CATCH_UP_US;
   }
+
+  /** True while the changefeeds have caught up, but not yet for as long as the recovery after a mitigation must hold. */
+  isUnconfirmed(now: SimTime): boolean {
+    return this.at !== null && now - this.at < HOLD_ELECTIONS * this.electionUs;
+  }
+}
+
+/**
+ * True if a low lag in the run with the commands would not be a recovery, by the same rules as for a mitigation: a changefeed no longer
+ * replicates to its original downstream, the load has been lowered, or a connection is about to time out.
+ */
+export function isOffCourse(own: Run, without: Run): boolean {
+  return (
+    divertedChangefeeds(destinationsOf(own), destinationsOf(without)).length > 0 ||
+    offeredLoadOf(own) < Math.min(1, offeredLoadOf(without)) ||
+    impendingFailures(new CauseSearchContext(own)).length > 0
+  );
 }
 
 /**

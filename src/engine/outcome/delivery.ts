@@ -11,7 +11,7 @@ import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { isUpstreamWriteLoss } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
-import { changefeedLagCause } from '../causes/changefeed.ts';
+import { changefeedLagCause, saturatedDatabaseOf } from '../causes/changefeed.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { stoppedViewCause, viewLagCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
@@ -48,7 +48,7 @@ export function changefeedAndViewStates(
     // the target gets nothing.
     const overtakenLagUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenLagUs);
-    const cause = lag === null ? null : withLastingBacklog(changefeedLagCause(id, waitUs, ctx), id, run);
+    const cause = lag === null ? null : withLastingBacklog(changefeedLagCause(id, waitUs, ctx), id, ctx);
     const missingCount = arrival?.lacking ?? null;
     return {
       id,
@@ -233,9 +233,15 @@ function inMs(us: number | null): number | null {
   return us === null ? null : us / US_PER_MS;
 }
 
-/** Reports a growing backlog as a sink that is too slow, since that wait does not end by itself. */
-function withLastingBacklog(cause: Cause | null, id: ChangefeedId, { watch, world }: Run): Cause | null {
-  return cause?.says[0] === 'cause.backlog' && watch.positions.isBacklogGrowing(id, world.now)
+/**
+ * Reports a growing backlog as a lack of capacity, since that wait does not end by itself. It names the database if its CPU is the limit,
+ * because more workers or captures would not help then.
+ */
+function withLastingBacklog(cause: Cause | null, id: ChangefeedId, ctx: CauseSearchContext): Cause | null {
+  if (cause?.says[0] !== 'cause.backlog' || !ctx.run.watch.positions.isBacklogGrowing(id, ctx.world.now))
+    return cause;
+  const database = saturatedDatabaseOf(id, ctx);
+  return database === null
     ? { ...cause, says: ['cause.sink-too-slow', cause.says[1]], end: 'capacity' }
-    : cause;
+    : { ...cause, says: ['cause.database-saturated', database], who: [database], end: 'capacity' };
 }

@@ -1,6 +1,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
+import type { Destination } from './destinations.ts';
 import type { HealthSample } from './health.ts';
 import { recoveredAt, usualOf, type RecoveryCriteria } from './recovered.ts';
 
@@ -8,6 +9,16 @@ const [STEP, S] = [100_000, 1_000_000];
 const THRESHOLDS = { electionUs: S, waitsUs: 200_000 };
 const lag = (seconds: number) => ({ lagsUs: new Map([['cf-1', seconds * S]]) });
 const waits = (kind: 'passing' | 'lasting') => ({ waits: new Map([['cf-1', kind]]) });
+
+const MYSQL = { downstream: 'mysql://mysql-1', startKey: '', endKey: 'm', tables: ['bank.accounts'] };
+const destination = (change: Partial<Destination> = {}) => ({
+  destinations: new Map([['cf-1', { ...MYSQL, ...change }]]),
+});
+/** Returns the latency fields for writes that take `factor` times the normal 3 ms from 4 s on. */
+const slowedBy =
+  (factor: number): Change =>
+  (t) =>
+    t > 4 && { slowestUs: 4_000 * factor, totalLatencyUs: 300_000 * (4 + factor * (t - 4)) };
 
 type Change = (t: number) => Partial<HealthSample> | false;
 const SAME: Change = () => false;
@@ -18,6 +29,11 @@ function samplesOf(change: Change): HealthSample[] {
     at: (i + 1) * STEP,
     ...lag(1),
     answered: 10 * (i + 1),
+    ended: 10 * (i + 1),
+    totalLatencyUs: 30_000 * (i + 1),
+    ...destination(),
+    load: 1,
+    offlineStores: [],
     failed: 0,
     slowestUs: 4_000,
     hasOutage: false,
@@ -53,6 +69,13 @@ test.each<[string, Change, number | null]>([
   ['half of the writes', (t) => t > 4 && { answered: 400 + 50 * (t - 4) }, null],
   ['a lag that creeps up', (t) => t > 4 && lag(1 + 0.045 * (t - 4)), null],
   ['a removed changefeed', (t) => t > 4 && { lagsUs: new Map() }, null],
+  ['another downstream', (t) => t > 4 && destination({ downstream: 'blackhole://' }), null],
+  ['fewer keys', (t) => t > 4 && destination({ endKey: 'g' }), null],
+  ['more keys', (t) => t > 4 && destination({ endKey: '' }), 4],
+  ['fewer tables', (t) => t > 4 && destination({ tables: [] }), null],
+  ['a pause of the load', (t) => t > 4 && t < 8 && { load: 0 }, 8],
+  ['writes that take three times as long', slowedBy(3), 4],
+  ['writes that take ten times as long', slowedBy(10), null],
   ['a failed write', (t) => t >= 8 && { failed: 1 }, 8.1],
   ['an outage that no write meets', (t) => t < 7 && { hasOutage: true }, 7],
   ['a wait for somebody', () => waits('lasting'), null],

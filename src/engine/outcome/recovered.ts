@@ -2,6 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { WHOLE_CLUSTER } from '../../model/tries.ts';
 import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { divertedChangefeeds } from './destinations.ts';
 import { LAG_DIFFERENCE_MIN_US } from './effects.ts';
 import type { HealthSample } from './health.ts';
 import type { TimeThresholds } from './thresholds.ts';
@@ -10,11 +11,13 @@ import { UsualLags } from './usual.ts';
 /**
  * Decides when a run has recovered: when it is as healthy as the same run without the incident (its reference). No single metric suffices:
  * lag looks normal before it has had time to grow, or while a slow disk halves the writes. So lag, latency and throughput must all be
- * normal from some moment to the end.
+ * normal from some moment to the end, under the original load and with the original downstreams.
  */
 
 /** Latency has a long tail, so a write is slow only if it takes this many times as long as the slowest without the incident. */
 const TAIL_FACTOR = 4;
+/** Writes are slow as a whole if their mean latency is more than this many times that of the run without the incident. */
+const MEAN_FACTOR = 4;
 /** Throughput is too low if it is under this fraction of that of the run without the incident. */
 const RATE_SHARE = 0.6;
 /** Write counts vary by chance, so a shortfall against the reference run counts only beyond this many standard deviations. */
@@ -27,6 +30,8 @@ export interface Usual {
   readonly sample: HealthSample;
   readonly lagLimitsUs: ReadonlyMap<string, number>;
   readonly slowUs: number;
+  /** The limit for the mean latency over the holding time that starts at this sample. */
+  readonly slowMeanUs: number;
   readonly hasFailures: boolean;
 }
 
@@ -69,6 +74,10 @@ export function usualOf(
     return { slowUs: Math.max(waitsUs, TAIL_FACTOR * slowestUs), hasFailures };
   };
   const always = hasLocks ? serviceBetween(0, samples.length) : null;
+  const meansUs = samples.map((_, i) => meanLatencyUs(samples, i, hold));
+  const highestMeanUs = (from: number, to: number) =>
+    meansUs.slice(Math.max(0, from), to + 1).reduce<number>((most, us) => Math.max(most, us ?? 0), 0);
+  const alwaysMeanUs = hasLocks ? highestMeanUs(0, samples.length) : null;
   const highAgesUs = views.map((id) => {
     const ages = samples.flatMap(({ lagsUs }) => lagsUs.get(id) ?? []).sort((a, b) => a - b);
     return [id, ages[Math.floor(HIGH_AGE_QUANTILE * ages.length)] ?? 0] as const;
@@ -78,7 +87,9 @@ export function usualOf(
     const lagLimitsUs = lags.limitsAt(sample.at, sample.lagsUs);
     for (const [id, us] of highAgesUs.filter(([each]) => lagLimitsUs.has(each)))
       lagLimitsUs.set(id, Math.max(lagLimitsUs.get(id) ?? 0, us + LAG_DIFFERENCE_MIN_US));
-    return { sample, lagLimitsUs, hasFailures, slowUs: Math.max(slowUs, sample.slowestUs ?? 0) };
+    // A reference without writes at this time sets no limit.
+    const slowMeanUs = MEAN_FACTOR * (alwaysMeanUs ?? highestMeanUs(i - hold, i + hold)) || Infinity;
+    return { sample, lagLimitsUs, hasFailures, slowMeanUs, slowUs: Math.max(slowUs, sample.slowestUs ?? 0) };
   });
 }
 
@@ -92,7 +103,7 @@ export function lastTroubleOf(
     samples.findLast((sample, i) => sample.at > from && isBad(samples, i, criteria))?.at ?? null;
   return {
     lagAt: isLagRising(samples, from, criteria) ? (samples.at(-1)?.at ?? null) : lastWhere(isLagUnusual),
-    serviceAt: lastWhere((...args) => isServiceUnusual(...args) || isRateLow(...args)),
+    serviceAt: lastWhere((...args) => isServiceUnusual(...args) || isRateLow(...args) || isMeanHigh(...args)),
   };
 }
 
@@ -114,6 +125,42 @@ export function recoveredAt(
   return at !== null && end - at >= HOLD_ELECTIONS * criteria.electionUs ? at : null;
 }
 
+/** True if a run looks healthy at its end, but has not been so for long enough to count as recovered. */
+export function isRecoveryUnconfirmed(
+  samples: readonly HealthSample[],
+  from: SimTime,
+  isAtRest: boolean,
+  criteria: RecoveryCriteria,
+): boolean {
+  const { lagAt, serviceAt } = lastTroubleOf(samples, from, criteria);
+  const calmUs = (samples.at(-1)?.at ?? 0) - Math.max(lagAt ?? from, serviceAt ?? from);
+  return calmUs >= criteria.electionUs && recoveredAt(samples, from, isAtRest, criteria) === null;
+}
+
+/** Returns the changefeeds that, at sample `i`, no longer replicate what they do without the incident or without a mitigation. */
+export function divertedAt(
+  samples: readonly HealthSample[],
+  i: number,
+  { usual, untouched }: RecoveryCriteria,
+) {
+  const baselines = [atOrLast(usual, i)?.sample, atOrLast(untouched, i)].flatMap(
+    (each) => each?.destinations ?? [],
+  );
+  return divertedChangefeeds(samples[i]?.destinations ?? new Map(), ...baselines);
+}
+
+/** True if the clients offer less load at sample `i` than they do without a mitigation. */
+export function shedsLoadAt(samples: readonly HealthSample[], i: number, { untouched }: RecoveryCriteria) {
+  return (samples[i]?.load ?? Infinity) < (atOrLast(untouched, i)?.load ?? 0);
+}
+
+/** Returns the mean latency of the writes that end in the `count` samples after sample `i`; null if there are none. */
+function meanLatencyUs(samples: readonly HealthSample[], i: number, count: number): number | null {
+  const [first, last] = [samples[i], atOrLast(samples, i + count)];
+  if (first === undefined || last === undefined || last.ended === first.ended) return null;
+  return (last.totalLatencyUs - first.totalLatencyUs) / (last.ended - first.ended);
+}
+
 function holdSamplesOf(electionUs: number): number {
   return Math.round((HOLD_ELECTIONS * electionUs) / SAMPLE_INTERVAL_US);
 }
@@ -131,6 +178,7 @@ function isHeldUp({ waits }: HealthSample, subject: string, { leftOut, judgedByW
 function isLagUnusual(samples: readonly HealthSample[], i: number, criteria: RecoveryCriteria): boolean {
   const sample = samples[i];
   if (sample === undefined) return false;
+  if (divertedAt(samples, i, criteria).length > 0) return true;
   const limitsUs = atOrLast(criteria.usual, i)?.lagLimitsUs;
   return (atOrLast(criteria.untouched, i) ?? sample).lagsUs.keys().some((id) => {
     if (criteria.leftOut.includes(id)) return false;
@@ -161,8 +209,19 @@ function isServiceUnusual(samples: readonly HealthSample[], i: number, criteria:
     (sample.slowestUs ?? 0) > usual.slowUs ||
     (sample.hasOutage && !usual.sample.hasOutage) ||
     (sample.failed > (samples[i - 1]?.failed ?? 0) && !usual.hasFailures) ||
+    shedsLoadAt(samples, i, criteria) ||
     isHeldUp(sample, WHOLE_CLUSTER, criteria)
   );
+}
+
+/**
+ * True if the mean latency is too high over the holding time that ends at sample `i`, and a write that has just ended is slow too. The
+ * second condition keeps one long wait from counting for a whole holding time after it has ended.
+ */
+function isMeanHigh(samples: readonly HealthSample[], i: number, { usual, electionUs }: RecoveryCriteria) {
+  const from = Math.max(0, i - holdSamplesOf(electionUs));
+  const limitUs = atOrLast(usual, from)?.slowMeanUs ?? Infinity;
+  return (samples[i]?.slowestUs ?? 0) > limitUs && (meanLatencyUs(samples, from, i - from) ?? 0) > limitUs;
 }
 
 /** True if far fewer writes are answered than in the reference run during the `HOLD_ELECTIONS` election timeouts after sample `i`. */

@@ -2,8 +2,10 @@ import type { Action, ActionKind } from '../../model/command.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { stopsGracefully } from '../../model/servers.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
+import { cdcSystemOf } from '../../scenario/actions/missing-command.ts';
 import type { Process } from '../../sim/process.ts';
 import { whyActionIsImpossible, whyUserActionIsRefused } from '../actions/index.ts';
+import { viewPositionsOf } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, captureProcesses, cdcOwner } from '../servers/captures.ts';
 import { sinkOfChangefeed } from '../servers/changefeeds.ts';
@@ -130,24 +132,31 @@ const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate
       one({ do: 'placeLeaders', az, where: 'out' }, `az:${az}`),
     ),
   ],
-  addStore: ({ stores }) =>
+  addStore: ({ run, stores }) =>
     zonesOf(stores.map(({ process }) => process)).map((az) => ({
-      // PD keeps a Region's replicas in different zones, so a repair needs a store in the zone that has lost one.
+      // PD keeps a Region's replicas in different zones, so a repair needs a store in the zone that has lost or is losing one.
       ...one(
         { do: 'addStore', az },
-        ...(stores.some((each) => each.process.zone === az && !isUp(each)) ? [REPAIR] : []),
+        ...(stores.some(
+          (each) =>
+            each.process.zone === az &&
+            (!isUp(each) || pdOf(run.world).state.offlineStores().includes(each.store)),
+        )
+          ? [REPAIR]
+          : []),
       ),
       isSlow: true,
     })),
+  // TiKV-CDC never spreads a changefeed over several captures, so another one would stay idle.
   addCapture: ({ run }) =>
-    zonesOf(captureProcesses(run.world)).map((az, i) => ({
+    zonesOf(cdcSystemOf(run.scenario) === 'TiCDC' ? captureProcesses(run.world) : []).map((az, i) => ({
       ...one({ do: 'addCapture', az }, ...(i === 0 ? BACKLOG : [])),
       isSlow: true,
     })),
-  // Deleting a store cannot be undone, so it is offered only for a store that has lost its disk.
+  // Deleting a store cannot be undone, so it is offered only for a store that has lost its disk or crashed with a panic.
   deleteStore: (cluster) =>
     cluster.stores
-      .filter(({ store }) => lostStoresOf(cluster).includes(store))
+      .filter(({ store, process }) => lostStoresOf(cluster).includes(store) || process.panic !== null)
       .map(({ store, process }) => {
         const deletion = { do: 'deleteStore', store } as const;
         // PD refuses to delete a store if too few would remain for the replica count, so a replacement must join first.
@@ -158,15 +167,34 @@ const CANDIDATES: { readonly [K in ActionKind]?: (cluster: Cluster) => Candidate
       }),
   removeFailedStores: (cluster) => {
     const lost = lostStoresOf(cluster);
-    return lost.length === 0 ? [] : [one({ do: 'removeFailedStores', stores: lost.join() }, 'cause.down')];
+    if (lost.length === 0) return [];
+    const recovery = { do: 'removeFailedStores', stores: lost.join() } as const;
+    if (cluster.isPossible(recovery)) return [one(recovery, 'cause.down')];
+    // PD refuses an unsafe recovery until it has missed the stores' heartbeats for long enough.
+    const { world, scenario, watch } = cluster.run;
+    const lostAt = Math.max(...lost.map((store) => world.process(storeProcess(store, world)).stoppedAt));
+    const waitUs = lostAt + scenario.config.pd.storeDisconnectedUs - world.now;
+    const steps = [waitUs / watch.thresholds.electionUs + NEXT_COMMAND, recovery];
+    return waitUs < 0 ? [] : [{ steps, about: ['cause.down'] }];
   },
+  // Dropping a view is a last resort, for when it is too slow and delays the views that share its checkpoints.
+  sql: ({ run }) =>
+    viewPositionsOf(run).flatMap((view) => {
+      const [stream = '', name = ''] = view.path.split('/');
+      const isSlow = viewPositionsOf(run).some((each) =>
+        each.heldBy().some(([why, culprit]) => why === 'late.busy' && culprit === name),
+      );
+      return isSlow
+        ? one({ do: 'sql', stream, text: `DROP MATERIALIZED VIEW ${name}` }, 'cause.view-slow')
+        : [];
+    }),
   storeConfig: ({ run }) => storeSettingCandidates(run),
   pdConfig: ({ run }) => pdSettingCandidates(run),
   terminate: ({ run, servers }) => servers.flatMap((server) => stopsOf('terminate', server, run)),
   kill: ({ run, servers }) => servers.flatMap((server) => stopsOf('kill', server, run)),
 };
 
-/** Returns all candidate remedies whose first action the run would accept now. */
+/** Returns all candidate remedies that the run would accept now, and those that start with a delay. */
 export function candidatesOf(run: Run): Candidate[] {
   const { world, schedule, scenario } = run;
   const state = schedule.preconditionState(scenario, world);
@@ -181,7 +209,7 @@ export function candidatesOf(run: Run): Candidate[] {
   };
   return Object.values(CANDIDATES)
     .flatMap((list) => list(cluster))
-    .filter(({ steps: [first] }) => typeof first === 'object' && cluster.isPossible(first));
+    .filter(({ steps: [first] }) => typeof first !== 'object' || cluster.isPossible(first));
 }
 
 function isUp({ process }: Cluster['stores'][number]): boolean {

@@ -56,17 +56,21 @@ export class Comparison {
 
   /**
    * Like `play`, but stops early and returns null once the remedy can no longer beat doing nothing. Unless `mayActLate` is set, the run
-   * also stops if `commands` have made no difference to writes or lag.
+   * also stops if `commands` have made no difference to writes or lag. With `mustRecover`, the result is null unless the run recovers.
    */
-  *playWhileHopeful(commands: Commands, mayActLate: boolean): Work<JudgedTry | null> {
+  *playWhileHopeful(
+    commands: Commands,
+    { mayActLate, mustRecover }: Record<'mayActLate' | 'mustRecover', boolean>,
+  ): Work<JudgedTry | null> {
     const { fork, until, judge } = this;
     const idleAt = (commands.at(-1)?.at ?? fork.at) + IDLE_ELECTIONS * judge.electionMs * US_PER_MS;
     const work = fork.playUnless(commands, until, (run, { from, to }) => {
       const isIdle = !mayActLate && from < idleAt && idleAt <= to && judge.repeatsWaiting(run);
-      return isIdle || !judge.canBeatWaiting(commands, run);
+      return isIdle || (mustRecover && !judge.canRecover(run)) || !judge.canBeatWaiting(commands, run);
     });
     const played = yield* this.counted(work);
-    return played && judge.judged(played);
+    const judged = played && judge.judged(played);
+    return mustRecover && judged?.recoveredAfterMs === null ? null : judged;
   }
 
   /** Ranks `tries` as the interim report for progress updates. The first of them must be doing nothing. */

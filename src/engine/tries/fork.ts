@@ -8,6 +8,8 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { incidentCommandsOf, referenceOf } from '../../scenario/document/incident.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { scenarioOfTry, type TriesRequest } from '../../scenario/document/tries.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
+import { slowWritesCause } from '../causes/slow-writes.ts';
 import { startRun } from '../run/start.ts';
 import { playedTryOf, type PlayedTry } from './played-try.ts';
 import { RecordedRun } from './recorded-run.ts';
@@ -48,6 +50,10 @@ export class Fork {
   private reference: { readonly until: SimTime; readonly played: Reference } | null = null;
   /** The waits, with their root causes, that were sampled in the last election timeout before the remedies start, newest first. */
   readonly waits: WaiterWithCause[] = [];
+  /** The waits at the moment at which the mitigations start. */
+  currentWaits: readonly WaiterWithCause[] = [];
+  /** What was last seen to slow writes down before the mitigations start, whether or not any write counted as waiting. */
+  slowdown: WaiterWithCause | null = null;
   private samplesLeft = WAIT_SAMPLES;
   private readonly played = new Map<string, PlayedTry>();
 
@@ -83,7 +89,9 @@ export class Fork {
       const moment = at - this.samplesLeft * stepUs;
       if (moment < this.incidentAt) continue;
       yield* start.playTo(moment);
-      this.waits.unshift(...currentWaitsOf(start.outcome()));
+      this.currentWaits = currentWaitsOf(start.outcome());
+      this.waits.unshift(...this.currentWaits);
+      this.slowdown = slowWritesCause(new CauseSearchContext(start.run)) ?? this.slowdown;
     }
   }
 

@@ -4,7 +4,7 @@ import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { IncidentHistory } from '../../model/tries.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
-import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
+import { isRecoveryUnconfirmed, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf } from './curves.ts';
 import type { Fork } from './fork.ts';
 import type { PlayedTry } from './played-try.ts';
@@ -34,8 +34,6 @@ export function historyOf(
   const waits = [...start.waits, ...untouched.waits];
   const culprits = new Set(waits.flatMap(({ cause }) => (cause.fault === null ? [] : cause.who)));
   const usualAgainAt = stoppedAtMs === null ? recoveredAt(samples, incidentAt, isAtRest, criteria) : null;
-  const { lagAt, serviceAt } = lastTroubleOf(samples, incidentAt, criteria);
-  const calmUs = (samples.at(-1)?.at ?? 0) - Math.max(lagAt ?? incidentAt, serviceAt ?? incidentAt);
   return {
     fromMs,
     servers: [...start.run.world.allProcesses()].map(({ id, zone, health }) => ({
@@ -49,7 +47,7 @@ export function historyOf(
     })),
     servedAgainMs: Number.isFinite(lastGapEndMs) ? lastGapEndMs : null,
     usualAgainMs: inMs(usualAgainAt),
-    isRecoveryUnconfirmed: usualAgainAt === null && calmUs >= criteria.electionUs,
+    isRecoveryUnconfirmed: isRecoveryUnconfirmed(samples, incidentAt, isAtRest, criteria),
     wholeAgainMs: wholeAfterMs ? at / US_PER_MS + wholeAfterMs : null,
     withoutServiceMs: service.withoutServiceMs,
     failedWrites: service.failed,

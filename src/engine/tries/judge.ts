@@ -1,24 +1,26 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
 import { CHANGEFEED_ACTIONS } from '../../model/actions/changefeeds.ts';
-import { currentWaitsOf, describeWait, waitNeedsUserAction } from '../../model/cause.ts';
-import type { WaiterWithCause } from '../../model/cause.ts';
-import { isDeliveryStuck } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { IncidentHistory, Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
-import type { WaitStatement } from '../../model/words/causes.ts';
 import { cdcSystemOf, isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import type { World } from '../../sim/world.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { HealthSample } from '../outcome/health.ts';
-import { lastTroubleOf, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
+import {
+  isRecoveryUnconfirmed,
+  lastTroubleOf,
+  recoveredAt,
+  type RecoveryCriteria,
+} from '../outcome/recovered.ts';
 import { curveOf, curveTimes } from './curves.ts';
+import { causesOf, changefeedsLostToGc, expectedEndMsOf, lastingWaitsOf } from './diagnosis.ts';
 import type { Fork } from './fork.ts';
 import { historyOf } from './history.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
-import { canBeBeaten, forceOf, isAhead, isMild, losesTo, rankTries } from './rank.ts';
+import { canBeBeaten, forceOf, isAhead, isMild, losesTo, rankTries, whyOutranked } from './rank.ts';
 import type { BestCase, Contender } from './rank.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
@@ -26,13 +28,13 @@ import type { Symptoms } from './suspects.ts';
 
 /** The charts begin this many election timeouts before the incident, so that they show normal operation too. */
 const LEAD_ELECTIONS = 1.5;
-const LASTING_MAX = 3;
-
-const CAUSES_MAX = 2;
 
 type Commands = readonly ScenarioCommand[];
 
-export type JudgedTry = PlayedTry & Contender;
+export interface JudgedTry extends PlayedTry, Contender {
+  /** True if the run looks healthy at its end, but has not been so for long enough to count as recovered. */
+  readonly isUnconfirmed: boolean;
+}
 
 /** Measures alternative remedies against two baselines: the run without the incident, and the run with the incident but no remedy. */
 export class TriesJudge {
@@ -59,45 +61,75 @@ export class TriesJudge {
   get symptoms(): Symptoms {
     const { fork, untouched } = this;
     return {
-      waits: [...fork.waits, ...untouched.waits].filter(({ what }) => what[0] !== 'waiter.command'),
+      waits: [
+        ...fork.waits,
+        ...untouched.waits,
+        ...(fork.slowdown === null ? [] : [fork.slowdown]),
+        ...untouched.impending.map(({ changefeed, cause }) => ({
+          what: ['waiter.changefeed', changefeed] as const,
+          cause,
+        })),
+      ].filter(({ what }) => what[0] !== 'waiter.command'),
       lags: lastTroubleOf(untouched.samples, fork.at, this.criteria).lagAt !== null,
-      isShortOfReplicas: untouched.wholeAfterMs !== 0,
+      isShortOfReplicas: this.nothing.wholeAfterMs !== 0,
       isRepairing: untouched.isRepairing,
     };
   }
 
   /**
-   * Adds a remedy's side effects and recovery time. Its run does not count as recovered if it violates a further check, sheds load, runs
-   * out of memory or loses data. Data loss is accepted only after a disaster or from an unsafe recovery.
+   * Adds a mitigation's side effects and recovery time. Its run does not count as recovered if it violates a further check, runs out of
+   * memory, or discards changes. Data loss is accepted only after a disaster, or as a last resort.
    */
   judged(played: PlayedTry): JudgedTry {
     const { at, start } = this.fork;
     const { commands, end, samples, isAtRest } = played;
-    const prices = pricesOf(end, this.untouched.end);
+    const prices = pricesOf(played, this.untouched.end, this.criteria);
     const has = (kind: Price['is']) => prices.some(({ is }) => is === kind);
-    const isLastResort = has('given-up');
-    const givesUp = has('less-load') || (has('lost') && !isLastResort && !start.run.schedule.lost);
+    const discards = has('diverted') || (has('lost') && !has('given-up') && !start.run.schedule.lost);
     const violates = end.violated.some((id) => !this.violatedBefore.includes(id));
-    const counts = !givesUp && !violates && played.stoppedAtMs === null;
-    const recoveryAt = counts ? recoveredAt(samples, at, isAtRest, this.criteria) : null;
-    const missing = commands.some((command) => isMissingCommand(command, start.run.scenario))
-      ? 'no-command'
-      : null;
+    const counts = !discards && !violates && played.stoppedAtMs === null;
+    // Dropping a view is meant to save the other views, so only those are judged.
+    const droppedViews = this.untouched.end.views.filter((view) => !end.views.includes(view));
+    const criteria = { ...this.criteria, leftOut: [...this.criteria.leftOut, ...droppedViews] };
+    const recoveryAt = counts ? recoveredAt(samples, at, isAtRest, criteria) : null;
     return {
       ...played,
       prices,
       recoveredAfterMs: recoveryAt === null ? null : (recoveryAt - at) / US_PER_MS,
+      isUnconfirmed: counts && isRecoveryUnconfirmed(samples, at, isAtRest, criteria),
+      wholeAfterMs: this.wholeAfterMsOf(played),
       worstLagMs: this.worstJudged(played.worstLagsMs),
       force: commands.length === 0 ? null : forceOf(commands),
-      barred: isLastResort ? 'last-resort' : missing,
+      barred: this.whyBarred(commands, has),
     };
+  }
+
+  private whyBarred(commands: Commands, has: (kind: Price['is']) => boolean): JudgedTry['barred'] {
+    const removesChangefeed = has('stopped') && commands.some((command) => command.do === 'removeChangefeed');
+    if (has('given-up') || has('dropped') || removesChangefeed) return 'last-resort';
+    if (has('less-load')) return 'sheds-load';
+    return commands.some((command) => isMissingCommand(command, this.fork.start.run.scenario))
+      ? 'no-command'
+      : null;
+  }
+
+  /** Returns the time until all Regions have their replicas, and every scale-in that is stuck without a mitigation has ended. */
+  private wholeAfterMsOf({ wholeAfterMs, samples }: PlayedTry): number | null {
+    const lastStuck = samples.findLastIndex((sample) => this.stuckStoresIn(sample) > 0);
+    if (wholeAfterMs === null || lastStuck < 0) return wholeAfterMs;
+    const endedAt = samples[lastStuck + 1]?.at;
+    return endedAt === undefined ? null : Math.max(wholeAfterMs, (endedAt - this.fork.at) / US_PER_MS);
+  }
+
+  private stuckStoresIn({ offlineStores }: HealthSample): number {
+    return offlineStores.filter((store) => this.untouched.stuckStores.includes(store)).length;
   }
 
   /** True if a remedy with these commands could outrank `rival`, given the figures that its run has reached `soFar`. */
   canBeat(rival: JudgedTry, commands: Commands, soFar: BestCase = {}): boolean {
     const { world } = this.fork.start.run;
     const repair = commands.every((each) => isAboutTiCdc(each, world)) && {
-      wholeAfterMs: this.untouched.wholeAfterMs,
+      wholeAfterMs: this.nothing.wholeAfterMs,
     };
     return canBeBeaten(rival, forceOf(commands), this.electionMs, { ...repair, ...soFar });
   }
@@ -110,6 +142,12 @@ export class TriesJudge {
       recoveredAfterMs: (Math.max(lagAt ?? at, serviceAt ?? at) - at) / US_PER_MS,
       withoutServiceMs: computeFigures(meter.stretch(run, at, run.world.now)).withoutServiceMs ?? 0,
     });
+  }
+
+  /** False once a run has been unhealthy for so long that no recovery could be confirmed before the end. */
+  canRecover({ health }: RecordedRun): boolean {
+    const { lagAt, serviceAt } = lastTroubleOf(health.samples, this.fork.at, this.criteria);
+    return Math.max(lagAt ?? 0, serviceAt ?? 0) < this.until - HOLD_ELECTIONS * this.criteria.electionUs;
   }
 
   /** True if a remedy's run is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
@@ -137,10 +175,13 @@ export class TriesJudge {
       nothing.wholeAfterMs !== 0 &&
       nothing.recoveredAfterMs !== null &&
       !isAhead(first.recoveredAfterMs, nothing.recoveredAfterMs, electionMs);
-    const plotted = isRepair ? 'repair' : this.whatSuffers(played);
+    const repaired = this.untouched.wholeAfterMs === 0 ? 'scale-in' : 'repair';
+    const plotted = isRepair ? repaired : this.whatSuffers(played);
     const from = Math.max(fork.incidentAt - LEAD_ELECTIONS * criteria.electionUs, 2 * fork.at - until);
     const times = curveTimes(from, until);
-    const valueOf = ({ lagsUs, slowestUs, shortRegions }: HealthSample) => {
+    const valueOf = (sample: HealthSample) => {
+      const { lagsUs, slowestUs, shortRegions } = sample;
+      if (plotted === 'scale-in') return this.stuckStoresIn(sample);
       if (plotted === 'repair') return shortRegions;
       const valueUs = plotted === 'lag' ? this.worstJudged(lagsUs) : slowestUs;
       return valueUs === null ? null : valueUs / US_PER_MS;
@@ -178,12 +219,28 @@ export class TriesJudge {
       illWithoutIncident: this.reference.ill,
       leftOut: criteria.leftOut,
       search,
-      broken: nothing.broken,
-      repairObstacle: nothing.repairObstacle,
+      broken: (helpsInPart ? first : nothing).broken,
+      stuckStores: nothing.stuckStores,
+      outranked: this.fasterLoserOf(order, played),
+      unconfirmed: best === 0 && first !== nothing && first.isUnconfirmed ? played.indexOf(first) : null,
+      expectedEndMs: nothing.recoveredAfterMs === null ? expectedEndMsOf(nothing) : null,
+      lostToGc: changefeedsLostToGc(nothing),
+      // While writes are unavailable, PD's reason for not repairing is only a consequence of that.
+      repairObstacle: nothing.outcome.service.stalled ? null : nothing.repairObstacle,
       cdcSystem: cdcSystemOf(fork.start.run.scenario),
-      causes: nothing.recoveredAfterMs === 0 ? [] : causesOf(this.symptoms.waits),
+      causes: nothing.recoveredAfterMs === 0 && nothing.remaining.length === 0 ? [] : causesOf(fork, nothing),
       lasting: lastingWaitsOf(nothing, helpsInPart ? [first] : gentle),
     };
+  }
+
+  /** Returns the first mitigation that recovers sooner than the winner of `order`, with the reason why it ranks lower. */
+  private fasterLoserOf(order: readonly JudgedTry[], played: readonly JudgedTry[]): TriesReport['outranked'] {
+    const [winner, ...others] = order.filter(({ barred }) => barred === null);
+    for (const other of others) {
+      const why = winner && whyOutranked(other, winner, this.electionMs);
+      if (why) return { index: played.indexOf(other), why };
+    }
+    return null;
   }
 
   /** Returns the highest of `lags`, ignoring changefeeds that are excluded from judging or that a remedy has created. */
@@ -200,39 +257,6 @@ export class TriesJudge {
       .find(({ lagAt, serviceAt }) => (lagAt ?? serviceAt) !== null);
     return trouble === undefined || (trouble.serviceAt ?? -1) >= (trouble.lagAt ?? -1) ? 'latency' : 'lag';
   }
-}
-
-/**
- * Returns the waits that are stuck or need an operator at the end of the remedies' runs. Mending one failure can reveal a second, which is
- * then reported. If a remedy has only moved a wait to another server, the wait is reported as in the run without a remedy.
- */
-function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]): WaitStatement[] {
-  const waitsIn = ({ outcome }: PlayedTry) =>
-    currentWaitsOf(outcome).filter(
-      ({ what, cause }) =>
-        waitNeedsUserAction(cause) ||
-        outcome.delivery.some((each) => each.id === what[1] && isDeliveryStuck(each)),
-    );
-  const asUntouched = (wait: WaiterWithCause) => {
-    const own = currentWaitsOf(nothing.outcome).find(({ what }) => isDeepEqual(what, wait.what));
-    const wasHidden =
-      own === undefined || (waitNeedsUserAction(own.cause) && own.cause.says[0] !== wait.cause.says[0]);
-    return wasHidden ? wait : own;
-  };
-  return distinct(tries.flatMap(waitsIn).map(asUntouched)).slice(0, LASTING_MAX).map(describeWait);
-}
-
-/** Returns the waits to report as the incident's causes: those that need an operator, or else the first with a known cause. */
-function causesOf(waits: readonly WaiterWithCause[]): WaitStatement[] {
-  const known = distinct(waits.filter(({ cause }) => cause.says[0] !== 'cause.unknown'));
-  const lasting = known.filter(({ cause }) => waitNeedsUserAction(cause));
-  return (lasting.length > 0 ? lasting.slice(0, CAUSES_MAX) : known.slice(0, 1)).map(describeWait);
-}
-
-/** Keeps one wait for each fault or culprit, so that a transaction is named once, however many keys it has locked. */
-function distinct(waits: readonly WaiterWithCause[]): WaiterWithCause[] {
-  const keyOf = ({ cause: { fault, says } }: WaiterWithCause) => fault ?? says.slice(0, 2).join();
-  return [...Map.groupBy(waits, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /** True if a command acts only on captures or changefeeds. Such a command cannot give a Region its replicas back. */

@@ -1,9 +1,12 @@
 import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
 import { computeFigures } from '../../model/figure-table.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { TriesReport, TryResult } from '../../model/tries.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { impendingFailures } from '../causes/changefeed.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { pdOf } from '../servers/pd.ts';
 import { endStateOf, type EndState } from './prices.ts';
@@ -33,6 +36,10 @@ export interface PlayedTry extends Pick<
   readonly broken: TriesReport['broken'];
   /** Why PD, at the end of the run, cannot replace missing replicas or empty a deleted store; null if PD is not stuck. */
   readonly repairObstacle: TriesReport['repairObstacle'];
+  /** The Offline stores that cannot be emptied at the end of the run, because no other store can take their replicas. */
+  readonly stuckStores: readonly StoreId[];
+  /** The changefeeds that are bound to fail when the run ends. */
+  readonly impending: ReturnType<typeof impendingFailures>;
   /** True if PD has replaced missing replicas during the run, or is at work on them at its end. */
   readonly isRepairing: boolean;
   readonly end: EndState;
@@ -65,15 +72,19 @@ export function playedTryOf(
   );
   const wholeAfterMs = wholeAfterMsOf(run, from);
   const pd = pdOf(world).state;
+  const impending = impendingFailures(new CauseSearchContext(run));
   return {
     commands: own,
     waits: recorded.waits,
     broken: brokenIn(run),
     wholeAfterMs,
-    needsAction: currentWaitsOf(outcome).some(({ cause }) => waitNeedsUserAction(cause)),
+    needsAction:
+      impending.length > 0 || currentWaitsOf(outcome).some(({ cause }) => waitNeedsUserAction(cause)),
     isRepairing: wholeAfterMs === null ? pd.hasWorkLeft(world.now) : wholeAfterMs > 0,
     repairObstacle:
       wholeAfterMs === null ? pd.obstacle(world.now) : (pd.stalled(world.now)[0]?.reason ?? null),
+    stuckStores: pd.stalled(world.now).flatMap(({ store, reason }) => (reason === null ? [] : store)),
+    impending,
     outcome,
     hasTimedOut,
     failedWrites: failedWrites ?? 0,
@@ -104,11 +115,17 @@ function wholeAfterMsOf({ schedule, watch }: RecordedRun['run'], from: SimTime):
 }
 
 function brokenIn({ world, schedule }: RecordedRun['run']): TriesReport['broken'] {
+  const processes = [...world.allProcesses()];
+  const panics = processes.flatMap(({ id, panic }) =>
+    panic === null ? [] : [['cause.panicked', id, panic] as const],
+  );
   const stopped = (['down', 'paused'] as const).flatMap((health) => {
-    const ids = [...world.allProcesses()].flatMap((process) => (process.health === health ? process.id : []));
+    const ids = processes.flatMap((process) =>
+      process.health === health && process.panic === null ? process.id : [],
+    );
     return ids.length === 0 ? [] : [[`cause.${health}`, ids.join(', ')] as const];
   });
-  return [...schedule.faults.map(({ says }) => says), ...stopped];
+  return [...schedule.faults.map(({ says }) => says), ...panics, ...stopped];
 }
 
 /** Returns PD's reason if a remedy evicts a store's leaders but no other replica can lead; else null. PD accepts such an eviction. */

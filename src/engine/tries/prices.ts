@@ -9,13 +9,16 @@ import {
 } from '../../model/settings/store-options.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
 import type { Price, UnmodelledCost } from '../../model/tries.ts';
+import type { HealthSample } from '../outcome/health.ts';
+import { divertedAt, shedsLoadAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, captureProcesses } from '../servers/captures.ts';
 import { sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
+import type { PlayedTry } from './played-try.ts';
 
-/** The prices (side effects) of a remedy. They are read from the cluster's final state, so a refused or reverted command has none. */
+/** The prices (side effects) of a remedy. Most are read from the cluster's final state, so a refused or reverted command has none. */
 
 /** What raising each of these settings costs on a real cluster, but not in the model. */
 const UNMODELLED: Partial<Record<StoreOption | PdOption, UnmodelledCost>> = {
@@ -28,6 +31,10 @@ const UNMODELLED: Partial<Record<StoreOption | PdOption, UnmodelledCost>> = {
   'region-schedule-limit': 'snapshots',
   'store-limit': 'snapshots',
 };
+
+const UNMODELLED_WHEN_LOWERED: typeof UNMODELLED = { 'max-store-down-time': 'needless-repairs' };
+
+const DESTRUCTIVE_DDL = ['dropTable', 'truncateTable', 'dropColumn'];
 
 interface SettingInForce {
   readonly name: StoreOption | PdOption;
@@ -44,7 +51,8 @@ export interface EndState {
   readonly settings: readonly SettingInForce[];
   readonly violated: readonly string[];
   readonly lost: number;
-  readonly loadFactor: number;
+  /** The materialized views that exist. */
+  readonly views: readonly string[];
 }
 
 export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndState {
@@ -60,7 +68,7 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
   return {
     violated: safety.violated,
     lost,
-    loadFactor: schedule.load?.times ?? 1,
+    views: delivery.flatMap(({ kind, id }) => (kind === 'view' ? id : [])),
     standing: [
       ...stores.flatMap(removalOf),
       ...servers.flatMap(({ id, health }): Price[] => (health === 'up' ? [] : [{ is: 'down', process: id }])),
@@ -101,25 +109,57 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
 }
 
 /** Returns a remedy's side effects, the most serious first: how the cluster's end state differs from that after doing nothing. */
-export function pricesOf(own: EndState, untouched: EndState): Price[] {
+export function pricesOf(played: PlayedTry, untouched: EndState, criteria: RecoveryCriteria): Price[] {
+  const own = played.end;
   const checks = own.violated.filter((id) => !untouched.violated.includes(id));
   const lost = own.lost - untouched.lost;
   return [
     ...(checks.length > 0 ? [{ is: 'violated', checks } as const] : []),
     ...(lost > 0 ? [{ is: 'lost', count: lost } as const] : []),
-    ...(own.loadFactor < untouched.loadFactor ? [{ is: 'less-load', times: own.loadFactor } as const] : []),
+    ...droppedBy(played, untouched).map((name) => ({ is: 'dropped', name }) as const),
+    ...givenUpIn(played.samples, criteria),
     ...own.standing.filter((price) => !untouched.standing.some((other) => isDeepEqual(price, other))),
-    ...changedSettingsOf(own, untouched),
+    ...changedSettingsOf(played, untouched),
   ];
 }
 
-function changedSettingsOf(own: EndState, untouched: EndState): Price[] {
+/** Returns the names of the views and tables from which a mitigation has removed data. */
+function droppedBy({ end, commands, isRefused }: PlayedTry, untouched: EndState): string[] {
+  const tables = commands.flatMap((command) =>
+    command.do === 'ddl' && DESTRUCTIVE_DDL.includes(command.op) && !isRefused ? command.table : [],
+  );
+  return [...untouched.views.filter((view) => !end.views.includes(view)), ...new Set(tables)];
+}
+
+/** Returns the changes and the load that a run has given up at any time. Restoring a sink or the load later does not bring them back. */
+function givenUpIn(samples: readonly HealthSample[], criteria: RecoveryCriteria): Price[] {
+  const diverted = new Map<string, Price>();
+  let lowestLoad = Infinity;
+  for (const [i, { destinations, load }] of samples.entries()) {
+    if (shedsLoadAt(samples, i, criteria)) lowestLoad = Math.min(lowestLoad, load);
+    for (const changefeed of divertedAt(samples, i, criteria)) {
+      const to = destinations.get(changefeed)?.downstream ?? null;
+      const isSame =
+        to === (criteria.untouched[i] ?? criteria.untouched.at(-1))?.destinations.get(changefeed)?.downstream;
+      diverted.set(changefeed, { is: 'diverted', changefeed, to: isSame ? null : to });
+    }
+  }
+  return [
+    ...diverted.values(),
+    ...(lowestLoad < Infinity ? [{ is: 'less-load', times: lowestLoad } as const] : []),
+  ];
+}
+
+function changedSettingsOf({ end: own, commands }: PlayedTry, untouched: EndState): Price[] {
   const changed = new Map<string, Price>();
   for (const { name, store, value, text } of own.settings) {
     const before =
       untouched.settings.find((each) => each.name === name && each.store === store)?.value ?? value;
-    const unmodelled = value > before ? (UNMODELLED[name] ?? null) : null;
-    if (value !== before) changed.set(`${name}=${text}`, { is: 'setting', name, value: text, unmodelled });
+    const unmodelled = (value > before ? UNMODELLED : UNMODELLED_WHEN_LOWERED)[name] ?? null;
+    // A command may give a real cluster's value, which the engine has scaled. The side effect names the value as it was given.
+    const command = commands.findLast((each) => 'scale' in each && each.name === name);
+    const given = command !== undefined && 'scale' in command ? command.value : text;
+    if (value !== before) changed.set(`${name}=${given}`, { is: 'setting', name, value: given, unmodelled });
   }
   return [...changed.values()];
 }

@@ -1,5 +1,5 @@
 import type { Action } from '../../model/command.ts';
-import type { Price, TryResult } from '../../model/tries.ts';
+import type { OutrankReason, Price, TryResult } from '../../model/tries.ts';
 
 /** Ranks tries (alternative remedies). The thresholds below are in election timeouts, unless they say otherwise. */
 
@@ -42,12 +42,21 @@ const HARSHNESS_OF_PRICE: Readonly<Record<Price['is'], number>> = {
   deleted: HARSHNESS.stop,
   'given-up': HARSHNESS.loss,
   lost: HARSHNESS.loss,
+  diverted: HARSHNESS.loss,
+  dropped: HARSHNESS.loss,
   violated: HARSHNESS.loss,
 };
 
 /** True if a remedy's side effect stops no server or changefeed, sheds no load and loses no data. */
-export function isMild({ is }: Price): boolean {
-  return HARSHNESS_OF_PRICE[is] <= HARSHNESS.move;
+export function isMild(price: Price): boolean {
+  return harshnessOfPrice(price) <= HARSHNESS.move;
+}
+
+function harshnessOfPrice(price: Price): number {
+  // A short `max-store-down-time` applies to every store, so it is no gentler than deleting the one that has failed.
+  return price.is === 'setting' && price.unmodelled === 'needless-repairs'
+    ? HARSHNESS.stop
+    : HARSHNESS_OF_PRICE[price.is];
 }
 
 export interface Contender extends Pick<
@@ -165,7 +174,7 @@ function timeOf({ recoveredAfterMs, worstLagMs }: Contender): number {
 
 function harshnessOf({ force, prices }: Contender): number {
   if (force === null) return HARSHNESS.nothing;
-  const ofPrices = prices.map(({ is }) => HARSHNESS_OF_PRICE[is]);
+  const ofPrices = prices.map(harshnessOfPrice);
   return Math.max(force === 'none' ? HARSHNESS.move : HARSHNESS.restart, ...ofPrices);
 }
 
@@ -198,6 +207,16 @@ function givesWayTo(each: Contender, gentler: Contender, electionMs: number): bo
     gentler.withoutServiceMs <= each.withoutServiceMs + outageGain * electionMs &&
     slowdownOf(gentler) <= SLOWDOWN_WORTH_A_STOP * slowdownOf(each)
   );
+}
+
+/** Returns why `each` ranks below `winner` although it recovers sooner; null if it does not recover sooner. */
+export function whyOutranked(each: Contender, winner: Contender, electionMs: number): OutrankReason | null {
+  if ((each.recoveredAfterMs ?? Infinity) >= (winner.recoveredAfterMs ?? 0)) return null;
+  if (FORCES.indexOf(each.force ?? 'none') > FORCES.indexOf(winner.force ?? 'none')) return 'stops-server';
+  if (each.withoutServiceMs >= winner.withoutServiceMs + SAME_OUTAGE * electionMs) return 'longer-outage';
+  if (isAhead(winner.wholeAfterMs, each.wholeAfterMs, electionMs)) return 'slower-repair';
+  if (slowdownOf(each) > slowdownOf(winner) + SAME_SLOWDOWN) return 'slower-writes';
+  return harshnessOf(each) > harshnessOf(winner) ? 'side-effects' : null;
 }
 
 /** True if `each` clearly outranks `rival` when only these two are ranked, whether or not either is barred from winning. */

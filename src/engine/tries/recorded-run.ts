@@ -24,7 +24,10 @@ export class RecordedRun {
   hasTimedOut = false;
   /** Measures the read workloads since `watchClosely` was called; null before that, or if the scenario has none. */
   reads: ReadsMeter | null = null;
-  /** For each kind of waiter, the first wait of each root cause since `watchCauses` or `watchClosely`. */
+  /**
+   * The waits seen since `watchCauses` or `watchClosely` was called. Only the first is kept of those that have the same root cause and the
+   * same kind of waiter, such as writes or a changefeed.
+   */
   readonly waits: NoticedWait[] = [];
 
   constructor(

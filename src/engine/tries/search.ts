@@ -5,11 +5,15 @@ import { isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { candidatesOf, NEXT_COMMAND, type Candidate } from './candidates.ts';
 import type { Comparison } from './comparison.ts';
+import { expectedEndMsOf } from './diagnosis.ts';
 import type { JudgedTry } from './judge.ts';
 import { canBeBeaten, forceOf, gainsOver, isMild, losesTo, rankTries } from './rank.ts';
-import { suspectsOf } from './suspects.ts';
+import { serverGroupsOf, suspectsOf } from './suspects.ts';
 
-/** Searches for remedies. It plays the candidates that address a suspected cause, then pairs of them, and on request all others. */
+/**
+ * Searches for mitigations. It plays the candidates that address a suspected cause, then combinations of them. It plays all
+ * others on request, or if nothing has helped.
+ */
 
 const CURES_SHOWN = 4;
 const PARTIAL_CURES_SHOWN = 2;
@@ -18,7 +22,7 @@ const PAIRS_MAX = 12;
 type Work<T> = Generator<SimTime, T>;
 
 interface Plan extends Candidate {
-  /** If this remedy combines two candidate remedies, those two. */
+  /** The candidates that this plan combines, if it is not a single one. */
   readonly parts?: readonly Plan[];
 }
 
@@ -31,6 +35,26 @@ export function* searchRemedies(
   const search = new Search(comparison, given);
   yield* search.run(scope);
   return search.result();
+}
+
+/**
+ * Returns the plans that apply one mitigation to every server of `group` at once. While servers share a fault, moving the work off one of
+ * them only hands it to the next.
+ */
+function forWholeGroup(group: readonly string[], singles: readonly Plan[]): Plan[] {
+  const own = singles.filter(({ about }) => about.length === 1 && group.includes(about[0] ?? ''));
+  const byShape = Map.groupBy(own, ({ steps }) =>
+    steps.map((step) => (typeof step === 'number' ? step : step.do)).join(),
+  );
+  return [...byShape.values()]
+    .filter((parts) => parts.length === group.length)
+    .map((parts) => ({
+      steps: (parts[0]?.steps ?? []).flatMap((step, i) =>
+        typeof step === 'number' ? step : parts.flatMap(({ steps }) => steps[i] ?? []),
+      ),
+      about: [],
+      parts,
+    }));
 }
 
 class Search {
@@ -58,9 +82,11 @@ class Search {
     const suspects = suspectsOf(judge.symptoms, fork.incident, fork.start.run.world);
     const placeOf = ({ about, lifts }: Plan) =>
       lifts ? -1 : Math.min(...about.map((each) => suspects.indexOf(each)).filter((place) => place >= 0));
-    const likely = this.singles
+    const forSuspects = this.singles
       .filter((plan) => placeOf(plan) < Infinity)
       .sort((a, b) => placeOf(a) - placeOf(b));
+    const groups = serverGroupsOf(suspects, fork.start.run.world);
+    const likely = [...forSuspects, ...groups.flatMap((group) => forWholeGroup(group, forSuspects))];
     const withForce = (force: string) => likely.filter((plan) => forceOf(this.commandsOf(plan)) === force);
     const [gentle, stops, kills] = [withForce('none'), withForce('stop'), withForce('kill')];
     const lifts = gentle.filter((plan) => plan.lifts);
@@ -74,6 +100,16 @@ class Search {
     yield* this.playAll(this.pairsOf(helpers, [...stops, ...kills], onSameServer), 'if they can win');
     yield* this.playAll(this.pairsOf(helpers, gentle), 'if they can win');
     if (scope === 'all') yield* this.playAll(this.singles);
+    // Among so many unlikely candidates, some lower the lag a little by chance, so only a full recovery counts.
+    else if (this.isAtALoss) yield* this.playAll(this.singles, 'if they recover');
+  }
+
+  /** True if the run neither recovers nor is about to, and no mitigation played so far brings it back. */
+  private get isAtALoss(): boolean {
+    const played = [...this.given, ...this.results.values()];
+    const recovers = (each: JudgedTry | null) =>
+      each !== null && (each.recoveredAfterMs !== null || each.isUnconfirmed);
+    return !played.some(recovers) && expectedEndMsOf(this.nothing) === null;
   }
 
   result(): { remedies: JudgedTry[]; counts: SearchCounts } {
@@ -106,7 +142,7 @@ class Search {
     return { remedies, counts: { weaker, inVain: plans.length - listed.length - weaker, untried } };
   }
 
-  private *playAll(plans: readonly Plan[], only?: 'if they can win'): Work<void> {
+  private *playAll(plans: readonly Plan[], only?: 'if they can win' | 'if they recover'): Work<void> {
     const { comparison, results, electionMs } = this;
     const left = plans.filter((plan) => !results.has(plan));
     comparison.runsAhead = Math.max(comparison.runsAhead, left.length);
@@ -114,9 +150,12 @@ class Search {
       const commands = this.commandsOf(plan);
       const isSettled = (each: JudgedTry | null) =>
         each?.barred === null && !comparison.judge.canBeat(each, commands);
-      if (only !== undefined && [this.nothing, ...results.values()].some(isSettled)) continue;
+      if (only === 'if they can win' && [this.nothing, ...results.values()].some(isSettled)) continue;
       const mayActLate = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
-      const result = yield* comparison.playWhileHopeful(commands, mayActLate);
+      const result = yield* comparison.playWhileHopeful(commands, {
+        mayActLate,
+        mustRecover: only === 'if they recover',
+      });
       const beatsParts = (each: JudgedTry) =>
         this.partsOf(plan).every((part) => gainsOver(each, part, electionMs));
       results.set(plan, result !== null && !result.isRefused && beatsParts(result) ? result : null);
@@ -158,7 +197,7 @@ class Search {
     const { scenario } = this.comparison.fork.start.run;
     const isUsable = (plan: Plan) =>
       !this.commandsOf(plan).some(
-        (each) => each.do === 'removeFailedStores' || isMissingCommand(each, scenario),
+        (each) => each.do === 'removeFailedStores' || each.do === 'sql' || isMissingCommand(each, scenario),
       );
     return firsts
       .filter(isUsable)

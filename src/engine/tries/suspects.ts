@@ -2,7 +2,7 @@ import { rootCausesOf, type WaiterWithCause } from '../../model/cause.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 
-/** The name in a list of suspects (see `suspectsOf`) for Regions that lack a replica. */
+/** The name in a list of suspects (see `suspectsOf`) for Regions that lack a replica, and for a scale-in that is stuck. */
 export const REPAIR = 'repair';
 /** The name in a list of suspects for the limits on a repair that PD has begun. */
 export const REPAIR_RATE = 'repair-rate';
@@ -42,7 +42,26 @@ export function suspectsOf(
     ...(isShortOfReplicas ? [REPAIR] : []),
     ...(isRepairing ? [REPAIR_RATE] : []),
   ];
-  return [...new Set([...named, ...touched, ...waiting, ...unnamed])];
+  const suspects = [...named, ...touched];
+  // Several suspect stores in one zone may have a common cause there.
+  const zones = serverGroupsOf(suspects, world).flatMap((group) => {
+    const [zone, ...others] = new Set(group.flatMap((id) => zoneOf(id, world)));
+    return zone !== undefined && others.length === 0 ? zone : [];
+  });
+  return [...new Set([...suspects, ...zones, ...waiting, ...unnamed])];
+}
+
+/** Returns the groups of suspects that may share a fault: all servers of one kind, and those of them that are in one zone. */
+export function serverGroupsOf(suspects: readonly string[], world: World): string[][] {
+  const servers = [...new Set(suspects)]
+    .filter((id) => world.hasProcess(id))
+    .toSorted()
+    .map((id) => world.process(id));
+  const groups = [
+    ...Map.groupBy(servers, ({ kind, zone }) => `${kind} ${zone}`).values(),
+    ...Map.groupBy(servers, ({ kind }) => kind).values(),
+  ].map((group) => group.map(({ id }) => id));
+  return [...new Map(groups.filter((ids) => ids.length > 1).map((ids) => [ids.join(), ids])).values()];
 }
 
 function zoneOf(process: string, world: World): string[] {

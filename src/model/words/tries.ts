@@ -63,6 +63,25 @@ export const triesWordsEn = {
   wholeAlone: (ms: number) => `If nothing is done, all Regions are whole after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
     `If nothing is done, Regions are still short of a replica after ${formatRoundedMs(ms)}.`,
+  staysOffline: (stores: readonly number[]) =>
+    `Without intervention, ${listed(stores.map((store) => `store ${store}`))} will stay Offline: the scale-in cannot finish.`,
+  scaleInEndsWith: (name: string, ms: number) =>
+    `With ${name}, the scale-in ends after ${formatRoundedMs(ms)}.`,
+  unconfirmed: (name: string) =>
+    `With ${name} the cluster looks healthy, but the simulation ends too soon to confirm a recovery.`,
+  endsByItself: (ms: number) =>
+    `The blocking work should finish without intervention after about ${formatRoundedMs(ms)}, which is beyond the simulated period.`,
+  lostToGc: (changefeed: string) =>
+    `${changefeed} cannot be resumed without losing data, because GC has removed changes that it has not replicated. Copy the data to the downstream again, then create a new changefeed that starts at the timestamp of that copy.`,
+  outranked: (name: string, ms: number, why: string) =>
+    `${name} recovers sooner, after ${formatRoundedMs(ms)}, but ranks lower because ${why}.`,
+  outrankedBecause: {
+    'stops-server': 'it stops a server for a small gain',
+    'longer-outage': 'writes are unavailable for longer',
+    'slower-repair': 'Regions stay under-replicated for longer',
+    'slower-writes': 'it leaves requests slower',
+    'side-effects': 'its side effects are worse',
+  },
   noCause: 'Raftide cannot name the cause.',
   inForce: (parts: readonly string[]) => `Still in force: ${parts.join('; ')}.`,
   broken: (parts: readonly string[]) => `To be repaired: ${parts.join('; ')}.`,
@@ -76,11 +95,17 @@ export const triesWordsEn = {
   ],
   barred: {
     'last-resort': (_system: string) => 'a last resort',
+    'sheds-load': (_system: string) => 'not recommended',
     'no-command': (system: string) => `${system} has no such command`,
     luck: (_system: string) => 'does not beat waiting in repeats',
   },
   onRealCluster: (name: string) => `“${name}” on a real cluster`,
-  plotted: { lag: 'Lag', latency: 'Slowest write', repair: 'Regions short of a replica' },
+  plotted: {
+    lag: 'Lag',
+    latency: 'Slowest write',
+    repair: 'Regions short of a replica',
+    'scale-in': 'Offline stores',
+  },
   runbook: runbookWordsEn,
   writeUp: writeUpWordsEn,
   isFree: 'The model shows no price.',
@@ -93,18 +118,25 @@ export const triesWordsEn = {
   down: (process: string) => `${process} stays down`,
   stopped: (changefeed: string) => `${changefeed} stays stopped`,
   deleted: (store: number) => `store ${store} is gone for good`,
-  lessLoad: (times: number) => `the load stays at × ${times}`,
+  lessLoad: (times: number) =>
+    times === 0 ? 'the load is paused' : `the load is reduced to × ${Number(times.toFixed(2))}`,
+  diverted: (changefeed: string, to: string | null) =>
+    to === null
+      ? `${changefeed} no longer replicates all of its data`
+      : `${changefeed} sends its changes to ${to} instead of the original downstream`,
+  dropped: (name: string) => `the data in “${name}” is dropped`,
   givenUp: (store: number) => `store ${store} is gone for good, with any writes that only it had`,
   evicted: (store: number) => `store ${store} leads nothing until the eviction is lifted`,
   drained: (process: string) => `${process} takes no work until it is restarted`,
   leaderRule: (zone: string, where: 'in' | 'out') =>
     `leaders stay ${where === 'in' ? 'in' : 'out of'} ${zone}`,
   added: (process: string) => `${process} is one more machine`,
-  setting: (name: string, value: string) => `${name} stays at ${value}`,
+  setting: (name: string, value: string) => `${name} is set to ${value}`,
   unmodelled: {
     scans: 'the load that faster scans put on the stores',
     snapshots: 'the load that more snapshots put on the stores’ disks',
     memory: 'the memory that this takes on the stores',
+    'needless-repairs': 'the replicas that PD would move off any store whose restart takes longer than this',
   },
   notModelled: (cost: string) => `not modelled: ${cost}`,
   remaining: {
@@ -122,6 +154,7 @@ export const triesWordsEn = {
   worse: 'worse than doing nothing',
   never: 'not yet',
   modelOnly: 'These are the model’s figures, not a real cluster’s.',
+  scaleInColumn: 'Scale-in ends after',
   columns: {
     name: 'Try',
     recovered: 'Usual again after',
@@ -151,6 +184,10 @@ export function describePrice(price: Price, words: TriesWords): string {
       return words.givenUp(price.store);
     case 'less-load':
       return words.lessLoad(price.times);
+    case 'diverted':
+      return words.diverted(price.changefeed, price.to);
+    case 'dropped':
+      return words.dropped(price.name);
     case 'evicted':
       return words.evicted(price.store);
     case 'drained':
@@ -197,8 +234,16 @@ export function describeTries(
   const nameOf = ({ index }: TryResult) => words.quote(index === 0 ? words.nothing : nameOfTry(index));
   const verdict = { report, untouched, winner, words, nameOf };
   const caveats = caveatsOf(verdict);
-  const ranking = report.plotted === 'repair' ? repairOf(verdict) : recoveryOf(verdict, caveats.length > 0);
-  return words.sentences([...caveats, ...ranking, ...barredOf(verdict), ...neededOf(report, words, tell)]);
+  const isRepair = report.plotted === 'repair' || report.plotted === 'scale-in';
+  const ranking = isRepair ? repairOf(verdict) : recoveryOf(verdict, caveats.length > 0);
+  return words.sentences([
+    ...caveats,
+    ...ranking,
+    ...outrankedOf(verdict),
+    ...barredOf(verdict),
+    ...neededOf(report, words, tell),
+    ...report.lostToGc.map(words.lostToGc),
+  ]);
 }
 
 type Tell = (statement: Statement) => string;
@@ -215,18 +260,27 @@ export function describeCause(report: TriesReport, words: TriesWords, tell: Tell
   return words.sentences([
     ...causes.map((wait) => tell(wait)).filter((sentence) => !needed.includes(sentence)),
     ...(isSlower && causes.length === 0 ? [words.noCause, ...hint] : []),
+    ...(!isSlower && untouched.wholeAfterMs !== 0 ? hint : []),
     ...(repairObstacle === null ? [] : [words.repairStuck(tell(repairObstacle))]),
   ]);
 }
 
 /** Returns the sentences on what must be repaired, if no remedy brings everything back. */
-function neededOf({ tries, best, lasting, broken }: TriesReport, words: TriesWords, tell: Tell): string[] {
+function neededOf(report: TriesReport, words: TriesWords, tell: Tell): string[] {
+  const { tries, best, lasting, broken } = report;
   const [first] = tries;
   const isCured =
     best > 0 && first?.wholeAfterMs !== null && (first?.index !== 0 || first.remaining.length === 0);
-  if (isCured) return [];
+  if (isCured || report.unconfirmed !== null) return [];
   if (best === 0 && lasting.length > 0) return lasting.map((wait) => tell(wait));
   return broken.length === 0 ? [] : [words.broken(broken.map((each) => tell(each)))];
+}
+
+/** Returns the sentence on why a faster mitigation ranks below the winner, if there is one. */
+function outrankedOf({ report: { outranked, tries }, words, nameOf }: Verdict): string[] {
+  const loser = tries.find(({ index }) => index === outranked?.index);
+  if (outranked === null || loser === undefined) return [];
+  return [words.outranked(nameOf(loser), loser.recoveredAfterMs ?? 0, words.outrankedBecause[outranked.why])];
 }
 
 /** Returns the sentences on remedies that would outrank the winner but are barred from winning. */
@@ -262,12 +316,15 @@ function repairOf(verdict: Verdict): string[] {
   const { report, untouched, winner, words, nameOf } = verdict;
   const waitMs = untouched.recoveredAfterMs ?? 0;
   const isAhead = winner.wholeAfterMs !== null && !report.tries.slice(0, report.best).includes(untouched);
+  const isScaleIn = report.plotted === 'scale-in';
+  const endsWith = isScaleIn ? words.scaleInEndsWith : words.wholeWith;
+  const staysBroken = isScaleIn
+    ? words.staysOffline(report.stuckStores)
+    : words.staysShort(report.untilMs - report.atMs);
   return [
     waitMs === 0 ? words.noWait : words.waitingKeepsUp(waitMs),
-    ...(isAhead ? [words.wholeWith(nameOf(winner), winner.wholeAfterMs), ...costsOf(verdict)] : []),
-    untouched.wholeAfterMs === null
-      ? words.staysShort(report.untilMs - report.atMs)
-      : words.wholeAlone(untouched.wholeAfterMs),
+    ...(isAhead ? [endsWith(nameOf(winner), winner.wholeAfterMs), ...costsOf(verdict)] : []),
+    untouched.wholeAfterMs === null ? staysBroken : words.wholeAlone(untouched.wholeAfterMs),
   ];
 }
 
@@ -284,9 +341,10 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
     return [words.noWait, ...remains, ...cure];
   }
   const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs, report.history.isRecoveryUnconfirmed)] : [];
-  const waiting = waitMs === null ? lasts : [words.heals(waitMs), ...remains];
+  const expected = report.expectedEndMs === null ? [] : [words.endsByItself(report.expectedEndMs - atMs)];
+  const waiting = waitMs === null ? [...lasts, ...expected] : [words.heals(waitMs), ...remains];
   if (tries.length === 1 && (report.search?.inVain ?? 0) === 0) return waiting;
-  if (winner.recoveredAfterMs === null) return noCureOf(verdict);
+  if (winner.recoveredAfterMs === null) return [...noCureOf(verdict), ...expected];
   if (waitMs !== null && leaders.includes(untouched))
     return [best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs), ...remains];
   const names = leaders.map(nameOf);
@@ -303,11 +361,12 @@ function isWhole({ stoppedAtMs }: TryResult): boolean {
 }
 
 function noCureOf({
-  report: { tries, atMs, untilMs, helpsInPart },
+  report: { tries, atMs, untilMs, helpsInPart, unconfirmed },
   winner,
   words,
   nameOf,
 }: Verdict): string[] {
+  if (unconfirmed !== null) return [words.unconfirmed(nameOf(winner))];
   const hasBarredCure = tries.some(({ recoveredAfterMs }) => recoveredAfterMs !== null);
   return [
     ...(tries.every(isWhole) ? [words[hasBarredCure ? 'noneFit' : 'noneHelps'](untilMs - atMs)] : []),
@@ -342,8 +401,9 @@ function hasShortage(report: TriesReport | null): boolean {
 }
 
 /** Returns the column headings of the table of remedies. The repair time is included only if a Region lacked a replica in some run. */
-export function columnsOfTries(report: TriesReport | null, { columns }: TriesWords): string[] {
-  return Object.values(columns).filter((title) => title !== columns.whole || hasShortage(report));
+export function columnsOfTries(report: TriesReport | null, { columns, scaleInColumn }: TriesWords): string[] {
+  const whole = report?.plotted === 'scale-in' ? scaleInColumn : columns.whole;
+  return Object.values({ ...columns, whole }).filter((title) => title !== whole || hasShortage(report));
 }
 
 /**

@@ -20,16 +20,18 @@ export function isRestartOf(stop: Action, start: Action): boolean {
   return inverse?.do === 'restart' && start.do === 'restart' && inverse.process === start.process;
 }
 
+/** True if two actions inject the same fault. Each `fault` action has its own id, so their kinds and parameters are compared instead. */
+export function isSameFault(a: Action, b: Action): boolean {
+  return a.do === 'fault' && b.do === 'fault'
+    ? a.fault === b.fault && isDeepEqual(a.with, b.with)
+    : a.do === b.do && isDeepEqual(inverseAction(a), inverseAction(b));
+}
+
 /** True if `now` lies between two occurrences of a flapping fault: the next fault in `commands` has already struck and been healed. */
 export function isBetweenFlaps(
   commands: readonly (Action & { readonly at: SimTime })[],
   now: SimTime,
 ): boolean {
-  // Each occurrence of a `fault` action has its own id, so compare their kind and parameters instead.
-  const isSameFault = (a: Action, b: Action) =>
-    a.do === 'fault' && b.do === 'fault'
-      ? a.fault === b.fault && isDeepEqual(a.with, b.with)
-      : a.do === b.do && isDeepEqual(inverseAction(a), inverseAction(b));
   const next = commands.find((command) => command.at > now && inverseAction(command) !== null);
   const past = commands.filter(({ at }) => at <= now);
   const last = next && past.findLast((command) => isSameFault(command, next));

@@ -1,4 +1,5 @@
 import type { ActionKind } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
 import { absentCommandPredicate } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { isImportedState } from './imported-state.ts';
@@ -31,6 +32,22 @@ function isRoutine(command: ScenarioCommand, { cluster }: ScenarioDoc): boolean 
 export function incidentCommandsOf(scenario: ScenarioDoc, toggled: Commands = []): Commands {
   const isAsSuggested = absentCommandPredicate(toggled);
   return scenario.commands.filter((command) => isRoutine(command, scenario) !== isAsSuggested(command));
+}
+
+/**
+ * Returns the routine commands that a new comparison at `at` counts as its incident. If nothing else has happened, that is the latest index
+ * build on a large table, which blocks a changefeed for as long as it runs downstream.
+ */
+export function suggestedTogglesOf(scenario: ScenarioDoc, at: SimTime): Commands | undefined {
+  const { commands, cluster, rules } = scenario;
+  if (rules.off.length > 0 || incidentCommandsOf(scenario).some((command) => command.at <= at))
+    return undefined;
+  const isLarge = (table: string) =>
+    cluster.tables?.some(({ name, rows = 0 }) => name === table && rows > 0) === true;
+  const build = commands.findLast(
+    (each) => each.at <= at && each.do === 'ddl' && each.op === 'addIndex' && isLarge(each.table),
+  );
+  return build && [build];
 }
 
 /** Returns the scenario without its incident. It keeps running when its workload ends, since the run with the incident may last longer. */

@@ -26,6 +26,7 @@ export async function comparisonOfTries(
   incident: AuthoredDocument,
   tries: KeptTries,
   baseUrl: string,
+  omitted: readonly ScenarioCommand[],
 ): Promise<TriesComparison> {
   const { atMs, untilMs, best, illWithoutIncident, search } = report;
   const tell = (statement: Statement) => formatStatement(statement, english);
@@ -63,6 +64,7 @@ export async function comparisonOfTries(
       commands: incidentCommandsOf(incident.document, tries.toggled).filter(({ at }) => at <= request.until),
       rulesOff: incident.document.rules.off,
     },
+    omitted,
     cause: describeCause(report, triesWordsEn, tell),
     verdict: describeTries(report, nameOf, triesWordsEn, tell),
     tries: await Promise.all(compared),

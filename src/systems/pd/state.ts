@@ -288,6 +288,10 @@ export class PdState {
     return obstacleOf(this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }
 
+  offlineStores(): StoreId[] {
+    return this.stores.offline.map(({ store }) => store);
+  }
+
   stalled(nowUs: number): readonly Stalled[] {
     return stalledStores(this.stores.offline, this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }

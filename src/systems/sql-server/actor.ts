@@ -70,6 +70,8 @@ interface Job {
   readonly request: ExecuteDdl;
   /** The remaining work, or null until the job is first in its table's queue. */
   readonly leftUs: number | null;
+  /** When the work will be done, once it has started. */
+  readonly doneAtUs?: number;
 }
 
 /** A transaction that took effect. */
@@ -191,6 +193,16 @@ export class SqlServerActor implements Actor {
     return this.locks
       .filter(({ state, blocks }) => state === 'held' && blocks.includes(changefeed))
       .map(({ from }) => from);
+  }
+
+  /** True if every CPU core is busy and more transactions are waiting for one. */
+  get isSaturated(): boolean {
+    return this.cores.waiting.length > 0;
+  }
+
+  /** Returns when the schema change that is running on a table will be done; null if none is running. */
+  schemaChangeEndOf(table: string): number | null {
+    return this.firstOf(table)?.doneAtUs ?? null;
   }
 
   /** Runs CREATE TABLE IF NOT EXISTS, as an operator does before adding tables to a changefeed. */
@@ -414,7 +426,8 @@ export class SqlServerActor implements Actor {
     const job = this.firstOf(table);
     if (job === undefined) return;
     const leftUs = job.leftUs ?? this.durationUs(job);
-    this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs } : each));
+    const doneAtUs = ctx.monotonicUs() + leftUs;
+    this.jobs = this.jobs.map((each) => (each === job ? { ...job, leftUs, doneAtUs } : each));
     const step: Step = { kind: 'sql.step', table };
     ctx.setTimer(Math.min(leftUs, INDEX_BUILD_STEP_US), step);
   }

@@ -61,12 +61,13 @@ export class Processor {
     return this.agents.has(changefeed);
   }
 
-  waits(changefeed: ChangefeedId): Pick<CaptureWaits, 'spans' | 'jobs' | 'redo'> {
+  waits(changefeed: ChangefeedId): Pick<CaptureWaits, 'spans' | 'jobs' | 'redo' | 'connection'> {
     const agent = this.agents.get(changefeed);
     return {
       spans: [...(agent?.tables ?? [])].map(({ waits }) => waits),
       jobs: agent?.jobs?.client.awaited ?? [],
       redo: agent?.redo?.awaited ?? [],
+      connection: agent?.connection?.awaited ?? [],
     };
   }
 

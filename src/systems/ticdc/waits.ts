@@ -18,6 +18,8 @@ export interface CaptureWaits {
   /** The ranges of the DDL job table, which wait for a resolved ts. */
   readonly jobs: readonly RangeAwaitingResolvedTs[];
   readonly redo: readonly AwaitedReply[];
+  /** The database connection that the capture is still opening for the changefeed. If that fails, the changefeed restarts. */
+  readonly connection: readonly AwaitedReply[];
   /** The earliest time at which the owner restarts the changefeed after an error, if it has restarted it before. */
   readonly restartAtUs: SimTime | null;
   /** The owner's waits, or null unless this capture is the owner and runs the changefeed. */

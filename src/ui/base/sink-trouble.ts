@@ -35,4 +35,11 @@ export function lateBacklogOf(frame: Frame, changefeed: string | null): SinkBack
   return backlog?.trend === 'losing' && !isHeldBySink ? { ...backlog, trend: 'level' } : backlog;
 }
 
-const OF_SINK = ['via.sink', 'via.row-locks', 'cause.backlog', 'cause.sink-too-slow', 'cause.sink-backoff'];
+const OF_SINK = [
+  'via.sink',
+  'via.row-locks',
+  'cause.backlog',
+  'cause.sink-too-slow',
+  'cause.database-saturated',
+  'cause.sink-backoff',
+];

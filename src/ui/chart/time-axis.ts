@@ -24,7 +24,10 @@ export interface Tick {
 export function ticksOnTimeAxis(axis: TimeAxis): Tick[] {
   const { box, window, clock, tickPx = TICK_SPACING_PX } = axis;
   const speedup = clock?.speedup ?? 1;
-  return timeTicks({ from: window.from * speedup, to: window.to * speedup }, box.w / tickPx).map((us) => ({
+  const range = { from: window.from * speedup, to: window.to * speedup };
+  const spacious = timeTicks(range, box.w / tickPx);
+  // Rounding the step up can leave a single tick, from which no scale can be read.
+  return (spacious.length >= 2 ? spacious : timeTicks(range, (1.6 * box.w) / tickPx)).map((us) => ({
     x: xOfTime(axis, us / speedup),
     words: clock !== undefined && us >= 60 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`,
   }));

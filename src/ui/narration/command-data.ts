@@ -1,5 +1,6 @@
 import type { ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, RecordOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
@@ -18,6 +19,7 @@ export interface CommandNarrationData {
   /** The fault that this command has healed; null if the command heals no fault. */
   readonly healed: FaultStatement | null;
   readonly frame: Frame;
+  readonly marks?: readonly TimeAxisMark[];
   readonly design: PublishedDesignId | null;
   readonly experiment: ExperimentState | null;
   readonly ownWrite?: UserWriteProgress | null | undefined;

@@ -340,7 +340,11 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   reroll: { ...DEFAULT_NARRATION, steps: () => [] },
   expectRecovery: DEFAULT_NARRATION,
   continueRun: DEFAULT_NARRATION,
-  setLoad: { opening: ({ times }) => say.load.did(times), steps: () => [] },
+  setLoad: {
+    opening: ({ times }, data) =>
+      times > 0 && wasLoadPaused(data) ? say.load.resumed(times) : say.load.did(times),
+    steps: () => [],
+  },
   hotRegion: DEFAULT_NARRATION,
   dropMessage: MESSAGE_FAULT_NARRATION,
   delayMessage: MESSAGE_FAULT_NARRATION,
@@ -409,4 +413,10 @@ function apply<K extends ActionKind>(kind: K, action: ActionOf[K], data: Command
     reply: narration.reply?.(action, data),
     doneAt: narration.doneAt?.(action, data),
   };
+}
+
+/** True if the load was paused when the command was given, as it is during a skipped wait. */
+function wasLoadPaused({ marks, at }: CommandNarrationData): boolean {
+  const says = marks?.findLast((mark) => mark.at < at && mark.says[0] === 'do.set-load')?.says;
+  return says?.[1] === 0;
 }

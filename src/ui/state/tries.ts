@@ -6,13 +6,14 @@ import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { sameCommand, sortCommands } from '../../scenario/document/commands.ts';
 import { interactiveEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { incidentCommandsOf } from '../../scenario/document/incident.ts';
+import { incidentCommandsOf, suggestedTogglesOf } from '../../scenario/document/incident.ts';
 import {
   haveSameCommands,
   openTriesOf,
   triesOnTimersOf,
   type OpenTries,
 } from '../../scenario/document/kept-tries.ts';
+import { laterFixesOf } from '../../scenario/document/later-fixes.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
@@ -78,7 +79,7 @@ export function lengthenTries(controller: Controller): Done {
 
 /**
  * Replaces the remedies to compare. The user's commands up to `wanted.at` become the incident, and later ones an additional remedy. With
- * `endsScript`, the story's later commands are dropped.
+ * `endsScript`, all of the script's later commands are dropped, and otherwise only its later fixes.
  */
 export function setTries(
   controller: Controller,
@@ -89,12 +90,15 @@ export function setTries(
   showTool(controller, 'tries');
   return controller.edit((present, { history }) => {
     const { document } = present;
-    const toggled = history?.tries && triesOnTimersOf(document, history.tries).toggled;
     const { at } = wanted;
+    const toggled =
+      (history?.tries && triesOnTimersOf(document, history.tries).toggled) ??
+      suggestedTogglesOf(document, at);
+    const fixes = laterFixesOf(present, at);
     const authors = authorsOf(present);
     const commands = endsScript
       ? document.commands.filter((each, i) => each.at <= at || authors[i] !== 'script')
-      : document.commands;
+      : document.commands.filter((each) => !fixes.includes(each));
     const after = ownCommandsOf(present).filter((command) => command.at === at).length;
     const authored = { document: { ...document, commands }, ...authorshipAfter(present, commands, 'click') };
     const edit = switchingTo(

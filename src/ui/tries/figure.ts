@@ -19,7 +19,7 @@ const GRID = {
   tickPx: 30,
   label: (ms: number) => (ms === 0 || ms >= 1_000 ? `${ms / 1_000} s` : `${ms} ms`),
 };
-const REGIONS_GRID = { ...GRID, label: (count: number) => (Number.isInteger(count) ? String(count) : '') };
+const COUNT_GRID = { ...GRID, label: (count: number) => (Number.isInteger(count) ? String(count) : '') };
 
 interface Curve {
   /** The curve's label in the chart; '' if only the table names the curve. */
@@ -65,10 +65,13 @@ export function triesFigure(
   const bottom = 10 ** Math.floor(Math.log10(clamp(min(values) ?? 1, 0.1, top / 20)));
   const plot: Plot = {
     box,
-    grid: report.plotted === 'repair' ? REGIONS_GRID : GRID,
-    scale: { latency: logScale(bottom, top), lag: downwardLagScale(top, top), repair: linearScale(top) }[
-      report.plotted
-    ],
+    grid: report.plotted === 'repair' || report.plotted === 'scale-in' ? COUNT_GRID : GRID,
+    scale: {
+      latency: logScale(bottom, top),
+      lag: downwardLagScale(top, top),
+      repair: linearScale(top),
+      'scale-in': linearScale(top),
+    }[report.plotted],
     layers: [
       { is: 'mark', at: report.atMs * US_PER_MS, colour: colours.line, width: 1.5 },
       ...curves.toReversed().map((curve): PlotLayer => ({ is: 'curve', ...curve })),

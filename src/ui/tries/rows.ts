@@ -55,7 +55,10 @@ export interface ShownTries {
   readonly verdict: string | null;
 }
 
-/** Pairs remedies with their results, which may be from an earlier list while the new one runs. `looksOf` picks the line styles. */
+/**
+ * Pairs each mitigation with its result. While a changed list of mitigations is being simulated, those that were already in the previous
+ * list keep their results from it. `looksOf` picks the line styles.
+ */
 export function shownTriesOf(
   { all, open, request }: OpenTries,
   played: PlayedTries,
@@ -112,13 +115,16 @@ export function shownTriesOf(
   };
 }
 
-/** Names each remedy. Where two would have the same name, each of their commands is named, with its time. */
+/**
+ * Names each mitigation. Where two would have the same name, each of their commands is named with its time. A name that the user has
+ * repeated, or taken from the row for doing nothing, gets a number.
+ */
 function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
   const names = all.map((each) => each.name || nameOf(each, scenario));
   return all.map(({ name, commands }, i) => {
     const brief = names[i] ?? '';
-    if (names.indexOf(brief) === names.lastIndexOf(brief)) return brief;
     const words = triesStrings();
+    if (brief !== words.nothing && names.indexOf(brief) === names.lastIndexOf(brief)) return brief;
     const steps = commands
       .filter((command) => !isTestWrite(command, commands))
       .map((each) =>

@@ -24,6 +24,8 @@ export const load = {
   missing: (factors: readonly string[], why: string) => `No ${factors.join(' or ')}: ${why}.`,
   did: (times: number) =>
     times === 0 ? 'stopped the load' : marked`set the load to [[process:client-1|× ${times}]]`,
+  resumed: (times: number) =>
+    marked`resumed [[process:client-1|the load]]${times === 1 ? '' : ` at × ${times}`}`,
   went: (from: number, to: number) => `Writes went from ${formatCount(from)} to ${formatCount(to)} a second.`,
   sameLatency: 'They take as long as before.',
   conflicts: (share: number, before: number) =>

@@ -38,6 +38,21 @@ export const triesZh: TriesStrings = {
   wholeAlone: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
   staysShort: (ms) => `若什么也不做，${formatRoundedMs(ms)} 后仍有 Region 缺副本。`,
   noneFit: (ms) => `没有哪次值得推荐的尝试能在 ${formatRoundedMs(ms)} 内让一切恢复正常。`,
+  staysOffline: (stores) =>
+    `若不干预，${stores.map((store) => `store ${store}`).join('、')} 会一直处于 Offline 状态，缩容无法完成。`,
+  scaleInEndsWith: (name, ms) => `采用${name}，缩容在 ${formatRoundedMs(ms)} 后结束。`,
+  unconfirmed: (name) => `采用${name}后集群看似正常，但模拟时间太短，还不能确认已恢复。`,
+  endsByItself: (ms) => `造成阻塞的任务预计在约 ${formatRoundedMs(ms)} 后自行完成，超出了模拟的时间范围。`,
+  lostToGc: (changefeed) =>
+    `${changefeed} 尚未同步的变更已被 GC 清理，直接恢复会丢失数据。请重新向下游导入全量数据，再以该份数据的时间戳为起点新建 changefeed。`,
+  outranked: (name, ms, why) => `${name}恢复更快（${formatRoundedMs(ms)}），但排名靠后，因为${why}。`,
+  outrankedBecause: {
+    'stops-server': '它要停止节点，而收益不大',
+    'longer-outage': '写入不可用的时间更长',
+    'slower-repair': 'Region 缺副本的时间更长',
+    'slower-writes': '之后的请求延迟更高',
+    'side-effects': '它的副作用更大',
+  },
   noCause: 'Raftide 找不出原因。',
   inForce: (parts) => `仍在生效：${parts.join('；')}。`,
   broken: (parts) => `需要修复：${parts.join('；')}。`,
@@ -51,6 +66,7 @@ export const triesZh: TriesStrings = {
   ],
   barred: {
     'last-resort': () => '最后的手段',
+    'sheds-load': () => '不推荐',
     'no-command': (system) => `${system} 没有这样的命令`,
     luck: () => '重复运行时并不胜过等待',
   },
@@ -67,17 +83,21 @@ export const triesZh: TriesStrings = {
   down: (process) => `${process} 仍处于停机状态`,
   stopped: (changefeed) => `${changefeed} 仍处于停止状态`,
   deleted: (store) => `store ${store} 永久下线`,
-  lessLoad: (times) => `负载保持在 × ${times}`,
+  lessLoad: (times) => (times === 0 ? '负载被暂停' : `负载降至 × ${Number(times.toFixed(2))}`),
+  diverted: (changefeed, to) =>
+    to === null ? `${changefeed} 不再同步全部数据` : `${changefeed} 把变更发往 ${to}，而不是原来的下游`,
+  dropped: (name) => `${name} 中的数据被删除`,
   givenUp: (store) => `store ${store} 永久下线，只存在于它上面的写入随之丢失`,
   evicted: (store) => `解除驱逐之前，store ${store} 不担任 leader`,
   drained: (process) => `重启之前，${process} 不接收任务`,
   leaderRule: (zone, where) => `leader ${where === 'in' ? '留在' : '不进入'} ${zone}`,
   added: (process) => `${process} 要多占一台机器`,
-  setting: (name, value) => `${name} 保持为 ${value}`,
+  setting: (name, value) => `${name} 被设为 ${value}`,
   unmodelled: {
     scans: '更快的扫描给 store 带来的负载',
     snapshots: '更多快照给 store 磁盘带来的负载',
     memory: '这在 store 上占用的内存',
+    'needless-repairs': '之后任何 store 重启超过该时长时，PD 都会迁走它的副本',
   },
   notModelled: (cost) => `未建模：${cost}`,
   remaining: {
@@ -99,6 +119,7 @@ export const triesZh: TriesStrings = {
   copy: '复制',
   copied: '已复制操作步骤。',
   replaced: '之前的尝试已被替换，撤销可恢复。',
+  scaleInColumn: '缩容结束用时',
   columns: {
     name: '尝试',
     recovered: '恢复用时',
@@ -111,7 +132,12 @@ export const triesZh: TriesStrings = {
   empty: '先操作集群，再退回去换一个操作。各次尝试会在这里与“什么都不做”一起排名。',
   next: (at) => `在 ${at} 再次操作，即可增加一次尝试。`,
   then: (names) => names.join('，然后'),
-  plotted: { lag: '同步延迟', latency: '最慢的写入', repair: '缺副本的 Region' },
+  plotted: {
+    lag: '同步延迟',
+    latency: '最慢的写入',
+    repair: '缺副本的 Region',
+    'scale-in': 'Offline 状态的 store',
+  },
   at: (action, time) => `在 ${time} ${action}`,
   incident: {
     explained: '“正常”指同一次运行在没有事故时的表现。常规命令在那里同样执行。',

@@ -20,6 +20,7 @@ export const load: Strings['load'] = {
   tooMuch: (perSecond) => `页面最多能播放每秒约 ${formatCount(perSecond)} 次写入`,
   missing: (factors, why) => `没有 ${factors.join(' 和 ')}：${why}。`,
   did: (times) => (times === 0 ? '停止了负载' : marked`把负载设为 [[process:client-1|× ${times}]]`),
+  resumed: (times) => marked`恢复了[[process:client-1|负载]]${times === 1 ? '' : `（× ${times}）`}`,
   went: (from, to) => `每秒写入从 ${formatCount(from)} 次变为 ${formatCount(to)} 次。`,
   sameLatency: '写入延迟不变。',
   conflicts: (share, before) => `因冲突而中止的尝试占 ${percent(share)}，此前为 ${percent(before)}。`,
