@@ -54,7 +54,7 @@ function count(): void {
       this.removeEventListener('message', onAnswer);
       counts.unanswered--;
       if (call.path[0] === 'load') counts.loadedAt = data.value.value.frame.head.at;
-      if (call.path[0] === 'prepare' && data.value === true) counts.prepared++;
+      if (call.path[0] === 'prepare' && data.value.done === true) counts.prepared++;
     };
     counts.unanswered++;
     this.addEventListener('message', onAnswer);

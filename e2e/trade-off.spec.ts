@@ -10,6 +10,7 @@ import { TRADE_OFF_DIAL_IDS } from '../src/scenario/trade-off/dials.ts';
 import { demoOn } from './demo.ts';
 import {
   expect,
+  expectWorkersAtRest,
   freshTest,
   linkOf,
   momentOf,
@@ -97,7 +98,7 @@ test('after Kill capture the form proposes the lease, and a link restores the cu
   await expect(chart(page)).toHaveCount(0);
 });
 
-test('dragging to and fro, then leaving in mid-computation, leaves the last run and no worker', async ({
+test('dragging to and fro, then leaving in mid-computation, leaves the last run and no busy worker', async ({
   page,
 }) => {
   await openAt(page, 'first-light', '1s');
@@ -105,9 +106,8 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
   await page.keyboard.press('Enter');
   await page.getByLabel('Values').fill('100,200,300,400');
-  const workers = page.workers().length;
   await button(page, 'Run').click();
-  await expect.poll(() => page.workers().length).toBeGreaterThan(workers);
+  await expect.poll(() => page.workers().length).toBeGreaterThan(1);
   for (const to of [0.9, 0.1, 0.9, 0.6]) {
     await drag(page, [0.4, to]);
     await page.mouse.up();
@@ -115,7 +115,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   await expect(page.locator('[data-status=waiting]').first()).toBeVisible();
   await button(page, 'Over time').click();
   expect((await openRun(page)).workload[0]).toMatchObject({ valueBytes: 300 });
-  await expect.poll(() => page.workers().length).toBe(workers);
+  await expectWorkersAtRest(page);
 });
 
 test('a flat line offers the figure that moves, and the form warns of a doubtful list', async ({ page }) => {

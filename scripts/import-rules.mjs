@@ -18,6 +18,7 @@ import { root } from './sources.mjs';
  */
 
 const BASE = 'src/base/';
+const JOBS = 'src/jobs/';
 const MODEL = 'src/model/';
 const FORMATS = 'src/formats/';
 const SIM = 'src/sim/';
@@ -76,6 +77,7 @@ const BELOW_UI = [
   SCENARIO,
   DUMP,
   HUNT,
+  JOBS,
   'src/worker/protocol.ts',
   'src/database/client.ts',
 ];
@@ -152,7 +154,9 @@ const listed = [
   },
   // SQLite beside a run: never a part of it.
   { path: 'src/database/', may: [BASE, MODEL, FORMATS], packages: ['comlink', 'sql.js'] },
-  { path: WORKER, may: [BASE, MODEL, SCENARIO, HUNT, ENGINE], packages: ['comlink'] },
+  // Background work, for the page and the command line. It is given its workers, and knows nothing of the engine.
+  { path: JOBS, may: [] },
+  { path: WORKER, may: [BASE, JOBS, MODEL, SCENARIO, HUNT, ENGINE], packages: ['comlink'] },
   ...UI_ROWS.flatMap((row, index) =>
     row.map((folder) => ({
       path: folder,
@@ -162,7 +166,7 @@ const listed = [
   ),
   {
     path: 'src/app/',
-    may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
+    may: [BASE, JOBS, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
     packages: ['react', 'react-dom', 'devalue', BYTES],
   },
   // What the package and the command line share.
@@ -188,6 +192,7 @@ const listed = [
       SCENARIO,
       DUMP,
       HUNT,
+      JOBS,
       HEADLESS,
       FAULTS,
       CHECKS,
@@ -216,7 +221,7 @@ const folders = [...listed, ...plainServers];
 const crossLayerTests = {
   path: 'tests/',
   may: ['src/'],
-  packages: ['sql.js', 'ajv', 'react', 'react-dom/server'],
+  packages: ['sql.js', 'ajv', 'comlink', 'react', 'react-dom/server'],
 };
 
 /** What a test may import on top of what its folder may: shared benches, the helpers directly in `tests/`, and the oracles to judge by. */

@@ -1,6 +1,5 @@
 import type { EngineClient, WorkerPort } from '../worker/client.ts';
-import { createEngineClient } from '../worker/client.ts';
-import { SpareEnginePool } from '../worker/spare-engines.ts';
+import { createEngineClient, createEnginePool } from '../worker/client.ts';
 
 declare global {
   interface Window {
@@ -14,8 +13,7 @@ export function startEngine(onCrash: (error: string) => void): EngineClient {
   return createEngineClient({ startWorker: () => takeEarlyWorker() ?? startWorker(), onCrash });
 }
 
-/** Lends a spare engine. It has no crash handler: the borrower learns of a crash from the call that fails. */
-export const startSpareEngine = new SpareEnginePool(() => startEngine(() => undefined)).lend;
+export const startSpareEngine = createEnginePool(startWorker).lend;
 
 function startWorker(): WorkerPort {
   try {

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../base/result.ts';
+import { JobQueue } from '../jobs/job-queue.ts';
 import { RELEASE_NAME } from '../model/release.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { copyText } from '../ui/base/clipboard.ts';
@@ -50,7 +51,7 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
     engine,
     startSpareEngine,
     crashed,
-    startJobWorker: () => startEngine(() => undefined),
+    startJobQueue: (owner) => new JobQueue(startSpareEngine, jobWorkerCount(host.environment.cores()), owner),
     openDatabase: (process) => host.openDatabase(engine, process),
     openStory: (id) => void opener.openStory(id),
     explainScreen: () => void opener.explainScreen(),
@@ -102,6 +103,13 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
     restart: () => void opener.restart(),
   };
   return { page, opener };
+}
+
+const JOB_WORKERS_MAX = 4;
+
+/** Returns how many workers a queue of jobs may use. One core is left to the page. */
+function jobWorkerCount(cores: number): number {
+  return Math.max(1, Math.min(JOB_WORKERS_MAX, cores - 1));
 }
 
 function isLocal(link: string): boolean {

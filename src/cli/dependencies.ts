@@ -5,7 +5,7 @@ import type { CheckEntry } from '../headless/lists.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { HuntThread } from './pool.ts';
+import type { TaskThread } from './threads.ts';
 import type { TaskResult, Task } from './tasks.ts';
 import type { FigureValues } from '../model/figure-table.ts';
 
@@ -57,8 +57,8 @@ export interface CliDependencies {
   };
   /** Runs one task on a new thread, so that its measurements are not affected by earlier work. */
   inFreshThread<T extends Task>(task: T): Promise<TaskResult<T>>;
-  /** Starts a thread that is reused for many jobs of a hunt. */
-  readonly startThread: () => HuntThread;
+  /** Starts a thread that is reused for many tasks. */
+  readonly startThread: () => TaskThread;
   /** The most bytes that a thread's heap can keep alive. */
   readonly heapBytes: number;
   /** How many threads the machine can run at once. */

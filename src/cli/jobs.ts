@@ -2,89 +2,17 @@ import { once } from 'node:events';
 import process from 'node:process';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { must } from '../base/assert.ts';
-import type { HuntThread } from './pool.ts';
 import type { TaskResult, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
+import type { TaskThread } from './threads.ts';
 
 /** The `workerData` that identifies Raftide's own worker threads, as opposed to a thread in which somebody else runs this program. */
 const WORKER_MARKER = 'raftide job';
 
 type Reply = { readonly answer: TaskResult<Task> } | { readonly error: string };
 
-/**
- * Runs tasks on up to `jobs` threads, each of which loads `program` again. A task is taken from `tasks` only when a thread is free.
- * `onAnswer` is called in the order of the tasks, so the output does not depend on which thread was faster. If it returns false, or `stop`
- * is aborted, the work ends and running tasks are dropped.
- */
-export async function runTasks<T extends Task>(
-  program: URL,
-  tasks: Iterable<T>,
-  jobs: number,
-  onAnswer: (answer: TaskResult<T>) => boolean | Promise<boolean>,
-  stop?: AbortSignal,
-): Promise<void> {
-  const isSequential = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
-  // With `stop`, always use a worker: a busy main thread would notice the signal only after its task, which can take minutes.
-  if (isSequential && stop === undefined) {
-    for (const task of tasks) {
-      if (!(await onAnswer(doTask<T>(task)))) return;
-      // Yield to the event loop, so that pending output is written.
-      await new Promise((resolve) => setImmediate(resolve));
-    }
-    return;
-  }
-  const remainingTasks = tasks[Symbol.iterator]();
-  const replies = new Map<number, Reply>();
-  const workers: Worker[] = [];
-  let dispatchedCount = 0;
-  let wake = (): void => undefined;
-  const start = (first: T) => {
-    const worker = startThread(program);
-    let runningCount = 0;
-    const dispatch = (task: T) => {
-      runningCount = dispatchedCount++;
-      worker.postMessage(task);
-    };
-    worker.on('error', (error: Error) => {
-      replies.set(runningCount, replies.get(runningCount) ?? { error: error.stack ?? error.message });
-      wake();
-    });
-    worker.on('message', (reply: Reply) => {
-      replies.set(runningCount, reply);
-      const next = remainingTasks.next();
-      if (next.done !== true) dispatch(next.value);
-      wake();
-    });
-    dispatch(first);
-    workers.push(worker);
-  };
-  stop?.addEventListener('abort', () => wake());
-  try {
-    while (workers.length < jobs) {
-      const next = remainingTasks.next();
-      if (next.done === true) break;
-      start(next.value);
-    }
-    for (let replyCount = 0; ;) {
-      if (replyCount === dispatchedCount || stop?.aborted === true) return;
-      const reply = replies.get(replyCount);
-      if (reply === undefined) {
-        await new Promise<void>((resolve) => {
-          wake = resolve;
-        });
-        continue;
-      }
-      replies.delete(replyCount++);
-      if ('error' in reply) throw new Error(reply.error);
-      if (!(await onAnswer(reply.answer as TaskResult<T>))) return;
-    }
-  } finally {
-    await Promise.all(workers.map((worker) => worker.terminate()));
-  }
-}
-
 /** A thread inherits Node's flags, but not source maps that the program has switched on. */
-function startThread(program: URL): Worker {
+function startWorker(program: URL): Worker {
   return new Worker(program, {
     workerData: WORKER_MARKER,
     ...(process.sourceMapsEnabled && { execArgv: ['--enable-source-maps'] }),
@@ -93,7 +21,7 @@ function startThread(program: URL): Worker {
 
 /** Runs one task on a new worker thread, which is then terminated. */
 export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<TaskResult<T>> {
-  const worker = startThread(program);
+  const worker = startWorker(program);
   try {
     return await ask(worker, task);
   } finally {
@@ -101,15 +29,38 @@ export async function inFreshThread<T extends Task>(program: URL, task: T): Prom
   }
 }
 
-/** Starts a worker thread for the pool of a hunt. */
-export function startHuntThread(program: URL): HuntThread {
-  const worker = startThread(program);
-  return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
+/** Starts a worker thread, which loads `program` again, for a pool. */
+export function startThread(program: URL): TaskThread {
+  const worker = startWorker(program);
+  const ended = new AbortController();
+  let isBusy = false;
+  let hasCrashed = false;
+  worker.on('error', () => {
+    hasCrashed = true;
+  });
+  return {
+    get status() {
+      if (hasCrashed || ended.signal.aborted) return 'failed';
+      return isBusy ? 'busy' : 'idle';
+    },
+    async run(task) {
+      isBusy = true;
+      try {
+        return await ask(worker, task, ended.signal);
+      } finally {
+        isBusy = false;
+      }
+    },
+    close() {
+      ended.abort();
+      void worker.terminate();
+    },
+  };
 }
 
-async function ask<T extends Task>(worker: Worker, task: T): Promise<TaskResult<T>> {
+async function ask<T extends Task>(worker: Worker, task: T, signal?: AbortSignal): Promise<TaskResult<T>> {
   worker.postMessage(task);
-  const [reply] = (await once(worker, 'message')) as [Reply];
+  const [reply] = (await once(worker, 'message', { signal })) as [Reply];
   if ('error' in reply) throw new Error(reply.error);
   return reply.answer as TaskResult<T>;
 }

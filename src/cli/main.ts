@@ -9,10 +9,11 @@ import { runCli } from './app.ts';
 import { benchSeek } from './bench/seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
-import { inFreshThread, runTasks, serveTasksIfWorker, startHuntThread } from './jobs.ts';
+import { inFreshThread, serveTasksIfWorker, startThread } from './jobs.ts';
 import { RUN_HEAP_SHARE, tuneGarbageCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { CliDependencies } from './dependencies.ts';
+import { runTasksInOrder } from './threads.ts';
 
 /** The least that V8's heap limit includes for its young generation, on top of `--max-old-space-size`. */
 const YOUNG_BYTES = 48 * 1_048_576;
@@ -29,9 +30,10 @@ const DEPENDENCIES: CliDependencies = {
   },
   heapBytes: getHeapStatistics().heap_size_limit - YOUNG_BYTES,
   cpus: availableParallelism(),
-  runTasks: (tasks, jobs, onAnswer, stop) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer, stop),
+  runTasks: (tasks, jobs, onAnswer, stop) =>
+    runTasksInOrder(DEPENDENCIES.startThread, tasks, jobs, onAnswer, stop),
   inFreshThread: (task) => inFreshThread(new URL(import.meta.url), task),
-  startThread: () => startHuntThread(new URL(import.meta.url)),
+  startThread: () => startThread(new URL(import.meta.url)),
   benchSeek,
   describe: describeRecord,
 };

@@ -247,11 +247,12 @@ export async function cli(
       return Promise.resolve(figure as TaskResult<T>);
     },
     startThread: () => ({
-      run: (job) => {
+      status: 'idle',
+      run: (task) => {
         if (huntCount++ === options.interruptAfter) interrupt();
-        return Promise.resolve(doTask({ kind: 'hunt', job }));
+        return Promise.resolve(doTask(task));
       },
-      close: () => Promise.resolve(),
+      close: () => undefined,
     }),
     heapBytes: options.heapBytes ?? 2 ** 32,
     cpus: 1,

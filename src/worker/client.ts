@@ -2,6 +2,7 @@ import type { Endpoint, Remote } from 'comlink';
 import { wrap } from 'comlink';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
+import { WorkerPool, type PoolWorker } from '../jobs/worker-pool.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
@@ -20,13 +21,11 @@ export class EngineCrash extends Error {
   override readonly name = 'EngineCrash';
 }
 
-export interface EngineClient extends EngineCalls {
+export interface EngineClient extends EngineCalls, PoolWorker {
   /** Starts a new worker, and loads `scenario` ahead of any other call, since the page goes on asking about its run. */
   restart(scenario: ScenarioDoc): Promise<Result<LoadReply>>;
   /** Ends the worker. Until `restart`, every call fails. */
   close(): void;
-  /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
-  readonly status: 'idle' | 'busy' | 'failed';
 }
 
 /** The part of the `Worker` interface that the client uses. */
@@ -54,23 +53,47 @@ export interface ClientOptions {
  * return a failed `Result`, and the others reject with {@link EngineCrash}.
  */
 export function createEngineClient(options: ClientOptions): EngineClient {
-  return new Client(options);
+  const client = new Client(options);
+  const get = (_: unknown, name: string | symbol): unknown => {
+    // Without a `then`, the client can be the value of a promise.
+    if (typeof name === 'symbol' || name === 'then') return undefined;
+    if (!(name in client)) return (...args: unknown[]) => client.forward(name as keyof EngineCalls, args);
+    const member: unknown = Reflect.get(client, name);
+    return typeof member === 'function' ? member.bind(client) : member;
+  };
+  return new Proxy({}, { get }) as EngineClient;
+}
+
+/** The most idle workers that are kept: enough to run a scenario with and without a protocol rule side by side. */
+const RESTING_MAX = 2;
+
+/** Creates the pool of engines for runs other than the open one. A borrower learns of a crash from the call that fails. */
+export function createEnginePool(startWorker: () => WorkerPort): WorkerPool<EngineClient> {
+  return new WorkerPool({
+    start: () => createEngineClient({ startWorker, onCrash: () => undefined }),
+    restingMax: RESTING_MAX,
+    reset: (engine) => engine.unload(),
+  });
 }
 
 type Calls = EngineCalls;
 
-class Client implements EngineClient {
-  private readonly options: ClientOptions;
-  private worker: WorkerPort;
-  private remote: Remote<PackedEngineCalls>;
-  private frames = new FrameUnpacker();
-  private crash: EngineCrash | null = null;
+/**
+ * Watches the worker, and makes the calls whose replies hold frame packets or report a crash as a `Result`. All others go to `forward`. The
+ * private members use `#`, so that none can hide a call of the same name.
+ */
+class Client implements Partial<EngineClient> {
+  readonly #options: ClientOptions;
+  #worker: WorkerPort;
+  #remote: Remote<PackedEngineCalls>;
+  #frames = new FrameUnpacker();
+  #crash: EngineCrash | null = null;
   /** Rejects the calls under way when the worker fails. */
-  private pending = new Set<(crash: EngineCrash) => void>();
+  #pending = new Set<(crash: EngineCrash) => void>();
 
   constructor(options: ClientOptions) {
-    this.options = options;
-    [this.worker, this.remote] = this.start();
+    this.#options = options;
+    [this.#worker, this.#remote] = this.#start();
   }
 
   load(
@@ -79,165 +102,123 @@ class Client implements EngineClient {
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
   ): Promise<Result<LoadReply>> {
-    return this.asResult(async () => {
-      const loadResult = await this.call(async (): Promise<Result<LoadReply<FramePacket>>> =>
-        this.remote.load(scenario, fingerprint, keptKinds, wantedAt),
+    return this.#asResult(async () => {
+      const loadResult = await this.#call(async (): Promise<Result<LoadReply<FramePacket>>> =>
+        this.#remote.load(scenario, fingerprint, keptKinds, wantedAt),
       );
       if (!loadResult.ok) return loadResult;
-      return ok({ ...loadResult.value, frame: this.frames.frame(loadResult.value.frame) });
+      return ok({ ...loadResult.value, frame: this.#frames.frame(loadResult.value.frame) });
     });
   }
 
-  retell: Calls['retell'] = (...args) => this.call(async () => this.remote.retell(...args));
-  prepare: Calls['prepare'] = (...args) => this.call(async () => this.remote.prepare(...args));
-  unload: Calls['unload'] = () => this.call(async () => this.remote.unload());
-  advance: Calls['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
-  seek: Calls['seek'] = (...args) => this.show(async () => this.remote.seek(...args));
-  runUntil: Calls['runUntil'] = (...args) => this.show(async () => this.remote.runUntil(...args));
-  step: Calls['step'] = (...args) => this.show(async () => this.remote.step(...args));
-  act: Calls['act'] = (...args) => this.change(async () => this.remote.act(...args));
-  rewrite: Calls['rewrite'] = (...args) => this.change(async () => this.remote.rewrite(...args));
-  impossible: Calls['impossible'] = (...args) => this.call(async () => this.remote.impossible(...args));
-  inspect: Calls['inspect'] = (...args) => this.call(async () => this.remote.inspect(...args));
-  log: Calls['log'] = (...args) => this.call(async () => this.remote.log(...args));
-  trace: Calls['trace'] = (...args) => this.call(async () => this.remote.trace(...args));
-  transactions: Calls['transactions'] = (...args) => this.call(async () => this.remote.transactions(...args));
-  series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
-  summary: Calls['summary'] = (...args) => this.call(async () => this.remote.summary(...args));
-  measureRange: Calls['measureRange'] = (range) => this.call(async () => this.remote.measureRange(range));
-  journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
-  delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
-  experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
-  followCommand: Calls['followCommand'] = (...args) =>
-    this.call(async () => this.remote.followCommand(...args));
-  waterfall: Calls['waterfall'] = (...args) => this.call(async () => this.remote.waterfall(...args));
-  worstLag: Calls['worstLag'] = (...args) => this.call(async () => this.remote.worstLag(...args));
-  lagWaterfall: Calls['lagWaterfall'] = (...args) => this.call(async () => this.remote.lagWaterfall(...args));
-  slowestWrite: Calls['slowestWrite'] = (...args) => this.call(async () => this.remote.slowestWrite(...args));
-  findCaptions: Calls['findCaptions'] = (...args) => this.call(async () => this.remote.findCaptions(...args));
-  raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));
-  sorter: Calls['sorter'] = (...args) => this.call(async () => this.remote.sorter(...args));
-  followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
-  compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
-  findFork: Calls['findFork'] = (...args) => this.call(async () => this.remote.findFork(...args));
-  findRule: Calls['findRule'] = (...args) => this.call(async () => this.remote.findRule(...args));
-  tries: Calls['tries'] = (...args) =>
-    this.call(async (): ReturnType<Calls['tries']> => this.remote.tries(...args));
-  heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
-  flow: Calls['flow'] = (...args) => this.call(async () => this.remote.flow(...args));
-  spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
-  forecasts: Calls['forecasts'] = (...args) => this.call(async () => this.remote.forecasts(...args));
-  rehearse: Calls['rehearse'] = (...args) => this.call(async () => this.remote.rehearse(...args));
-  written: Calls['written'] = (...args) => this.call(async () => this.remote.written(...args));
-  committed: Calls['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
-  report: Calls['report'] = (...args) => this.call(async () => this.remote.report(...args));
-  huntJob: Calls['huntJob'] = (job) =>
-    this.call(async (): ReturnType<Calls['huntJob']> => this.remote.huntJob(job));
-  layoutJob: Calls['layoutJob'] = (job) =>
-    this.call(async (): ReturnType<Calls['layoutJob']> => this.remote.layoutJob(job));
-  pointJob: Calls['pointJob'] = (scenario) =>
-    this.call(async (): ReturnType<Calls['pointJob']> => this.remote.pointJob(scenario));
-  linkFingerprint: Calls['linkFingerprint'] = (...args) =>
-    this.call(async () => this.remote.linkFingerprint(...args));
-
+  advance: Calls['advance'] = (...args) => this.#show(async () => this.#remote.advance(...args));
+  seek: Calls['seek'] = (...args) => this.#show(async () => this.#remote.seek(...args));
+  runUntil: Calls['runUntil'] = (...args) => this.#show(async () => this.#remote.runUntil(...args));
+  step: Calls['step'] = (...args) => this.#show(async () => this.#remote.step(...args));
+  act: Calls['act'] = (...args) => this.#change(async () => this.#remote.act(...args));
+  rewrite: Calls['rewrite'] = (...args) => this.#change(async () => this.#remote.rewrite(...args));
   exportTrace: Calls['exportTrace'] = (...args) =>
-    this.asResult(() => this.call(async (): Promise<Result<string>> => this.remote.exportTrace(...args)));
+    this.#asResult(() => this.#call(async (): Promise<Result<string>> => this.#remote.exportTrace(...args)));
 
-  document: Calls['document'] = () => this.call(async () => this.remote.document());
+  forward(name: keyof Calls, args: unknown[]): Promise<unknown> {
+    return this.#call(async (): Promise<unknown> => Reflect.apply(this.#remote[name], undefined, args));
+  }
 
   restart(scenario: ScenarioDoc): Promise<Result<LoadReply>> {
-    this.endWorker();
-    this.fail(new EngineCrash('the engine is being restarted'));
-    this.crash = null;
-    this.frames = new FrameUnpacker();
-    [this.worker, this.remote] = this.start();
+    this.#endWorker();
+    this.#fail(new EngineCrash('the engine is being restarted'));
+    this.#crash = null;
+    this.#frames = new FrameUnpacker();
+    [this.#worker, this.#remote] = this.#start();
     return this.load(scenario);
   }
 
   get status(): EngineClient['status'] {
-    if (this.crash !== null) return 'failed';
-    return this.pending.size === 0 ? 'idle' : 'busy';
+    if (this.#crash !== null) return 'failed';
+    return this.#pending.size === 0 ? 'idle' : 'busy';
   }
 
   close(): void {
-    this.endWorker();
-    this.fail(new EngineCrash(ENGINE_CLOSED_ERROR));
+    this.#endWorker();
+    this.#fail(new EngineCrash(ENGINE_CLOSED_ERROR));
   }
 
-  private endWorker(): void {
-    if (this.worker !== lastWorkerThatThrew) this.worker.terminate();
+  #endWorker(): void {
+    if (this.#worker !== lastWorkerThatThrew) this.#worker.terminate();
   }
 
-  private change(
+  #change(
     run: () => Promise<Result<EditReply<FramePacket, PackedTimelineMarks>, RefusalReason>>,
   ): Promise<Result<EditReply, RefusalReason>> {
-    return this.asResult(async () => {
-      const editResult = await this.call(run);
+    return this.#asResult(async () => {
+      const editResult = await this.#call(run);
       if (!editResult.ok) return editResult;
-      return ok(this.whole(editResult.value));
+      return ok(this.#whole(editResult.value));
     });
   }
 
-  private async show<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(run: () => Promise<T>) {
-    return this.whole(await this.call(run));
+  async #show<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(run: () => Promise<T>) {
+    return this.#whole(await this.#call(run));
   }
 
   /** Unpacks the frame and timeline marks of a reply. Replies must pass here in the order in which the worker sent them. */
-  private whole<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(moved: T) {
-    return { ...moved, frame: this.frames.frame(moved.frame), marks: this.frames.marks(moved.marks) };
+  #whole<T extends AdvanceReply<FramePacket, PackedTimelineMarks>>(moved: T) {
+    return { ...moved, frame: this.#frames.frame(moved.frame), marks: this.#frames.marks(moved.marks) };
   }
 
-  private start(): [WorkerPort, Remote<PackedEngineCalls>] {
-    const worker = this.options.startWorker();
+  #start(): [WorkerPort, Remote<PackedEngineCalls>] {
+    const worker = this.#options.startWorker();
     worker.addEventListener('error', (event) => {
       event.preventDefault();
       const errorMessage = 'message' in event && typeof event.message === 'string' ? event.message : '';
-      this.onFailed(worker, errorMessage === '' ? NOT_STARTED_ERROR : errorMessage);
+      this.#onFailed(worker, errorMessage === '' ? NOT_STARTED_ERROR : errorMessage);
     });
     worker.addEventListener('messageerror', () =>
-      this.onFailed(worker, 'an answer of the worker could not be read'),
+      this.#onFailed(worker, 'an answer of the worker could not be read'),
     );
     worker.addEventListener('message', (event) =>
-      watchLivenessLock('data' in event ? event.data : null, () => this.onFailed(worker, WORKER_ENDED_ERROR)),
+      watchLivenessLock('data' in event ? event.data : null, () =>
+        this.#onFailed(worker, WORKER_ENDED_ERROR),
+      ),
     );
     return [worker, wrap<PackedEngineCalls>(worker)];
   }
 
-  private onFailed(worker: WorkerPort, error: string): void {
-    if (worker !== this.worker || this.crash !== null) return;
+  #onFailed(worker: WorkerPort, error: string): void {
+    if (worker !== this.#worker || this.#crash !== null) return;
     const line = error.split('\n')[0] ?? error;
-    this.fail(new EngineCrash(line));
-    this.options.onCrash(line);
+    this.#fail(new EngineCrash(line));
+    this.#options.onCrash(line);
   }
 
-  private fail(crash: EngineCrash): void {
-    this.crash = crash;
-    const { pending } = this;
-    this.pending = new Set();
+  #fail(crash: EngineCrash): void {
+    this.#crash = crash;
+    const pending = this.#pending;
+    this.#pending = new Set();
     for (const reject of pending) reject(crash);
   }
 
   /** Makes a call to the worker. An exception inside the worker counts as a crash, because its state can no longer be trusted. */
-  private call<T>(run: () => Promise<T>): Promise<T> {
-    if (this.crash !== null) return Promise.reject(this.crash);
-    const { worker } = this;
+  #call<T>(run: () => Promise<T>): Promise<T> {
+    if (this.#crash !== null) return Promise.reject(this.#crash);
+    const worker = this.#worker;
     return new Promise<T>((resolve, reject) => {
-      this.pending.add(reject);
+      this.#pending.add(reject);
       run().then(
         (value) => {
-          this.pending.delete(reject);
+          this.#pending.delete(reject);
           resolve(value);
         },
         (error: unknown) => {
-          if (worker === this.worker && this.crash === null) keepForDebugging(worker);
-          this.onFailed(worker, error instanceof Error ? error.message : String(error));
-          reject(this.crash ?? new EngineCrash(String(error)));
+          if (worker === this.#worker && this.#crash === null) keepForDebugging(worker);
+          this.#onFailed(worker, error instanceof Error ? error.message : String(error));
+          reject(this.#crash ?? new EngineCrash(String(error)));
         },
       );
     });
   }
 
-  private async asResult<T, E>(run: () => Promise<Result<T, E>>): Promise<Result<T, E | string>> {
+  async #asResult<T, E>(run: () => Promise<Result<T, E>>): Promise<Result<T, E | string>> {
     try {
       return await run();
     } catch (error) {

@@ -8,6 +8,7 @@ import type { EngineCore } from '../engine/core.ts';
 import { performClickedAction } from '../engine/free-play.ts';
 import { PairedRunComparison } from '../engine/outcome/comparison.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
+import { finished, unfinished, type Slice } from '../jobs/until-done.ts';
 import type { UserActionOptions } from '../model/user-action-options.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
@@ -44,7 +45,7 @@ import type {
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
 import type { Comparison, Fork } from '../engine/tries/index.ts';
-import type { TriesProgress } from '../model/tries.ts';
+import type { TriesProgress, TriesReport } from '../model/tries.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
 import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
@@ -70,10 +71,10 @@ export interface FrameEncoder<F, M> {
   marks(marks: readonly TimeAxisMark[]): M;
 }
 
-/** An incremental search. `state` is the fraction done while it runs, and then its result. */
+/** An incremental search. Its progress is the fraction done. */
 interface Search<T> {
   readonly work: TimeSlicedTask<T>;
-  state: T | number;
+  state: Slice<T, number>;
 }
 
 /** Creates the empty caches for computations that continue from call to call. Each computation holds copies of a run. */
@@ -132,12 +133,12 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     keptKinds: readonly TraceKind[],
     at: SimTime,
     budgetMs: number,
-  ): Promise<boolean> {
+  ): Promise<Slice<null>> {
     const engineResult = this.build(scenario, keptKinds, at);
     // A document that cannot be built is reported when it is loaded.
-    if (!engineResult.ok) return true;
+    if (!engineResult.ok) return finished(null);
     advanceWithin(budgetMs, engineResult.value, at);
-    return engineResult.value.ended || engineResult.value.at >= at;
+    return engineResult.value.ended || engineResult.value.at >= at ? finished(null) : unfinished(null);
   }
 
   async unload(): Promise<void> {
@@ -217,21 +218,21 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return experiment.view(now);
   }
 
-  async compare(
-    a: ComparedRun,
-    b: ComparedRun,
-    budgetMs: number,
-  ): Promise<Result<readonly Effect[]> | 'pending'> {
+  async compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Slice<Result<readonly Effect[]>>> {
     const comparisonResult = this.work.comparisons.get(null, [a, b], () => PairedRunComparison.of(a, b));
-    if (!comparisonResult.ok) return comparisonResult;
+    if (!comparisonResult.ok) return finished(comparisonResult);
     within(budgetMs, () => comparisonResult.value.advance(SLICE_ITEMS));
-    return comparisonResult.value.effects === null ? 'pending' : ok(comparisonResult.value.effects);
+    const { effects } = comparisonResult.value;
+    return effects === null ? unfinished(null) : finished(ok(effects));
   }
 
-  async findFork(failure: ViolationToExplain, budgetMs: number): Promise<ForkExplanation | number> {
+  async findFork(failure: ViolationToExplain, budgetMs: number): Promise<Slice<ForkExplanation, number>> {
     const { buildForkExplanation } = await import('../engine/fork/index.ts');
     return goOn(
-      this.work.forks.get(null, failure, () => ({ work: buildForkExplanation(failure), state: 0 })),
+      this.work.forks.get(null, failure, () => ({
+        work: buildForkExplanation(failure),
+        state: unfinished(0),
+      })),
       budgetMs,
     );
   }
@@ -240,20 +241,20 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     scenario: ScenarioDoc,
     given: string | null,
     budgetMs: number,
-  ): Promise<PreventingRuleResult | number> {
+  ): Promise<Slice<PreventingRuleResult, number>> {
     const { findRuleBehindViolation, rerunWithRuleOn } = await import('../engine/fork/index.ts');
     const startRuleSearch = () => ({
       work: given === null ? findRuleBehindViolation(scenario) : rerunWithRuleOn(scenario, given),
-      state: 0,
+      state: unfinished(0),
     });
     return goOn(this.work.ruleSearches.get(null, [scenario, given], startRuleSearch), budgetMs);
   }
 
-  async tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>> {
+  async tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>> {
     const { Comparison, Fork } = await import('../engine/tries/index.ts');
     const { scenario, at, toggled, ...continuations } = request;
     const fork = this.work.triesForks.get(null, [scenario, at, toggled], () => Fork.of(request));
-    if (!fork.ok) return fork;
+    if (!fork.ok) return finished(fork);
     const work = this.work.tries.get(fork, continuations, () =>
       new Comparison(fork.value, request.until).run(request),
     );
@@ -261,9 +262,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) {
         this.work.tries = new LastComputationCache();
-        return ok({ done: 1, report: step.value });
+        return finished(ok(step.value));
       }
-      if (performance.now() >= deadlineMs) return ok(step.value);
+      if (performance.now() >= deadlineMs) return unfinished(step.value);
     }
   }
 
@@ -271,12 +272,14 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     from: SimTime,
     region: RegionId,
     budgetMs: number,
-  ): Promise<WriteReplicationProgress | null | 'pending'> {
+  ): Promise<Slice<WriteReplicationProgress | null>> {
     const { engine } = this;
     const follower = this.work.followers.get(engine.doc.commands, [from, region], () =>
       engine.followWrite(from, region),
     );
-    return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
+    return within(budgetMs, () => follower.advance(SLICE_ITEMS))
+      ? finished(follower.followed)
+      : unfinished(null);
   }
 
   async followCommand(
@@ -290,22 +293,24 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return follower.followed;
   }
 
-  async waterfall(id: WriteId, budgetMs: number): Promise<WriteLatencyWaterfall | null | 'pending'> {
+  async waterfall(id: WriteId, budgetMs: number): Promise<Slice<WriteLatencyWaterfall | null>> {
     const { WriteReplay } = await import('../engine/waterfall/replay.ts');
     const { engine } = this;
-    if (id.at > engine.newest) return null;
+    if (id.at > engine.newest) return finished(null);
     const replay = this.work.writeReplays.get(engine.doc.commands, id, () => new WriteReplay(engine, id));
-    return within(budgetMs, () => replay.advance(engine.newest, SLICE_ITEMS)) ? replay.waterfall : 'pending';
+    return within(budgetMs, () => replay.advance(engine.newest, SLICE_ITEMS))
+      ? finished(replay.waterfall)
+      : unfinished(null);
   }
 
-  async flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'> {
+  async flow(spec: MessageFlowSpec, budgetMs: number): Promise<Slice<MessageFlow | null>> {
     const { buildMessageFlow, messageRecordingEndTime, MessageFlowRecorder } = await flows();
     const { engine } = this;
     const createRecorder = () => new MessageFlowRecorder(engine.copyAt(spec.from - 1));
     const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], createRecorder);
     if (!within(budgetMs, () => recorder.advance(messageRecordingEndTime(spec), SLICE_ITEMS)))
-      return 'pending';
-    return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
+      return unfinished(null);
+    return finished(recorder.isFull ? null : buildMessageFlow(spec, recorder.recording));
   }
 
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
@@ -466,10 +471,11 @@ function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): vo
   if (engine.at === until) engine.advance(until);
 }
 
-function goOn<T>(search: Search<T>, budgetMs: number): T | number {
+function goOn<T>(search: Search<T>, budgetMs: number): Slice<T, number> {
   within(budgetMs, () => {
-    if (typeof search.state !== 'number') return true;
-    search.state = search.work.next().value;
+    if (search.state.done) return true;
+    const step = search.work.next();
+    search.state = step.done === true ? finished(step.value) : unfinished(step.value);
     return false;
   });
   return search.state;

@@ -2,6 +2,8 @@ import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
+import type { Slice } from '../jobs/until-done.ts';
+import type { Loan } from '../jobs/worker-pool.ts';
 import type { UserActionOptions } from '../model/user-action-options.ts';
 import type { Action } from '../model/command.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
@@ -36,7 +38,7 @@ import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { PointResults } from '../model/trade-off.ts';
-import type { TriesProgress } from '../model/tries.ts';
+import type { TriesProgress, TriesReport } from '../model/tries.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
@@ -52,6 +54,8 @@ export type { TraceFilter, TraceWindow, WrittenFile };
 /**
  * The calls that the page makes to the engine's worker. All are pull-based and pass plain data: one `advance` in flight per animation
  * frame, and no callbacks. `F` and `M` are the types of frames and timeline marks, which cross the port as deltas (`frame-packet.ts`).
+ *
+ * A call that returns a `Slice` works for about `budgetMs`, and continues when it is repeated with the same arguments (`untilDone`).
  */
 export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /**
@@ -66,15 +70,14 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     wantedAt?: SimTime,
   ): Promise<Result<LoadReply<F>>>;
   /**
-   * Precomputes a run for about `budgetMs`, so that a later `load` with the same arguments is quick. Returns true once the run has reached
-   * `at`. Loading another run discards the work.
+   * Precomputes a run up to `at`, so that a later `load` with the same arguments is quick. Loading another run discards the work.
    */
   prepare(
     scenario: ScenarioDoc,
     keptKinds: readonly TraceKind[],
     at: SimTime,
     budgetMs: number,
-  ): Promise<boolean>;
+  ): Promise<Slice<null>>;
   /** Frees every run in the worker, and everything computed from them. */
   unload(): Promise<void>;
   /**
@@ -95,9 +98,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    */
   runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<RunUntilReply<F, M>>;
   /**
-   * Carries out an action at the current simulated time. If later times were already computed, that part of the run is discarded; to
-   * restore it, pass its commands to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as
-   * a user's click.
+   * Carries out an action at the current simulated time. What was computed beyond that time is discarded, but the run's later
+   * commands stay. An impossible action fails with the reason and changes nothing. `click` marks the action as a user's click.
    */
   act(action: Action, click?: UserActionOptions): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /**
@@ -146,12 +148,12 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     budgetMs: number,
     followsUs?: number,
   ): Promise<ExperimentState | null>;
-  /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
+  /** Follows the first put to a Region from a moment on. */
   followWrite(
     from: SimTime,
     region: RegionId,
     budgetMs: number,
-  ): Promise<WriteReplicationProgress | null | 'pending'>;
+  ): Promise<Slice<WriteReplicationProgress | null>>;
   /**
    * Tracks the progress of the write that a command made, up to the simulated time `until`. Computes for about `budgetMs`; calling again
    * continues from there.
@@ -161,8 +163,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
     until: SimTime,
     budgetMs: number,
   ): Promise<UserWriteProgress>;
-  /** Replays a write to compute its latency waterfall, for about `budgetMs`. Null if the run has had no such write. */
-  waterfall(write: WriteId, budgetMs: number): Promise<WriteLatencyWaterfall | null | 'pending'>;
+  /** Replays a write to compute its latency waterfall. Null if the run has had no such write. */
+  waterfall(write: WriteId, budgetMs: number): Promise<Slice<WriteLatencyWaterfall | null>>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
   /** Finds the sample with the worst lag between two times, of the changefeed or view named `only`, or of any if that is null. */
   worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagSampleRef | null>;
@@ -174,30 +176,24 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
   /** Returns the contents of a Raft message that is in flight or among those that `delivered` returns; otherwise null. */
   raftMessage(name: RaftMessageRef): Promise<RaftMessageContent | null>;
+  /** Returns what differs between two runs beyond chance, independently of the loaded run. */
+  compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Slice<Result<readonly Effect[]>>>;
+  /** Finds why a run fails when a protocol rule is switched off, independently of the loaded run. Its progress is the fraction done. */
+  findFork(failure: ViolationToExplain, budgetMs: number): Promise<Slice<ForkExplanation, number>>;
   /**
-   * Returns what differs between two runs beyond chance, independently of the loaded run. Works for about `budgetMs`; call again while it
-   * returns `pending`.
-   */
-  compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
-  /**
-   * Finds why a run fails when a protocol rule is switched off, independently of the loaded run. Works for about `budgetMs`; call again
-   * while it returns a number, the fraction done.
-   */
-  findFork(failure: ViolationToExplain, budgetMs: number): Promise<ForkExplanation | number>;
-  /**
-   * Finds the protocol rule whose absence makes a run fail or, if a rule is `given`, what fails even with that rule. While it returns a
-   * number (the fraction done), call it again.
+   * Finds the protocol rule whose absence makes a run fail or, if a rule is `given`, what fails even with that rule. Its progress is the
+   * fraction done.
    */
   findRule(
     scenario: ScenarioDoc,
     given: string | null,
     budgetMs: number,
-  ): Promise<PreventingRuleResult | number>;
+  ): Promise<Slice<PreventingRuleResult, number>>;
   /**
-   * Simulates and ranks remedies for about `budgetMs`, independently of the loaded run. Call again until `done` is 1. A later request for
-   * the same incident and start time simulates only the remedies that are new.
+   * Simulates and ranks mitigations, independently of the loaded run. A later request for the same incident and start time simulates only
+   * the mitigations that are new.
    */
-  tries(request: TriesRequest, budgetMs: number): Promise<Result<TriesProgress>>;
+  tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**
@@ -205,8 +201,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * `region` is shown as that message.
    */
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTimeDiagramData>;
-  /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
-  flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'>;
+  /** Returns the messages that one command caused. Null if there were too many events to record. */
+  flow(spec: MessageFlowSpec, budgetMs: number): Promise<Slice<MessageFlow | null>>;
   /** Exports a scenario's trace up to the time `until`, as the text of a file for another tool, without touching the loaded run. */
   exportTrace(scenario: ScenarioDoc, until: SimTime, format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
@@ -274,7 +270,7 @@ export interface RunUntilReply<F = Frame, M = readonly TimeAxisMark[]> extends A
   readonly met: string | null;
 }
 
-/** An engine borrowed from `SpareEnginePool`, to compute a run other than the open one. */
+/** An engine borrowed from the page's pool of workers, to compute a run other than the open one. */
 export type SpareEngine = Pick<
   EngineCalls,
   | 'prepare'
@@ -293,6 +289,8 @@ export type SpareEngine = Pick<
   | 'findFork'
   | 'findRule'
   | 'tries'
-> & {
-  close(): void;
-};
+  | 'huntJob'
+  | 'layoutJob'
+  | 'pointJob'
+> &
+  Loan;

@@ -1,18 +1,17 @@
 // @module-tag long
 
-import { expose } from 'comlink';
 import { afterEach, describe, expect, test } from 'vitest';
+import { LocalWorker } from '../../tests/local-worker.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { Frame } from '../model/frame.ts';
 import type { TimeAxisMark } from '../model/series.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { createEngineClient } from './client.ts';
-import type { EngineClient, WorkerPort } from './client.ts';
+import { createEngineClient, createEnginePool } from './client.ts';
+import type { EngineClient } from './client.ts';
 import { FramePacker } from './frame-packer.ts';
 import type { FramePacket, PackedTimelineMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
 import type { FrameEncoder } from './host.ts';
-import { SpareEnginePool } from './spare-engines.ts';
 
 const S = 1_000_000;
 
@@ -22,35 +21,6 @@ function story(): ScenarioDoc {
   return scenario;
 }
 
-/** A fake worker on the same thread. Messages are structured-cloned, as between real threads. */
-class LocalWorker extends EventTarget implements WorkerPort {
-  readonly channel = new MessageChannel();
-  terminated = false;
-
-  constructor(host: object) {
-    super();
-    expose(host, this.channel.port2);
-    this.channel.port1.addEventListener('message', (event) =>
-      this.dispatchEvent(new MessageEvent('message', { data: event.data })),
-    );
-    this.channel.port1.start();
-  }
-
-  postMessage(message: unknown, transfer: Transferable[]): void {
-    this.channel.port1.postMessage(message, transfer);
-  }
-
-  terminate(): void {
-    this.terminated = true;
-    this.channel.port1.close();
-    this.channel.port2.close();
-  }
-
-  break(message: string): void {
-    this.dispatchEvent(Object.assign(new Event('error'), { message }));
-  }
-}
-
 const WHOLE: FrameEncoder<Frame, readonly TimeAxisMark[]> = {
   frame: (frame) => frame,
   marks: (marks) => marks,
@@ -58,13 +28,15 @@ const WHOLE: FrameEncoder<Frame, readonly TimeAxisMark[]> = {
 const workers: LocalWorker[] = [];
 const crashes: string[] = [];
 
-function client(host: () => object = () => new EngineHost(new FramePacker())): EngineClient {
+function startWorker(host: object = new EngineHost(new FramePacker())): LocalWorker {
+  const worker = new LocalWorker(host);
+  workers.push(worker);
+  return worker;
+}
+
+function client(host?: () => object): EngineClient {
   return createEngineClient({
-    startWorker: () => {
-      const worker = new LocalWorker(host());
-      workers.push(worker);
-      return worker;
-    },
+    startWorker: () => startWorker(host?.()),
     onCrash: (error) => crashes.push(error),
   });
 }
@@ -258,8 +230,8 @@ describe('a prepared run', () => {
   test('is loaded at its moment, and goes on like one that was not prepared', async () => {
     const [host, plain] = [new EngineHost(WHOLE), new EngineHost(WHOLE)];
     await host.load({ ...story(), seed: 9 });
-    expect(await host.prepare(story(), [], S / 2, 0)).toBe(false);
-    expect(await host.prepare(story(), [], S / 2, Infinity)).toBe(true);
+    expect(await host.prepare(story(), [], S / 2, 0)).toMatchObject({ done: false });
+    expect(await host.prepare(story(), [], S / 2, Infinity)).toMatchObject({ done: true });
     expect(await host.document()).toMatchObject({ seed: 9 });
     expect(await host.load(story(), null, [], S / 2)).toMatchObject({ value: { frame: { at: S / 2 } } });
     await plain.load(story());
@@ -283,7 +255,7 @@ describe('spare engines', () => {
   const alive = () => workers.map(({ terminated }) => !terminated);
 
   test('share one worker in turn, with the same results, and out of reach of the last borrower', async () => {
-    const { lend } = new SpareEnginePool(client);
+    const { lend } = createEnginePool(startWorker);
     const owner = new AbortController();
     const first = lend(owner.signal);
     await first.load(story());
@@ -291,14 +263,14 @@ describe('spare engines', () => {
     owner.abort();
     const second = lend(signal);
     await second.load(story());
-    await expect(first.seek(S, Infinity)).rejects.toThrow('closed');
+    await expect(first.seek(S, Infinity)).rejects.toThrow('aborted');
     first.close();
     expect(await second.seek(S / 2, Infinity)).toEqual(cold);
     expect(alive()).toEqual([true]);
   });
 
   test('rest two at a time, without their runs', async () => {
-    const { lend } = new SpareEnginePool(client);
+    const { lend } = createEnginePool(startWorker);
     for (const spare of [lend(signal), lend(signal), lend(signal)]) {
       await spare.load(story());
       spare.close();
@@ -308,7 +280,7 @@ describe('spare engines', () => {
   });
 
   test('are not lent again if they are busy or have crashed, even at rest', async () => {
-    const { lend } = new SpareEnginePool(client);
+    const { lend } = createEnginePool(startWorker);
     const spares = [lend(signal), lend(signal), lend(signal)] as const;
     const loading = spares[0].load(story());
     workers[1]?.break('on loan');

@@ -20,6 +20,7 @@ describe('both runs of a story with three requests', () => {
     const start = () => {
       open++;
       return Object.assign(new EngineHost({ frame: (frame) => frame, marks: (marks) => marks }), {
+        signal: new AbortController().signal,
         close: () => open--,
       });
     };

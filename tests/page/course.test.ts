@@ -96,7 +96,10 @@ test.each(['undo', 'follower-replication'] as const)(
     const prepare = vi.spyOn(EngineHost.prototype, 'prepare');
     const tab = await openTab(`#/design/${design}/4`);
     await expect
-      .poll(() => prepare.mock.settledResults.filter(({ value }) => value === true), { timeout: 60_000 })
+      .poll(
+        () => prepare.mock.settledResults.filter((call) => call.type === 'fulfilled' && call.value.done),
+        { timeout: 60_000 },
+      )
       .toHaveLength(2);
     const load = vi.spyOn(EngineHost.prototype, 'load');
     await tab.opener.openStep({ design, step: 5 });

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import type { BrowserTab } from '../../src/app/address-bar.ts';
-import { createPage } from '../../src/app/page.ts';
+import { createPage, type PageHost } from '../../src/app/page.ts';
 import { must } from '../../src/base/assert.ts';
 import { fail, type Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';
@@ -17,6 +17,7 @@ import { crashOf, createUiStore, type UiState } from '../../src/ui/state/store.t
 import { leaveTradeOff } from '../../src/ui/state/trade-off.ts';
 import type { EngineClient } from '../../src/worker/client.ts';
 import { EngineHost } from '../../src/worker/host.ts';
+import type { EngineCalls } from '../../src/worker/protocol.ts';
 
 export const FRAME_MS = 200;
 const SITE = 'https://example.org/';
@@ -29,7 +30,11 @@ export function startEngine() {
     frame: (frame: Frame) => frame,
     marks: (marks: readonly TimeAxisMark[]) => marks,
   });
-  return Object.assign(host, { close: () => undefined });
+  return Object.assign(host, {
+    close: () => undefined,
+    status: 'idle' as const,
+    signal: new AbortController().signal,
+  });
 }
 
 /** Starts a fake worker that can fail: `crash` fails it at once, and `failLoad` at its next load. `restart` recovers it. */
@@ -53,7 +58,7 @@ function startWorker(onCrash: (error: string) => void) {
       return host.load(...args);
     },
   };
-  const call = (name: keyof typeof host, args: never[]) => {
+  const call = (name: keyof EngineCalls, args: never[]) => {
     if (name === 'load' && loadFailure !== null) crash(loadFailure ?? '');
     if (name === 'load') loadFailure = null;
     if (failure === null) return Reflect.apply(host[name], host, args) as unknown;
@@ -64,7 +69,7 @@ function startWorker(onCrash: (error: string) => void) {
   const names = [
     ...Object.getOwnPropertyNames(EngineHost.prototype),
     ...Object.keys(host),
-  ] as (keyof typeof host)[];
+  ] as (keyof EngineCalls)[];
   const calls = Object.fromEntries(names.map((name) => [name, (...args: never[]) => call(name, args)]));
   return Object.defineProperties<object>(calls, Object.getOwnPropertyDescriptors(own)) as EngineClient &
     typeof own;
@@ -153,9 +158,13 @@ function expectNoCrash(state: UiState): void {
 
 /**
  * The page without its panes, on a real engine, and with a clock that the test steps. It opens a link in a new
- * tab, or loads in a tab that had the page before.
+ * tab, or loads in a tab that had the page before. `engines` replace the fake workers.
  */
-export async function openTab(link: string | TestBrowser, initial: Partial<UiState> = {}) {
+export async function openTab(
+  link: string | TestBrowser,
+  initial: Partial<UiState> = {},
+  engines?: Pick<PageHost, 'startEngine' | 'startSpareEngine'>,
+) {
   const browser = typeof link === 'string' ? new TestBrowser(link) : link;
   vi.stubGlobal('sessionStorage', browser.sessionStorage);
   // The page is on no published site.
@@ -164,7 +173,7 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   let now = 0;
   let onFrame: (() => void) | null = null;
   const store = createUiStore(initial);
-  let worker: ReturnType<typeof startWorker> | undefined;
+  const worker = startWorker((error) => page.crashed(error));
   const { page, opener } = createPage({
     store,
     tab: browser,
@@ -172,11 +181,8 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
     baseUrl: '',
     startSpareEngine: startEngine,
     isEmbedded: store.getState().embed !== null,
-    startEngine(onCrash) {
-      const started = startWorker(onCrash);
-      worker ??= started;
-      return started;
-    },
+    startEngine: () => worker,
+    ...engines,
     openDatabase: () => Promise.reject(new Error('this page has no SQLite')),
     environment: {
       cores: () => 2,
@@ -212,7 +218,7 @@ export async function openTab(link: string | TestBrowser, initial: Partial<UiSta
   return {
     ...page,
     opener,
-    worker: must(worker, 'the page’s worker'),
+    worker,
     address,
     browser,
     settled,

@@ -184,6 +184,22 @@ test('Play the rest goes on with a search for remedies that was cancelled', asyn
   expect(triesIn(tab).all).toEqual(['restart']);
 });
 
+test('the counts of a search stay with its mitigations, for as long as the incident is the same', async () => {
+  const tab = await openTab('#/a-store-dies?t=0.1s');
+  const page = { ...tab, link: tab.linkOrError };
+  await click(tab, { do: 'kill', process: 'store-1' }, CUT_AT / 2);
+  valueOf(await setTries(tab.controller, { at: 2 * AT, until: 3 * AT, kept: [] }));
+  await askWhatWouldHelp(page);
+  const counts = must(TriesRunner.of(page).store.getState().report?.search, 'the counts');
+  expect(valueOf(await compareTries(page)).search).toEqual(counts);
+  valueOf(await openTry(tab.controller, must(openOf(tab).all[0], 'a mitigation').commands));
+  expect(openOf(tab).request.searched).toEqual(counts);
+  await giveRole(tab, 'kill', 'routine');
+  expect(openOf(tab).request.searched).toBeUndefined();
+  await giveRole(tab, 'kill', 'incident');
+  expect(openOf(tab).request.searched).toEqual(counts);
+});
+
 test('a try beyond the limit is refused in one line, and stays on the stage', async () => {
   const tab = await openTab('#/a-store-dies?t=0.1s');
   const kept = Array.from({ length: TRIES_MAX }, (_, i) => ({

@@ -3,9 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { advanceRunTo, runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
+import { runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
 import { bankTotalEvidenceAt } from '../../src/ui/causes/evidence-query.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
+import { advanceTo } from '../../src/ui/state/spare-runs.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { startEngine } from './broken.ts';
 
@@ -16,7 +17,7 @@ describe('"Now break it"', () => {
     const engine = startEngine();
     await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, traceKindsFor({ is: 'accounts' }));
     const receiptBefore = async (before: number) => {
-      await advanceRunTo(engine, before);
+      await advanceTo(engine, before);
       const { frame } = await engine.seek(before, Infinity);
       const filter = {
         before,

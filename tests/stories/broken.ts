@@ -1,5 +1,6 @@
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
+import { untilDone } from '../../src/jobs/until-done.ts';
 import type { ForkExplanation } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
@@ -13,6 +14,8 @@ import { EngineHost } from '../../src/worker/host.ts';
 export const startEngine = () =>
   Object.assign(new EngineHost({ frame: (frame) => frame, marks: (marks) => marks }), {
     close: () => undefined,
+    status: 'idle' as const,
+    signal: new AbortController().signal,
   });
 
 /** What breaks without a rule, by default in its story. For null, the rule is to be found. */
@@ -35,10 +38,8 @@ export async function forkOf({
   violations,
 }: BrokenRuleResult): Promise<ForkExplanation> {
   const engine = startEngine();
-  for (;;) {
-    const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, violation, violations }, 0);
-    if (typeof answer !== 'number') return answer;
-  }
+  const failure = { scenario, rule: rule?.id ?? null, violation, violations };
+  return untilDone(() => engine.findFork(failure, 0), engine.signal);
 }
 
 /** What the screen says, line by line. A star marks the rule's step. */

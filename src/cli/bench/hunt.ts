@@ -10,7 +10,7 @@ import { huntReport } from '../hunt/report.ts';
 import { readSearchFlags } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
-import { HuntThreadPool } from '../pool.ts';
+import { huntExecutorOn, withThreads } from '../threads.ts';
 import { readJobsFlag } from '../seeds.ts';
 import { median } from './stats.ts';
 import { groupDigits } from '../table.ts';
@@ -57,20 +57,19 @@ export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Prom
   const print = async (line: string) => (json ? io.err(`${line}\n`) : io.out(`${line}\n`));
 
   const rows: Row[] = [];
-  const pool = new HuntThreadPool(deps.startThread, jobs.value);
-  try {
+  const earlyExit = await withThreads(deps.startThread, jobs.value, undefined, async (threads) => {
     await print(lineOf('rule', 'runs', 'events', 'steps', 'found by'));
     for (const rule of chosenRuleIds.length > 0 ? chosenRuleIds : GUARDED_RULE_IDS) {
-      const state = await hunt({ ...plan.value, off: [rule] }, pool.runJobs, () => undefined);
+      const state = await hunt({ ...plan.value, off: [rule] }, huntExecutorOn(threads), () => undefined);
       if (!state.ok) return state;
       const row = await rowOf({ ...plan.value, off: [rule] }, state.value);
       rows.push(row);
       await print(textOf(row));
       if (io.outIsClosed()) return ok(0);
     }
-  } finally {
-    await pool.close();
-  }
+    return null;
+  });
+  if (earlyExit !== null) return earlyExit;
   const findings = rows.flatMap(({ found }) => found ?? []);
   const medianSteps = findings.length === 0 ? null : median(findings.map(({ steps }) => steps));
   const { seed, budget } = plan.value;

@@ -1,10 +1,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
-import { fail } from '../../base/result.ts';
-import type { HuntJobResult, HuntJob } from '../../hunt/index.ts';
 import type { HuntReport } from './report.ts';
-import { HuntThreadPool } from '../pool.ts';
 import { cli } from '../testing.ts';
 import { Rng } from '../../base/rng.ts';
 
@@ -81,34 +78,6 @@ test.each([
   const { code, out, err } = await cli(line.split(' ').map((word) => word.replaceAll('_', ' ')));
   expect([code, out, err.split('\n').length]).toEqual([2, '', 2]);
   expect(err).toContain(words);
-});
-
-test('a pool keeps its threads, and an answer that is no longer wanted reaches nobody', async () => {
-  const pending: ((answer: HuntJobResult) => void)[] = [];
-  let started = 0;
-  const pool = new HuntThreadPool(() => {
-    started++;
-    return {
-      run: () => new Promise<HuntJobResult>((resolve) => pending.push(resolve)),
-      close: () => Promise.resolve(),
-    };
-  }, 2);
-  const jobs = [{}, {}, {}] as HuntJob[];
-  const heard: unknown[] = [];
-  const hear = (answer: HuntJobResult, index: number) => heard.push([answer, index]) < 0;
-
-  const first = pool.runJobs(jobs, hear);
-  pending[1]?.(fail('second job'));
-  await first;
-  const second = pool.runJobs(jobs, hear);
-  pending[0]?.(fail('dropped'));
-  pending[2]?.(fail('first job'));
-  await second;
-  expect(heard).toEqual([
-    [fail('second job'), 1],
-    [fail('first job'), 0],
-  ]);
-  expect(started).toBe(2);
 });
 
 test('--cpu says only where the series stops', async () => {

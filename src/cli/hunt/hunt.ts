@@ -15,7 +15,7 @@ import { readLink } from '../link.ts';
 import { huntReport, formatHuntReport } from './report.ts';
 import type { Io } from '../io.ts';
 import type { CliDependencies } from '../dependencies.ts';
-import { HuntThreadPool } from '../pool.ts';
+import { huntExecutorOn, withThreads } from '../threads.ts';
 import { SCHEDULER_FLAGS, printSchedulerJob, wantsSchedulerJob } from '../print-job.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { readJobsFlag, readShard } from '../seeds.ts';
@@ -130,7 +130,6 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
     limitS === null ? tried.events / plan.value.budget : cpuS() / limitS;
   const progress = new ProgressLine(io, io.errIsTerminal || args.has('--progress'));
   const abortController = new AbortController();
-  const pool = new HuntThreadPool(deps.startThread, jobs.value, abortController.signal);
   let interruptCode = 0;
   const removeListener = io.onInterrupt?.((code) => {
     interruptCode = code;
@@ -139,15 +138,12 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
   const onState = (state: HuntState) => progress.update(() => progressText(state, budgetShareSpent(state)));
   let state: Result<HuntState>;
   try {
-    state = await hunt(
-      plan.value,
-      pool.runJobs,
-      onState,
-      abortController.signal,
-      () => limitS !== null && cpuS() >= limitS,
+    const { signal } = abortController;
+    const isSpent = () => limitS !== null && cpuS() >= limitS;
+    state = await withThreads(deps.startThread, jobs.value, signal, (threads) =>
+      hunt(plan.value, huntExecutorOn(threads), onState, signal, isSpent),
     );
   } finally {
-    await pool.close();
     removeListener?.();
     progress.clear();
   }

@@ -24,6 +24,8 @@ export class Comparison {
   private runsDone = 0;
   private done = 0;
   private report: TriesReport | null = null;
+  /** The counts of an earlier search, which reports have until a new search replaces them. */
+  private searched: SearchCounts | null = null;
   private readyJudge: TriesJudge | null = null;
 
   constructor(
@@ -36,8 +38,9 @@ export class Comparison {
   }
 
   /** Plays the run without the incident, the run without a remedy, and each remedy. With `search`, it also searches for remedies. */
-  *run(request: Pick<TriesRequest, 'tries' | 'search'>): Generator<TriesProgress, TriesReport> {
+  *run(request: Pick<TriesRequest, 'tries' | 'search' | 'searched'>): Generator<TriesProgress, TriesReport> {
     const { at } = this.fork;
+    this.searched = request.searched ?? null;
     const work = this.compare(request);
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) return step.value;
@@ -74,7 +77,7 @@ export class Comparison {
   }
 
   /** Ranks `tries` as the interim report for progress updates. The first of them must be doing nothing. */
-  show(tries: readonly JudgedTry[], search: SearchCounts | null = null): void {
+  show(tries: readonly JudgedTry[], search = this.searched): void {
     this.report = this.judge.report(tries, new Set(), search);
   }
 
@@ -102,7 +105,7 @@ export class Comparison {
     this.readyJudge = new TriesJudge(fork, until, untouched, reference);
     const played = [this.judge.nothing];
     // If the memory budget has stopped the run before the remedies are due, none can be simulated.
-    if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), null);
+    if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), this.searched);
     this.show(played);
     for (const commands of tries) {
       played.push(yield* this.play(commands));
@@ -111,7 +114,7 @@ export class Comparison {
     const found = search === undefined ? null : yield* searchRemedies(this, played, search);
     this.runsAhead = 0;
     const all = yield* this.withLuckMarked([...played, ...(found?.remedies ?? [])]);
-    return this.judge.report(all, yield* this.tiesOf(all), found?.counts ?? null);
+    return this.judge.report(all, yield* this.tiesOf(all), found?.counts ?? this.searched);
   }
 
   private *counted<T>(work: Work<T>): Work<T> {

@@ -4,7 +4,7 @@ import { isContinueRunCommand } from './continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { operationOfTestWrite } from './test-write.ts';
 import { timersInUseOf } from './timers.ts';
-import { defaultTriesEnd, type KeptTries, type TriesRequest, type Try } from './tries.ts';
+import { defaultTriesEnd, incidentHashOf, type KeptTries, type TriesRequest, type Try } from './tries.ts';
 import { firstDifferingTime } from './commands.ts';
 import { scaleTimeToTimers, withTimers } from './with-timers.ts';
 
@@ -71,11 +71,14 @@ export function openTriesOf(authored: AuthoredDocument, stored: KeptTries): Open
   };
   const lists = all.map(({ commands }) => commands);
   const { at, until = defaultTriesEnd(scenario, at, lists) } = tries;
+  const request = { scenario, at, until, tries: lists, toggled: tries.toggled };
+  const { searched } = tries;
+  const isSearched = searched !== undefined && searched.incidentHash === incidentHashOf(request);
   return {
     tries,
     all,
     open: all.findIndex((each) => haveSameCommands(each, own)),
     incident: { document: scenario, ...authorshipAfter(authored, scenario.commands, 'click') },
-    request: { scenario, at, until, tries: lists, toggled: tries.toggled },
+    request: isSearched ? { ...request, searched: searched.counts } : request,
   };
 }

@@ -1,6 +1,7 @@
+import { hash32 } from '../../base/hash.ts';
 import { formatTimeToMs, type SimTime } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
-import { TRIES_MAX, type SearchScope } from '../../model/tries.ts';
+import { TRIES_MAX, type SearchCounts, type SearchScope } from '../../model/tries.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
@@ -27,6 +28,8 @@ export interface KeptTries {
   readonly kept: readonly Try[];
   /** The commands that the user has reclassified: from routine to part of the incident, or the reverse. */
   readonly toggled?: Commands;
+  /** The counts of the last search for mitigations, which hold only for the incident that was searched. Links do not carry them. */
+  readonly searched?: { readonly counts: SearchCounts; readonly incidentHash: number };
 }
 
 export interface TriesRequest {
@@ -40,6 +43,13 @@ export interface TriesRequest {
   readonly toggled?: Commands | undefined;
   /** If set, further remedies are searched for, within this scope. */
   readonly search?: SearchScope | undefined;
+  /** The counts of an earlier search for this incident. The report has them unless a new search replaces them. */
+  readonly searched?: SearchCounts | undefined;
+}
+
+/** Returns a hash of what a search for mitigations starts from. */
+export function incidentHashOf({ scenario, at, toggled }: TriesRequest): number {
+  return hash32(JSON.stringify([scenario, at, toggled]));
 }
 
 /** A recovery counts only if it lasts for this many election timeouts. */

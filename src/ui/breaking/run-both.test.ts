@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { ms, parseTestTrace, testViolation } from '../../model/fork-testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { advanceRunTo, findViolation, traceKindsToShowViolation } from './run-both.ts';
+import { advanceTo } from '../state/spare-runs.ts';
+import { findViolation, traceKindsToShowViolation } from './run-both.ts';
 
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
 
@@ -14,6 +15,7 @@ function scripted(violations: string[] = [], end = Infinity) {
   const { records } = parseTestTrace(lines.join('\n'));
   const clock = { at: 0 };
   const engine = {
+    signal: new AbortController().signal,
     advance(to: number) {
       clock.at = Math.min(to, clock.at + ms(250), ms(end));
       return Promise.resolve({ frame: { at: clock.at, run: clock.at < ms(end) ? 'running' : 'ended' } });
@@ -26,9 +28,13 @@ function scripted(violations: string[] = [], end = Infinity) {
 
 test('an advance reports its progress, and whether the run ended first', async () => {
   const shares: number[] = [];
-  expect(await advanceRunTo(scripted().engine, ms(1000), (share) => shares.push(share))).toBe(false);
+  expect(await advanceTo(scripted().engine, ms(1000), (share) => shares.push(share))).toMatchObject({
+    frame: { run: 'running' },
+  });
   expect(shares).toEqual([0.25, 0.5, 0.75, 1]);
-  expect(await advanceRunTo(scripted([], 600).engine, ms(1000))).toBe(true);
+  expect(await advanceTo(scripted([], 600).engine, ms(1000))).toEqual({
+    frame: { at: ms(600), run: 'ended' },
+  });
 });
 
 describe('the search for a violation', () => {

@@ -2,10 +2,10 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { commandAt } from '../narration/side-effects.ts';
-import { BUDGET_SEEK_CHUNK_MS } from '../state/run.ts';
+import { seekTo } from '../state/spare-runs.ts';
 import { say, tell } from '../strings/index.ts';
 
-type Engine = Pick<SpareEngine, 'load' | 'seek'>;
+type Engine = Pick<SpareEngine, 'load' | 'seek' | 'signal'>;
 
 /**
  * Says which commands an edit has made impossible; null if there are none. Only a run can tell, so each document is played to its last
@@ -31,12 +31,9 @@ export async function describeNewlyRefused(
 async function refusalsIn(engine: Engine, scenario: ScenarioDoc) {
   const until = (scenario.commands.at(-1)?.at ?? 0) + 1;
   if (!(await engine.load(scenario)).ok) return [];
-  for (;;) {
-    const { frame, marks } = await engine.seek(until, BUDGET_SEEK_CHUNK_MS);
-    if (frame.at >= until || frame.run !== 'running')
-      return marks.flatMap(({ kind, says, command: index }) => {
-        const command = scenario.commands[index ?? -1];
-        return kind === 'refused' && command !== undefined ? [{ command, says }] : [];
-      });
-  }
+  const { marks } = await seekTo(engine, until);
+  return marks.flatMap(({ kind, says, command: index }) => {
+    const command = scenario.commands[index ?? -1];
+    return kind === 'refused' && command !== undefined ? [{ command, says }] : [];
+  });
 }

@@ -65,6 +65,8 @@ export class BuilderSession {
   }));
   /** The newest collection of a run's figures. An older one is dropped when it ends. */
   private running: Promise<void> | null = null;
+  /** Aborting this controller ends the computation of the last edit's effects. */
+  private comparing = new AbortController();
   /** The wall-clock time before which an unfinished preview is not drawn again. */
   private nextPartialMs = 0;
   /** The running search for commands that an edit has made impossible, with the documents before and after that edit. */
@@ -84,12 +86,14 @@ export class BuilderSession {
     this.run();
     const unsubscribe = this.page.store.subscribe(({ history, screen, pendingSeek }, before) => {
       const hasChanged = history !== before.history || screen !== before.screen;
+      if (screen.kind !== 'builder') this.comparing.abort();
       if (screen.kind === 'builder' && history !== null && hasChanged) this.run();
       else if (pendingSeek !== before.pendingSeek) this.showPartial().catch(this.page.crashed);
     });
     return () => {
       this.running = null;
       this.search?.stop.abort();
+      this.comparing.abort();
       unsubscribe();
     };
   }
@@ -208,6 +212,7 @@ export class BuilderSession {
   }
 
   private run(): void {
+    this.comparing.abort();
     const isNewest = () => this.running === runPromise;
     const runPromise: Promise<void> = this.finishedRun(isNewest).then(
       (drawn) => {
@@ -284,23 +289,21 @@ export class BuilderSession {
       effects: comparableRun === null ? null : 'pending',
       isRunning: false,
     });
-    this.compare().catch(this.page.crashed);
+    this.comparing = new AbortController();
+    const { signal } = this.comparing;
+    this.compare(signal).catch((error: unknown) => signal.aborted || this.page.crashed(error));
   }
 
   /** Computes the effects of the last edit in the background. The next edit abandons the computation. */
-  private async compare(): Promise<void> {
+  private async compare(signal: AbortSignal): Promise<void> {
     const { drawn, former } = this.store.getState();
-    if (drawn === null || former === null) return;
-    const isWanted = () => {
-      const now = this.store.getState();
-      return this.page.store.getState().screen.kind === 'builder' && !now.isRunning && now.drawn === drawn;
-    };
+    if (drawn === null || former === null || this.page.store.getState().screen.kind !== 'builder') return;
     const sideOf = ({ scenario, checks, outcome }: FinishedRun) => ({ scenario, checks, outcome });
     const effects = await significantRunDifferences(
       this.page.engine,
       [sideOf(former), sideOf(drawn)],
-      isWanted,
+      signal,
     );
-    if (effects !== null) this.store.setState({ effects: effects.ok ? effects.value : null });
+    this.store.setState({ effects: effects.ok ? effects.value : null });
   }
 }

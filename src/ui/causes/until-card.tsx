@@ -26,7 +26,10 @@ interface Choice {
 
 type Change = (change: Partial<Choice>) => void;
 
-/** A popup card that asks up to which time or condition the run should go. `countdown` is the id of the one to offer first. */
+/**
+ * A popup card that asks up to which time or condition the run should go. If a click on a timer's countdown opened it, `countdown` is that
+ * timer's id, and the card starts with "until this timer expires" selected.
+ */
 export function RunUntilCard({ countdown, ...place }: PopoverAnchorProps & { countdown?: string }) {
   return (
     <FloatingCard

@@ -3,14 +3,10 @@ import type { FailingRun, RunFailure } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { chooseIllustration } from '../breaking/illustration.ts';
-import {
-  advanceRunTo,
-  findViolation,
-  traceKindsToShowViolation,
-  fetchViolationEvidence,
-} from '../breaking/run-both.ts';
+import { findViolation, traceKindsToShowViolation, fetchViolationEvidence } from '../breaking/run-both.ts';
 import type { ExpectedVersusFound } from '../causes/evidence-data.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
+import { advanceTo, seekTo } from '../state/spare-runs.ts';
 import { diagramSubjectFor } from '../subjects/for-story.ts';
 import { pictureDataAt } from '../subjects/picture.ts';
 import type { PictureData } from '../subjects/picture.ts';
@@ -25,8 +21,6 @@ export interface FailurePicture {
   readonly says: ViolationStatement | null;
 }
 
-const BUDGET_MS = 200;
-
 /** Replays a failing run in a spare engine with its trace kept, and returns a picture or the evidence (receipt) of its failure. */
 export async function replayForFailurePicture(
   startEngine: () => SpareEngine,
@@ -40,7 +34,7 @@ export async function replayForFailurePicture(
     if (!loadResult.ok) throw new Error(loadResult.error);
     const violation = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
     const at = violation?.at ?? finding.at;
-    await advanceRunTo(engine, at);
+    await advanceTo(engine, at);
     const stalledSubject = whatStalls(finding, goal);
     let subject = stalledSubject ?? diagramSubjectFor(scenario);
     if (violation !== null && stalledSubject === null) {
@@ -51,7 +45,7 @@ export async function replayForFailurePicture(
         return { shown: { receipt }, says: violation.says };
     }
     const records = await fetchRecordsForDiagram(subject, at, (filter) => engine.trace(filter));
-    const { frame } = await engine.seek(at, BUDGET_MS);
+    const { frame } = await seekTo(engine, at);
     return {
       shown: { picture: pictureDataAt(subject, frame, records) },
       says: violation?.says ?? finding.says,

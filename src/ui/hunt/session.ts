@@ -8,7 +8,7 @@ import {
   EMPTY_COVERAGE,
   initialHuntState,
 } from '../../hunt/index.ts';
-import type { HuntPlan, HuntState, ShrunkRun, HuntJobResult, HuntJob } from '../../hunt/index.ts';
+import type { HuntPlan, HuntState, ShrunkRun, HuntJobExecutor } from '../../hunt/index.ts';
 import { RELEASE_NAME } from '../../model/release.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import type { Page } from '../state/page.ts';
@@ -17,7 +17,6 @@ import { tabStorage } from '../storage/storage.ts';
 import { tell } from '../strings/index.ts';
 import { replayForFailurePicture } from './failure-picture.ts';
 import type { FailurePicture } from './failure-picture.ts';
-import { WorkerPool, workerCountForCores } from '../state/pool.ts';
 
 /**
  * The budget of a search for failures in random scenarios, about 1,500 trials. With no rule off a failure is rare: some planted bugs take
@@ -100,7 +99,7 @@ export function huntSessionFor(page: HuntServices, request: HuntRequest): HuntSe
   return session;
 }
 
-type HuntServices = Pick<Page, 'startSpareEngine' | 'startJobWorker'>;
+type HuntServices = Pick<Page, 'startSpareEngine' | 'startJobQueue'>;
 type SavedHunt = Pick<HuntSessionState, 'plan' | 'state' | 'earlier'> & { readonly key: string };
 
 /**
@@ -109,7 +108,9 @@ type SavedHunt = Pick<HuntSessionState, 'plan' | 'state' | 'earlier'> & { readon
  */
 export class HuntSession {
   readonly store;
-  private pool: WorkerPool<HuntJob, HuntJobResult> | null = null;
+  /** The newest search, with the queue of its runs. */
+  private job: { readonly queue: ReturnType<Page['startJobQueue']>; readonly stop: AbortController } | null =
+    null;
   /** Aborting this controller ends the worker that computes the failure's illustration. */
   private drawing = new AbortController();
 
@@ -130,18 +131,18 @@ export class HuntSession {
 
   resume(): void {
     const { plan, state, earlier } = this.store.getState();
-    if (this.pool !== null) this.pool.resume();
+    if (this.job !== null) this.job.queue.resume();
     else if (state.phase !== 'done') void this.run(plan, earlier);
     if (this.store.getState().picture === null) void this.draw();
   }
 
   pause(): void {
-    this.pool?.pause();
+    this.job?.queue.pause();
     this.drawing.abort();
   }
 
   stop(): void {
-    this.pool?.close();
+    this.job?.stop.abort();
   }
 
   huntOn(): void {
@@ -178,20 +179,21 @@ export class HuntSession {
   }
 
   private fail(error: unknown): void {
-    this.pool?.close();
+    this.stop();
     this.store.setState({ error: messageOf(error) });
   }
 
   private async run(plan: HuntPlan, earlier: TrialsSoFar): Promise<void> {
     this.drawing.abort();
-    this.pool?.close();
-    const pool = new WorkerPool(() => {
-      const worker = this.page.startJobWorker();
-      return { run: (job: HuntJob) => worker.huntJob(job), close: () => worker.close() };
-    }, workerCountForCores(navigator.hardwareConcurrency));
-    this.pool = pool;
+    this.stop();
+    const stop = new AbortController();
+    const queue = this.page.startJobQueue(stop.signal);
+    const job = { queue, stop };
+    this.job = job;
+    const runJobs: HuntJobExecutor = (jobs, onAnswer) =>
+      queue.run(jobs, (engine, each) => engine.huntJob(each), onAnswer);
     const onState = (state: HuntState) => {
-      if (this.pool !== pool) return;
+      if (this.job !== job) return;
       const hasNewShrunkRun = shrunkOf(state) !== shrunkOf(this.store.getState().state);
       this.store.setState({ state });
       if (state.phase === 'done') this.save();
@@ -200,12 +202,12 @@ export class HuntSession {
     this.store.setState({ plan, earlier, state: initialHuntState(plan), picture: null, error: null });
     this.save();
     try {
-      const huntResult = await hunt(plan, pool.runJobs, onState);
+      const huntResult = await hunt(plan, runJobs, onState);
       if (!huntResult.ok) throw new Error(tell(huntResult.error));
     } catch (error) {
-      if (this.pool === pool) this.fail(error);
+      if (this.job === job) this.fail(error);
     } finally {
-      pool.close();
+      stop.abort();
     }
   }
 }

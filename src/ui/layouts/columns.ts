@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useReducer } from 'react';
-import type { LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
+import type { LayoutWorkload } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { FinishedLayoutRuns } from '../../scenario/layouts/cells.ts';
 import { settingsIgnoredByLayout } from '../../scenario/layouts/ignored-settings.ts';
@@ -8,11 +8,9 @@ import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, layoutRunIds } from '../../scenario/layouts/runs.ts';
-import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
-import type { Page } from '../state/page.ts';
-import { WorkerPool, workerCountForCores } from '../state/pool.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
+import { playLayouts } from './play.ts';
 
 /** A column of the comparison: one cluster layout under one load, with the results of its runs so far. */
 export interface LayoutColumn {
@@ -57,14 +55,14 @@ export function useLayoutColumns({ of, load }: LayoutsRequest, isStopped: boolea
   const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
-    const pool = poolOf(page);
+    const job = new AbortController();
     const distinctColumns = [...new Set(columns)];
     const pendingJobs = [
       ...distinctColumns.map((column) => fetchRecorded(column).then(redraw)),
-      play(isStopped ? [] : distinctColumns, pool, redraw),
+      playLayouts(page, isStopped ? [] : distinctColumns, job.signal, redraw),
     ];
     Promise.all(pendingJobs).catch(page.crashed);
-    return () => pool.close();
+    return () => job.abort();
   }, [page, columns, isStopped]);
   return columns;
 }
@@ -77,42 +75,7 @@ export function countRuns(columns: readonly LayoutColumn[]): { done: number; all
   return { done: sum(finished), all: finished.length * LAYOUT_SEEDS.length };
 }
 
-function poolOf(page: Page): WorkerPool<LayoutJob, LayoutJobResult> {
-  return new WorkerPool(() => {
-    const worker = page.startJobWorker();
-    return { run: (job: LayoutJob) => worker.layoutJob(job), close: () => worker.close() };
-  }, workerCountForCores(navigator.hardwareConcurrency));
-}
-
 async function fetchRecorded(column: LayoutColumn): Promise<void> {
   if (column.preset !== null)
     column.known = (await RECORDED[`./recorded/${column.preset}.${column.load}.json`]?.()) ?? {};
-}
-
-/**
- * Simulates the compared layouts that are not presets, one seed at a time, so that every table cell gets a first value before any gets a
- * range.
- */
-async function play(
-  columns: readonly LayoutColumn[],
-  pool: WorkerPool<LayoutJob, LayoutJobResult>,
-  redraw: () => void,
-): Promise<void> {
-  for (const [i, seed] of LAYOUT_SEEDS.entries())
-    for (const column of columns) {
-      const { preset, layout, load, problem } = column;
-      if (preset !== null || problem !== null) continue;
-      const runIds = layoutRunIds(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
-      const jobs = runIds.map((run) => ({ layout, load, seed, run }));
-      await pool.runJobs(jobs, (answer, index) => {
-        if (answer.ok) add(column, runIds[index] ?? '', answer.value.run);
-        else column.problem = answer.error;
-        redraw();
-        return answer.ok;
-      });
-    }
-}
-
-function add(column: LayoutColumn, id: string, run: LayoutRunResult): void {
-  column.known = { ...column.known, [id]: [...(column.known[id] ?? []), run] };
 }

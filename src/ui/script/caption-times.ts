@@ -1,3 +1,5 @@
+import { finished, unfinished, untilDone } from '../../jobs/until-done.ts';
+import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clipCaptionTimes } from '../../scenario/document/captions.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -5,7 +7,7 @@ import type { SpareEngine } from '../../worker/protocol.ts';
 import { authoredCaptionTimes } from '../narration/reading.ts';
 
 /** The worker's time budget for one call. It can be long, since this engine draws no frames. */
-export const CHUNK_MS = 200;
+const CHUNK_MS = 200;
 
 export async function loadOrThrow(engine: SpareEngine, scenario: ScenarioDoc): Promise<void> {
   const loadResult = await engine.load(scenario);
@@ -18,8 +20,12 @@ export async function captionTimesOf(
   scenario: ScenarioDoc,
   until = Infinity,
 ): Promise<readonly (SimTime | null)[]> {
-  let times = authoredCaptionTimes(scenario);
-  while (times.at.includes(null) && times.reached < until)
-    times = clipCaptionTimes(scenario, await engine.findCaptions(until, CHUNK_MS));
-  return times.at;
+  const sliceOf = ({ at, reached }: CaptionTimes) =>
+    at.includes(null) && reached < until ? unfinished(null) : finished(at);
+  const authored = sliceOf(authoredCaptionTimes(scenario));
+  if (authored.done) return authored.value;
+  return untilDone(
+    async () => sliceOf(clipCaptionTimes(scenario, await engine.findCaptions(until, CHUNK_MS))),
+    engine.signal,
+  );
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
+import { finished, unfinished } from '../../jobs/until-done.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import { NO_REPLICATION, outcomeWith } from '../../model/testing.ts';
@@ -17,6 +18,8 @@ const EFFECT = { figure: 'withoutService', subject: null, a: 0, b: 900 } as cons
 class FakeEngine implements SpareEngine {
   loaded: ScenarioDoc | null = null;
   closed = 0;
+  readonly status = 'idle';
+  readonly signal = new AbortController().signal;
   private at = 0;
   private comparisons = 0;
 
@@ -109,12 +112,15 @@ class FakeEngine implements SpareEngine {
     };
   }
 
-  findFork = async () => 0;
-  findRule = async () => 0;
-  tries = async () => ({ ok: true, value: { done: 1, report: null } }) as const;
+  findFork = this.act;
+  findRule = this.act;
+  tries = this.act;
+  huntJob = this.act;
+  layoutJob = this.act;
+  pointJob = this.act;
 
   async compare(): ReturnType<SpareEngine['compare']> {
-    return ++this.comparisons < 3 ? 'pending' : { ok: true, value: [EFFECT] };
+    return ++this.comparisons < 3 ? unfinished(null) : finished({ ok: true, value: [EFFECT] } as const);
   }
 
   close(): void {

@@ -9,6 +9,7 @@ import { interactiveEndTime, settleTimeUs } from '../../scenario/document/contin
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { significantRunDifferences } from './run-differences.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
+import { advanceTo } from './spare-runs.ts';
 
 /** One of two compared runs, which have the same request arrivals and end at the same moment. */
 export interface ComparedRunResult {
@@ -25,8 +26,6 @@ export interface RunComparison {
   readonly effects: readonly Effect[];
 }
 
-/** The worker's time budget per call: short enough that the progress bar moves and a cancellation is noticed. */
-const BUDGET_MS = 150;
 const CHART_POINT_COUNT = 240;
 
 /** A run that has hardly begun says little. */
@@ -62,12 +61,10 @@ export async function compareRuns(
     const scenario = { ...given, stopOnViolation: false };
     const loadResult = await engine.load(scenario);
     if (!loadResult.ok) return loadResult;
-    for (;;) {
-      const { frame } = await engine.advance(to, BUDGET_MS);
-      progressBySide[which] = frame.run === 'running' ? Math.min(1, frame.at / Math.max(1, to)) : 1;
+    await advanceTo(engine, to, (fraction) => {
+      progressBySide[which] = fraction;
       progress(((progressBySide[0] ?? 0) + (progressBySide[1] ?? 0)) / 2);
-      if (frame.at >= to || frame.run !== 'running') break;
-    }
+    });
     // Fetch the report first: once the report is ready, the chart's series are ready too.
     const report = await engine.report();
     const series = must(await engine.series(0, to, CHART_POINT_COUNT), 'series of a run that has ended');
@@ -77,9 +74,11 @@ export async function compareRuns(
     const [a, b] = await Promise.all([runSide(0, scenarios.a), runSide(1, scenarios.b)]);
     if (!a.ok) return a;
     if (!b.ok) return b;
-    const effects = must(
-      await significantRunDifferences(engines[0], [compared(a.value), compared(b.value)]),
-      'effects',
+    const [engine] = engines;
+    const effects = await significantRunDifferences(
+      engine,
+      [compared(a.value), compared(b.value)],
+      engine.signal,
     );
     return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
   };

@@ -1,3 +1,4 @@
+import type { JobQueue } from '../../jobs/job-queue.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
@@ -18,10 +19,10 @@ export interface Page {
   readonly store: UiStore;
   readonly controller: Controller;
   readonly engine: EngineCalls;
-  /** Starts another engine in its own worker, for runs other than the open one. It is closed at the latest when `owner` is aborted. */
+  /** Borrows an engine from the pool of workers, for runs other than the open one. It goes back at the latest when `owner` is aborted. */
   startSpareEngine(owner: AbortSignal): SpareEngine;
-  /** Starts a worker for batches of runs: a search for a failing run, a comparison of layouts, or a trade-off plot. The caller closes it. */
-  startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
+  /** Starts a queue that spreads independent runs over several spare engines. They go back to the pool when `owner` is aborted. */
+  startJobQueue(owner: AbortSignal): JobQueue<SpareEngine>;
   /** Opens SQLite, which is fetched on demand, with the rows of a simulated database. The caller closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathStepRef, stop?: number): void;

@@ -1,4 +1,5 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { finished, untilDone } from '../../jobs/until-done.ts';
 import { CONSOLE_KINDS } from '../../model/console.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
@@ -89,7 +90,7 @@ export class PaneQueries {
     void this.query().then(
       () => this.queried(),
       (error: unknown) => {
-        this.crashed(error);
+        if (error !== this.store.signal.reason) this.crashed(error);
         this.queried();
       },
     );
@@ -158,12 +159,11 @@ export class PaneQueries {
       if (isStillSelected()) this.store.setState({ inspection });
       return;
     }
-    while (isStillSelected()) {
-      const waterfall = await this.engine.waterfall(write, REPLAY_BUDGET_MS);
-      if (waterfall === 'pending') continue;
-      if (isStillSelected()) this.store.setState({ waterfall: waterfall ?? 'missing' });
-      return;
-    }
+    const waterfall = await untilDone(
+      async () => (isStillSelected() ? this.engine.waterfall(write, REPLAY_BUDGET_MS) : finished(null)),
+      this.store.signal,
+    );
+    if (isStillSelected()) this.store.setState({ waterfall: waterfall ?? 'missing' });
   }
 
   private isOpen(tool: ToolId): boolean {

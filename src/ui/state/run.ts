@@ -1,3 +1,4 @@
+import { finished, untilDone, type Slice } from '../../jobs/until-done.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply, SpareEngine } from '../../worker/protocol.ts';
@@ -139,15 +140,16 @@ export class Run {
     const { engine, crashed } = this.services;
     const preparationId = ++this.preparations;
     const isOpen = () => !this.store.signal.aborted && this.store.getState().frame !== null;
-    const runInChunks = async (portion: () => Promise<boolean>) => {
-      while (preparationId === this.preparations && isOpen() && isWanted()) if (await portion()) return;
-    };
+    const { signal } = this.store;
+    const isStillWanted = () => preparationId === this.preparations && isOpen() && isWanted();
+    const runInChunks = (slice: () => Promise<Slice<null>>) =>
+      untilDone(() => (isStillWanted() ? slice() : Promise.resolve(finished(null))), signal);
     if (baseline !== null && isOpen())
       this.nextSpare ??= this.services.startSpareEngine(new AbortController().signal);
     const spare = this.nextSpare;
     await Promise.all([
       runInChunks(() => engine.prepare(scenario, traceKindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(
-        crashed,
+        (error: unknown) => signal.aborted || crashed(error),
       ),
       baseline &&
         spare &&

@@ -1,3 +1,4 @@
+import { finished, unfinished, untilDone } from '../../jobs/until-done.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { groupCommandsIntoEpisodes, shouldMeasureEpisodeEffects } from '../narration/episode.ts';
@@ -24,14 +25,25 @@ export async function seekToEffectOfCommand(controller: Controller, place: numbe
     return;
   }
   const { run } = controller;
-  if (!(await controller.seekFound((engine) => closeOf(episode, engine)))) return;
+  if (!(await controller.seekFound((engine) => closeOf(episode, engine, run.store.signal)))) return;
   run.store.setState({ heldEpisode: episode, experiment: null });
   controller.refresh();
 }
 
-async function closeOf({ spec, from }: CommandEpisode, engine: EngineCalls): Promise<SimTime | null> {
-  for (;;) {
+/** Returns the time at which the measurement of an episode's effects ends; null if its commands are gone, or `signal` is aborted. */
+async function closeOf(
+  { spec, from }: CommandEpisode,
+  engine: EngineCalls,
+  signal: AbortSignal,
+): Promise<SimTime | null> {
+  const slice = async () => {
     const experiment = await engine.experiment(spec, from, Infinity, BUDGET_MS);
-    if (experiment?.closedAt !== null) return experiment?.closedAt ?? null;
+    return experiment?.closedAt === null ? unfinished(null) : finished(experiment?.closedAt ?? null);
+  };
+  try {
+    return await untilDone(slice, signal);
+  } catch (error) {
+    if (signal.aborted) return null;
+    throw error;
   }
 }

@@ -1,6 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { finished, unfinished } from '../../jobs/until-done.ts';
 import type { UserWriteProgress } from '../../model/experiment.ts';
 import { firstDifferingTime, sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -43,6 +44,7 @@ export const NO_SERIES: SeriesWindow = {
 };
 
 const findNothing = () => Promise.resolve(null);
+const finishWithNothing = () => Promise.resolve(finished(null));
 const refuseCall = () => Promise.reject(new Error('the fake engine has no answer to this call'));
 
 /** A fake engine whose next event is always 1 ms away. It answers when the test lets it. */
@@ -62,6 +64,9 @@ class FakeEngine implements EngineCalls {
   differsFrom: number | null = null;
   isClosed = false;
   prepared: { scenario: ScenarioDoc; at: number; reached: number } | null = null;
+
+  readonly status = 'idle';
+  readonly signal = new AbortController().signal;
 
   close() {
     this.isClosed = true;
@@ -100,7 +105,7 @@ class FakeEngine implements EngineCalls {
 
   prepare: EngineCalls['prepare'] = async (scenario, _kinds, at) => {
     this.prepared = { scenario, at, reached: Math.min(at, this.reachedIn(scenario, at) + this.portion) };
-    return this.prepared.reached === at;
+    return this.prepared.reached === at ? finished(null) : unfinished(null);
   };
 
   load(scenario: ScenarioDoc, _print?: unknown, _kinds?: unknown, at = 0) {
@@ -205,12 +210,8 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({ at: [], reached: Infinity });
   }
 
-  tries() {
-    return Promise.resolve(ok({ done: 1, report: null }));
-  }
-
   findRule() {
-    return Promise.resolve({ first: null, rule: null, remaining: [], tried: [], untried: 0 });
+    return Promise.resolve(finished({ first: null, rule: null, remaining: [], tried: [], untried: 0 }));
   }
 
   followCommand(write: UserWriteProgress['write']) {
@@ -222,10 +223,8 @@ class FakeEngine implements EngineCalls {
   }
 
   compare() {
-    return Promise.resolve(ok([]));
+    return Promise.resolve(finished(ok([])));
   }
-
-  findFork = async () => 0;
 
   heat() {
     return Promise.resolve({
@@ -248,17 +247,19 @@ class FakeEngine implements EngineCalls {
 
   inspect = findNothing;
   experiment = findNothing;
-  waterfall = findNothing;
+  waterfall = finishWithNothing;
   worstLag = findNothing;
   lagWaterfall = findNothing;
   slowestWrite = findNothing;
   raftMessage = findNothing;
-  followWrite = findNothing;
-  flow = findNothing;
+  followWrite = finishWithNothing;
+  flow = finishWithNothing;
   forecasts = findNothing;
   rehearse = findNothing;
 
   unload = refuseCall;
+  tries = refuseCall;
+  findFork = refuseCall;
   measureRange = refuseCall;
   summary = refuseCall;
   sorter = refuseCall;

@@ -19,7 +19,6 @@ import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-of
 import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { RECORDED_RESULTS } from '../subjects/recorded.ts';
-import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
 import { showTool } from './tools.ts';
 import {
@@ -44,7 +43,8 @@ export class TradeOffRunner {
   private readonly resumed: PlannedChartPoint | undefined;
   /** Opening the points of one plot is one step of undo. */
   private readonly gesture = {};
-  private pool: WorkerPool<ScenarioDoc, PointResults> | null = null;
+  /** Aborting this controller ends the computation of the plot's points. */
+  private computing = new AbortController();
 
   constructor(
     private readonly services: TradeOffServices,
@@ -68,7 +68,7 @@ export class TradeOffRunner {
     const unsubscribe = store.subscribe((state, before) => {
       if (this.state === null) {
         unsubscribe();
-        this.pool?.close();
+        this.computing.abort();
       } else if (this.isLeft(state, before)) leaveTradeOff(store);
       else if (state.language !== before.language) this.update({});
     });
@@ -118,17 +118,23 @@ export class TradeOffRunner {
     const jobs = [...new Set([...first, ...plan.runs])].filter(
       (run) => answers[plan.runs.indexOf(run)] === null,
     );
-    const pool = new WorkerPool(() => this.startWorker(), workerCountForCores(navigator.hardwareConcurrency));
-    this.pool?.close();
-    this.pool = pool;
+    this.computing.abort();
+    const computing = new AbortController();
+    this.computing = computing;
     this.update({ plan, answers, chosen });
-    void pool
-      .runJobs(jobs, (answer, index) => {
-        answers = answers.map((known, i) => (plan.runs[i] === jobs[index] ? answer : known));
-        if (this.pool === pool) this.update({ answers });
-        return true;
-      })
-      .finally(() => pool.close());
+    void this.services
+      .startJobQueue(computing.signal)
+      .run(
+        jobs,
+        // If the browser ends a worker, only its point is lost.
+        (engine, run) => engine.pointJob(run).catch(crashedRunResults),
+        (answer, index) => {
+          answers = answers.map((known, i) => (plan.runs[i] === jobs[index] ? answer : known));
+          this.update({ answers });
+          return true;
+        },
+      )
+      .finally(() => computing.abort());
     return this.stage(chosen, at);
   }
 
@@ -207,26 +213,6 @@ export class TradeOffRunner {
     const indexIn = (plan?: VaryPlan | null) => plan?.runs.findIndex((each) => isSameRun(each, run)) ?? -1;
     const ofDial = recorded?.dial && RECORDED_RESULTS.dials[recorded.dial].answers[indexIn(recorded)];
     return ofDial ?? state?.answers[indexIn(state.plan)] ?? null;
-  }
-
-  /**
-   * Starts a worker that runs the scenario of each point of the plot. If the browser ends the worker, one point is lost and a new worker is
-   * started.
-   */
-  private startWorker(): JobWorker<ScenarioDoc, PointResults> {
-    let worker: ReturnType<TradeOffServices['startJobWorker']> | null = null;
-    const close = () => {
-      worker?.close();
-      worker = null;
-    };
-    const run = (scenario: ScenarioDoc) => {
-      worker ??= this.services.startJobWorker();
-      return worker.pointJob(scenario).catch((error: unknown) => {
-        close();
-        return crashedRunResults(error);
-      });
-    };
-    return { run, close };
   }
 }
 

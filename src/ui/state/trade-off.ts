@@ -17,7 +17,7 @@ export interface TradeOffState {
   readonly sentence: string;
 }
 
-export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'startJobWorker'>;
+export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'startJobQueue'>;
 
 /** Closes the trade-off plot. The run that is shown stays open. */
 export function leaveTradeOff(store: UiStore): void {

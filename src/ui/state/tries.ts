@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
-import { TRIES_MAX } from '../../model/tries.ts';
+import { TRIES_MAX, type TriesReport } from '../../model/tries.ts';
 import { isRestartOf } from '../../scenario/actions/inverse.ts';
 import { authorshipAfter, authorsOf, type AuthoredDocument } from '../../scenario/document/authorship.ts';
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
@@ -17,7 +17,13 @@ import { laterFixesOf } from '../../scenario/document/later-fixes.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
-import { explicitEnd, type KeptTries, type Try } from '../../scenario/document/tries.ts';
+import {
+  explicitEnd,
+  incidentHashOf,
+  type KeptTries,
+  type TriesRequest,
+  type Try,
+} from '../../scenario/document/tries.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
@@ -114,8 +120,15 @@ export function setTries(
   });
 }
 
-/** Adds remedies to compare, up to `TRIES_MAX`. The runs keep their end time, since the added remedies were judged up to that time. */
-export function addTries(controller: Controller, added: readonly Commands[]): Done {
+/**
+ * Saves the mitigations that a search has found, up to `TRIES_MAX`, with its counts. The runs keep their end time, since the mitigations
+ * were judged up to that time.
+ */
+export function addFoundTries(controller: Controller, asked: TriesRequest, report: TriesReport): Done {
+  const added = report.tries.flatMap(({ commands }) => (commands.length === 0 ? [] : [commands]));
+  const searched = report.search && {
+    searched: { counts: report.search, incidentHash: incidentHashOf(asked) },
+  };
   return editTries(controller, ({ tries, all, request }, { document }) => {
     const isNew = (each: Try) => !all.some((other) => haveSameCommands(each, other));
     const kept = [...all, ...added.map((commands) => ({ name: '', commands })).filter(isNew)].slice(
@@ -123,7 +136,7 @@ export function addTries(controller: Controller, added: readonly Commands[]): Do
       TRIES_MAX,
     );
     const end = explicitEnd({ ...request, tries: kept.map(({ commands }) => commands) });
-    return ok({ document, names: [], tries: { ...tries, ...end, kept } });
+    return ok({ document, names: [], tries: { ...tries, ...end, ...searched, kept } });
   });
 }
 

@@ -5,7 +5,7 @@ import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.
 import { keepsCommandsAhead, runExtensionModeOf } from '../state/continuation.ts';
 import type { Page } from '../state/page.ts';
 import { showTool } from '../state/tools.ts';
-import { addTries, setTries } from '../state/tries.ts';
+import { setTries } from '../state/tries.ts';
 import { momentOf } from '../state/viewpoint.ts';
 import { triesStrings } from './rows.ts';
 import { TriesRunner } from './runner.ts';
@@ -41,20 +41,13 @@ export async function askWhatWouldHelp(page: Page): Promise<void> {
 }
 
 /** Searches for remedies at the moment from which remedies are compared, and adds the best ones to the comparison. */
-export function addRemedies(page: Page, scope: SearchScope): Promise<void> {
-  TriesRunner.of(page).search = scope;
-  return playTries(page);
+export async function addRemedies(page: Page, scope: SearchScope): Promise<void> {
+  const open = openTriesOn(page);
+  if (open !== null) await TriesRunner.of(page).play(open.request, scope);
 }
 
 /** Simulates the remedies in the page's comparison. A pending search for more remedies runs too, even if it was cancelled before. */
 export async function playTries(page: Page): Promise<void> {
   const open = openTriesOn(page);
-  const runner = TriesRunner.of(page);
-  const report = open && (await runner.play(open.request));
-  if (report === null || runner.search === undefined) return;
-  runner.search = undefined;
-  await addTries(
-    page.controller,
-    report.tries.flatMap(({ commands }) => (commands.length === 0 ? [] : [commands])),
-  );
+  if (open !== null) await TriesRunner.of(page).play(open.request);
 }

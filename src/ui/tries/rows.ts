@@ -67,7 +67,10 @@ export function shownTriesOf(
   const words = triesStrings();
   const { scenario } = request;
   const isAbout = (tries: TriesRequest['tries'] | undefined) =>
-    isDeepEqual({ ...played.request, tries, search: null }, { ...request, search: null });
+    isDeepEqual(
+      { ...played.request, tries, search: null, searched: null },
+      { ...request, search: null, searched: null },
+    );
   const report = isAbout(request.tries) ? played.report : null;
   const isComplete = played.done === 1 && isAbout(played.request?.tries);
   const results = report?.tries ?? [];

@@ -1,14 +1,11 @@
 import { createStore } from 'zustand';
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { fail } from '../../base/result.ts';
-import type { SearchCounts, SearchScope, TriesProgress, TriesReport } from '../../model/tries.ts';
+import type { SearchScope, TriesProgress, TriesReport } from '../../model/tries.ts';
 import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
-import type { SpareEngine } from '../../worker/protocol.ts';
 import type { Page } from '../state/page.ts';
-
-/** The worker's time budget per call: short enough that the progress moves and Cancel is noticed. */
-const BUDGET_MS = 150;
+import { addFoundTries } from '../state/tries.ts';
+import { TriesSimulator } from './simulator.ts';
 
 export interface PlayedTries extends TriesProgress {
   /** The request for a comparison of remedies that `report` answers. */
@@ -20,19 +17,21 @@ export interface PlayedTries extends TriesProgress {
 const NOTHING_PLAYED: PlayedTries = { request: null, done: 0, report: null, isCancelled: false, error: null };
 const runners = new WeakMap<Page, TriesRunner>();
 
-/**
- * Simulates the page's remedies on a spare engine. That engine is kept for as long as the comparison exists, since it caches the run at the
- * moment where the remedies diverge, and each remedy's result.
- */
+interface Job {
+  readonly request: TriesRequest;
+  /** The scope of the search for further mitigations; undefined if the job only ranks the request's. */
+  readonly scope: SearchScope | undefined;
+  readonly stop: AbortController;
+  readonly report: Promise<TriesReport | null>;
+}
+
+/** Runs one job at a time for the page's comparison of mitigations, and holds its progress and result for the What if? tab. */
 export class TriesRunner {
   readonly store = createStore(() => NOTHING_PLAYED);
-  private lent: { readonly engine: SpareEngine; readonly owner: AbortController } | null = null;
-  /** Set from a request for remedies until they have been added, so that the request outlasts Cancel. */
-  search: SearchScope | undefined;
-  /** The counts of the last search for remedies. They still hold once the remedies that it found have been saved in the comparison. */
-  private searched: { readonly fork: unknown; readonly counts: SearchCounts } | null = null;
+  private readonly simulator: TriesSimulator;
   private readonly looks = new Map<string, number>();
-  private current: { readonly request: TriesRequest; ended?: Promise<void> } | null = null;
+  /** The newest job. A search stays here until its mitigations are saved, so that it can continue after Cancel or an edit. */
+  private job: Job | null = null;
 
   static of(page: Page): TriesRunner {
     const runner = runners.get(page) ?? new TriesRunner(page);
@@ -41,24 +40,32 @@ export class TriesRunner {
   }
 
   private constructor(private readonly page: Page) {
-    page.store.subscribe(({ history }) => {
-      if (history?.tries !== undefined || this.lent === null) return;
-      [this.search, this.searched] = [undefined, null];
-      this.giveBack();
+    this.simulator = new TriesSimulator(page, (request, progress) =>
+      this.store.setState({ request, ...progress }),
+    );
+    page.store.subscribe(({ history }, before) => {
+      if (history?.tries !== undefined || before.history?.tries === undefined) return;
+      this.job?.stop.abort();
+      this.job = null;
+      this.simulator.close();
       this.store.setState(NOTHING_PLAYED);
     });
   }
 
-  /** Resolves with the report once the request has been played; with null if it has failed, or was cancelled or replaced. */
-  async play(tries: TriesRequest): Promise<TriesReport | null> {
-    const request = { ...tries, search: this.search };
-    if (!isDeepEqual(this.current?.request, request)) {
-      this.current = { request };
-      this.current.ended = this.work(this.current);
-    }
-    const job = this.current;
-    await job?.ended;
-    return job === this.current ? this.store.getState().report : null;
+  /**
+   * Ranks the request's mitigations. With a `scope`, or if a search is unfinished, it also searches for more and saves the best. Resolves to
+   * null if the job has failed, or was cancelled or replaced.
+   */
+  play(request: TriesRequest, scope = this.job?.scope): Promise<TriesReport | null> {
+    const { job } = this;
+    if (job?.stop.signal.aborted === false && job.scope === scope && isDeepEqual(job.request, request))
+      return job.report;
+    job?.stop.abort();
+    const stop = new AbortController();
+    const { promise: report, resolve } = Promise.withResolvers<TriesReport | null>();
+    this.job = { request, scope, stop, report };
+    resolve(this.work(this.job));
+    return report;
   }
 
   /** Returns the index of each remedy's line style: the one that the remedy has had so far, or else the lowest that is free. */
@@ -76,39 +83,27 @@ export class TriesRunner {
   }
 
   cancel(): void {
-    this.current = null;
+    this.job?.stop.abort();
     this.store.setState({ isCancelled: true });
   }
 
-  private async work(job: { readonly request: TriesRequest }): Promise<void> {
-    const owner = new AbortController();
-    this.lent ??= { engine: this.page.startSpareEngine(owner.signal), owner };
-    const { engine } = this.lent;
-    const { request } = job;
+  private async work({ request, scope, stop }: Job): Promise<TriesReport | null> {
+    const { signal } = stop;
     this.store.setState({ done: 0, isCancelled: false, error: null });
-    while (this.store.getState().done < 1) {
-      const reply = await engine.tries(request, BUDGET_MS).catch((error: Error) => fail(error.message));
-      if (this.current !== job) return;
-      if (!reply.ok) {
-        this.giveBack();
-        return this.store.setState({ ...NOTHING_PLAYED, error: reply.error });
-      }
-      const { done, report } = reply.value;
-      this.store.setState({ request, done, report: report && this.withCounts(report, request) });
+    const report = await (scope === undefined
+      ? this.simulator.play(request, signal)
+      : this.simulator.search(request, scope, signal));
+    if (signal.aborted) return null;
+    if (!report.ok) {
+      stop.abort();
+      this.store.setState({ ...NOTHING_PLAYED, error: report.error });
+      return null;
     }
-  }
-
-  private withCounts(report: TriesReport, { scenario, at, toggled }: TriesRequest): TriesReport {
-    const fork = [scenario, at, toggled];
-    if (report.search !== null) this.searched = { fork, counts: report.search };
-    return this.searched && isDeepEqual(this.searched.fork, fork)
-      ? { ...report, search: this.searched.counts }
-      : report;
-  }
-
-  private giveBack(): void {
-    this.lent?.owner.abort();
-    this.lent = null;
-    this.current = null;
+    this.store.setState({ request, done: 1, report: report.value });
+    if (scope !== undefined) {
+      this.job = null;
+      await addFoundTries(this.page.controller, request, report.value);
+    }
+    return report.value;
   }
 }

@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
+import { untilDone } from '../../../jobs/until-done.ts';
 import type { ForkExplanation } from '../../../model/fork.ts';
 import { usePage } from '../../state/context.ts';
+import type { Page } from '../../state/page.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 
 const SEARCH_BUDGET_MS = 100;
@@ -15,19 +17,29 @@ export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplana
   useEffect(() => {
     if (both === null || explanationCache.has(both)) return undefined;
     const abortController = new AbortController();
-    const engine = page.startSpareEngine(abortController.signal);
-    const { scenario, violation, violations } = both;
-    const rule = both.rule?.id ?? null;
-    const search = async () => {
-      while (!explanationCache.has(both)) {
-        const answer = await engine.findFork({ scenario, rule, violation, violations }, SEARCH_BUDGET_MS);
-        if (typeof answer !== 'number') explanationCache.set(both, answer);
-        setState(answer);
-      }
-      engine.close();
-    };
-    search().catch((error: unknown) => abortController.signal.aborted || page.crashed(error));
+    const { signal } = abortController;
+    explainFailure(page, both, signal, setState).then(
+      (explanation) => {
+        explanationCache.set(both, explanation);
+        setState(explanation);
+      },
+      (error: unknown) => signal.aborted || page.crashed(error),
+    );
     return () => abortController.abort();
   }, [page, both]);
   return (both && explanationCache.get(both)) ?? state;
+}
+
+/** Finds why a run fails, on a spare engine. `onProgress` gets the fraction done. */
+export function explainFailure(
+  page: Pick<Page, 'startSpareEngine'>,
+  { scenario, rule, violation, violations }: BrokenRuleResult,
+  signal: AbortSignal,
+  onProgress: (fraction: number) => void,
+): Promise<ForkExplanation> {
+  const engine = page.startSpareEngine(signal);
+  const failure = { scenario, rule: rule?.id ?? null, violation, violations };
+  return untilDone(() => engine.findFork(failure, SEARCH_BUDGET_MS), signal, onProgress).finally(() =>
+    engine.close(),
+  );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { finished, unfinished, type Slice } from '../../../jobs/until-done.ts';
 import type { ExperimentState } from '../../../model/experiment.ts';
 import type { MessageFlow } from '../../../model/flow.ts';
 import type { SimTime } from '../../../model/time.ts';
@@ -35,7 +36,7 @@ const PENDING: FlowState = { is: 'pending', isBehind: true };
 /** A query to the engine. Queries with the same `key` have the same answer. */
 interface Question<T> {
   readonly key: string;
-  readonly ask: (engine: EngineCalls) => Promise<T | 'pending'>;
+  readonly ask: (engine: EngineCalls) => Promise<Slice<T>>;
 }
 
 /**
@@ -75,7 +76,7 @@ function flowQuestion(
     key: JSON.stringify(action.spec),
     async ask(engine) {
       const flow = await engine.flow(action.spec, BUDGET_MS);
-      return flow === 'pending' ? flow : { action, flow };
+      return flow.done ? finished({ action, flow: flow.value }) : flow;
     },
   };
 }
@@ -89,7 +90,7 @@ function experimentQuestion(
     async ask(engine) {
       const state = await engine.experiment(spec, now, now + LOOKAHEAD_US, BUDGET_MS);
       const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + LOOKAHEAD_US;
-      return isBusy ? 'pending' : { from, state };
+      return isBusy ? unfinished(null) : finished({ from, state });
     },
   };
 }
@@ -121,7 +122,7 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
 
 /**
  * Returns the engine's newest answer for a run with these commands, and `isDue` while that is not yet the answer to `question`. Sends one
- * query at a time, and repeats it while the answer is `pending`.
+ * query at a time, and repeats it until it is done.
  */
 function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();
@@ -135,8 +136,8 @@ function useAnswer<T>(question: Question<T> | null, commands: UiState['commands'
     controller.ask(question.ask).then((answer) => {
       isAsking.current = false;
       // A null answer means that another run was opened meanwhile. Render again to send that run's query, which had to wait.
-      if (answer === 'pending' || answer === null) setTurn(turn + 1);
-      else setKnown({ key: question.key, commands, answer });
+      if (answer === null || !answer.done) setTurn(turn + 1);
+      else setKnown({ key: question.key, commands, answer: answer.value });
     }, crashed);
   });
   return { answer: cached?.commands === commands ? cached.answer : null, isDue: needsFetch };
