@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { Comparison, toEnd } from '../engine/tries/comparison.ts';
-import { Fork } from '../engine/tries/fork.ts';
+import { BranchPoint } from '../engine/tries/branch-point.ts';
 import { faultStatementOf } from '../faults/index.ts';
 import { actionStatement } from '../model/actions/index.ts';
 import type { SimTime } from '../model/time.ts';
@@ -68,17 +68,19 @@ export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedT
     .find(Boolean);
   const problem = whyUnplayable(request) ?? (faultError && `try: ${faultError}`);
   if (problem) return fail(problem);
-  const fork = Fork.of({ scenario, at, toggled }, plan.memoryBytes);
-  if (!fork.ok) return fork;
+  const branchPoint = BranchPoint.of({ scenario, at, toggled }, plan.memoryBytes);
+  if (!branchPoint.ok) return branchPoint;
   const scope = plan.all === true ? 'all' : 'likely';
   const search = scope === 'all' || plan.tries.length === 0 ? scope : undefined;
-  const played = toEnd(new Comparison(fork.value, request.until).run({ ...request, search }));
+  const played = toEnd(new Comparison(branchPoint.value, request.until).run({ ...request, search }));
   const tries = played.tries
     .toSorted((a, b) => a.index - b.index)
     .slice(1)
     .map(({ commands }, i) => ({ name: plan.tries[i]?.name ?? '', commands }));
   const typed = userCommandTexts(scenario);
-  const refused = fork.value.refusalsUntil(request.until).find((each) => typed.has(formatTimedCommand(each)));
+  const refused = branchPoint.value
+    .refusalsUntil(request.until)
+    .find((each) => typed.has(formatTimedCommand(each)));
   if (refused !== undefined && plan.allowsRefusals !== true) return fail(refusedCommandText(refused));
   const kept = {
     at,

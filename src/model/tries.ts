@@ -8,7 +8,7 @@ import type { CancelStatement } from './words/operators.ts';
 import type { PdIdleReason } from './words/pd-idle.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
-/** The commands of a try: one of several alternative remedies that are simulated from the same moment of a run, called the fork. */
+/** The commands of a try: one of several alternative remedies that are simulated from the same moment of a run, called the branch point. */
 
 type TimedActions = readonly (Action & { readonly at: SimTime })[];
 

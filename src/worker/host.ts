@@ -44,7 +44,7 @@ import type {
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
-import type { Comparison, Fork } from '../engine/tries/index.ts';
+import type { Comparison, BranchPoint } from '../engine/tries/index.ts';
 import type { TriesProgress, TriesReport } from '../model/tries.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
@@ -89,7 +89,7 @@ function noWork() {
     recorders: new LastComputationCache<MessageFlowRecorder>(),
     forks: new LastComputationCache<Search<ForkExplanation>>(),
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
-    triesForks: new LastComputationCache<Result<Fork>>(),
+    branchPoints: new LastComputationCache<Result<BranchPoint>>(),
     tries: new LastComputationCache<ReturnType<Comparison['run']>>(),
     comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
@@ -251,12 +251,14 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>> {
-    const { Comparison, Fork } = await import('../engine/tries/index.ts');
+    const { Comparison, BranchPoint } = await import('../engine/tries/index.ts');
     const { scenario, at, toggled, ...continuations } = request;
-    const fork = this.work.triesForks.get(null, [scenario, at, toggled], () => Fork.of(request));
-    if (!fork.ok) return finished(fork);
-    const work = this.work.tries.get(fork, continuations, () =>
-      new Comparison(fork.value, request.until).run(request),
+    const branchPoint = this.work.branchPoints.get(null, [scenario, at, toggled], () =>
+      BranchPoint.of(request),
+    );
+    if (!branchPoint.ok) return finished(branchPoint);
+    const work = this.work.tries.get(branchPoint, continuations, () =>
+      new Comparison(branchPoint.value, request.until).run(request),
     );
     const deadlineMs = performance.now() + budgetMs;
     for (let step = work.next(); ; step = work.next()) {

@@ -5,7 +5,7 @@ import { must } from '../../src/base/assert.ts';
 import { RUN_HEAP_SHARE } from '../../src/cli/memory.ts';
 import { cli } from '../../src/cli/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { MEMORY_SHARE } from '../../src/engine/tries/fork.ts';
+import { MEMORY_SHARE } from '../../src/engine/tries/branch-point.ts';
 import type { TriesComparison } from '../../src/model/tries.ts';
 
 /** Tests that the run of a compared remedy is checked, refuses commands and replays like any other run. */

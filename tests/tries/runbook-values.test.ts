@@ -9,7 +9,7 @@ import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { candidatesOf } from '../../src/engine/tries/candidates.ts';
 import { toEnd } from '../../src/engine/tries/comparison.ts';
-import { Fork } from '../../src/engine/tries/fork.ts';
+import { BranchPoint } from '../../src/engine/tries/branch-point.ts';
 import { pdOf } from '../../src/engine/servers/pd.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { PD_OPTIONS } from '../../src/model/settings/pd-options.ts';
@@ -129,9 +129,9 @@ function drawSetting(rng: Rng): string {
 }
 
 function runAt(scenario: ScenarioDoc, at: number) {
-  const fork = orThrow(Fork.of({ scenario, at }));
-  toEnd(fork.reach());
-  return fork.start.run;
+  const branchPoint = orThrow(BranchPoint.of({ scenario, at }));
+  toEnd(branchPoint.reach());
+  return branchPoint.start.run;
 }
 
 test.each(Object.entries(RUNS))('every value in a runbook is within its real range: %s', (kind, base) => {

@@ -6,7 +6,7 @@ import { Rng } from '../../src/base/rng.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { candidatesOf } from '../../src/engine/tries/candidates.ts';
 import { toEnd } from '../../src/engine/tries/comparison.ts';
-import { Fork } from '../../src/engine/tries/fork.ts';
+import { BranchPoint } from '../../src/engine/tries/branch-point.ts';
 import { triesComparison } from '../../src/headless/tries.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { runbookWordsEn } from '../../src/model/words/runbook.ts';
@@ -113,9 +113,9 @@ test.runIf(TEST_ALL)('on request, every candidate is tried', async () => {
 });
 
 function candidatesAt(scenario: ReturnType<typeof incident>, at: number) {
-  const fork = orThrow(Fork.of({ scenario, at }));
-  toEnd(fork.reach());
-  return candidatesOf(fork.start.run).map(({ steps }) =>
+  const branchPoint = orThrow(BranchPoint.of({ scenario, at }));
+  toEnd(branchPoint.reach());
+  return candidatesOf(branchPoint.start.run).map(({ steps }) =>
     steps.flatMap((step) => (typeof step === 'number' ? [] : { at, ...step })),
   );
 }

@@ -5,7 +5,7 @@ import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { SearchCounts, TriesProgress, TriesReport } from '../../model/tries.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
-import { Fork, SAME_DRAW, type Draw } from './fork.ts';
+import { BranchPoint, SAME_DRAW, type Draw } from './branch-point.ts';
 import { TriesJudge, type JudgedTry } from './judge.ts';
 import { gainsOver, isAhead, isWithinLuck, rankTries } from './rank.ts';
 import { searchRemedies } from './search.ts';
@@ -29,7 +29,7 @@ export class Comparison {
   private readyJudge: TriesJudge | null = null;
 
   constructor(
-    readonly fork: Fork,
+    readonly branchPoint: BranchPoint,
     readonly until: SimTime,
   ) {}
 
@@ -39,7 +39,7 @@ export class Comparison {
 
   /** Plays the run without the incident, the run without a remedy, and each remedy. With `search`, it also searches for remedies. */
   *run(request: Pick<TriesRequest, 'tries' | 'search' | 'searched'>): Generator<TriesProgress, TriesReport> {
-    const { at } = this.fork;
+    const { at } = this.branchPoint;
     this.searched = request.searched ?? null;
     const work = this.compare(request);
     for (let step = work.next(); ; step = work.next()) {
@@ -54,7 +54,7 @@ export class Comparison {
   }
 
   *play(commands: Commands, draw: Draw = SAME_DRAW): Work<JudgedTry> {
-    return this.judge.judged(yield* this.counted(this.fork.play(commands, this.until, draw)));
+    return this.judge.judged(yield* this.counted(this.branchPoint.play(commands, this.until, draw)));
   }
 
   /**
@@ -65,9 +65,9 @@ export class Comparison {
     commands: Commands,
     { mayActLate, mustRecover }: Record<'mayActLate' | 'mustRecover', boolean>,
   ): Work<JudgedTry | null> {
-    const { fork, until, judge } = this;
-    const idleAt = (commands.at(-1)?.at ?? fork.at) + IDLE_ELECTIONS * judge.electionMs * US_PER_MS;
-    const work = fork.playUnless(commands, until, (run, { from, to }) => {
+    const { branchPoint, until, judge } = this;
+    const idleAt = (commands.at(-1)?.at ?? branchPoint.at) + IDLE_ELECTIONS * judge.electionMs * US_PER_MS;
+    const work = branchPoint.playUnless(commands, until, (run, { from, to }) => {
       const isIdle = !mayActLate && from < idleAt && idleAt <= to && judge.repeatsWaiting(run);
       return isIdle || (mustRecover && !judge.canRecover(run)) || !judge.canBeatWaiting(commands, run);
     });
@@ -84,7 +84,7 @@ export class Comparison {
   /** True if a remedy still beats each rival when both are simulated again, with other random numbers from the remedy's start on. */
   *holdsInRepeats(each: JudgedTry, rivals: readonly JudgedTry[]): Work<boolean> {
     for (const salt of SALTS) {
-      const draw: Draw = { salt, from: 'fork' };
+      const draw: Draw = { salt, from: 'branch-point' };
       const repeated = yield* this.play(each.commands, draw);
       for (const rival of rivals) {
         // A rival that is stuck until an operator acts would be stuck with any random numbers, so it is not repeated.
@@ -97,15 +97,15 @@ export class Comparison {
   }
 
   private *compare({ tries, search }: Pick<TriesRequest, 'tries' | 'search'>): Work<TriesReport> {
-    const { fork, until } = this;
+    const { branchPoint, until } = this;
     this.runsAhead = tries.length + 2 + (search === undefined ? 0 : RUNS_OF_A_SEARCH);
-    yield* fork.reach();
-    const reference = yield* this.counted(fork.playReference(until));
-    const untouched = yield* this.counted(fork.play([], until, SAME_DRAW));
-    this.readyJudge = new TriesJudge(fork, until, untouched, reference);
+    yield* branchPoint.reach();
+    const reference = yield* this.counted(branchPoint.playReference(until));
+    const untouched = yield* this.counted(branchPoint.play([], until, SAME_DRAW));
+    this.readyJudge = new TriesJudge(branchPoint, until, untouched, reference);
     const played = [this.judge.nothing];
     // If the memory budget has stopped the run before the remedies are due, none can be simulated.
-    if (fork.start.run.state === 'full') return this.judge.report(played, new Set(), this.searched);
+    if (branchPoint.start.run.state === 'full') return this.judge.report(played, new Set(), this.searched);
     this.show(played);
     for (const commands of tries) {
       played.push(yield* this.play(commands));
@@ -122,7 +122,7 @@ export class Comparison {
     this.runsDone++;
     this.runsAhead = Math.max(0, this.runsAhead - 1);
     // A cached run yields nothing, so yield once here to let the caller report progress or cancel.
-    yield this.fork.at;
+    yield this.branchPoint.at;
     return result;
   }
 
@@ -165,8 +165,10 @@ const RUNS_OF_A_SEARCH = 6;
 
 /** Plays and ranks remedies without pausing. Fails if the cluster cannot be built. */
 export function compareTries(request: TriesRequest): Result<TriesReport> {
-  const fork = Fork.of(request);
-  return fork.ok ? ok(toEnd(new Comparison(fork.value, request.until).run(request))) : fork;
+  const branchPoint = BranchPoint.of(request);
+  return branchPoint.ok
+    ? ok(toEnd(new Comparison(branchPoint.value, request.until).run(request)))
+    : branchPoint;
 }
 
 export function toEnd<T>(work: Generator<unknown, T>): T {

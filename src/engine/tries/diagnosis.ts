@@ -3,7 +3,7 @@ import { currentWaitsOf, describeWait, waitNeedsUserAction } from '../../model/c
 import type { WaiterWithCause } from '../../model/cause.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
-import type { Fork } from './fork.ts';
+import type { BranchPoint } from './branch-point.ts';
 import type { PlayedTry } from './played-try.ts';
 
 /** Chooses what a comparison of mitigations reports about the incident: its causes, and what is still blocked at the end. */
@@ -38,11 +38,11 @@ export function lastingWaitsOf(nothing: PlayedTry, tries: readonly PlayedTry[]):
  * Returns the incident's causes: the waits that need an operator, or else the first with a known cause. If nothing waits, it is a failure
  * that is yet to come, or what slows the writes down.
  */
-export function causesOf(fork: Fork, untouched: PlayedTry): WaitStatement[] {
+export function causesOf(branchPoint: BranchPoint, untouched: PlayedTry): WaitStatement[] {
   // A wait for an operator that had ended before the mitigations start is over: somebody has already acted.
-  const recent = fork.waits.filter(({ cause }) => !waitNeedsUserAction(cause));
+  const recent = branchPoint.waits.filter(({ cause }) => !waitNeedsUserAction(cause));
   const known = distinct(
-    [...fork.currentWaits, ...recent, ...untouched.waits].filter(
+    [...branchPoint.currentWaits, ...recent, ...untouched.waits].filter(
       ({ what, cause }) => what[0] !== 'waiter.command' && cause.says[0] !== 'cause.unknown',
     ),
   );
@@ -50,7 +50,7 @@ export function causesOf(fork: Fork, untouched: PlayedTry): WaitStatement[] {
   if (lasting.length > 0) return lasting.slice(0, CAUSES_MAX).map(describeWait);
   const [failure] = untouched.impending;
   if (failure !== undefined) return [['wait.will-fail', failure.changefeed, failure.cause.says]];
-  const cause = fork.slowdown ?? known[0];
+  const cause = branchPoint.slowdown ?? known[0];
   return cause === undefined ? [] : [describeWait(cause)];
 }
 

@@ -6,7 +6,7 @@ import { maxIgnoringNulls } from '../figures/age-log.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { isRecoveryUnconfirmed, recoveredAt, type RecoveryCriteria } from '../outcome/recovered.ts';
 import { curveOf } from './curves.ts';
-import type { Fork } from './fork.ts';
+import type { BranchPoint } from './branch-point.ts';
 import type { PlayedTry } from './played-try.ts';
 import type { NoticedWait } from './recorded-run.ts';
 
@@ -17,12 +17,12 @@ const inMs = (us: number | null | undefined) => (typeof us === 'number' ? us / U
 
 /** Returns the incident's timeline, figures and curves in the run without a remedy. `times` are the times of the curves' points. */
 export function historyOf(
-  fork: Fork,
+  branchPoint: BranchPoint,
   untouched: PlayedTry,
   criteria: RecoveryCriteria,
   times: readonly SimTime[],
 ): IncidentHistory {
-  const { incidentAt, at, start } = fork;
+  const { incidentAt, at, start } = branchPoint;
   const { samples, outcome, isAtRest, stoppedAtMs, wholeAfterMs } = untouched;
   const { service } = outcome;
   const fromMs = incidentAt / US_PER_MS;

@@ -1,2 +1,2 @@
 export { Comparison } from './comparison.ts';
-export { Fork } from './fork.ts';
+export { BranchPoint } from './branch-point.ts';

@@ -16,7 +16,7 @@ import {
 } from '../outcome/recovered.ts';
 import { curveOf, curveTimes } from './curves.ts';
 import { causesOf, changefeedsLostToGc, expectedEndMsOf, lastingWaitsOf } from './diagnosis.ts';
-import type { Fork } from './fork.ts';
+import type { BranchPoint } from './branch-point.ts';
 import { historyOf } from './history.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
@@ -45,32 +45,32 @@ export class TriesJudge {
   private readonly history: IncidentHistory;
 
   constructor(
-    private readonly fork: Fork,
+    private readonly branchPoint: BranchPoint,
     private readonly until: SimTime,
     private readonly untouched: PlayedTry,
     private readonly reference: Reference,
   ) {
-    this.electionMs = fork.start.run.watch.thresholds.electionUs / US_PER_MS;
+    this.electionMs = branchPoint.start.run.watch.thresholds.electionUs / US_PER_MS;
     this.criteria = reference.criteriaFor(untouched.samples);
-    this.violatedBefore = fork.start.outcome().safety.violated;
-    const from = fork.incidentAt - LEAD_ELECTIONS * this.criteria.electionUs;
-    this.history = historyOf(fork, untouched, this.criteria, curveTimes(from, until));
+    this.violatedBefore = branchPoint.start.outcome().safety.violated;
+    const from = branchPoint.incidentAt - LEAD_ELECTIONS * this.criteria.electionUs;
+    this.history = historyOf(branchPoint, untouched, this.criteria, curveTimes(from, until));
     this.nothing = this.judged(untouched);
   }
 
   get symptoms(): Symptoms {
-    const { fork, untouched } = this;
+    const { branchPoint, untouched } = this;
     return {
       waits: [
-        ...fork.waits,
+        ...branchPoint.waits,
         ...untouched.waits,
-        ...(fork.slowdown === null ? [] : [fork.slowdown]),
+        ...(branchPoint.slowdown === null ? [] : [branchPoint.slowdown]),
         ...untouched.impending.map(({ changefeed, cause }) => ({
           what: ['waiter.changefeed', changefeed] as const,
           cause,
         })),
       ].filter(({ what }) => what[0] !== 'waiter.command'),
-      lags: lastTroubleOf(untouched.samples, fork.at, this.criteria).lagAt !== null,
+      lags: lastTroubleOf(untouched.samples, branchPoint.at, this.criteria).lagAt !== null,
       isShortOfReplicas: this.nothing.wholeAfterMs !== 0,
       isRepairing: untouched.isRepairing,
     };
@@ -81,7 +81,7 @@ export class TriesJudge {
    * memory, or discards changes. Data loss is accepted only after a disaster, or as a last resort.
    */
   judged(played: PlayedTry): JudgedTry {
-    const { at, start } = this.fork;
+    const { at, start } = this.branchPoint;
     const { commands, end, samples, isAtRest } = played;
     const prices = pricesOf(played, this.untouched.end, this.criteria);
     const has = (kind: Price['is']) => prices.some(({ is }) => is === kind);
@@ -108,7 +108,7 @@ export class TriesJudge {
     const removesChangefeed = has('stopped') && commands.some((command) => command.do === 'removeChangefeed');
     if (has('given-up') || has('dropped') || removesChangefeed) return 'last-resort';
     if (has('less-load')) return 'sheds-load';
-    return commands.some((command) => isMissingCommand(command, this.fork.start.run.scenario))
+    return commands.some((command) => isMissingCommand(command, this.branchPoint.start.run.scenario))
       ? 'no-command'
       : null;
   }
@@ -118,7 +118,7 @@ export class TriesJudge {
     const lastStuck = samples.findLastIndex((sample) => this.stuckStoresIn(sample) > 0);
     if (wholeAfterMs === null || lastStuck < 0) return wholeAfterMs;
     const endedAt = samples[lastStuck + 1]?.at;
-    return endedAt === undefined ? null : Math.max(wholeAfterMs, (endedAt - this.fork.at) / US_PER_MS);
+    return endedAt === undefined ? null : Math.max(wholeAfterMs, (endedAt - this.branchPoint.at) / US_PER_MS);
   }
 
   private stuckStoresIn({ offlineStores }: HealthSample): number {
@@ -127,7 +127,7 @@ export class TriesJudge {
 
   /** True if a remedy with these commands could outrank `rival`, given the figures that its run has reached `soFar`. */
   canBeat(rival: JudgedTry, commands: Commands, soFar: BestCase = {}): boolean {
-    const { world } = this.fork.start.run;
+    const { world } = this.branchPoint.start.run;
     const repair = commands.every((each) => isAboutTiCdc(each, world)) && {
       wholeAfterMs: this.nothing.wholeAfterMs,
     };
@@ -136,7 +136,7 @@ export class TriesJudge {
 
   /** False once a remedy's run has been unhealthy for so long that the remedy cannot outrank doing nothing, whatever follows. */
   canBeatWaiting(commands: Commands, { run, meter, health }: RecordedRun): boolean {
-    const { at } = this.fork;
+    const { at } = this.branchPoint;
     const { lagAt, serviceAt } = lastTroubleOf(health.samples, at, this.criteria);
     return this.canBeat(this.nothing, commands, {
       recoveredAfterMs: (Math.max(lagAt ?? at, serviceAt ?? at) - at) / US_PER_MS,
@@ -146,13 +146,13 @@ export class TriesJudge {
 
   /** False once a run has been unhealthy for so long that no recovery could be confirmed before the end. */
   canRecover({ health }: RecordedRun): boolean {
-    const { lagAt, serviceAt } = lastTroubleOf(health.samples, this.fork.at, this.criteria);
+    const { lagAt, serviceAt } = lastTroubleOf(health.samples, this.branchPoint.at, this.criteria);
     return Math.max(lagAt ?? 0, serviceAt ?? 0) < this.until - HOLD_ELECTIONS * this.criteria.electionUs;
   }
 
   /** True if a remedy's run is still unhealthy, and its writes and lags so far equal those of the run without a remedy. */
   repeatsWaiting({ health: { samples } }: RecordedRun): boolean {
-    const { at } = this.fork;
+    const { at } = this.branchPoint;
     const signsOf = (sample?: HealthSample) =>
       sample && [sample.answered, sample.slowestUs, sample.shortRegions, ...sample.lagsUs.values()].join();
     const isSame = samples.every(
@@ -168,7 +168,7 @@ export class TriesJudge {
     tied: ReadonlySet<JudgedTry>,
     search: SearchCounts | null,
   ): TriesReport {
-    const { fork, until, criteria, electionMs, nothing } = this;
+    const { branchPoint, until, criteria, electionMs, nothing } = this;
     const { order, best } = rankTries(played, electionMs, (each) => tied.has(each));
     const first = order.find(({ barred }) => barred === null) ?? nothing;
     const isRepair =
@@ -177,7 +177,10 @@ export class TriesJudge {
       !isAhead(first.recoveredAfterMs, nothing.recoveredAfterMs, electionMs);
     const repaired = this.untouched.wholeAfterMs === 0 ? 'scale-in' : 'repair';
     const plotted = isRepair ? repaired : this.whatSuffers(played);
-    const from = Math.max(fork.incidentAt - LEAD_ELECTIONS * criteria.electionUs, 2 * fork.at - until);
+    const from = Math.max(
+      branchPoint.incidentAt - LEAD_ELECTIONS * criteria.electionUs,
+      2 * branchPoint.at - until,
+    );
     const times = curveTimes(from, until);
     const valueOf = (sample: HealthSample) => {
       const { lagsUs, slowestUs, shortRegions } = sample;
@@ -208,7 +211,7 @@ export class TriesJudge {
       curve: curveOf(each.samples, times, valueOf),
     }));
     return {
-      atMs: fork.at / US_PER_MS,
+      atMs: branchPoint.at / US_PER_MS,
       untilMs: until / US_PER_MS,
       timesMs: times.map((at) => at / US_PER_MS),
       plotted,
@@ -227,8 +230,11 @@ export class TriesJudge {
       lostToGc: changefeedsLostToGc(nothing),
       // While writes are unavailable, PD's reason for not repairing is only a consequence of that.
       repairObstacle: nothing.outcome.service.stalled ? null : nothing.repairObstacle,
-      cdcSystem: cdcSystemOf(fork.start.run.scenario),
-      causes: nothing.recoveredAfterMs === 0 && nothing.remaining.length === 0 ? [] : causesOf(fork, nothing),
+      cdcSystem: cdcSystemOf(branchPoint.start.run.scenario),
+      causes:
+        nothing.recoveredAfterMs === 0 && nothing.remaining.length === 0
+          ? []
+          : causesOf(branchPoint, nothing),
       lasting: lastingWaitsOf(nothing, helpsInPart ? [first] : gentle),
     };
   }
@@ -253,7 +259,7 @@ export class TriesJudge {
   /** Returns whether lag or write latency stays abnormal for longer, in the first of `played` in which either is abnormal. */
   private whatSuffers(played: readonly PlayedTry[]): 'lag' | 'latency' {
     const trouble = played
-      .map(({ samples }) => lastTroubleOf(samples, this.fork.at, this.criteria))
+      .map(({ samples }) => lastTroubleOf(samples, this.branchPoint.at, this.criteria))
       .find(({ lagAt, serviceAt }) => (lagAt ?? serviceAt) !== null);
     return trouble === undefined || (trouble.serviceAt ?? -1) >= (trouble.lagAt ?? -1) ? 'latency' : 'lag';
   }

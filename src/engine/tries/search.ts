@@ -68,24 +68,24 @@ class Search {
     private readonly comparison: Comparison,
     private readonly given: readonly JudgedTry[],
   ) {
-    const { fork, judge, until } = comparison;
+    const { branchPoint, judge, until } = comparison;
     this.nothing = judge.nothing;
     this.electionMs = judge.electionMs;
-    const isWorthIt = fork.isReached && canBeBeaten(this.nothing, 'none', this.electionMs);
-    this.singles = (isWorthIt ? candidatesOf(fork.start.run) : []).filter((plan) =>
+    const isWorthIt = branchPoint.isReached && canBeBeaten(this.nothing, 'none', this.electionMs);
+    this.singles = (isWorthIt ? candidatesOf(branchPoint.start.run) : []).filter((plan) =>
       this.commandsOf(plan).every(({ at }) => at < until),
     );
   }
 
   *run(scope: SearchScope): Work<void> {
-    const { fork, judge } = this.comparison;
-    const suspects = suspectsOf(judge.symptoms, fork.incident, fork.start.run.world);
+    const { branchPoint, judge } = this.comparison;
+    const suspects = suspectsOf(judge.symptoms, branchPoint.incident, branchPoint.start.run.world);
     const placeOf = ({ about, lifts }: Plan) =>
       lifts ? -1 : Math.min(...about.map((each) => suspects.indexOf(each)).filter((place) => place >= 0));
     const forSuspects = this.singles
       .filter((plan) => placeOf(plan) < Infinity)
       .sort((a, b) => placeOf(a) - placeOf(b));
-    const groups = serverGroupsOf(suspects, fork.start.run.world);
+    const groups = serverGroupsOf(suspects, branchPoint.start.run.world);
     const likely = [...forSuspects, ...groups.flatMap((group) => forWholeGroup(group, forSuspects))];
     const withForce = (force: string) => likely.filter((plan) => forceOf(this.commandsOf(plan)) === force);
     const [gentle, stops, kills] = [withForce('none'), withForce('stop'), withForce('kill')];
@@ -194,7 +194,7 @@ class Search {
     seconds: readonly Plan[],
     fits = (a: Plan, b: Plan) => a !== b,
   ): Plan[] {
-    const { scenario } = this.comparison.fork.start.run;
+    const { scenario } = this.comparison.branchPoint.start.run;
     const isUsable = (plan: Plan) =>
       !this.commandsOf(plan).some(
         (each) => each.do === 'removeFailedStores' || each.do === 'sql' || isMissingCommand(each, scenario),
@@ -231,10 +231,10 @@ class Search {
   }
 
   private commandsOf({ steps }: Plan): ScenarioCommand[] {
-    let { at } = this.comparison.fork;
+    let { at } = this.comparison.branchPoint;
     return steps.flatMap((step) => {
       if (typeof step !== 'number') return { at, ...step };
-      at += Math.round(step * this.comparison.fork.start.run.watch.thresholds.electionUs);
+      at += Math.round(step * this.comparison.branchPoint.start.run.watch.thresholds.electionUs);
       return [];
     });
   }

@@ -58,7 +58,7 @@ export function setCommandRole(
     const { commands } = incident.document;
     if (role === 'remedy') {
       const kept = all.map((each) => ({ ...each, commands: each.commands.slice(1) }));
-      return forkedAnew(open, sortCommands([...commands, command]), kept);
+      return branchedAnew(open, sortCommands([...commands, command]), kept);
     }
     if (next === 'remedy') {
       const own = ownCommandsOf(incident).filter(({ at }) => at <= tries.at);
@@ -67,7 +67,7 @@ export function setCommandRole(
         ...each,
         commands: [...moved, ...each.commands],
       }));
-      return forkedAnew(
+      return branchedAnew(
         open,
         commands.filter((each) => !moved.includes(each)),
         kept,
@@ -81,7 +81,7 @@ export function setCommandRole(
 }
 
 /** Returns the edit after which the compared runs share the commands `common`, and diverge at the first command of any remedy in `kept`. */
-function forkedAnew({ tries, incident }: OpenTries, common: Commands, kept: readonly Try[]) {
+function branchedAnew({ tries, incident }: OpenTries, common: Commands, kept: readonly Try[]) {
   const authored = {
     document: { ...incident.document, commands: common },
     ...authorshipAfter(incident, common, 'click'),

@@ -216,12 +216,12 @@ function triesAfterAction({ past, present, future, tries }: History, now: number
   if (last === undefined) return tries ?? null;
   const first = stopBeforeRestart(last, own, present.document) ?? last;
   const after = own.filter(({ at }) => at === first.at).indexOf(first);
-  const fork = { at: first.at, after, timers: timersInUseOf(present.document).timers };
-  if (tries === undefined) return { ...fork, kept: [] };
+  const branchPoint = { at: first.at, after, timers: timersInUseOf(present.document).timers };
+  if (tries === undefined) return { ...branchPoint, kept: [] };
   const { tries: current } = openTriesOf(present, tries);
   const previous = past.at(-1);
   const isSame = (command: ScenarioCommand) => sameCommand(command, last);
   const isNew =
     future.length === 0 && previous?.leftAt !== undefined && !previous.document.commands.some(isSame);
-  return isNew && first.at < current.at ? { ...current, ...fork } : current;
+  return isNew && first.at < current.at ? { ...current, ...branchPoint } : current;
 }

@@ -28,18 +28,18 @@ export const MEMORY_SHARE = 0.4;
 /** Selects the random numbers of a remedy's run. Salt 0 keeps the original run's; any other reseeds them at the remedy or the incident. */
 export interface Draw {
   readonly salt: number;
-  readonly from: 'fork' | 'incident';
+  readonly from: 'branch-point' | 'incident';
 }
 
-export const SAME_DRAW: Draw = { salt: 0, from: 'fork' };
+export const SAME_DRAW: Draw = { salt: 0, from: 'branch-point' };
 
-type ForkRequest = Pick<TriesRequest, 'scenario' | 'at' | 'toggled'>;
+type BranchPointRequest = Pick<TriesRequest, 'scenario' | 'at' | 'toggled'>;
 
 /**
  * A run that is played once up to a moment, and then continued with different commands. Each continuation is called a try. Results are
  * cached, so adding a try does not replay the others.
  */
-export class Fork {
+export class BranchPoint {
   /** The time of the incident's first command; if there is no incident, the time `at` at which the remedies start. */
   readonly incidentAt: SimTime;
   readonly at: SimTime;
@@ -59,7 +59,7 @@ export class Fork {
 
   private constructor(
     readonly start: RecordedRun,
-    private readonly request: ForkRequest,
+    private readonly request: BranchPointRequest,
   ) {
     const { scenario, at, toggled } = request;
     this.at = at;
@@ -68,10 +68,10 @@ export class Fork {
   }
 
   /** Sets up the run that all remedies share, without playing it. Returns an error if the scenario's cluster cannot be built. */
-  static of(request: ForkRequest, memoryBytes: number = LIMITS.memoryBytes): Result<Fork> {
+  static of(request: BranchPointRequest, memoryBytes: number = LIMITS.memoryBytes): Result<BranchPoint> {
     const endless = scenarioOfTry({ ...request, until: LIMITS.untilUs }, []);
     const run = startRun(endless, false, MEMORY_SHARE * memoryBytes);
-    return run.ok ? ok(new Fork(new RecordedRun(run.value), request)) : run;
+    return run.ok ? ok(new BranchPoint(new RecordedRun(run.value), request)) : run;
   }
 
   /**
@@ -121,13 +121,13 @@ export class Fork {
     const known = this.played.get(key);
     if (known !== undefined) return known;
     const scenario = scenarioOfTry({ ...this.request, until }, commands);
-    const recorded = draw.from === 'incident' ? this.fromIncident(scenario) : this.fromFork(scenario);
+    const recorded = draw.from === 'incident' ? this.fromIncident(scenario) : this.fromBranchPoint(scenario);
     const redraw = (from: Draw['from']) => {
       if (draw.from === from && draw.salt !== 0) recorded.run.world.reroll(draw.salt);
     };
     redraw('incident');
-    yield* this.playToFork(recorded);
-    redraw('fork');
+    yield* this.playToBranchPoint(recorded);
+    redraw('branch-point');
     const stepUs = Math.ceil(recorded.run.watch.thresholds.electionUs / 2);
     for (let to = this.at + stepUs; to < until; to += stepUs) {
       yield* recorded.playTo(to);
@@ -146,18 +146,18 @@ export class Fork {
     const document = referenceOf(scenarioOfTry({ ...this.request, until }, []), toggled);
     // A disabled safety rule is part of the incident from time 0 on, so the run without the incident must then start from scratch.
     const recorded = scenario.rules.off.length === 0 ? this.fromIncident(document) : this.startAnew(document);
-    yield* this.playToFork(recorded);
+    yield* this.playToBranchPoint(recorded);
     yield* recorded.playTo(until);
     this.reference = { until, played: new Reference(recorded, this.at) };
     return this.reference.played;
   }
 
-  private *playToFork(recorded: RecordedRun): Generator<SimTime, void> {
+  private *playToBranchPoint(recorded: RecordedRun): Generator<SimTime, void> {
     if (recorded.run.world.now < this.at) yield* recorded.playTo(this.at);
     recorded.watchClosely();
   }
 
-  private fromFork(scenario: ScenarioDoc): RecordedRun {
+  private fromBranchPoint(scenario: ScenarioDoc): RecordedRun {
     return this.sharesBeginning(scenario) ? this.start.fork(scenario) : this.startAnew(scenario);
   }
 
