@@ -44,12 +44,12 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Declared>>>> = {
 
 const VALUES: Readonly<Record<Exclude<ParamValueKind, 'number' | 'duration' | 'choice' | 'moment'>, string>> =
   {
-    region: 'a Region’s id',
-    store: 'a store’s id',
+    region: 'a Region’s ID',
+    store: 'a store’s ID',
     process: 'a process, such as `store-1`',
-    az: 'a zone’s id',
+    az: 'a zone’s ID',
     name: 'a name',
-    sqlName: 'an SQL name',
+    sqlName: 'a SQL name',
     sqlNames: 'SQL names, as `a,b`',
     filter: 'filter rules, as `bank.*,!bank.audit`',
     key: 'a key',
@@ -74,11 +74,11 @@ export function actionsPage(): string {
   ]);
   return page(
     'Actions',
-    'Everything that can be done to a run: from the page, with `--do`, or in the `commands` of a [scenario](scenario.md).',
+    'All actions that can be applied to a run: from the page, with `--do`, or in the `commands` of a [scenario](scenario.md).',
     [
-      'As text, an action is its name and its parameters. `--do` takes the time first:',
+      'As text, an action is written as its name followed by its parameters. `--do` takes the time first:',
       fenced('sh', "raftide run first-light --do 'at=5s kill process=store-1'"),
-      'In a document, the same is `"commands": [{"at": "5s", "do": "kill", "process": "store-1"}]`. ' +
+      'In a document, the same action is written as `"commands": [{"at": "5s", "do": "kill", "process": "store-1"}]`. ' +
         '[Sources](../protocols/README.md#sources) explains the short names of repositories and papers.',
       table(['group', 'actions'], overview),
       ...groups.flatMap(([title, actions]) => [
@@ -92,7 +92,7 @@ export function actionsPage(): string {
 function actionSection([id, { words, params, example, source }]: readonly [string, Declared]): string[] {
   const rows = Object.entries(params).map(([name, param]) => [
     `${code(name)}${param.optional ? ' (optional)' : ''}`,
-    `${valuesOf(param)}${param.tso === true ? ', or a timestamp as sinks write it' : ''}`,
+    `${valuesOf(param)}${param.tso === true ? ', or a TSO as written by a sink' : ''}`,
     prose(param.words),
   ]);
   const isOpen = Object.values(params).some(({ type }) => type === 'faultParams');
@@ -114,7 +114,7 @@ function valuesOf({ type, min, max, choices }: Param): string {
     case 'choice':
       return codes(choices);
     case 'moment':
-      return ['a time of the run', ...choices.map(code)].join(', ');
+      return ['a time in the run', ...choices.map(code)].join(', ');
     default:
       return VALUES[type];
   }

@@ -42,7 +42,7 @@ export function commandsPage(): string {
           [linkTo('', '--version'), 'Print the version.'],
         ],
       ),
-      'The exit code is 0 when all is well; 1 when a check was violated, a comparison failed or a sweep judged nothing; and 2 for bad ' +
+      'The exit code is 0 on success; 1 when a check was violated, a comparison failed or a sweep checked nothing; and 2 for bad ' +
         'input or output that cannot be written. [The outcome of a run](outcome.md) explains the results.',
       '## Common flags',
       'Each command below lists those that it takes.',

@@ -8,10 +8,10 @@ export function faultsPage(): string {
   const examples = new Map(faultList().map(({ id, example }) => [id, example]));
   return page(
     'Faults',
-    'A fault is a condition that holds until it is healed, such as a cut link or a slow disk. A crash or a pause happens once, and is an ' +
+    'A fault is a condition that lasts until it is healed, such as a network partition or a slow disk. A crash or a pause happens once, and is an ' +
       '[action](actions.md#processes).',
     [
-      'The action [`fault`](actions.md#fault) begins one under a name of your choice, and [`heal`](actions.md#heal) ends it:',
+      'The action [`fault`](actions.md#fault) injects one under an ID of your choice, and [`heal`](actions.md#heal) ends it:',
       fenced(
         'sh',
         "raftide run first-light --do 'at=2s fault id=f1 fault=partition-az az=az-2' --do 'at=6s heal id=f1'",
@@ -31,11 +31,11 @@ export function faultsPage(): string {
 
 function paramRow({ name, type, min, max, choices, standard, words }: FaultParam): string[] {
   const values: Record<FaultParam['type'], string> = {
-    az: 'a zone’s id',
+    az: 'a zone’s ID',
     process: 'a process',
     endpoint: 'a process or a zone',
     duration: 'a duration, such as `20ms`',
-    offset: 'a duration, also a negative one',
+    offset: 'a duration, which may be negative',
     number: range(name, min, max),
     choice: codes(choices),
   };

@@ -19,7 +19,7 @@ export function keysPage(): string {
       KEYBOARD_SHORTCUTS.map(([keys, what]) => [codes(keys), prose(words[what])]),
     ),
     '## Tools',
-    'The tools are the tabs of the dock, which `P` opens and closes. For a tool without a key, press `Ctrl K` and type its name.',
+    'The tools are the tabs of the tools panel, which `P` opens and closes. For a tool without a key, press `Ctrl K` and type its name.',
     table(['tool', 'key'], tools),
   ]);
 }

@@ -3,26 +3,26 @@ import { codes, page, prose, table } from './markdown.ts';
 
 const SLOW_MERGE = [
   '## A slow merge loses changes',
-  'The leader of a Region that was merged away can go on publishing a resolved ts for it. A changefeed then skips writes to that range, without an error. ' +
+  'The leader of a Region that was merged away can keep publishing a resolved ts for it. A changefeed then skips writes to that range, without an error. ' +
     'Raftide predicted this, and it was reproduced on TiKV 8.5.5 with TiKV-CDC ([the cluster and its limits](../validation.md#method-and-limits)). ' +
-    'The story is `merge-resolved-ts`, which behaves as TiKV does with `--off R-RTS-HONOUR-DISCARD`.',
+    'The scenario is `merge-resolved-ts`, which behaves as TiKV does with `--off R-RTS-HONOUR-DISCARD`.',
   '### Conditions',
   [
     '- The source Region’s leader and one of its two followers are slow to apply a committed PrepareMerge. They keep the old epoch, so CheckLeader still finds a majority.',
-    '- The third store leads the target Region. It completes the merge, and takes writes to the source’s range.',
+    '- The third store is the leader of the target Region. It completes the merge, and accepts writes to the source’s range.',
     '- The changefeed covers the source, but not the target.',
     '- The stall is long enough for the checkpoint to pass those writes.',
   ].join('\n'),
   'When PrepareMerge commits, the leader stops its safe ts with `read_progress.discard()` (`tikv: components/raftstore/src/store/peer.rs`). ' +
-    'The check of leadership for a resolved ts does not read that flag (`tikv: components/resolved_ts/src/advance.rs`).',
+    'The leadership check for a resolved ts does not read that flag (`tikv: components/resolved_ts/src/advance.rs`).',
   '### Steps on a real cluster',
   [
-    '1. Build TiKV with failpoints. Start three stores with API V2, TiKV-CDC and a downstream cluster. Turn PD’s balancing, merging and eviction of slow stores off.',
-    '2. Split the raw keys at `i`, `k` and `m`. Let store 1 lead `[i, k)`, and store 3 lead `[k, m)`.',
+    '1. Build TiKV with failpoints. Start three stores with API V2, TiKV-CDC and a downstream cluster. Disable PD’s balancing, merging and slow store eviction.',
+    '2. Split the raw keys at `i`, `k` and `m`. Make store 1 the leader of `[i, k)`, and store 3 the leader of `[k, m)`.',
     '3. Create a changefeed over `[i, k)`.',
-    '4. On stores 1 and 2, set the failpoint `apply_before_prepare_merge` to `pause`. It only delays. The status port takes `PUT /fail/apply_before_prepare_merge` with that word as the body.',
+    '4. On stores 1 and 2, set the failpoint `apply_before_prepare_merge` to `pause`. This only adds a delay. The status port takes `PUT /fail/apply_before_prepare_merge` with that word as the body.',
     '5. Have PD merge the first Region into the second.',
-    '6. With a new client, which has no old route, write one key a second into `[i, k)` for 14 s.',
+    '6. With a new client, which has no cached route, write one key per second into `[i, k)` for 14 s.',
     '7. Remove the failpoint, with `DELETE` on the same path. Once the checkpoint has passed the writes, read the keys from both clusters.',
   ].join('\n'),
   '### Results',
@@ -36,21 +36,21 @@ const SLOW_MERGE = [
     ],
   ),
   'Every write was acknowledged and could be read upstream. The changefeed stayed `normal`, its checkpoint passed the lost keys, and later keys arrived. ' +
-    'Store 1 went on publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` plays the four cases.',
+    'Store 1 kept publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` runs the four cases.',
   'Transactions are lost too. With the rows of a table, and a subscriber in place of the changefeed, a stall of 16 s left all 12 transactions out of the stream, and a stall of 6 s left out 2 of 2. ' +
-    'The controls lost none. All this was predicted, and held in three passes. TiCDC was not run.',
-  'It is not known how often such a stall happens by itself, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the real one. ' +
+    'The controls lost none. All this was predicted, and confirmed in three passes. TiCDC was not run.',
+  'It is not known how often such a stall happens naturally, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the real one. ' +
     'One search found no report of this bug, and this project has filed none.',
 ];
 
 export function knownBugsPage(): string {
   return page(
     'Known bugs',
-    'Each of these bugs of the real systems has a story. Most of the stories pass as they are, and fail when the rule that prevents the bug is ' +
-      'switched off; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`. ' +
+    'Each of these bugs in the real systems has a built-in scenario. Most of the scenarios pass as they are, and fail when the safety rule that prevents the bug is ' +
+      'disabled; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`. ' +
       'One bug has no report: [a slow merge loses changes](#a-slow-merge-loses-changes).',
     [
-      'In the page, **Lessons and stories** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its story.',
+      'In the page, **Lessons and scenarios** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its scenario.',
       table(
         ['bug', 'what happened', 'story'],
         KNOWN_BUGS.map(({ reports, happened, stories }) => [

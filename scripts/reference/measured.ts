@@ -39,7 +39,7 @@ function predictionsSection(): string {
 export function measuredSections(): Record<string, string> {
   const { today, judged } = countsOf(RECORDED_FIGURES);
   return {
-    today: `**Today, ${today} of ${judged} figures agree** with real clusters of TiKV, PD, TiDB, TiCDC and TiKV-CDC.`,
+    today: `**Today, ${today} of ${judged} measurements agree** with real clusters of TiKV, PD, TiDB, TiCDC and TiKV-CDC.`,
     differences: differencesSection(),
     predictions: predictionsSection(),
   };

@@ -13,12 +13,12 @@ const FEATURES: Readonly<Record<OptionalSystemFeature, string>> = {
 export function rulesPage(): string {
   return page(
     'Rules',
-    'A rule is a step of a protocol that a scenario can switch off, to see what it is for. The [checks](checks.md) that guard it notice ' +
-      'when it is broken.',
+    'A safety rule is a protocol step that a scenario can disable, to show what it protects against. The [checks](checks.md) that guard it detect ' +
+      'the resulting violation.',
     [
-      'A rule’s story runs well as it is, and breaks without the rule:',
+      'Each rule’s scenario passes as it is, and fails without the rule:',
       fenced('sh', 'raftide run ack-before-disk --off R-ACK-AFTER-PERSIST'),
-      'A rule that the real systems lack is off by default, and `--on` switches it on. A document has [`rules.off` and `rules.on`](scenario.md#rules). ' +
+      'A rule that the real systems do not have is disabled by default, and `--on` enables it. A document has [`rules.off` and `rules.on`](scenario.md#rules). ' +
         '[Sources](../protocols/README.md#sources) explains the short names of repositories and papers.',
       ...RULES.flatMap(ruleSection),
     ],

@@ -20,7 +20,7 @@ export function scenarioPage(): string {
   const kinds = on.flatMap(({ properties }) => properties?.['kind']?.enum ?? []);
   return page(
     'Scenario fields',
-    'Every field of a scenario’s document, with its meaning, its allowed values and its default. ' +
+    'Every field of a scenario document, with its meaning, its allowed values and its default. ' +
       '[Documents](documents.md) describes the format in general.',
     [
       `Write a time with its unit (\`"300ms"\`) or in microseconds, and a size as a number of bytes. Where a table says _name_, give ` +
@@ -75,7 +75,7 @@ function section(path: string, forms: readonly Schema[], field: Declaration): st
 function workloadSections(forms: readonly Schema[], field: Declaration): string[] {
   const kindOf = (form: Schema) => String(form.properties?.['kind']?.const);
   return [
-    `The field \`kind\` of a workload decides which others it has: ${forms.map((form) => linkTo('', kindOf(form))).join(', ')}.`,
+    `The field \`kind\` of a workload determines which other fields it has: ${forms.map((form) => linkTo('', kindOf(form))).join(', ')}.`,
     ...forms.flatMap((form) => {
       const kind = kindOf(form);
       const type = variantOf(field, 'kind', kind);

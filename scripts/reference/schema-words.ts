@@ -47,9 +47,9 @@ function scalar(name: string, schema: Schema): string {
   // A time is an integer or a text, and the integer has the range.
   const { minimum, maximum } = schema.anyOf?.[0] ?? schema;
   // Only the ids of rules have no description: they are too many to name.
-  const { type, description = 'an id' } = schema;
+  const { type, description = 'an ID' } = schema;
   if (minimum !== undefined && maximum !== undefined)
-    return `${range(name, minimum, maximum)}${type === 'number' ? ', fractions too' : ''}`;
+    return `${range(name, minimum, maximum)}${type === 'number' ? ', fractions allowed' : ''}`;
   if (schema.const !== undefined) return code(schema.const);
   if (schema.enum !== undefined && schema.enum.length <= CHOICES_MAX) return codes(schema.enum);
   if (type === 'boolean') return codes(['true', 'false']);

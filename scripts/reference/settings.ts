@@ -10,14 +10,14 @@ export function settingsPage(): string {
   return page(
     'Settings',
     'Every setting of the simulated servers, and every limit that a scenario can lower. A scenario starts from the production values; ' +
-      'most stories run on [fast timers](timers.md).',
+      'most built-in scenarios use [shortened timeouts](timers.md).',
     [
       'Set one with `--set`, or in a [document](documents.md) as `"config": {"raft": {"tickUs": "2s"}}`:',
       fenced('sh', 'raftide run first-light --set config.raft.tickUs=200ms'),
-      'Some settings depend on each other: a scenario is refused if, for example, the leader lease is not shorter than the election timeout.',
-      'Write a time with its unit or in microseconds, and a size as a number of bytes. The column _fast_ is empty where fast timers keep the ' +
+      'Some settings depend on each other: a scenario is rejected if, for example, the leader lease is not shorter than the election timeout.',
+      'Write a time with its unit or in microseconds, and a size as a number of bytes. The column _fast_ is empty where shortened timeouts keep the ' +
         'production value. [Default settings](../protocols/README.md#default-settings) says where the values come from.',
-      `Groups: ${servers.join(', ')}. Then come the [limits](#limits).`,
+      `Groups: ${servers.join(', ')}. The [limits](#limits) follow.`,
       ...Object.entries(SETTINGS).flatMap(([server, settings]) => serverSection(server, settings)),
       ...limitsSection(),
     ],
@@ -66,9 +66,9 @@ function limitsSection(): string[] {
   ]);
   return [
     '## Limits',
-    'A limit bounds a batch, chunk, page, queue or number of tries in a server. A small run never reaches the usual value, so a scenario ' +
-      'can lower it to exercise the code beyond the boundary: `--set limits.cdc.scan-chunk=2`. The usual value is also the largest. ' +
-      'With the least, the servers still keep their guarantees and make progress.',
+    'A limit bounds a batch, chunk, page, queue or number of attempts in a server. A small run never reaches the default value, so a scenario ' +
+      'can lower it to exercise the code beyond the boundary: `--set limits.cdc.scan-chunk=2`. The default is also the maximum. ' +
+      'At the minimum, the servers still keep their guarantees and make progress.',
     table(['limit', 'usual', 'least', 'meaning'], rows),
   ];
 }

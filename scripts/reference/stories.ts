@@ -9,7 +9,7 @@ export function storiesPage(): string {
   const topics = STORY_TOPICS.map((group) => linkTo('', groups[group].replaceAll(' ', '-'), groups[group]));
   return page(
     'Stories',
-    'A story is a built-in scenario. Find one with **Lessons and stories** in the page or with `raftide list WORDS`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
+    'Find a built-in scenario with **Lessons and scenarios** in the page or with `raftide list WORDS`, run it with `raftide run ID`, or print its document with `raftide show ID`.',
     [
       `Topics: ${topics.join(', ')}.`,
       ...STORY_TOPICS.flatMap((topic) => [

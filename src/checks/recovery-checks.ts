@@ -12,7 +12,7 @@ const NOT_DRAINED = {
   id: 'not-drained',
   title: 'The cluster recovers once faults end',
   words:
-    'After expectRecovery every Region serves, every request ends, and every changefeed and view catches up.',
+    'After expectRecovery every Region is available, every request completes, and every changefeed and view catches up.',
   noticeable: true,
 } as const satisfies CheckInfo;
 

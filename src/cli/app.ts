@@ -67,7 +67,7 @@ function bad(io: Io, line: string): number {
 /** Reports a bug in Raftide itself, with its stack trace. If the scenario of the first argument has the same bug, adds a link to its run. */
 async function bug(error: unknown, name: string, args: Args, io: Io, deps: CliDependencies): Promise<number> {
   const errorText = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const failureLabel = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
+  const failureLabel = error instanceof AssertionError ? 'internal simulator error' : 'unexpected failure';
   io.err(`raftide: ${failureLabel} (${name} ${args.positional.join(' ')}): ${errorText}\n`);
   const source = args.positional[0] === undefined ? null : await loadScenario(args.positional[0], args, io);
   if (source?.ok !== true) return EXIT_FAILED;

@@ -48,7 +48,7 @@ export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Ar
         `no flag ${flag}${didYouMean(flag, Object.keys(flags)) || ` here; there are ${Object.keys(flags).join(', ') || 'none'}`}`,
       );
     if ((spec.value === undefined) !== (value === undefined))
-      return fail(`${flag}: ${value === undefined ? 'a value is missing' : 'takes no value'}`);
+      return fail(`${flag}: ${value === undefined ? 'a value is missing' : 'does not take a value'}`);
     if (spec.repeats !== true && values.length > 0) return fail(`${flag}: is given twice`);
     valuesByFlag.set(flag, value === undefined ? [] : [...values, value]);
   }

@@ -43,8 +43,8 @@ export function parseCommand(command: CliCommand, argv: readonly string[]): Resu
   const { positional } = args.value;
   const [minWords, maxWords] = words;
   const usage = `usage: ${usageLinesOf(command).join(' | ')}; try help ${name}`;
-  if (positional.length < minWords) return fail(`${name}: something is missing; ${usage}`);
+  if (positional.length < minWords) return fail(`${name}: an argument is missing; ${usage}`);
   if (positional.length > maxWords)
-    return fail(`${name}: too much: ${JSON.stringify(positional.at(-1))}; ${usage}`);
+    return fail(`${name}: unexpected argument ${JSON.stringify(positional.at(-1))}; ${usage}`);
   return args;
 }

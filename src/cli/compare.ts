@@ -25,9 +25,9 @@ import type { FigureValues } from '../model/figure-table.ts';
 
 export const COMPARE_COMMAND: CliCommand = {
   name: 'compare',
-  summary: 'Run two variants of a scenario and say what differs beyond chance.',
+  summary: 'Run two variants of a scenario and report the differences that exceed noise.',
   details:
-    'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both. A difference counts only if it comes in three pairs of runs with different random draws.',
+    'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both. A difference counts only if it appears in three pairs of runs with different random draws.',
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --a FLAGS --b FLAGS'],
   flags: {
@@ -35,10 +35,10 @@ export const COMPARE_COMMAND: CliCommand = {
     '--a': {
       value: 'FLAGS',
       about:
-        "The first variant: any of --set, --off, --on and --do in one quoted word, such as '--off R-SORT'. An empty word changes nothing.",
+        "The first variant: any of --set, --off, --on and --do in one quoted argument, such as '--off R-SORT'. An empty argument changes nothing.",
     },
     '--b': { value: 'FLAGS', about: 'The second variant, written like the first.' },
-    '--all': { about: 'Print every figure of both reports, not only the main ones.' },
+    '--all': { about: 'Print every metric of both reports, not only the main ones.' },
     '--json': JSON_FLAG,
     '--strict': STRICT_FLAG,
     '--progress': PROGRESS_FLAG,
@@ -119,9 +119,9 @@ function text(
 ): string {
   const verdict = comparisonVerdictText(effects, a.report.outcome, b.report.outcome, isTooSoon);
   const headings = [
-    `${a.report.scenario}, seed ${a.report.seed}, timers: ${timersOfBoth(a.report, b.report)}`,
-    `a: ${a.flags === '' ? 'as it is' : a.flags}${violations(a.report)}`,
-    `b: ${b.flags === '' ? 'as it is' : b.flags}${violations(b.report)}`,
+    `${a.report.scenario}, seed ${a.report.seed}, timeouts: ${timersOfBoth(a.report, b.report)}`,
+    `a: ${a.flags === '' ? 'unchanged' : a.flags}${violations(a.report)}`,
+    `b: ${b.flags === '' ? 'unchanged' : b.flags}${violations(b.report)}`,
   ];
   const rows = (showsAll ? figures : mainComparisonFigures(figures, measured)).map(
     ({ name, a: x, b: y, ratio }) => [name, number(x), number(y), ratio === null ? '—' : ratio.toFixed(3)],

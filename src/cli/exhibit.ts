@@ -22,9 +22,9 @@ const STANDARD_SEEDS = '0..199';
 
 export const EXHIBIT_COMMAND: CliCommand = {
   name: 'exhibit',
-  summary: "Run each protocol rule's story with the rule and without it, on many seeds.",
+  summary: "Run each safety rule's scenario with and without the rule, on many seeds.",
   usage: ['[rule]…'],
-  arguments: { '[rule]': 'A rule that has a story and a check that guards it (default: all of them).' },
+  arguments: { '[rule]': 'A rule that has a scenario and a check that guards it (default: all of them).' },
   words: [0, 1_000],
   flags: {
     '--seeds': {
@@ -172,7 +172,7 @@ function readRules(given: readonly string[]): Result<readonly RuleSpec[]> {
   for (const id of given) {
     const rule = EXHIBITS.find((each) => each.id === id);
     if (rule === undefined)
-      return fail(`no rule ${JSON.stringify(id)} with a story${didYouMean(id, ids)}; try rules`);
+      return fail(`no rule ${JSON.stringify(id)} with a scenario${didYouMean(id, ids)}; try rules`);
     if (!rules.includes(rule)) rules.push(rule);
   }
   return ok(rules.length === 0 ? EXHIBITS : rules);
@@ -180,7 +180,7 @@ function readRules(given: readonly string[]): Result<readonly RuleSpec[]> {
 
 function scenariosOf({ id, story, given = [] }: RuleSpec): Result<{ on: ScenarioDoc; off: ScenarioDoc }> {
   const scenario = libraryDoc(story);
-  if (scenario === null) return fail(`rule ${id}: there is no story ${JSON.stringify(story)}`);
+  if (scenario === null) return fail(`rule ${id}: there is no built-in scenario ${JSON.stringify(story)}`);
   const ruleOnScenario = given.length === 0 ? ok(scenario) : setScenarioFields(scenario, given);
   if (!ruleOnScenario.ok) return ruleOnScenario;
   return ok({

@@ -5,7 +5,7 @@ import type { Flag } from './args.ts';
 
 export const JSON_FLAG: Flag = { about: 'Print the report as JSON.' };
 
-export const STRICT_FLAG: Flag = { about: 'Exit with 1 also when a run is degraded or not judged.' };
+export const STRICT_FLAG: Flag = { about: 'Exit with 1 even if a run is only degraded or not checked.' };
 export const PROGRESS_FLAG: Flag = { about: 'Show progress on stderr even when it is not a terminal.' };
 
 export const JOBS_FLAG: Flag = { value: 'N', about: 'Use this many threads (default: one per CPU).' };
@@ -17,5 +17,5 @@ export const CHECKS_FLAG: Flag = {
 
 export const BASE_URL_FLAG: Flag = {
   value: 'ADDRESS',
-  about: `Begin links with this address (default: ${DEFAULT_BASE_URL}).`,
+  about: `Use this base URL for links (default: ${DEFAULT_BASE_URL}).`,
 };

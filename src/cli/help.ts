@@ -11,7 +11,7 @@ type Definition = readonly [term: string, text: string];
 /** Returns the text of `raftide help`. Scripts find the commands by their indentation of two spaces, so no other line has it. */
 export function helpText(): string {
   return paragraphs([
-    'raftide: a TiKV-like system, whole and deterministic.',
+    'raftide: a deterministic simulator of a TiKV-like system.',
     [
       'Usage: raftide <command> [flags]   (in a checkout: npm run -s raftide -- <command> [flags])',
       '       raftide help <command>      its arguments, flags and an example; also <command> -h',
@@ -21,9 +21,9 @@ export function helpText(): string {
       'Commands',
       COMMANDS.map(({ name, summary }) => [name, summary]),
     ),
-    'A scenario is a story of the library, a JSON file, or a link.',
+    'A scenario argument is the ID of a built-in scenario, a JSON file, or a link.',
     wrapText(
-      'Exit code: 0 all good, 1 a check was violated, a comparison failed or nothing was judged, 2 bad input or output that cannot be written.',
+      'Exit code: 0 success, 1 a check was violated, a comparison failed or nothing was checked, 2 bad input or output that cannot be written.',
       LINE_WIDTH,
       0,
     ),

@@ -25,7 +25,7 @@ const ZONE_LABEL_FLAG: Flag = {
 
 export const INSPECT_COMMAND: CliCommand = {
   name: 'inspect',
-  summary: "Print the facts in a real cluster's output, or plan a change to it.",
+  summary: "Analyze output from a real cluster, or plan a change to it.",
   usage: ['<file>…'],
   arguments: { '<file>': 'Output of pd-ctl or cdc cli, log lines or await-trees; - is standard input.' },
   words: [1, 10_000],
@@ -34,16 +34,16 @@ export const INSPECT_COMMAND: CliCommand = {
     '--zone-label': ZONE_LABEL_FLAG,
     '--price': {
       value: 'DOLLARS',
-      about: `Price a GB of cross-zone traffic at this (default: ${USD_PER_GB}).`,
+      about: `The price of cross-AZ traffic, in US dollars per GB (default: ${USD_PER_GB}).`,
     },
     '--plan': {
       value: 'STEPS',
       about:
-        "Say what a change would move and how long it takes: 'remove 1 4; add 2 zone=east; replicas 5; limit 60', or 'restart 30s'.",
+        "Estimate what a change would move and how long it takes: 'remove 1 4; add 2 zone=east; replicas 5; limit 60', or 'restart 30s'.",
     },
     '--document': {
       about:
-        'Instead of the report, print the imported cluster, or the rehearsal of the plan, as a scenario document. Zone names and keys are replaced.',
+        'Instead of the report, print the imported cluster, or the dry run of the plan, as a scenario document. Zone names and keys are replaced.',
     },
     '--keep-names': { about: 'With --document: keep zone names and keys.' },
   },
@@ -132,7 +132,7 @@ function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Cluste
 async function inspectCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
-    return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
+    return fail(`--price: expected dollars per GB, such as 0.02, got ${JSON.stringify(price)}`);
   if (args.has('--keep-names') && !args.has('--document')) return fail('--keep-names: needs --document');
   const prints: InspectTask['prints'] = args.has('--document')
     ? { as: 'document', keepNames: args.has('--keep-names') }
@@ -145,7 +145,7 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
   const blocks = sections.map(({ title, facts }) => [
     title,
     ...facts.map(({ state, words, more, stories }) => {
-      const sentences = [words, ...more, ...(stories.length > 0 ? [`Stories: ${stories.join(', ')}.`] : [])];
+      const sentences = [words, ...more, ...(stories.length > 0 ? [`Scenarios: ${stories.join(', ')}.`] : [])];
       return `  ${state.padEnd(9)}${wrapText(sentences.join(' '), 100, 11)}`;
     }),
   ]);

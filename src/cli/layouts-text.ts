@@ -10,11 +10,11 @@ import { formatTable } from './table.ts';
 import { countWithNoun } from '../model/words/amounts.ts';
 
 const REMEDIES: Readonly<Record<OperatorRemedy, string>> = {
-  'start-over': 'must start over: no copy is left',
+  'start-over': 'must rebuild the cluster: no copy is left',
   switch: 'must switch to the downstream cluster',
   'rebuild-pd': 'must rebuild PD',
   'remove-failed-stores': 'must remove the failed stores',
-  'mend-link': 'must mend the link: writes need it',
+  'mend-link': 'must restore the link: writes depend on it',
   investigate: 'must find out why writes have stopped',
 };
 
@@ -25,18 +25,18 @@ export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const customTimerCount = new Set(layouts.flatMap(customTimersOf)).size;
   const timers =
     customTimerCount === 0
-      ? 'production timers'
-      : `production timers with ${countWithNoun(customTimerCount, 'change')} (see above)`;
+      ? 'production timeouts'
+      : `production timeouts with ${countWithNoun(customTimerCount, 'change')} (see above)`;
   const seedsText = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
     ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
-    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, ${timers}, ${seedsText}; modelled, not measured (see docs/validation.md)`,
+    `${load === 'txn' ? 'bank transfers with TiDB’s defaults' : 'raw puts'}, ${timers}, ${seedsText}; modeled, not measured (see docs/validation.md)`,
   ].join('\n\n');
 }
 
 function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: LayoutResults): string {
   const healthyMetrics = healthyMetricsOf(layout, results.runsOf(layout));
-  const formatTime = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
+  const formatTime = (ms: number | null) => (ms === null ? 'no response' : `${figure(ms)} ms`);
   const bytes = (count: number | null) => (count === null ? '-' : `${(count / 1_000).toFixed(1)} kB`);
   const formatEach = <T>(all: Readonly<Record<string, T>>, ms: (value: T) => number | null) =>
     Object.entries(all)
@@ -45,17 +45,17 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
   const headings = [
     'failure',
     'from',
-    'without writes',
+    'writes unavailable',
     'lost',
-    'then a write',
-    `${isImportedLayout(layout) ? 'sampled ' : ''}Regions stopped`,
+    'latency after',
+    `${isImportedLayout(layout) ? 'sampled ' : ''}Regions unavailable`,
     'notes',
   ];
   return [
-    `${layout.id}: ${dataCopyCountOf(layout)} copies; for each write ${bytes(healthyMetrics.crossZoneBytesPerWrite)} between zones, ${bytes(healthyMetrics.crossCityBytesPerWrite)} between cities`,
-    ...(customTimersOf(layout).length > 0 ? [`its own timers: ${customTimersOf(layout).join(', ')}`] : []),
-    ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
-    ...(healthyMetrics.violated.length > 0 ? [`NOT ok at rest: ${healthyMetrics.violated.join(', ')}`] : []),
+    `${layout.id}: ${dataCopyCountOf(layout)} copies; per write, ${bytes(healthyMetrics.crossZoneBytesPerWrite)} across zones, ${bytes(healthyMetrics.crossCityBytesPerWrite)} across cities`,
+    ...(customTimersOf(layout).length > 0 ? [`custom timeouts: ${customTimersOf(layout).join(', ')}`] : []),
+    ...(dropped.length > 0 ? [`warning: a topology does not use ${dropped.join(', ')}`] : []),
+    ...(healthyMetrics.violated.length > 0 ? [`NOT ok in steady state: ${healthyMetrics.violated.join(', ')}`] : []),
     `a write        ${formatEach(healthyMetrics.writeMs, (ms) => ms)}`,
     `a leader read  ${formatEach(healthyMetrics.reads, ({ leaderMs }) => leaderMs)}`,
     `a stale read   ${formatEach(healthyMetrics.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
@@ -69,7 +69,7 @@ function rowOf(cell: LayoutFailureResult): string[] {
   return [
     failure.id,
     failure.from,
-    stoppedText ?? 'no end',
+    stoppedText ?? 'not recovered',
     spanOf(lostWrites, 1, '') ?? 'unknown',
     spanOf(writeMsAfter, 1, ' ms') ?? '-',
     `${spanOf(cell.stoppedRegions, 1, '')} of ${cell.regions}`,
@@ -92,13 +92,13 @@ function notesOf({
   const writesResumeText = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
   const stepResultText =
     steps[0] === undefined
-      ? 'not played'
-      : `${steps[0].commands.join(', ')}: writes ${writesResumeText === null ? 'did not come back' : `after ${writesResumeText}`}`;
+      ? 'not simulated'
+      : `${steps[0].commands.join(', ')}: writes ${writesResumeText === null ? 'did not recover' : `after ${writesResumeText}`}`;
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     violated.length > 0 && `NOT ok: ${violated.join(', ')}`,
-    stoppedRealIds.length > 0 && `stopped: Region ${stoppedRealIds.join(', ')}`,
-    remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${stepResultText})` : ''}`,
+    stoppedRealIds.length > 0 && `unavailable: Region ${stoppedRealIds.join(', ')}`,
+    remedy !== null && `an operator ${REMEDIES[remedy]}${isStep ? ` (${stepResultText})` : ''}`,
     remedy === null &&
       slowdown !== null &&
       `for ${spanOf(slowdown.lastsMs, 1_000, ' s')}, writes take up to ${spanOf(slowdown.writeMs, 1, ' ms')}`,

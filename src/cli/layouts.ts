@@ -37,10 +37,10 @@ const STANDARD_SEEDS = '1..3';
 
 export const LAYOUTS_COMMAND: CliCommand = {
   name: 'layouts',
-  summary: 'Run up to four layouts against every failure that they can have.',
+  summary: 'Run up to four topologies against every applicable failure.',
   usage: ['[layout]…'],
   arguments: {
-    '[layout]': `A preset (${PRESET_IDS.join(', ')}), a link of the page's Layouts, or a story, file or link whose cluster is taken (default: ${DEFAULT_PRESETS.join(', ')}).`,
+    '[layout]': `A preset (${PRESET_IDS.join(', ')}), a link from the page's Topologies screen, or a scenario, file or link whose cluster is used (default: ${DEFAULT_PRESETS.join(', ')}).`,
   },
   words: [0, LAYOUTS_MAX],
   flags: {
@@ -51,9 +51,9 @@ export const LAYOUTS_COMMAND: CliCommand = {
     },
     '--only': {
       value: 'ID,…',
-      about: 'Run only these failures, such as city:a,pd-leader. The figures at rest stay.',
+      about: 'Run only these failures, such as city:a,pd-leader. Steady-state metrics are still reported.',
     },
-    '--runs': { about: 'Print the figures and the curve of each run as JSON, one line for each layout.' },
+    '--runs': { about: 'Print the metrics and the curve of each run as JSON, one line for each topology.' },
     '--base': BASE_URL_FLAG,
     '--jobs': JOBS_FLAG,
     '--json': JSON_FLAG,
@@ -162,16 +162,16 @@ async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> 
     layoutSources.push(scenario.value);
   }
   return layoutSources.length > LAYOUTS_MAX
-    ? fail(`expected at most ${LAYOUTS_MAX} layouts, got ${layoutSources.length}`)
+    ? fail(`expected at most ${LAYOUTS_MAX} topologies, got ${layoutSources.length}`)
     : ok({ of: layoutSources, load });
 }
 
 async function readDocument(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {
   if (isPreset(word)) return ok(presetLayout(word));
   const source = await loadScenario(word, args, io);
-  if (!source.ok && source.error.startsWith('no story'))
+  if (!source.ok && source.error.startsWith('no scenario'))
     return fail(
-      `no preset, story, file or link ${JSON.stringify(word)}${didYouMean(word, PRESET_IDS) || `; the presets are ${PRESET_IDS.join(', ')}`}`,
+      `no preset, scenario, file or link ${JSON.stringify(word)}${didYouMean(word, PRESET_IDS) || `; the presets are ${PRESET_IDS.join(', ')}`}`,
     );
   return source.ok ? ok(source.value.scenario) : source;
 }

@@ -17,18 +17,18 @@ const LINE_WIDTH = 100;
 const PARTIAL_MATCHES_MAX = 5;
 
 export const LIST_STORIES_COMMAND: CliCommand = {
-  ...listCommand('list', 'List the stories of the library by topic, or search them.', printLibrary),
-  details: 'A search prints the best match first, and each story with its description.',
+  ...listCommand('list', 'List the built-in scenarios by topic, or search them.', printLibrary),
+  details: 'A search prints the best match first, and each scenario with its description.',
   usage: ['[WORDS]'],
   arguments: {
-    '[WORDS]': 'What to search for: terms, the id of a story or a rule, or an issue such as tikv#12573.',
+    '[WORDS]': 'What to search for: terms, the ID of a scenario or a rule, or an issue such as tikv#12573.',
   },
   words: [0, Infinity],
   example: 'list partial recovery',
 };
 export const LIST_RULES_COMMAND = listCommand(
   'rules',
-  'List the protocol rules that can be switched on or off.',
+  'List the safety rules that can be enabled or disabled.',
   printRules,
 );
 export const LIST_CHECKS_COMMAND = listCommand(
@@ -87,7 +87,7 @@ function printLibrary(args: Args, io: Io): Promise<number> {
   const stories =
     fullMatches.length > 0
       ? fullMatches.map(({ id, title, shows }) => entry(id, title, shows))
-      : [`No story has all of these words.${nearest.length > 0 ? ' The nearest:' : ''}`, ...nearest];
+      : [`No scenario matches all of these words.${nearest.length > 0 ? ' Closest matches:' : ''}`, ...nearest];
   return print(io, args, fullMatches, [...actionLines(query), ...stories]);
 }
 
@@ -109,12 +109,12 @@ function topicLines(): readonly string[] {
       ),
       '',
     ]),
-    '`raftide list WORDS` searches the stories, and describes those that it finds.',
+    '`raftide list WORDS` searches the scenarios, and describes those that it finds.',
   ];
 }
 
 function shownBy({ story, given = [] }: RuleSpec): string {
-  if (story === '') return 'no story shows it';
+  if (story === '') return 'no scenario shows it';
   return `shown by ${[story, ...given.map((setting) => `--set ${setting}`)].join(' ')}`;
 }
 
@@ -127,7 +127,7 @@ function printRules(args: Args, io: Io): Promise<number> {
       entry(
         rule.id,
         rule.words,
-        `${rule.initially === 'off' ? 'off by default; ' : ''}${rule.guards.length === 0 ? 'no check notices it' : `guarded by ${rule.guards.join(', ')}`}; ${shownBy(rule)}; ${rule.source}`,
+        `${rule.initially === 'off' ? 'disabled by default; ' : ''}${rule.guards.length === 0 ? 'no check detects it' : `guarded by ${rule.guards.join(', ')}`}; ${shownBy(rule)}; ${rule.source}`,
       ),
     ),
   );

@@ -32,7 +32,7 @@ import { DEFAULT_RUN } from '../scenario/document/defaults.ts';
 /** The arguments of a command that takes one scenario. */
 export const ONE_SCENARIO_USAGE = {
   usage: ['<scenario>'],
-  arguments: { '<scenario>': 'A story of the library, a JSON file, or a link.' },
+  arguments: { '<scenario>': 'A built-in scenario, a JSON file, or a link.' },
   words: [1, 1],
 } as const;
 
@@ -41,7 +41,7 @@ export const SCENARIO_FLAGS = {
   '--timers': {
     value: 'NAME',
     about:
-      "Run on production timers or on the stories' fast ones: production or fast. The scenario's script is stretched or shrunk tenfold with them; times in other flags are taken as given.",
+      "Use production timeouts, or the shortened ones of the built-in scenarios: production or fast. The scenario's script is stretched or shrunk tenfold to match; times in other flags are taken as given.",
   },
   '--until': {
     value: 'TIME',
@@ -53,8 +53,8 @@ export const SCENARIO_FLAGS = {
     repeats: true,
     about: 'Set a field of the document, such as workload.threads=8.',
   },
-  '--off': { value: 'RULE', repeats: true, about: 'Switch a protocol rule off; `raftide rules` lists them.' },
-  '--on': { value: 'RULE', repeats: true, about: 'Switch a protocol rule on.' },
+  '--off': { value: 'RULE', repeats: true, about: 'Disable a safety rule; `raftide rules` lists them.' },
+  '--on': { value: 'RULE', repeats: true, about: 'Enable a safety rule.' },
   '--do': {
     value: 'COMMAND',
     repeats: true,
@@ -173,11 +173,11 @@ function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScen
   const scenarioTimers = timersInUseOf(scenario);
   if (scenarioTimers.timers === timers) return ok(source);
   if (!scenarioTimers.canSwitch) {
-    io.err('note: an imported cluster keeps its own timers\n');
+    io.err('note: an imported cluster keeps its own timeouts\n');
     return ok(source);
   }
   if (name === 'production' && storyShowsRule(scenario.id))
-    io.err(`note: ${scenario.id} stages a race on fast timers; on production timers it may not happen\n`);
+    io.err(`note: ${scenario.id} depends on a race under shortened timeouts; with production timeouts the race may not happen\n`);
   const at = viewpoint.at === null ? null : scaleTimeToTimers(scenario, timers, viewpoint.at);
   return ok({
     ...source,
@@ -242,7 +242,7 @@ async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
     if (looksLikeFile) return fail(`${word}: ${file.problem}`);
     const ids = libraryList().map((entry) => entry.id);
     return fail(
-      `no story, file or link ${JSON.stringify(word)}${didYouMean(word, ids) || `; the stories are ${ids.join(', ')}`}`,
+      `no scenario, file or link ${JSON.stringify(word)}${didYouMean(word, ids) || `; the built-in scenarios are ${ids.join(', ')}`}`,
     );
   }
   const scenario = parseScenarioText(word, file.text);

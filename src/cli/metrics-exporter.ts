@@ -51,7 +51,7 @@ export class MetricsExporter {
     const serveResult = await io.serve(port, () => openMetrics([exporter.newest], false));
     if ('problem' in serveResult) return fail(`--serve-metrics: port ${port} ${serveResult.problem}`);
     io.err(
-      `metrics: http://127.0.0.1:${serveResult.port}/metrics, as long as the run goes on; scrape with honor_labels: true\n`,
+      `metrics: http://127.0.0.1:${serveResult.port}/metrics, until the run ends; scrape with honor_labels: true\n`,
     );
     exporter.served = serveResult;
     exporter.startedMs = io.now();

@@ -25,14 +25,14 @@ import { serveMetrics } from './serve.ts';
 const READ_PROBLEMS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',
   EISDIR: 'is a folder, expected a file',
-  EACCES: 'may not be read',
+  EACCES: 'cannot be read (permission denied)',
 };
 
 const WRITE_PROBLEMS: Readonly<Record<string, string>> = {
   EISDIR: 'is a folder, expected a file',
   EEXIST: 'is a file, expected a folder',
-  ENOTDIR: 'lies below a file, expected a folder',
-  EACCES: 'may not be written',
+  ENOTDIR: 'has a file in its path, expected a folder',
+  EACCES: 'cannot be written (permission denied)',
   ENOSPC: 'no space is left on the device',
 };
 
@@ -147,7 +147,7 @@ async function readStream(stream: AsyncIterable<Buffer>, maxBytes: number): Retu
   let size = 0;
   for await (const chunk of stream) {
     size += chunk.length;
-    if (size > maxBytes) return { problem: `at most ${maxBytes} bytes are read`, isTooLarge: true };
+    if (size > maxBytes) return { problem: `too large; the limit is ${maxBytes} bytes`, isTooLarge: true };
     chunks.push(chunk);
   }
   return { bytes: Buffer.concat(chunks) };
@@ -160,7 +160,7 @@ async function readBytes(path: string, maxBytes: number): ReturnType<Io['readByt
     // A pipe, such as `<(pd-ctl region)`, has no size.
     if (!file.isFile()) return await readStream(createReadStream(path), maxBytes);
     if (file.size > maxBytes)
-      return { problem: `${file.size} bytes, at most ${maxBytes} are read`, isTooLarge: true };
+      return { problem: `${file.size} bytes; the limit is ${maxBytes}`, isTooLarge: true };
     return { bytes: await readFile(path) };
   } catch (error) {
     return { problem: readProblem(error) };

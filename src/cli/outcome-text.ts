@@ -25,15 +25,15 @@ const FOLLOWERS_NAMED = 2;
 /** Formats the end of the output of `run`: safety, service, reads, delivery, what is still waiting, and the result in one line. */
 export function outcomeText(outcome: Outcome): string {
   const { safety, delivery } = outcome;
-  const verdictText = safety.violated.length > 0 ? `${safety.violated.length} violated` : 'and held';
+  const verdictText = safety.violated.length > 0 ? `${safety.violated.length} violated` : 'all passed';
   const withTitle = (title: string, lines: readonly string[]) =>
     lines.map((line, i) => [i === 0 ? title : '', line]);
   const rows = [
     [
       'safety',
       safety.judged === 0
-        ? 'no check judged this run'
-        : `${countWithNoun(safety.judged, 'check')} judged this run, ${verdictText}`,
+        ? 'no checks applied to this run'
+        : `${countWithNoun(safety.judged, 'check')} applied to this run, ${verdictText}`,
     ],
     ...withTitle('service', serviceLines(outcome)),
     ...withTitle('reads', readsLines(outcome)),
@@ -74,13 +74,13 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   const { slow, failed, waiting, withoutServiceMs, gaps } = service;
   const { offered, answered, oldestWaitingMs } = service.writes;
   const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${formatRoundedMs(oldestWaitingMs)})`;
-  const counts = `${countWithNoun(offered, 'write')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting${oldest}`;
+  const counts = `${countWithNoun(offered, 'write')}: ${formatCount(answered)} acknowledged, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting${oldest}`;
   const countPhrase = (count: number, noun: string, predicate: string) =>
     count === 0 ? [] : [`${countWithNoun(count, noun)} ${count === 1 ? 'was' : 'were'} ${predicate}`];
   const restarts = service.offered - offered;
   const slowness = [
-    ...countPhrase(restarts, 'attempt', 'aborted and tried again'),
-    ...countPhrase(slow, restarts === 0 ? 'write' : 'attempt', 'only slow'),
+    ...countPhrase(restarts, 'attempt', 'aborted and retried'),
+    ...countPhrase(slow, restarts === 0 ? 'write' : 'attempt', 'slow but successful'),
   ];
   if (gaps.length === 0) return [counts, ...slowness];
   const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
@@ -101,14 +101,14 @@ function serviceLines({ service, atMs }: Outcome): string[] {
 }
 
 function lackIn(gaps: readonly Gap[]): string {
-  if (gaps.every(isLockWaitGap)) return 'waits for locks';
-  return gaps.some(isLockWaitGap) ? 'no service, or waits for locks,' : 'no service';
+  if (gaps.every(isLockWaitGap)) return 'lock waits';
+  return gaps.some(isLockWaitGap) ? 'writes unavailable, or waiting for locks,' : 'writes unavailable';
 }
 
 function readsLines({ reads }: Outcome): string[] {
   if (reads === undefined) return [];
   const { answered, failed, waiting, longestGap, openGaps } = reads;
-  const counts = `${countWithNoun(answered + failed + waiting, 'read')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting`;
+  const counts = `${countWithNoun(answered + failed + waiting, 'read')}: ${formatCount(answered)} completed, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting`;
   if (longestGap === null) return [counts];
   const gapLines = openGaps
     .slice(0, GAPS_SHOWN)
@@ -118,16 +118,16 @@ function readsLines({ reads }: Outcome): string[] {
     gapLines.unshift(
       `reader ${longestGap.reader} at ${moment(longestGap.fromMs)} for ${formatRoundedMs(longestGap.lengthMs)}`,
     );
-  return [counts, `no answer for up to ${formatRoundedMs(longestGap.lengthMs)}: ${gapLines.join(', ')}`];
+  return [counts, `no response for up to ${formatRoundedMs(longestGap.lengthMs)}: ${gapLines.join(', ')}`];
 }
 
 /** Describes reads that went unanswered, which the result line mentions unless a check was violated. Null if there are none. */
 function silenceOf({ reads }: Outcome): string | null {
   if (reads === undefined) return null;
   const { answered, longestGap: gap, openGaps } = reads;
-  if (gap === null) return answered === 0 ? 'no read has been answered' : null;
+  if (gap === null) return answered === 0 ? 'no read has completed' : null;
   const isOpen = openGaps[0]?.lengthMs === gap.lengthMs;
-  return `reader “${gap.reader}” ${isOpen ? 'has had' : 'had'} no answer for ${formatRoundedMs(gap.lengthMs)}`;
+  return `reader “${gap.reader}” ${isOpen ? 'has had' : 'had'} no response for ${formatRoundedMs(gap.lengthMs)}`;
 }
 
 function gapText(gap: Gap, whose: string): string {
@@ -154,13 +154,13 @@ function outageOf({ service, atMs }: Outcome): string | null {
   const length = formatRoundedMs(gapLengthMs(gap, atMs));
   return isLockWaitGap(gap)
     ? `the run ends while a write has waited ${length} for ${keysOf(gap)}`
-    : `the run ends in an outage: no service for ${keysOf(gap)} in its last ${length}`;
+    : `the run ends in an outage: ${keysOf(gap)} unavailable for the last ${length}`;
 }
 
 function lossParts({ wrong, wrongTables, lost }: Delivery): string[] {
   return [
-    ...(wrong > 0 ? [`${countWithNoun(wrong, 'key')} wrong`] : []),
-    ...(wrongTables === undefined ? [] : [`${wrongTables.join(' and ')} unlike upstream`]),
+    ...(wrong > 0 ? [`${countWithNoun(wrong, 'key')} incorrect`] : []),
+    ...(wrongTables === undefined ? [] : [`${wrongTables.join(' and ')} different from upstream`]),
     ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
   ];
 }
@@ -169,7 +169,7 @@ function deliveryLine(each: Delivery): string {
   const { id, kind, state, lagMs, starting, lacking, overtaken, sinceMs, restarts, why } = each;
   const hasError = sinceMs !== null && state === 'behind';
   const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
-  const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${countWithNoun(lacking ?? 0, 'key')}`;
+  const lack = lacking === 0 ? 'nothing missing' : `missing changes to ${countWithNoun(lacking ?? 0, 'key')}`;
   const parts = [
     `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
     ...(lagMs === null ? [] : [`${formatRoundedMs(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
@@ -180,7 +180,7 @@ function deliveryLine(each: Delivery): string {
       ? []
       : [`${countWithNoun(overtaken, 'key')} behind the checkpoint after a scan`]),
     ...lossParts(each),
-    ...(hasError ? [`in error${since}`] : []),
+    ...(hasError ? [`retrying after an error${since}`] : []),
     ...(restarts > 0 ? [countWithNoun(restarts, 'restart')] : []),
   ];
   return `${parts.join(', ')}${why === null ? '' : `: ${formatStatement(why, english)}`}`;
@@ -195,17 +195,17 @@ export function resultLine(outcome: Outcome): string {
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
       return withSilence(
-        `degraded: no guarantee was broken, but ${problemsOf(outcome).join(', and ')}`,
+        `degraded: no invariant was violated, but ${problemsOf(outcome).join(', and ')}`,
         ', and ',
       );
     case 'unjudged':
       return withSilence(
-        `not judged: ${notJudged.map(({ says }) => formatStatement(says, english)).join('; ')}`,
+        `not checked: ${notJudged.map(({ says }) => formatStatement(says, english)).join('; ')}`,
         '; ',
       );
     case 'ok':
       return withSilence(
-        `ok: ${[`${countWithNoun(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`,
+        `ok: ${[`${countWithNoun(safety.judged, 'check')} passed`, ...wellOf(outcome)].join(', ')}`,
         ', but ',
       );
   }
@@ -219,8 +219,8 @@ function problemsOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   const isWaiting = openGaps.some(({ cause }) => cause === 'silence' || cause === 'wait');
   const longestMs = Math.max(0, ...openGaps.map((gap) => gapLengthMs(gap, atMs)));
   const stall = isWaiting
-    ? `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
-    : `there has been no service for ${formatRoundedMs(longestMs)}`;
+    ? `${countWithNoun(waiting, 'write')} ${waiting === 1 ? 'is' : 'are'} still waiting`
+    : `writes have been unavailable for ${formatRoundedMs(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isDeliveryStuck(each));
   const loss = lost > 0 ? 'lost' : 'damaged';
   const lossWords = damage.some(isDisasterDataLoss) ? 'lost in the disaster' : loss;
@@ -228,16 +228,16 @@ function problemsOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     stalled && stall,
     failed > 0 && `${countWithNoun(failed, 'write')} failed`,
     failedReads > 0 && `${countWithNoun(failedReads, 'read')} failed`,
-    stuckReads > 0 && `${countWithNoun(stuckReads, 'read')} still ${stuckReads === 1 ? 'waits' : 'wait'}`,
+    stuckReads > 0 && `${countWithNoun(stuckReads, 'read')} ${stuckReads === 1 ? 'is' : 'are'} still waiting`,
     stoppedReaders > 0 &&
       `${countWithNoun(stoppedReaders, 'reader')} ${stoppedReaders === 1 ? 'has' : 'have'} stopped`,
     blockedThreads > 0 &&
       `${countWithNoun(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
     ...delivery.filter((each) => each.kind === 'changefeed' && isDeliveryStuck(each)).map(stuckText),
     views.length > 0 &&
-      `${countWithNoun(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
+      `${countWithNoun(views.length, 'view')} ${views.length === 1 ? 'is' : 'are'} not keeping up`,
     ...delivery.map(
-      ({ id, wrong }) => wrong > 0 && `the target of ${id} has ${countWithNoun(wrong, 'wrong key')}`,
+      ({ id, wrong }) => wrong > 0 && `the downstream of ${id} has ${countWithNoun(wrong, 'incorrect key')}`,
     ),
     damage.length > 0 && `data was ${lossWords} (see above)`,
   ];
@@ -246,18 +246,18 @@ function problemsOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
 
 function stuckText({ id, state, lagMs, sinceMs }: Delivery): string {
   if (state === 'behind')
-    return `${id} is ${formatRoundedMs(lagMs ?? 0)} behind${sinceMs === null ? '' : ' and in error'}`;
+    return `${id} is ${formatRoundedMs(lagMs ?? 0)} behind${sinceMs === null ? '' : ' and retrying after an error'}`;
   return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
 }
 
 function writesText({ offered, answered, waiting, gaps }: Outcome['service']): string {
-  if (offered === 0) return 'no write was made';
-  if (answered === 0) return 'no write has been answered yet';
+  if (offered === 0) return 'no writes were issued';
+  if (answered === 0) return 'no write has been acknowledged yet';
   if (waiting > 0 && gaps.some(({ untilMs }) => untilMs === null))
-    return `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`;
+    return `${countWithNoun(waiting, 'write')} ${waiting === 1 ? 'is' : 'are'} still waiting`;
   return waiting === 0
-    ? 'every write was answered'
-    : `every write was answered but ${formatCount(waiting)} still under way`;
+    ? 'every write was acknowledged'
+    : `every write was acknowledged except ${formatCount(waiting)} still in flight`;
 }
 
 function wellOf({ service, delivery }: Outcome): string[] {
@@ -273,8 +273,8 @@ function wellOf({ service, delivery }: Outcome): string[] {
     writesText(service),
     ...listDeliveries(
       followingFeeds.filter((each) => !each.starting),
-      'follows',
-      'follow',
+      'is keeping up',
+      'are keeping up',
     ),
     ...listDeliveries(startingFeeds, 'is starting', 'are starting'),
   ];
@@ -298,7 +298,7 @@ export function comparisonVerdictText(
   isTooSoon: boolean,
 ): string {
   const failsMore = effects.some((each) => each.figure === 'failedWrites' && each.b > each.a);
-  const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((direction) =>
+  const lines = (failsMore ? ['worse', 'ahead on other metrics'] : ['better', 'worse']).flatMap((direction) =>
     [false, true].flatMap((certain) => {
       const matchingEffects = effects.filter(
         (each) => each.b > each.a === (direction === 'worse') && isConclusiveAfterOnePair(each) === certain,
@@ -311,7 +311,7 @@ export function comparisonVerdictText(
   );
   if (lines.length > 0) return lines.join('\n');
   if (isTooSoon) return 'too soon to tell: the runs end before the change can show; raise --until';
-  const noDifferenceText = `no difference beyond chance in ${comparedIn(a)}`;
+  const noDifferenceText = `no difference beyond noise in ${comparedIn(a)}`;
   if (a.result !== b.result) return `${noDifferenceText}, but a is ${a.result} and b is ${b.result}`;
   return `${noDifferenceText}${a.result === 'ok' ? '' : `: both are ${a.result}`}`;
 }
@@ -320,33 +320,33 @@ function comparedIn({ delivery, reads }: Outcome): string {
   const hasKind = (wanted: Delivery['kind']) => delivery.some(({ kind }) => kind === wanted);
   return (
     [
-      'service',
+      'availability',
       'write latency',
       ...(reads === undefined ? [] : ['reads']),
       ...(hasKind('changefeed') ? ['lag'] : []),
       ...(hasKind('view') ? ['view age', 'restarted views'] : []),
-    ].join(', ') + ' or cross-zone traffic'
+    ].join(', ') + ' or cross-AZ traffic'
   );
 }
 
 function effectText({ figure, subject, a, b, isUsual }: Effect): string {
   switch (figure) {
     case 'withoutService':
-      return `${formatRoundedMs(b)} without service, not ${formatRoundedMs(a)}`;
+      return `writes unavailable for ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`;
     case 'failedWrites':
-      return `${countWithNoun(b, 'write')} failed, not ${formatCount(a)}`;
+      return `${countWithNoun(b, 'write')} failed instead of ${formatCount(a)}`;
     case 'latency':
-      return `writes ${isUsual === true ? `usually take ${formatRoundedMs(b)}` : `take ${formatRoundedMs(b)} on average`}, not ${formatRoundedMs(a)}`;
+      return `writes ${isUsual === true ? `usually take ${formatRoundedMs(b)}` : `take ${formatRoundedMs(b)} on average`} instead of ${formatRoundedMs(a)}`;
     case 'lag':
-      return `${subject} up to ${formatRoundedMs(b)} behind, not ${formatRoundedMs(a)}`;
+      return `${subject} up to ${formatRoundedMs(b)} behind instead of ${formatRoundedMs(a)}`;
     case 'crossZoneBytes':
-      return `${formatCount(Math.round(b))} bytes between zones for each write, not ${formatCount(Math.round(a))}`;
+      return `${formatCount(Math.round(b))} bytes across zones per write instead of ${formatCount(Math.round(a))}`;
     case 'viewsRestarted':
-      return `${countWithNoun(b, 'view')} of ${subject} restarted, not ${formatCount(a)}`;
+      return `${countWithNoun(b, 'view')} of ${subject} restarted instead of ${formatCount(a)}`;
     case 'lost':
-      return `${countWithNoun(b, 'acknowledged change')} lost, not ${formatCount(a)}`;
+      return `${countWithNoun(b, 'acknowledged change')} lost instead of ${formatCount(a)}`;
     case 'violation':
-      return `${countWithNoun(b, 'violation')} of ${subject}, not ${formatCount(a)}`;
+      return `${countWithNoun(b, 'violation')} of ${subject} instead of ${formatCount(a)}`;
     default:
       return formatStatement(describeReadDifference({ figure, subject, a, b }), english);
   }

@@ -27,7 +27,7 @@ export const SCHEDULER_FLAGS: FlagsByName = {
   '--shards': { value: 'N', about: 'With --print: split the job into this many shards.' },
   '--print': {
     value: 'SCHEDULER',
-    about: 'Run nothing, and print a job for slurm, kubernetes or github instead. Needs --shards.',
+    about: 'Print a job for slurm, kubernetes or github instead of running. Needs --shards.',
   },
   '--image': {
     value: 'NAME',
@@ -100,7 +100,7 @@ export async function printSchedulerJob(work: ShardedWork, args: Args, io: Io): 
   );
   if (unsafeFlag !== undefined)
     return fail(
-      `${unsafeFlag}: ${JSON.stringify(args.value(unsafeFlag))} has characters that a job cannot carry`,
+      `${unsafeFlag}: ${JSON.stringify(args.value(unsafeFlag))} has characters that are not allowed in a job`,
     );
   const scenario = work.scenario === null ? ok([]) : await scenarioWords(work.scenario, work.flags, args);
   if (!scenario.ok) return scenario;
@@ -222,7 +222,7 @@ function github(job: Job): string {
       - run: |
           npm run -s raftide -- sweep merge shard-*.json
 `;
-  return `# Save this as .github/workflows/${command}.yml in a repository of Raftide. ${command === 'sweep' ? 'Its last job merges the shards.' : 'A shard fails with its find, which its artifact has.'}
+  return `# Save this as .github/workflows/${command}.yml in a repository of Raftide. ${command === 'sweep' ? 'Its last job merges the shards.' : 'A shard fails if it finds a violation, and its artifact has the details.'}
 # Run:   gh workflow run ${command}.yml
 name: ${name}
 on: workflow_dispatch

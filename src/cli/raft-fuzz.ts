@@ -31,7 +31,7 @@ export const RAFT_FUZZ_COMMAND: CliCommand = {
     '--off': {
       value: 'RULE',
       repeats: true,
-      about: `Switch a rule of the core off, to see what it is for: ${RULE_IDS.join(', ')}.`,
+      about: `Disable a safety rule of the Raft core, to see what it protects against: ${RULE_IDS.join(', ')}.`,
     },
     '--jobs': JOBS_FLAG,
     '--json': JSON_FLAG,

@@ -20,7 +20,7 @@ export function reportText(report: Report): string {
     formatTable([
       ['scenario', report.scenario],
       ['seed', String(report.seed)],
-      ['timers', timersText(report.timers)],
+      ['timeouts', timersText(report.timers)],
       ['simulated', formatMsAsSeconds(report.simMs)],
       ['took', report.wallMs === null ? '—' : `${formatMsAsSeconds(report.wallMs)}${speed}`],
       ['events', groupDigits(report.events)],
@@ -38,7 +38,7 @@ export function reportText(report: Report): string {
       ['downstream', downstreamText(downstream, report.drained)],
       [
         'traffic',
-        `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} between zones`,
+        `${bytesText(traffic.intraAzBytes)} within zones, ${bytesText(traffic.crossAzBytes)} across zones`,
       ],
       ['replication', replicationText(report.replication)],
       ...(report.rehearsal === null ? [] : [['rehearsal', rehearsalText(report.rehearsal)]]),
@@ -129,7 +129,7 @@ function readersText(readers: readonly ReaderReport[]): string[] {
     ),
     formatTable(
       [
-        ['keys served', 'lease', 'read index', 'follower', 'stale', 'fallbacks', 'between zones', 'cost'],
+        ['keys served', 'lease', 'read index', 'follower', 'stale', 'fallbacks', 'across zones', 'cost'],
         ...readPathRows,
       ],
       [1, 2, 3, 4, 5, 6, 7],
@@ -161,7 +161,7 @@ function streamText(stream: StreamReport): string {
     `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${formatTime(barrierMs?.p50)}, p99 ${formatTime(barrierMs?.p99)}${open}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected, waiting }) =>
-        `restart at ${formatMsAsSeconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${formatMsAsSeconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
+        `restart at ${formatMsAsSeconds(atMs)} (${cause}) ${tookMs === null ? 'has not finished' : `took ${formatMsAsSeconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
     ),
   ].join('\n');
 }
@@ -169,7 +169,7 @@ function streamText(stream: StreamReport): string {
 function downstreamText(downstream: Report['downstream'], drained: boolean): string {
   if (downstream === null) return '—';
   const { compared, missing, extra, stale, equal, wrongTables } = downstream;
-  const tables = wrongTables === undefined ? '' : `, ${wrongTables.join(' and ')} unlike upstream`;
+  const tables = wrongTables === undefined ? '' : `, ${wrongTables.join(' and ')} different from upstream`;
   const differences = `${groupDigits(missing)} missing, ${groupDigits(extra)} extra, ${groupDigits(stale)} stale${tables}`;
   return `${equal ? 'equal' : 'different'}: ${groupDigits(compared)} keys compared, ${differences}${drained ? '' : ' (not drained yet)'}`;
 }
@@ -190,19 +190,19 @@ function rehearsalText({
     moving: 'not done; the last step came after',
   }[state];
   const parts = [
-    `moved ${groupDigits(moved)} replicas (planned: ${groupDigits(plan.replicas)}) with ${bytesText(bytes)}, of which ${bytesText(crossZoneBytes)} between zones`,
+    `moved ${groupDigits(moved)} replicas (planned: ${groupDigits(plan.replicas)}) with ${bytesText(bytes)}, of which ${bytesText(crossZoneBytes)} across zones`,
     ...(dropped > 0 ? [`removed ${groupDigits(dropped)}`] : []),
     ...(restarted > 0 ? [`restarted ${groupDigits(restarted)} stores`] : []),
   ];
-  return `${outcome} ${formatDurationMs(realS * 1_000)} on your clock (planned: at least ${formatDurationMs(plan.leastS * 1_000)}); ${parts.join('; ')}`;
+  return `${outcome} ${formatDurationMs(realS * 1_000)} in your cluster’s time (planned: at least ${formatDurationMs(plan.leastS * 1_000)}); ${parts.join('; ')}`;
 }
 
 function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Report['recovery']>): string {
-  const lost = `${formatMsAsSeconds(rpoMs)} lost (RPO): ${groupDigits(lostTxns)} transactions gone, ${groupDigits(tornTxns)} torn`;
+  const lost = `${formatMsAsSeconds(rpoMs)} lost (RPO): ${groupDigits(lostTxns)} transactions lost, ${groupDigits(tornTxns)} partially applied`;
   if (way === null) return `not recovered; ${lost}`;
   return rtoMs === null
     ? `${way} is not done`
-    : `${way} took ${formatMsAsSeconds(rtoMs)} ${way === 'switchover' ? 'without service' : 'from the disaster on'} (RTO); ${lost}`;
+    : `${way} took ${formatMsAsSeconds(rtoMs)} ${way === 'switchover' ? 'of write unavailability' : 'after the disaster'} (RTO); ${lost}`;
 }
 
 function replicationText({
@@ -213,7 +213,7 @@ function replicationText({
   fallbacks,
 }: Report['replication']): string {
   if (entries === 0) return '—';
-  const copies = `${(copiesAcrossZone / entries).toFixed(2)} copies of an entry between zones`;
+  const copies = `${(copiesAcrossZone / entries).toFixed(2)} copies of each entry across zones`;
   if (mode === 'leader') return copies;
   const fallbackTexts = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${groupDigits(count)}`);
   return `${mode}: ${copies}, ${bytesText(savedBytes)} saved; sent directly: ${fallbackTexts.join(', ') || 'nothing'}`;

@@ -64,7 +64,7 @@ export async function runScenario(
       progress.clear();
       if (userCommands.has(formatTimedCommand(refusal))) return fail(refusedCommandText(refusal));
       const reason = formatStatement(refusal.reason, english);
-      io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
+      io.err(`note: the scenario's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
     refusedCount = engine.refusals.length;
     if ((await options.afterSlice?.()) === false) break;
@@ -90,7 +90,7 @@ function originNote(
   const reasonPrefix =
     release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
-    return `${reasonPrefix}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
+    return `${reasonPrefix}from ${(from / US_PER_S).toFixed(1)} s, or a little earlier, the run differs from the one its sender saw`;
   return mayDiffer
     ? 'this link was made with an earlier version: the run may differ from the one its sender saw'
     : null;

@@ -11,7 +11,7 @@ export function readSeeds(text: string): Result<SeedRange> {
   if (match === null) return fail(`--seeds: expected a range such as 0..999, got ${JSON.stringify(text)}`);
   const from = Number(match[1]);
   const to = Number(match[2] ?? match[1]);
-  if (to < from) return fail(`--seeds: ${from}..${to} goes backwards`);
+  if (to < from) return fail(`--seeds: ${from}..${to} is in descending order`);
   if (to - from >= SEEDS_MAX)
     return fail(`--seeds: at most ${SEEDS_MAX} seeds at once, got ${to - from + 1}`);
   return ok({ from, to });

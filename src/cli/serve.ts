@@ -4,8 +4,8 @@ import type { RunningServer } from './io.ts';
 
 const CONTENT_TYPE = 'application/openmetrics-text; version=1.0.0; charset=utf-8';
 const PROBLEMS: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'is taken',
-  EACCES: 'may not be used',
+  EADDRINUSE: 'is already in use',
+  EACCES: 'cannot be used (permission denied)',
 };
 
 /** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. */

@@ -53,7 +53,7 @@ export async function writeSinkFiles(
   // The engine's paths are already safe. Check again anyway, so that a mistake there cannot overwrite a file outside the folder.
   const escapingFile = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
   if (escapingFile !== undefined)
-    return `--sink-out: ${escapingFile.path} lies outside ${folder}; nothing was written`;
+    return `--sink-out: ${escapingFile.path} is outside ${folder}; nothing was written`;
   const metricsPaths = pathsIn(folder, metrics);
   // Look again, since a file may have been put there during a long run.
   const refusal = await whyNotReplaceable(folder, io, metricsPaths);

@@ -1,3 +1,5 @@
+import { formatCount } from '../model/words/amounts.ts';
+
 /** Formats rows as aligned columns, two spaces apart. The columns whose indexes are in `right` are right-aligned. */
 export function formatTable(rows: readonly (readonly string[])[], right: readonly number[] = []): string {
   const widths: number[] = [];
@@ -13,9 +15,9 @@ export function formatTable(rows: readonly (readonly string[])[], right: readonl
     .join('\n');
 }
 
-/** Formats a number with its digits in groups of three: `1234567` as `1 234 567`. */
+/** Formats a number with its digits in groups of three: `1234567` as `1,234,567`. */
 export function groupDigits(value: number): string {
-  return String(value).replace(/\B(?=(\d{3})+$)/g, ' ');
+  return formatCount(value);
 }
 
 /**

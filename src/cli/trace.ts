@@ -58,7 +58,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);
-  if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: does not go with --format jepsen');
+  if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: cannot be combined with --format jepsen');
   const kinds = readKinds(args.value('--kinds'));
   if (!kinds.ok) return kinds;
   const checks = readChecksFlag(args.value('--checks'), deps.checks);
@@ -68,7 +68,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   const unseenKinds = new Set([...(kinds.value ?? [])].filter((kind) => !TRACE_KINDS.includes(kind)));
   if (format === 'perfetto' || format === 'shiviz') {
     for (const kind of unseenKinds) return noSuchKind(kind);
-    if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
+    if (checks.value !== undefined) return fail(`--checks: cannot be combined with --format ${format}`);
     return picture(format, source.value, kinds.value, io);
   }
   const runOptions = {
@@ -107,7 +107,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
 
 const CUT_SHORT = {
   violation:
-    'the run stopped at its first violation, which no client may have seen yet; to go on, name only checks that hold, such as --checks election-safety',
+    'the run stopped at its first violation, which no client may have seen yet; to continue past it, select only checks that pass, such as --checks election-safety',
   memory: 'the run reached its memory budget',
 };
 
@@ -130,7 +130,7 @@ async function clientHistory(
   await writeLines(lines(), io);
   const { stoppedBy, simMs } = report.value;
   if (stoppedBy !== null)
-    io.err(`the history is cut short at ${formatTimeToMs(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
+    io.err(`the history is truncated at ${formatTimeToMs(simMs * 1_000)}: ${CUT_SHORT[stoppedBy]}\n`);
   return ok(hasBrokenGuarantee(report.value.outcome) ? 1 : 0);
 }
 

@@ -47,7 +47,7 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
     totals,
     ...(rows.length === 0
       ? []
-      : [formatTable([['transaction', 'state', 'ended at', 'held the resolved ts'], ...rows], [2, 3])]),
+      : [formatTable([['transaction', 'state', 'ended at', 'blocked resolved ts'], ...rows], [2, 3])]),
   ];
 }
 

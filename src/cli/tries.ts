@@ -28,28 +28,28 @@ import { formatTable } from './table.ts';
 
 export const TRIES_COMMAND: CliCommand = {
   name: 'tries',
-  summary: 'Play several remedies from one moment, beside doing nothing, and rank them.',
+  summary: 'Simulate several mitigations from the same point in time, and rank them against doing nothing.',
   details:
-    "Without --try, it searches for remedies among the likely ones. The scenario's own later fixes are left out; commands given with --do happen in every try. A link with tries supplies the defaults of the flags. Exits with 1 if any try violates a check, also doing nothing, or if the memory budget stops one.",
+    "Without --try, it searches the likely mitigations. The scenario's own later fixes are omitted; commands given with --do run under every mitigation. A link with mitigations supplies the flags' defaults. Exits with 1 if any run violates a check, including doing nothing, or if the memory budget stops one.",
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --at TIME [--try ACTION]…'],
   flags: {
     ...SCENARIO_FLAGS,
-    '--at': { value: 'TIME', about: 'The moment from which the tries differ.' },
+    '--at': { value: 'TIME', about: 'The time at which the mitigations are applied.' },
     '--try': {
       value: 'ACTION',
       repeats: true,
       about:
-        "One try, such as 'evictLeader store=3'. Semicolons separate several commands, and at= delays one.",
+        "One mitigation, such as 'evictLeader store=3'. Semicolons separate several commands, and at= delays one.",
     },
-    '--all': { about: 'Search among all that an operator could do, and not only the likely remedies.' },
+    '--all': { about: 'Search all available operator actions, not only the likely mitigations.' },
     '--until': {
       value: 'TIME',
-      about: 'Play each try up to this time (default: long enough to see a recovery last).',
+      about: 'Simulate each mitigation up to this time (default: long enough to confirm a recovery).',
     },
     '--write-up': {
       value: 'FORMAT',
-      about: 'Print the incident for a postmortem instead of the table, as html or markdown.',
+      about: 'Print an incident report instead of the table, as html or markdown.',
     },
     '--json': JSON_FLAG,
     '--base': BASE_URL_FLAG,
@@ -70,7 +70,7 @@ async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<
   const linked = givenAt.value === null ? triesOfLink(source.value) : null;
   const at = givenAt.value ?? linked?.tries.at;
   if (at === undefined)
-    return fail('tries: --at is missing; expected the moment of the remedies, such as --at 5s');
+    return fail('tries: --at is missing; expected the time of the mitigations, such as --at 5s');
   const typed = parseTryTexts(args.all('--try'), at);
   if (!typed.ok) return fail(`--${typed.error}`);
   const compared = await triesComparison({
@@ -121,7 +121,7 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
     return report.verdict;
   const { commands, rulesOff } = report.incident;
   const incident = [
-    ...rulesOff.map((id) => `${id} off`),
+    ...rulesOff.map((id) => `${id} disabled`),
     ...commands.map((action) => formatTimedCommand({ at: action.at, action })),
   ];
   const omitted = report.omitted.map((action) => formatTimedCommand({ at: action.at, action }));
@@ -133,13 +133,13 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
     return escapeControlChars(`${heading}\n${runbookText(runbook, triesWordsEn.runbook)}`);
   });
   const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
-  const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to try them.'] : [];
+  const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to test them.'] : [];
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));
   return [
-    `${document.id}, seed ${document.seed}, timers: ${timers}, from ${from} to ${to}\n` +
+    `${document.id}, seed ${document.seed}, timeouts: ${timers}, from ${from} to ${to}\n` +
       escapeControlChars(`incident: ${triesWordsEn.shortList(incident) || 'none'}`) +
       (omitted.length > 0
-        ? escapeControlChars(`\nleft out of the script: ${triesWordsEn.shortList(omitted)}`)
+        ? escapeControlChars(`\nomitted from the script: ${triesWordsEn.shortList(omitted)}`)
         : ''),
     escapeControlChars(report.cause),
     formatTable(

@@ -31,7 +31,7 @@ export const URL_COMMAND: CliCommand = {
     '--look': {
       value: 'LOOK',
       about:
-        'Open the page with its dock closed (story) or open (instruments), or as a lesson that waits at each caption (lesson).',
+        'Open the page with its tools panel closed (story) or open (instruments), or as a lesson that waits at each caption (lesson).',
     },
     '--tool': { value: 'TOOL', about: 'Open the page with this tool, such as log or messages.' },
     '--base': BASE_URL_FLAG,

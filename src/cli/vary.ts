@@ -32,8 +32,8 @@ import { formatTable } from './table.ts';
 
 export const VARY_COMMAND: CliCommand = {
   name: 'vary',
-  summary: 'Run a scenario once for each value of a setting, beside its alternative.',
-  details: `Each point is a whole run on one seed. Without --over it runs the story's dial; ${TRADE_OFF_DIAL_IDS.join(', ')} have one. It exits with 1 if a point is broken, or none was judged.`,
+  summary: 'Run a scenario once for each value of a setting, and compare it with a baseline.',
+  details: `Each point is a whole run on one seed. Without --over it runs the scenario's preset trade-off; ${TRADE_OFF_DIAL_IDS.join(', ')} have one. It exits with 1 if a point violates a check, or none was checked.`,
   ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> [--over PATH=V1,V2,…] [--against FLAGS]'],
   flags: {
@@ -51,7 +51,7 @@ export const VARY_COMMAND: CliCommand = {
     },
     '--figures': { value: 'A,B', about: `Show two of ${PLOTTED_FIGURE_IDS.join(', ')}.` },
     '--json': JSON_FLAG,
-    '--csv': { about: 'Print all figures as CSV.' },
+    '--csv': { about: 'Print all metrics as CSV.' },
     '--jobs': JOBS_FLAG,
     '--base': BASE_URL_FLAG,
     '--strict': { about: 'Exit with 1 if any point is not ok.' },
@@ -113,8 +113,8 @@ async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
 
 const BASELINES: Readonly<Record<PublishedDesignId, string>> = {
   'rawkv-cdc': 'no CDC',
-  ticdc: 'no capture dies',
-  undo: 'the other of undo and a redo log',
+  ticdc: 'no capture crashes',
+  undo: 'the other recovery method (undo or redo log)',
   'partial-checkpoints': 'the other kind of checkpoint',
   'follower-replication': 'the other replication mode',
 };
@@ -122,8 +122,8 @@ const BASELINES: Readonly<Record<PublishedDesignId, string>> = {
 function baselineText({ against, request, dial, runs }: VaryPlan): string | undefined {
   const design = publishedDesignOf(runs[0] ?? null);
   const ofDials: Partial<Record<TradeOffDialId, string>> = {
-    'ycsb-a': 'each write asks PD',
-    'capture-joins': `no capture dies, but etcd pauses for ${formatSeconds(ETCD_PAUSE_US)}`,
+    'ycsb-a': 'each write requests a timestamp from PD',
+    'capture-joins': `no capture crashes, but etcd pauses for ${formatSeconds(ETCD_PAUSE_US)}`,
   };
   switch (against) {
     case 'flags':
@@ -175,7 +175,7 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     point.why ?? '',
   ]);
   return [
-    `${plan.scenario}, seed ${first.seed}, timers: ${timersInUseOf(first).timers === 'real' ? 'production' : 'fast'}`,
+    `${plan.scenario}, seed ${first.seed}, timeouts: ${timersInUseOf(first).timers === 'real' ? 'production' : 'shortened'}`,
     `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
     ...(baseline === undefined ? [] : [`baseline: ${baseline}`]),
     '',

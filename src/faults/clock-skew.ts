@@ -10,11 +10,11 @@ import {
 
 /** The limit on drift is 10 %, far beyond anything real: ordinary clock crystals drift by less than 100 ppm. */
 const params = [
-  processParam('process', 'whose wall clock'),
+  processParam('process', 'the process whose wall clock is skewed'),
   signedDurationParam('offsetUs', 'how far it is ahead (negative: behind)', 1_000_000),
   numberParam(
     'driftPpm',
-    'how much it gains per million',
+    'drift, in parts per million',
     0,
     -100_000,
     100_000,
@@ -24,7 +24,7 @@ const params = [
 
 export const clockSkewFault: FaultKind = {
   id: 'clock-skew',
-  about: 'Sets the wall clock of a process wrong and lets it drift; its monotonic clock is not touched.',
+  about: 'Skews the wall clock of a process and lets it drift. Its monotonic clock is not affected.',
   source: 'jepsen: jepsen/src/jepsen/nemesis/time.clj',
   params,
   example: { process: 'pd-1', offsetUs: -2_000_000 },

@@ -7,7 +7,7 @@ const params = linkParams();
 /** The fault that blocks all messages on a link. With `ways=one` it is an asymmetric partition. */
 export const cutLinkFault: FaultKind = {
   id: 'cut-link',
-  about: 'Cuts the connection between two processes or zones, both ways or one way.',
+  about: 'Creates a network partition between two processes or zones, in one direction or both.',
   source: 'jepsen: jepsen/src/jepsen/net.clj',
   params,
   example: { from: 'store-1', to: 'store-2' },

@@ -8,7 +8,7 @@ import { choiceParam } from './fault.ts';
  */
 export const AFFECTED_WRITES_PARAM = choiceParam(
   'io',
-  'which writes: those of the log, or on a store also those that apply it',
+  'which writes are affected: log writes only, or on a store also apply writes',
   ['log', 'all'],
   'log',
 );

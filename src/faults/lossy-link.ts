@@ -17,7 +17,7 @@ const params = [
 
 export const lossyLinkFault: FaultKind = {
   id: 'lossy-link',
-  about: 'Breaks the connection between two processes or zones again and again, at random.',
+  about: 'Repeatedly resets the connection between two processes or zones, at random.',
   source: 'jepsen: jepsen/src/jepsen/net.clj',
   params,
   example: { from: 'store-1', to: 'store-2', lossPpm: 10_000 },

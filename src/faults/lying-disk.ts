@@ -6,7 +6,7 @@ const params = [processParam('process', 'a store')];
 export const lyingDiskFault: FaultKind = {
   id: 'lying-disk',
   about:
-    'Acknowledges each fsync of a store and keeps the data in a cache, as a disk without write barriers does; a crash meanwhile loses all of it.',
+    'Acknowledges each fsync on a store but keeps the data in a cache, like a disk without write barriers. A crash during the fault loses that data.',
   source: 'jepsen: jepsen/src/jepsen/lazyfs.clj',
   params,
   breaksPromises: true,

@@ -2,12 +2,12 @@ import type { FaultEffect } from '../model/fault-effect.ts';
 import type { FaultKind } from './fault.ts';
 import { zoneParam, checkParams, paramText } from './fault.ts';
 
-const params = [zoneParam('az', 'the zone that is cut off')];
+const params = [zoneParam('az', 'the zone to isolate')];
 
 /** The fault that isolates a zone: its processes can reach each other, but nobody outside. */
 export const partitionZoneFault: FaultKind = {
   id: 'partition-az',
-  about: 'Cuts a zone off from all others; inside it everything still works.',
+  about: 'Isolates a zone from all other zones. Traffic within the zone is not affected.',
   source: 'jepsen: jepsen/src/jepsen/nemesis.clj',
   params,
   example: { az: 'az-1' },

@@ -4,14 +4,14 @@ import { checkParams, durationParam, paramNumber, processParam, paramText } from
 
 /** The default delay of 20 ms is twice the p99 that the etcd FAQ allows for log writes on a healthy disk. */
 const params = [
-  processParam('process', 'whose disk'),
-  durationParam('addUs', 'extra time of each fsync', 20_000),
+  processParam('process', 'the process whose disk is slow'),
+  durationParam('addUs', 'extra latency of each fsync', 20_000),
   AFFECTED_WRITES_PARAM,
 ];
 
 export const slowDiskFault: FaultKind = {
   id: 'slow-disk',
-  about: 'Makes every fsync of a process take longer.',
+  about: 'Adds latency to every fsync of a process.',
   source: 'etcd FAQ, on slow disks',
   params,
   example: { process: 'store-1', addUs: 20_000 },

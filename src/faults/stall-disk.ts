@@ -2,11 +2,11 @@ import { itemsIfWholeDiskAffected, AFFECTED_WRITES_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, processParam, paramText } from './fault.ts';
 
-const params = [processParam('process', 'whose disk'), AFFECTED_WRITES_PARAM];
+const params = [processParam('process', 'the process whose disk stalls'), AFFECTED_WRITES_PARAM];
 
 export const stallDiskFault: FaultKind = {
   id: 'stall-disk',
-  about: 'Lets no fsync of a process complete; a crash meanwhile loses what was waiting.',
+  about: 'Blocks every fsync of a process. A crash during the fault loses the pending writes.',
   source: 'etcd FAQ, on slow disks; jepsen: jepsen/src/jepsen/lazyfs.clj',
   params,
   example: { process: 'store-1' },

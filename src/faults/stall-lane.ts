@@ -9,13 +9,13 @@ const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'l
 const params = [
   processParam('process', 'a store'),
   choiceParam('lane', 'which worker', LANES, 'apply'),
-  numberParam('region', 'only the work of this Region; 0 for all', 0, 0, ID_MAX, 'region'),
+  numberParam('region', 'stall only this Region’s work; 0 for all Regions', 0, 0, ID_MAX, 'region'),
 ];
 
 export const stallLaneFault: FaultKind = {
   id: 'stall-lane',
   about:
-    'Stops a worker of a store, for all or for one Region: stamped writes are not proposed, what was committed is not applied, applied writes do not reach the captures, scans stand still, or questions who leads are not answered.',
+    'Stalls one worker on a store, for all Regions or for one. Depending on the worker, writes are not proposed, committed entries are not applied, applied writes do not reach the captures, incremental scans stop, or CheckLeader requests get no response.',
   source: 'tikv#19768',
   params,
   example: { process: 'store-1', lane: 'apply' },

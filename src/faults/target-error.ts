@@ -5,12 +5,12 @@ import { checkParams, choiceParam, paramNumber, numberParam, processParam, param
 
 const params = [
   processParam('process', 'the database, queue or bucket of a changefeed'),
-  choiceParam('error', 'what it answers', TARGET_ERRORS, 'access-denied'),
-  choiceParam('on', 'to which writes', ['all', ...WRITE_KINDS], 'all'),
-  numberParam('percent', 'to how many of them', 100, 1, 100, [20, 50, 100, 100]),
+  choiceParam('error', 'the error to return', TARGET_ERRORS, 'access-denied'),
+  choiceParam('on', 'which writes fail', ['all', ...WRITE_KINDS], 'all'),
+  numberParam('percent', 'the percentage of them that fail', 100, 1, 100, [20, 50, 100, 100]),
   numberParam(
     'aboveBytes',
-    'only to a transaction, message or file above this size',
+    'fail only transactions, messages or files above this size',
     0,
     0,
     1_000_000_000,
@@ -21,7 +21,7 @@ const params = [
 export const targetErrorFault: FaultKind = {
   id: 'target-error',
   about:
-    'Makes a database, queue or bucket answer writes with an error of its own, and carry none of them out.',
+    'Makes a database, queue or bucket reject writes with one of its own errors, without applying them.',
   source: 'tiflow: pkg/errorutil/util.go',
   params,
   example: { process: 'mysql-1', error: 'read-only' },

@@ -77,7 +77,7 @@ export function unknownFailureError({ layouts, only }: LayoutsPlan): string | nu
   const ids = [...new Set(layouts.flatMap(possibleFailuresOf).map(({ id }) => id))];
   const unknownId = only?.find((id) => !ids.includes(id));
   if (unknownId === undefined) return null;
-  return `no failure ${JSON.stringify(unknownId)} in these layouts${didYouMean(unknownId, ids) || `; there are ${ids.join(', ')}`}`;
+  return `no failure ${JSON.stringify(unknownId)} in these topologies${didYouMean(unknownId, ids) || `; there are ${ids.join(', ')}`}`;
 }
 
 export function layoutJobsOfPlan({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {

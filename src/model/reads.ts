@@ -20,7 +20,7 @@ export interface ReadPolicy {
   readonly replicaRead: (typeof REPLICA_READS)[number];
   /** Above 0, the reader makes stale reads as of this long ago. */
   readonly stalenessUs: number;
-  /** Whether the reader reads as of the newest moment that is known to be safe, at most `stalenessUs` ago. */
+  /** Whether the reader reads as of the latest timestamp that is known to be safe, at most `stalenessUs` ago. */
   readonly bounded: boolean;
 }
 

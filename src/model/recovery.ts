@@ -54,14 +54,14 @@ export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
 /** How a changefeed prepares for a disaster. */
 export interface DisasterRecoverySpec {
   /**
-   * The time between syncpoints. At each, the downstream cluster equals upstream, and a row there records the two timestamps
-   * (TiCDC: `sync-point-interval`). TiCDC refuses less than 30 s, and its default is 10 min. Absent: no syncpoints.
+   * The time between syncpoints. At each, the downstream cluster equals upstream, and a row there records the two timestamps (TiCDC:
+   * `sync-point-interval`). TiCDC refuses less than 30 s, and its default is 10 min. Default: no syncpoints.
    */
   readonly syncpointIntervalUs?: number;
-  /** The age at which the row of a syncpoint is deleted (TiCDC: `sync-point-retention`). Absent: 24 h, longer than any run. */
+  /** The age at which the row of a syncpoint is deleted (TiCDC: `sync-point-retention`). Default: 24 h, longer than any run. */
   readonly syncpointRetentionUs?: number;
   /**
-   * Where syncpoints lie. `multiple`: at multiples of the interval. `resolved`: at the current resolved ts when one is due. Absent:
+   * Where syncpoints are placed. `multiple`: at multiples of the interval. `resolved`: at the current resolved ts when one is due. Default:
    * `multiple`.
    */
   readonly syncpointAlign?: (typeof SYNCPOINT_ALIGNMENTS)[number];
@@ -116,7 +116,7 @@ export interface RedoSpec {
   readonly flushUs: number;
   /** How often the log's checkpoint and resolved ts are written (TiCDC: `consistent.meta-flush-interval`). */
   readonly metaFlushUs: number;
-  /** A file of the log is ended before it grows larger than this (TiCDC: `consistent.max-log-size`). */
+  /** A log file is rotated before it grows larger than this (TiCDC: `consistent.max-log-size`). */
   readonly fileBytesMax: number;
 }
 

@@ -209,11 +209,11 @@ export interface CheckReport {
 export function caveatLines({ damage, notJudged }: Pick<Report, 'damage' | 'notJudged'>): string[] {
   return [
     ...damage.map(({ cause, words }) => `damage${cause === null ? '' : ` from "${cause}"`}: ${words}`),
-    ...notJudged.map(({ words }) => `not judged: ${words}`),
+    ...notJudged.map(({ words }) => `not checked: ${words}`),
   ];
 }
 
 /** Formats the line that names a command which came before a violation, and may have caused it. */
 export function possibleCauseLine(command: string): string {
-  return `possible cause: "${command}", which can break a guarantee`;
+  return `possible cause: "${command}", which can violate an invariant`;
 }

@@ -111,7 +111,7 @@ export function errorWithoutSecrets(text: string, error: string): string {
 
 /** The error for a URI with a secret. It says what to do, and never repeats the secret. */
 export const SECRET_IN_URI_ERROR =
-  'a URI with a secret is refused, since links are shared; leave out the password, key or token';
+  'URIs with secrets are rejected, because links can be shared; remove the password, key or token';
 
 /** Removes the password from a URI without its scheme. People paste passwords unescaped, so one may contain `/`, `?`, `#` and `@`. */
 function withoutPassword(rest: string): string {

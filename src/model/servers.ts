@@ -28,8 +28,8 @@ export const SERVER_TRAITS = {
   broker: { name: 'message queue', rank: 5, messages: { mq: 'sink' }, apart: true, noKeepalive: true },
   'object-store': { name: 'object store', rank: 5, messages: { s3: 'sink' }, apart: true, noKeepalive: true },
   'sql-server': { name: 'SQL database', rank: 5, messages: { sql: 'sink' }, apart: true, noKeepalive: true },
-  'recovery-tool': { name: 'tool of disaster recovery', rank: 6, messages: {}, apart: true, diskless: true },
-  consumer: { name: 'reader of a topic', rank: 6, messages: {}, apart: true, diskless: true },
+  'recovery-tool': { name: 'disaster recovery tool', rank: 6, messages: {}, apart: true, diskless: true },
+  consumer: { name: 'topic consumer', rank: 6, messages: {}, apart: true, diskless: true },
   'stream-meta': {
     name: 'streaming coordinator',
     rank: 7,

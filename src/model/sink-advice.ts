@@ -66,7 +66,7 @@ export function ignoredParameters(uri: string): string | null {
   const ignored = parameterNames.filter((name) => !read.includes(name));
   if (target.kind === 'kafka' && /^[^/]*\/\/[^/]*,/.test(uri)) ignored.push('every broker but the first');
   const remarks = [
-    ...(ignored.length === 0 ? [] : [`not modelled, and so ignored: ${ignored.join(', ')}`]),
+    ...(ignored.length === 0 ? [] : [`not modeled, and so ignored: ${ignored.join(', ')}`]),
     ...(parameterNames.includes(idle) ? [`${idle} has no effect with this format`] : []),
     ...(target.kind === 'tikv' && parameterNames.includes('concurrency') ? [CONCURRENCY_HINT] : []),
   ];

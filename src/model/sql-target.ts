@@ -47,7 +47,7 @@ export function parseSqlTarget(
   const hostName = HOST_PATTERN.exec(host)?.[1];
   if (hostName !== undefined && taken.test(hostName))
     return fail(
-      `expected a database server such as ${scheme}-1; ${hostName} is a name of Raftide's own servers`,
+      `expected a database server such as ${scheme}-1; ${hostName} is reserved for one of Raftide's own servers`,
     );
   if (hostName === undefined)
     return fail(

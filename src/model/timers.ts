@@ -25,7 +25,8 @@ export interface TimersReport {
   readonly changes: number;
 }
 
-/** Describes a run's timers, such as `fast and 3 changes`. */
+/** Describes a run's timers, such as `shortened, with 3 changes`. */
 export function timersText({ name, changes }: TimersReport): string {
-  return changes === 0 ? name : `${name} and ${countWithNoun(changes, 'change')}`;
+  const label = name === 'fast' ? 'shortened' : name;
+  return changes === 0 ? label : `${label}, with ${countWithNoun(changes, 'change')}`;
 }

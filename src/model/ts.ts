@@ -1,4 +1,5 @@
 import { assert } from '../base/assert.ts';
+import { formatCount } from './words/amounts.ts';
 
 /**
  * A timestamp of PD: `physicalMs * 2^18 + logical` (pd: pkg/tso/tso.go). Simulated physical time starts near
@@ -42,17 +43,14 @@ export function isTtlExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
   return physicalMs(startTs) + ttlMs < physicalMs(nowTs);
 }
 
-/** Formats a timestamp as the engine and the command line write it: `12 480 ms · 7`. */
+/** Formats a timestamp as the engine and the command line write it: `12,480 ms, logical 7`. */
 export function formatTs(ts: Ts): string {
   if (ts === TS_ZERO) return '—';
   if (ts === TS_MAX) return '∞';
-  const physicalMsText = String(physicalMs(ts)).replace(/\B(?=(\d{3})+$)/g, ' ');
-  return `${physicalMsText} ms · ${logicalOf(ts)}`;
+  return `${formatCount(physicalMs(ts))} ms, logical ${logicalOf(ts)}`;
 }
 
-/** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the cluster drawing has no room for the unit. */
+/** Shortens the timestamps in a text to the page's form, `12,480 · 7`, because the cluster drawing has no room for the labels. */
 export function shortenTimestampsInText(text: string): string {
-  return text.replaceAll(/\b(\d{1,3}(?: \d{3})*) ms(?= · \d)/g, (_, ms: string) =>
-    ms.replaceAll(' ', '\u2009'),
-  );
+  return text.replaceAll(/(?<=\d) ms, logical (?=\d)/g, ' · ');
 }

@@ -57,7 +57,7 @@ const checkTextPattern = checkFromPredicate(
   (input) => input instanceof RegExp || (typeof input === 'string' && input !== ''),
 );
 const checkRun = checkFromPredicate(
-  'the id of a story, a link or a document',
+  'the ID of a built-in scenario, a link or a document',
   (input) => typeof input === 'string' || isObject(input),
 );
 const capture = checkFromPredicate(
@@ -92,7 +92,7 @@ const demoOptions = fields({
   timeout: parsedLater,
   wait: checkBoolean,
   url: text('an address'),
-  page: checkFromPredicate('a page of Playwright', (input) => isObject(input) && 'goto' in input),
+  page: checkFromPredicate('a Playwright page', (input) => isObject(input) && 'goto' in input),
   headed: checkBoolean,
 });
 
@@ -106,7 +106,7 @@ export const STEP_ARGUMENTS = {
   moveLeader: [fields({ region: id, store: id, ...ACTION_OPTION_CHECKS })],
   killCapture: [fields({ capture, ...ACTION_OPTION_CHECKS })],
   verb: [
-    text('an id such as "split"'),
+    text('an ID such as "split"'),
     (name, input) => (isObject(input) ? actionOptions : optional(ref))(name, input),
     actionOptions,
   ],

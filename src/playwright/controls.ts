@@ -99,7 +99,7 @@ export class Controls {
     await this.raftide.sentence();
     await this.settle();
     await button.waitFor({ timeout: this.timeoutMs }).catch(() => {
-      throw new DemoError('why: the run has broken no guarantee, and its story is about no rule');
+      throw new DemoError('why: the run has not violated an invariant, and its scenario does not demonstrate a safety rule');
     });
     await this.click('why', button);
   }
@@ -115,7 +115,7 @@ export class Controls {
     const end = performance.now() + this.timeoutMs;
     while (!(await this.raftide.moment()).playing)
       if (performance.now() > end)
-        throw new DemoError(`${step}: the page did not answer within ${this.timeoutMs / 1_000} s`);
+        throw new DemoError(`${step}: the page did not respond within ${this.timeoutMs / 1_000} s`);
     await this.raftide.pause();
   }
 
@@ -281,7 +281,7 @@ export class Controls {
           if (refusal !== null) return refusal.textContent;
           await new Promise(requestAnimationFrame);
         }
-        return `the page did not answer within ${timeoutMs / 1_000} s`;
+        return `the page did not respond within ${timeoutMs / 1_000} s`;
       },
       { known: commandsBefore, toasts: oldToasts, timeoutMs: this.timeoutMs },
     );
@@ -316,7 +316,7 @@ export class Controls {
     const hint =
       didYouMean(ref, [...new Set(visibleRefs)]) ||
       ` (a reference looks like ${visibleRefs[0] ?? 'region:3'})`;
-    throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);
+    throw new DemoError(`${step}: ${JSON.stringify(ref)} does not match anything${hint}`);
   }
 
   /**

@@ -65,7 +65,7 @@ export class Demo {
     if (!loadResult.ok && typeof run === 'string' && /^[\w -]*$/.test(run)) {
       const ids = libraryList().map(({ id }) => id);
       throw new DemoError(
-        `open: there is no story "${run}"${didYouMean(run, ids) || ' (raftide list has all)'}`,
+        `open: there is no built-in scenario "${run}"${didYouMean(run, ids) || ' (raftide list lists them)'}`,
       );
     }
     unwrapOrThrow('open', loadResult);
@@ -289,7 +289,7 @@ export class Demo {
       throw new DemoError(
         `${stepLabel}: the switches are: ${exerciseButtons.map((each) => each.words).join('; ')}`,
       );
-    if (await matchingButton.element.isDisabled()) throw new DemoError(`${stepLabel}: it cannot act now`);
+    if (await matchingButton.element.isDisabled()) throw new DemoError(`${stepLabel}: it is disabled now`);
     await this.presenter.offCamera(async () => {
       try {
         // Pressing the button starts playback, so freeze the page's clock to keep the run from advancing.

@@ -37,7 +37,7 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
   const { at, pace = 1, timeout = '2m', wait = true, ...rest } = options;
   const { url: _url, page: _page, headed: _headed, ...appearance } = rest;
   if (!(Number.isFinite(pace) && pace >= 0))
-    throw new DemoError(`pace: expected a number from 0 on, got ${String(pace)}`);
+    throw new DemoError(`pace: expected a number of at least 0, got ${String(pace)}`);
   const timeoutMs = parseMicroseconds('timeout', timeout) / 1_000;
   const demo = new Demo(await launchPage(options, { width: 1440, height: 900 }), { pace, timeoutMs, wait });
   try {

@@ -96,7 +96,7 @@ export class Presenter {
     }
     if (wanted === null)
       throw new DemoError(
-        `${step}: this view has ${visibleVerbIds.length === 0 ? 'no verbs' : `the verbs ${visibleVerbIds.join(', ')}`}`,
+        `${step}: this view has ${visibleVerbIds.length === 0 ? 'no action buttons' : `the action buttons ${visibleVerbIds.join(', ')}`}`,
       );
     const [ref] = things;
     if (ref === undefined)

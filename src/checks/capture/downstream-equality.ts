@@ -36,7 +36,7 @@ const INFO = {
   id: 'downstream-equality',
   title: 'Downstream equality',
   words:
-    'Once writes have stopped and the checkpoint has passed them, the downstream cluster holds the same keys and values as upstream. While writes go on, no key that the checkpoint has passed is overwritten with another value. Changes that an operator skipped, or that a backup began too early for, are reported as damage.',
+    'Once writes have stopped and the checkpoint has passed them, the downstream cluster has the same keys and values as upstream. While writes continue, no key that the checkpoint has passed is overwritten with another value. Changes that an operator skipped, or that a backup missed because it started too early, are reported as damage.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md',
   noticeable: true,
   kinds: [

@@ -13,7 +13,7 @@ const INFO = {
   id: 'gc-safe-point',
   title: 'GC keeps versions that are still needed',
   words:
-    'A changefeed whose checkpoint is below the GC safe point does not subscribe from below that point, since versions that its incremental scan needs may be gone. GC never removes the version of a row that is current at the safe point. No stale read is served below a safe point up to which a store has already run GC.',
+    'A changefeed whose checkpoint is below the GC safe point does not subscribe from below that point, since versions that its incremental scan needs may have been deleted. GC never removes the version of a row that is current at the safe point. No stale read is served below a safe point up to which a store has already run GC.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tiflow: pkg/txnutil/gc/gc_manager.go',
   noticeable: false,
   only: 'garbage collection',

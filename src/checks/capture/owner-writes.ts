@@ -9,7 +9,7 @@ const INFO = {
   id: 'owner-writes',
   title: 'One owner writes the checkpoint',
   words:
-    'Once a newly elected owner has written a changefeed’s status to etcd, no write from an earlier owner takes effect there. The checkpoint stored in etcd never goes back.',
+    'Once a newly elected owner has written a changefeed’s status to etcd, no write from an earlier owner takes effect there. The checkpoint stored in etcd never regresses.',
   source: 'tiflow: pkg/orchestrator/etcd_worker.go',
   noticeable: false,
   only: 'changefeeds',

@@ -20,7 +20,7 @@ const INFO = {
   id: 'resolved-ts-progress',
   title: 'The resolved ts keeps advancing',
   words:
-    'The resolved ts of every subscription to a healthy Region advances at least every 4.5 seconds, plus what the store’s `cdc.min-ts-interval` has above 1 s and its timestamp cache above 3 s. Healthy means that no fault is active, the Region keeps its leader and commits writes, PD supplies timestamps, no write on its store or transaction lock in the Region is pending for more than a second, and no Region of that store needs an unresponsive store for its majority. An expired lock is resolved within the time that captures need to notice it, provided that the Region of its primary key has a leader. A subscription to a Region that has left the store is closed.',
+    'The resolved ts of every subscription to a healthy Region advances at least every 4.5 seconds, plus the amount by which the store’s `cdc.min-ts-interval` exceeds 1 s and its TSO cache exceeds 3 s. Healthy means that no fault is active, the Region keeps its leader and commits writes, PD supplies timestamps, no write on its store or transaction lock in the Region is pending for more than a second, and no Region of that store needs an unresponsive store for its majority. An expired lock is resolved within the time that captures need to notice it, provided that the Region of its primary key has a leader. A subscription to a Region that has left the store is closed.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; tikv#15567',
   noticeable: false,
   kinds: [

@@ -10,7 +10,7 @@ const INFO = {
   id: 'single-writer',
   title: 'One writer per span',
   words:
-    'After a span has moved to another capture and that capture’s first write has taken effect downstream, no write from a previous capture of the span takes effect. That holds for every kind of sink.',
+    'After a span has moved to another capture and that capture’s first write has taken effect downstream, no write from a previous capture of the span takes effect. This applies to every kind of sink.',
   source: 'tiflow#6550; tiflow#9440',
   noticeable: false,
   kinds: [

@@ -35,7 +35,7 @@ const INFO = {
     'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database, or was handed to its blackhole. A later change of the same key counts instead if an incremental scan sent it in place of the earlier one.',
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
   noticeable: true,
-  only: 'changefeeds that write to a queue, to object storage, to an SQL database or to a blackhole',
+  only: 'changefeeds that write to a queue, to object storage, to a SQL database or to a blackhole',
   kinds: [
     'changefeed.writes-to',
     'changefeed.overwritten',

@@ -7,9 +7,9 @@ import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../ch
 
 const INFO = {
   id: 'watermark-order',
-  title: 'Watermarks stay in order and never go back',
+  title: 'Watermarks stay in order and never regress',
   words:
-    'No checkpoint is ahead of its resolved ts. The resolved ts, the redo log and the syncpoints of a changefeed never go back, also when its owner changes.',
+    'No checkpoint is ahead of its resolved ts. The resolved ts, the redo log and the syncpoints of a changefeed never regress, even when its owner changes.',
   source: 'tiflow#7884; tiflow#8601',
   noticeable: true,
   only: 'syncpoints or a redo log',

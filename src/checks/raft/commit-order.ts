@@ -8,7 +8,7 @@ import type { PeerColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'commit-order',
-  title: 'Commit and apply indexes never go back',
+  title: 'Commit and apply indexes never regress',
   words:
     'On each peer the commit index never decreases, and entries are applied once, in order, and only after they are committed. A follower applies only entries that are on its own disk; a leader may apply any entry that a majority has on disk.',
   source: 'Raft paper, figure 2',

@@ -9,7 +9,7 @@ const INFO = {
   id: 'lease-disjoint',
   title: 'No lease read after a leader is replaced',
   words:
-    'No leader serves a lease read once any store has applied an entry of a later term of that Region, or has merged the Region into its neighbour.',
+    'No leader serves a lease read once any store has applied an entry of a later term of that Region, or has merged the Region into its neighbor.',
   source: 'Raft thesis, 6.4.1; tikv#8056',
   noticeable: false,
   kinds: [

@@ -10,7 +10,7 @@ const INFO = {
   id: 'log-kept',
   title: 'A store’s log keeps committed entries',
   words:
-    'No process finds that its own log lacks or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running. A panic over the very entries that a store’s lying disk forgot is reported as damage.',
+    'No process finds that its own log is missing or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running. A panic over exactly those entries that a store’s disk acknowledged and then lost is reported as damage.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',
   noticeable: false,
   kinds: ['raft.committed', 'raft.persisted', 'process.crashed'],

@@ -26,9 +26,9 @@ const INFO = {
   id: 'linearizability',
   title: 'Each key is linearizable',
   words:
-    'Gets, puts, deletes and compare-and-swaps of a key can be put in one order that respects real time and explains every answer. ' +
-    'An attempt without an answer may have happened at any later time, or never, so a put that the client sent again may take effect twice, or more often. ' +
-    'A key with more than 14 open operations, or too many possible orders, is reported as not judged.',
+    'Gets, puts, deletes and compare-and-swaps of a key can be put in one order that respects real time and explains every response. ' +
+    'An attempt without a response may have happened at any later time, or never, so a put that the client retried may take effect more than once. ' +
+    'A key with more than 14 concurrent operations, or too many possible orders, is reported as not checked.',
   source: 'Herlihy and Wing, “Linearizability”, 1990; Raft thesis, 6.3 and 6.4',
   noticeable: true,
   kinds: [

@@ -14,7 +14,7 @@ const INFO = {
   id: 'scan-sees-writes',
   title: 'A scan sees acknowledged writes',
   words:
-    'A scan returns only keys in its range, in order and without duplicates. Each value is one that the key had at some moment during the scan, and no key that existed throughout the scan is missing.',
+    'A scan returns only keys in its range, in order and without duplicates. Each value is one that the key had at some point during the scan, and no key that existed throughout the scan is missing.',
   source: 'client-go: rawkv/rawkv.go (each Region answers for its own moment)',
   noticeable: true,
   only: 'scans',

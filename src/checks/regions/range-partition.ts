@@ -12,7 +12,7 @@ const INFO = {
   id: 'range-partition',
   title: 'Regions partition the key space',
   words:
-    'At their newest epochs, a cluster’s Regions cover every key exactly once. A Region has the same range on all stores that have it at the same epoch, and the peers on one store do not overlap.',
+    'At their latest epochs, a cluster’s Regions cover every key exactly once. A Region has the same range on all stores that have it at the same epoch, and the peers on one store do not overlap.',
   source: 'kvproto: proto/metapb.proto',
   noticeable: false,
   kinds: [

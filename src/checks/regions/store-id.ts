@@ -9,9 +9,9 @@ import type { RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'store-id',
-  title: 'Captures stop using a removed store’s id',
+  title: 'Captures stop using a removed store’s ID',
   words:
-    'When a capture finds that an address now belongs to a new store, it stops using the old store’s id within a second. This is checked only while no fault is active and the Region has a leader that has been able to report to PD.',
+    'When a capture finds that an address now belongs to a new store, it stops using the old store’s ID within a second. This is checked only while no fault is active and the Region has a leader that has been able to report to PD.',
   source: 'tiflow#12162',
   noticeable: false,
   only: 'a new store at an old address',

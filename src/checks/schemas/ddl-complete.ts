@@ -17,7 +17,7 @@ const INFO = {
   id: 'ddl-complete',
   title: 'Every schema change arrives',
   words:
-    'Once the checkpoint has passed a schema change, the target has that change. The exception is adding an index on a TiDB target: the changefeed does not wait for it, and the run has a warning until the index is built.',
+    'Once the checkpoint has passed a schema change, the downstream has that change. The exception is adding an index on a TiDB downstream: the changefeed does not wait for it, and the run has a warning until the index is built.',
   source: 'tiflow#1260; tiflow: cdc/sink/ddlsink/mysql/async_ddl.go',
   noticeable: true,
   only: SCHEMA_CHECK_PRECONDITION,

@@ -17,7 +17,7 @@ const INFO = {
   id: 'ddl-once',
   title: 'No schema change reruns after later rows, or piles up',
   words:
-    'A schema change may reach the target twice, but is not executed again after a later row of its table was written there. While the target builds an index, duplicates of another schema change do not queue up behind it.',
+    'A schema change may reach the downstream twice, but is not executed again after a later row of its table was written there. While the downstream builds an index, duplicates of another schema change do not queue up behind it.',
   source: 'tiflow#6927; tiflow#10682',
   noticeable: true,
   only: SCHEMA_CHECK_PRECONDITION,

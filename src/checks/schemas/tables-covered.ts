@@ -27,7 +27,7 @@ const INFO = {
   id: 'tables-covered',
   title: 'No table is left out',
   words:
-    'The checkpoint passes a timestamp only after every table that the filter selects at that time has been written up to it. The redo log passes it only after every such table has been pulled up to it. Nothing from a table that the filter excludes reaches the target.',
+    'The checkpoint passes a timestamp only after every table that the filter selects at that time has been written up to it. The redo log passes it only after every such table has been pulled up to it. Nothing from a table that the filter excludes reaches the downstream.',
   source: 'tiflow#7682; tiflow#6277; tiflow#3607',
   noticeable: false,
   only: SCHEMA_CHECK_PRECONDITION,

@@ -10,7 +10,7 @@ const INFO = {
   id: 'provider-order',
   title: 'A store’s timestamps increase',
   words:
-    'A store issues timestamps in increasing order. After a flush of its timestamp cache, it uses none from before the newly fetched batch. After a failed flush, it uses none that it had cached before.',
+    'A store issues timestamps in increasing order. After a flush of its TSO cache, it uses none from before the newly fetched batch. After a failed flush, it uses none that it had cached before.',
   source: 'tikv: components/causal_ts/src/tso.rs',
   noticeable: false,
   kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked', 'raw.stamped'],

@@ -7,9 +7,9 @@ import { CheckBase } from '../check.ts';
 
 const INFO = {
   id: 'tso-monotonic',
-  title: 'TSO never goes back',
+  title: 'TSO never regresses',
   words:
-    'PD never allocates the same timestamp twice, or one smaller than an earlier one, whichever PD member answers.',
+    'PD never allocates the same timestamp twice, or one smaller than an earlier one, whichever PD member responds.',
   source: 'Percolator paper, 2.3; pd: pkg/tso/tso.go',
   noticeable: true,
   kinds: ['tso.granted'],

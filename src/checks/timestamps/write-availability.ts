@@ -8,10 +8,10 @@ const INFO = {
   id: 'write-availability',
   title: 'Writes continue through a short PD outage',
   words:
-    'During the first 250 ms of a PD outage, a store that has been taking writes does not reject one for lack of timestamps, unless its cache has already lasted for 150 ms of the outage. This is checked only with a cache of at least the usual size, if nothing else fails, and if the store has not just become a leader or flushed its cache.',
+    'During the first 250 ms of a PD outage, a store that has been accepting writes does not reject one for lack of timestamps, unless its cache has already lasted for 150 ms of the outage. This is checked only with a cache of at least the default size, if nothing else fails, and if the store has not just become a leader or flushed its cache.',
   source: 'tikv#12970',
   noticeable: true,
-  only: 'PD away',
+  only: 'a PD outage',
   kinds: [
     'fault.began',
     'fault.healed',

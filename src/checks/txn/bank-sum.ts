@@ -13,7 +13,7 @@ const INFO = {
     'Transfers only move money between accounts, so the sum of all balances is the same in every snapshot.',
   source: 'jepsen: jepsen/src/jepsen/tests/bank.clj',
   noticeable: true,
-  only: 'transactions of the bank',
+  only: 'bank transactions',
   kinds: ['txn.read'],
 } as const satisfies CheckInfo;
 

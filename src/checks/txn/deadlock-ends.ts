@@ -10,7 +10,7 @@ const INFO = {
   id: 'deadlock-ends',
   title: 'Deadlocks are resolved',
   words:
-    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice the longest `lockWaitUs` that a store has now, or had when one of these waits began. If a store’s is within two round trips, a wait may end before the detector answers. Then the detector must only find the cycle, within ten attempts at a lock. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
+    'Unless there was a recent fault, no cycle of transactions waiting for each other lasts longer than twice the longest `lockWaitUs` that a store has now, or had when one of these waits began. If a store’s `lockWaitUs` is at most two round trips, a wait may end before the detector responds. In that case the detector only has to find the cycle within ten lock attempts. A cycle that has both optimistic and pessimistic transactions is exempt: the deadlock detector cannot see it, so it ends only when a lock’s TTL expires.',
   source: 'tikv: src/server/lock_manager/deadlock.rs; client-go: txnkv/transaction/prewrite.go',
   noticeable: true,
   only: 'transactions that wait for locks',

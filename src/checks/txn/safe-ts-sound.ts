@@ -14,7 +14,7 @@ const INFO = {
   id: 'safe-ts-sound',
   title: 'A replica has every commit up to its safe ts',
   words:
-    'A replica has applied every commit in its range at or below its safe ts, and no such commit takes effect later. This is checked even if nobody reads from that replica.',
+    'A replica has applied every commit in its range at or below its safe ts, and no such commit takes effect later. This is checked even if no client reads from that replica.',
   source: 'tikv: components/raftstore/src/store/util.rs (RegionReadProgress)',
   noticeable: false,
   only: 'readers',

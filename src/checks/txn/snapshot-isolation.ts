@@ -16,7 +16,7 @@ const INFO = {
   id: 'snapshot-isolation',
   title: 'Snapshot isolation',
   words:
-    'For every key, a transaction reads the newest version committed at or before its start ts. If two transactions wrote the same key, the later one started after the earlier one committed, so no update is lost. For a key with a pessimistic lock, the for-update ts is used instead of the start ts.',
+    'For every key, a transaction reads the latest version committed at or before its start ts. If two transactions wrote the same key, the later one started after the earlier one committed, so no update is lost. For a key with a pessimistic lock, the for-update ts is used instead of the start ts.',
   source: 'Percolator paper, 2.2',
   noticeable: true,
   only: 'transactions',

@@ -82,27 +82,27 @@ const HUNT = 'hunt';
 
 /** The help text of every benchmark, by name. */
 const BENCH_DESCRIPTIONS: Readonly<Record<string, HelpText>> = {
-  [CALIBRATION]: 'A fixed loop of integer work, by which machines can be compared.',
-  'first-light': "The engine's speed on the story first-light.",
+  [CALIBRATION]: 'A fixed loop of integer work, for comparing machines.',
+  'first-light': "The engine's speed on the scenario first-light.",
   large: "The engine's speed with 100 Regions under load and capture.",
   writes: "The engine's speed with writes alone, and no capture.",
   raft: 'The speed of the Raft core alone, in CPU time.',
-  overhead: 'The overhead of CDC for writers, and where it reaches 10 %, in simulated time (takes minutes).',
-  failover: 'What the loss of a zone costs, in simulated time.',
+  overhead: 'The overhead of CDC for writers, and where it reaches 10%, in simulated time (takes minutes).',
+  failover: 'The impact of a zone outage, in simulated time.',
   replication: 'What one copy per zone saves and costs, in simulated time.',
-  zones: 'Where stores may keep what they know of zones, in simulated time.',
-  checkpoint: 'Who suffers from a slow or failed view under each scope, in simulated time.',
+  zones: 'The cost of keeping zone information per store or per peer, in simulated time.',
+  checkpoint: 'Which views are affected by a slow or failed view under each scope, in simulated time.',
   recovery: 'What a disaster costs with each recovery method, in simulated time.',
-  memory: 'The scenarios that hold the most memory, against their budget.',
+  memory: 'The scenarios that use the most memory, against their budget.',
   regions: 'What the number of Regions costs in CPU time.',
   tables: 'What the number of tables costs in CPU time.',
-  keys: 'What the keys written so far cost a quiet second, in CPU time.',
+  keys: 'How the number of keys written affects the CPU time of an idle second.',
   transactions: 'What the size of a transaction costs in CPU time.',
-  tries: 'What five tries from their fork cost against five replays, in CPU time.',
+  tries: 'The CPU time of five mitigations run from a shared starting point, compared with five full replays.',
   wait: 'What it costs to reach the end of PD’s wait for a lost zone, in CPU time.',
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
-  [PLANS]: 'How well the figures of `inspect --plan` agree with their rehearsals.',
+  [PLANS]: 'How well the estimates of `inspect --plan` agree with their dry runs.',
   blame: 'How often a comparison of two runs blames a cost-free action, or misses a costly one.',
   [HUNT]: 'Which rules a hunt finds, and how soon (takes an hour).',
 };
@@ -114,13 +114,13 @@ export const BENCH_COMMAND: CliCommand = {
   details: `Without a name it runs these: ${[CALIBRATION, ...Object.keys(BENCHES)].join(', ')}.`,
   usage: ['[name]', 'hunt [rule]…'],
   arguments: {
-    '[rule]': 'A rule to switch off and hunt for (default: each that is on and guarded by a check).',
+    '[rule]': 'A safety rule to disable and hunt for (default: every rule that is enabled and guarded by a check).',
     '[name]': 'One of the following.',
     ...BENCH_DESCRIPTIONS,
   },
   words: [0, 1_000],
   flags: {
-    '--json': { about: 'Print the figures as JSON.' },
+    '--json': { about: 'Print the results as JSON.' },
     '--runs': {
       value: 'N',
       about: `Take medians of this many runs, from ${RUNS_MIN} (the default) to ${RUNS_MAX}. It applies to the default benchmarks, overhead and inspect.`,
@@ -157,7 +157,7 @@ async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<
     return fail(`bench: ${inapplicableFlag} is ${selectedBench === HUNT ? 'not' : 'only'} for bench hunt`);
   if (selectedBench === HUNT) return benchHunt(args, io, deps);
   if (args.positional.length > 1)
-    return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
+    return fail(`bench: unexpected argument ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
   const size = readSize(args);
   if (!size.ok) return size;
   const { runs, seconds } = size.value;

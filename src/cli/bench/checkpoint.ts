@@ -167,13 +167,13 @@ export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Pro
           ...[row.pathUs, row.uploadUs, row.commitUs, row.notifyUs, row.predictedUs, row.measuredUs].map(
             formatAsMs,
           ),
-          `${row.offPercent.toFixed(1)} %`,
+          `${row.offPercent.toFixed(1)}%`,
         ]),
       ],
       [1, 2, 3, 4, 5, 6, 7, 8, 9],
     ),
     'Mean age of the sibling of a busy view, in ms from the barrier: path + upload + commit + notify + frequency × interval / 2.\n' +
-      `The four terms are from another run, with an interval of 1 s. ${isWithinTolerance ? 'All' : 'NOT all'} predictions are within ${TOLERANCE_PERCENT} %.`,
+      `The four terms are from another run, with an interval of 1 s. ${isWithinTolerance ? 'All' : 'NOT all'} predictions are within ${TOLERANCE_PERCENT}%.`,
   ];
   await io.out(
     `${json ? JSON.stringify({ scopes, predictions, agrees: isWithinTolerance }) : sections.join('\n\n')}\n`,

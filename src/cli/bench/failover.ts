@@ -29,7 +29,7 @@ export async function benchFailover(json: boolean, io: Io): Promise<Result<numbe
     ),
     String(failed),
   ]);
-  const headings = ['clocks', 'writes answered', 'worst', 'lag calm', 'worst', 'failed'];
+  const headings = ['clocks', 'writes acknowledged', 'worst', 'lag recovered', 'worst', 'failed'];
   await io.out(
     json
       ? `${JSON.stringify({ seeds: SEED_COUNT, rows })}\n`

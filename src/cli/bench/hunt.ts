@@ -47,7 +47,7 @@ export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Prom
   const unknownRuleId = chosenRuleIds.find((id) => !GUARDED_RULE_IDS.includes(id));
   if (unknownRuleId !== undefined)
     return fail(
-      `no rule ${JSON.stringify(unknownRuleId)} that is on and guarded${didYouMean(unknownRuleId, GUARDED_RULE_IDS) || '; try rules'}`,
+      `no rule ${JSON.stringify(unknownRuleId)} that is enabled and guarded${didYouMean(unknownRuleId, GUARDED_RULE_IDS) || '; try rules'}`,
     );
   const plan = readSearchFlags(args);
   if (!plan.ok) return plan;
@@ -73,7 +73,7 @@ export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Prom
   const findings = rows.flatMap(({ found }) => found ?? []);
   const medianSteps = findings.length === 0 ? null : median(findings.map(({ steps }) => steps));
   const { seed, budget } = plan.value;
-  const foundShareText = `${findings.length} of ${rows.length} found (${Math.round((100 * findings.length) / rows.length)} %)`;
+  const foundShareText = `${findings.length} of ${rows.length} found (${Math.round((100 * findings.length) / rows.length)}%)`;
   await io.out(
     json
       ? `${JSON.stringify({ seed, budget, found: findings.length, of: rows.length, medianSteps, rules: rows })}\n`

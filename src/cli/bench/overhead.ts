@@ -80,10 +80,10 @@ export async function benchOverhead(
 
 const EXPLANATION =
   'Why: with batched TSO a write takes two timestamps and a memory lock in the storage layer, with an HLC or in a lock-free store one\n' +
-  'timestamp; the observer copies each applied write. These are modelled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
+  'timestamp; the observer copies each applied write. These are modeled microseconds (store.stampUs, guardUs, observeEntryUs), beside two disk\n' +
   'writes and a round trip. They count once writes queue for the worker that pays them: timestamps and locks then show before propose, the\n' +
-  'observer after it. A store has one storage worker and one apply worker here, where TiKV has pools. Not modelled: that cores, caches and disks\n' +
-  'are shared with the endpoint, which is most of what the real measurements see. "Capture off" pays for neither timestamps nor capture,\n' +
+  'observer after it. A store has one storage worker and one apply worker here, where TiKV has pools. Not modeled: that cores, caches and disks\n' +
+  'are shared with the endpoint, which is most of what the real measurements show. "Capture off" pays for neither timestamps nor capture,\n' +
   'and never waits for PD: a hybrid clock stands in for a TiKV without timestamps.\n' +
   'The sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
@@ -106,7 +106,7 @@ export function sweepText({ build, varies, points, crossing }: OverheadSweep): s
   const formatAmount = (value: number): string => `${value} ${variesThreads ? 'threads' : 'µs'}`;
   const title = variesThreads
     ? `${VARIANT_LABELS[build]}, by load`
-    : `${VARIANT_LABELS[build]}, by store.${varies} (modelled: ${formatAmount(SETTINGS.store[varies].real)}), with ${CLIENT_THREADS} threads`;
+    : `${VARIANT_LABELS[build]}, by store.${varies} (modeled: ${formatAmount(SETTINGS.store[varies].real)}), with ${CLIENT_THREADS} threads`;
   return `${title}: the cost ${crossingText(crossing, points, formatAmount)}\n${figuresTable(
     '',
     points.map((point) => [formatAmount(point.value), point]),
@@ -119,18 +119,18 @@ function crossingText(
   amount: (value: number) => string,
 ): string {
   if (crossing === null)
-    return `stays below ${OVERHEAD_GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`;
+    return `stays below ${OVERHEAD_GOAL_PERCENT}% up to ${amount(points.at(-1)?.value ?? 0)}`;
   if (crossing.within === null)
-    return `is above ${OVERHEAD_GOAL_PERCENT} % from ${amount(crossing.beyond)} on`;
-  return `crosses ${OVERHEAD_GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
+    return `is above ${OVERHEAD_GOAL_PERCENT}% from ${amount(crossing.beyond)} on`;
+  return `crosses ${OVERHEAD_GOAL_PERCENT}% between ${crossing.within} and ${amount(crossing.beyond)}`;
 }
 
 function verdict(row: Row): string {
   const slowdownPercent = (row.p99Ratio - 1) * 100;
   return (
-    `${VARIANT_LABELS[row.build]}: p99 ${signed(slowdownPercent)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
-    `${overheadPercent(row) < OVERHEAD_GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${OVERHEAD_GOAL_PERCENT} % regression, ` +
-    `p99 ${slowdownPercent < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT} % that the shipped system claims`
+    `${VARIANT_LABELS[row.build]}: p99 ${signed(slowdownPercent)}%, throughput ${signed((row.throughputRatio - 1) * 100)}%: ` +
+    `${overheadPercent(row) < OVERHEAD_GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${OVERHEAD_GOAL_PERCENT}% regression, ` +
+    `p99 ${slowdownPercent < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT}% that the shipped system claims`
   );
 }
 

@@ -134,7 +134,7 @@ export function benchPlans(io: Io): readonly BenchFigure[] {
     const accuracy = measurePlanAccuracy(regions, seed, isUneven);
     const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen, ofMostTraffic } = accuracy;
     io.err(
-      `${regions} Regions${isUneven ? ' on unequal stores' : ''}, ${change}: ${state}, ${rehearsed} of ${planned} (${range.join(' to ')}) in ${tookS.toFixed(0)} s of at least ${leastS.toFixed(0)} s, ${unforeseen} less isolated${ofMostTraffic === null ? '' : `, ${Math.ceil(100 * ofMostTraffic)} % of the most traffic`}\n`,
+      `${regions} Regions${isUneven ? ' on unequal stores' : ''}, ${change}: ${state}, ${rehearsed} of ${planned} (${range.join(' to ')}) in ${tookS.toFixed(0)} s of at least ${leastS.toFixed(0)} s, ${unforeseen} less isolated${ofMostTraffic === null ? '' : `, ${Math.ceil(100 * ofMostTraffic)}% of the maximum traffic`}\n`,
     );
     return accuracy;
   });
@@ -144,14 +144,14 @@ export function benchPlans(io: Io): readonly BenchFigure[] {
     unit: '',
   });
   return [
-    count('rehearsals that finish', ({ state }) => state === 'done'),
+    count('dry runs that finish', ({ state }) => state === 'done'),
     count('finish or stall as planned', ({ state, expected }) => state === expected),
     count('the same moves within a tenth', isMoveCountWithin10Percent),
     count(
       'within a tenth, or in the plan’s range',
       (each) => isMoveCountWithin10Percent(each) || isMoveCountInPlannedRange(each),
     ),
-    count('quicker than the least time', ({ leastS, tookS }) => tookS < leastS),
+    count('faster than the lower bound', ({ leastS, tookS }) => tookS < leastS),
     count('more between zones than "up to"', ({ ofMostTraffic }) => (ofMostTraffic ?? 0) > 1),
     count('less isolated than planned', ({ unforeseen }) => unforeseen > 0),
   ];

@@ -29,8 +29,8 @@ export const BENCH_REPLICA_PLACEMENTS: readonly ReplicaPlacement[] = [
   { name: '1-1-1, learners in two others', zones: [zone(1), zone(1, 1), zone(1, 1)] },
   { name: '1-1-1, a learner per zone', zones: [zone(1, 1), zone(1, 1), zone(1, 1)] },
   { name: '1-1-1, two learners per zone', zones: [zone(1, 2), zone(1, 2), zone(1, 2)] },
-  { name: '2-2-1, led from a zone of two', zones: [zone(2), zone(2), zone(1)] },
-  { name: '1-2-2, led from the zone of one', zones: [zone(1), zone(2), zone(2)] },
+  { name: '2-2-1, leader in a zone of two', zones: [zone(2), zone(2), zone(1)] },
+  { name: '1-2-2, leader in the zone of one', zones: [zone(1), zone(2), zone(2)] },
 ];
 
 const VALUE_SIZES = [100, 1_000, 10_000] as const;
@@ -198,10 +198,10 @@ export async function benchReplication(
 }
 
 const NOTES =
-  'The formula: 1 − other zones ÷ replicas in them. All bytes: with answers, headers, heartbeats, clients and PD.\n' +
+  'The formula: 1 − other zones ÷ replicas in them. All bytes: with responses, headers, heartbeats, clients and PD.\n' +
   'Freshness: from the leader’s log to the disk of a replica in another zone, all of them together.';
 
 function percent(share: number): string {
   // Adding 0 turns −0 into 0, so that no sign is printed.
-  return `${(Math.round(1_000 * share) / 10 + 0).toFixed(1)} %`;
+  return `${(Math.round(1_000 * share) / 10 + 0).toFixed(1)}%`;
 }

@@ -93,8 +93,8 @@ export async function benchTries(
   await io.out(
     json
       ? `${JSON.stringify({ forkedMs, replayedMs, ratio, searchMs })}\n`
-      : `five tries of 10 s from 60 s: ${forkedMs.toFixed(0)} ms of CPU time; five replays: ${replayedMs.toFixed(0)} ms; ratio ${ratio.toFixed(2)}\n` +
-          `a search for remedies with nine stores and 200 Regions: ${searchMs.toFixed(0)} ms of CPU time\n`,
+      : `five mitigations of 10 s from 60 s: ${forkedMs.toFixed(0)} ms of CPU time; five replays: ${replayedMs.toFixed(0)} ms; ratio ${ratio.toFixed(2)}\n` +
+          `a search for mitigations with nine stores and 200 Regions: ${searchMs.toFixed(0)} ms of CPU time\n`,
   );
   return ok(0);
 }

@@ -151,7 +151,7 @@ export async function benchZones(json: boolean, io: Io, deps: CliDependencies): 
   const headings = [
     'Regions',
     'zones in each',
-    'messages a refresh',
+    'messages per refresh',
     'memory per Region',
     'blind after split',
     'after merge',
@@ -170,4 +170,4 @@ export async function benchZones(json: boolean, io: Io, deps: CliDependencies): 
 
 const NOTES =
   'Five stores with a replica of every Region. A refresh is every minute. Memory: 16 bytes for each store that a table knows.\n' +
-  'Blind: the leader of the new or the merged Region does not know who is where, and serves everybody itself.';
+  'Blind: the leader of the new or the merged Region does not know which zone each peer is in, and replicates to all of them directly.';

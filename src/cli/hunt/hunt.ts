@@ -44,18 +44,18 @@ export const HUNT_COMMAND: CliCommand = {
   name: 'hunt',
   summary: 'Search for a run that fails, and shrink it.',
   details:
-    'With --off, a failing run is repeated with the rule on, as a control. --timers, --until, --set, --on and --do need a scenario.',
+    'With --off, a failing run is repeated with the rule enabled, as a control. --timers, --until, --set, --on and --do need a scenario.',
   usage: ['[scenario]'],
   arguments: {
     '[scenario]':
-      "A story of the library, a JSON file, or the link of a run or a hunt. Trial 0 runs it as it is, with its own seed. Without it the hunt draws its own scenarios, and with --off also starts from the stories of the rule's area.",
+      "A built-in scenario, a JSON file, or the link of a run or a hunt. Trial 0 runs it as it is, with its own seed. Without it the hunt generates its own scenarios, and with --off also starts from the built-in scenarios in the rule's area.",
   },
   words: [0, 1],
   flags: {
     '--off': {
       value: 'RULE',
       repeats: true,
-      about: 'Switch a protocol rule off in the trials; `raftide rules` lists them.',
+      about: 'Disable a safety rule in the trials; `raftide rules` lists them.',
     },
     '--goal': {
       value: 'GOAL',
@@ -66,17 +66,17 @@ export const HUNT_COMMAND: CliCommand = {
     '--cpu': {
       value: 'SECONDS',
       about:
-        'Search for so many seconds of CPU time, summed over all threads, in place of --budget. Shrinking comes on top.',
+        'Search for this many seconds of CPU time, summed over all threads, in place of --budget. Shrinking takes additional time.',
     },
     '--from': {
       value: 'TRIAL',
-      about: `Start at the trial of this number, to continue an earlier hunt (default: ${DEFAULT_HUNT_PLAN.from}).`,
+      about: `Start at this trial number, to continue an earlier hunt (default: ${DEFAULT_HUNT_PLAN.from}).`,
     },
     '--shard': {
       value: 'I/N',
       about: 'Hunt as shard I of N, counted from 0: in the series whose seed is N times --seed, plus I.',
     },
-    '--futures': { about: 'Also find the moment from which the failure was inevitable.' },
+    '--futures': { about: 'Also find the point at which the failure became inevitable.' },
     ...CHANGE_FLAGS,
     '--base': BASE_URL_FLAG,
     '--json': JSON_FLAG,
@@ -155,10 +155,10 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
 }
 
 function progressText({ phase, tried, shrunk, harm, futures }: HuntState, spent: number): string {
-  if (futures !== null) return `futures: ${futures.dropped.length + futures.kept.length} moments done`;
-  if (harm !== null) return `hunting for the harm: ${harm.runs} runs`;
+  if (futures !== null) return `continuations: ${futures.dropped.length + futures.kept.length} starting points done`;
+  if (harm !== null) return `hunting for a client-visible anomaly: ${harm.runs} runs`;
   if (phase === 'shrinking') return `shrinking: ${shrunk?.kept.length} commands left`;
-  return `hunting: ${tried.runs} runs, ${Math.floor(100 * spent)} % of the budget`;
+  return `hunting: ${tried.runs} runs, ${Math.floor(100 * spent)}% of the budget`;
 }
 
 async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
@@ -220,7 +220,7 @@ export function readSearchFlags(args: Args): Result<HuntPlan> {
 function readCpu(args: Args): Result<number | null> {
   if (!args.has('--cpu')) return ok(null);
   return args.has('--budget')
-    ? fail('--cpu: expected no --budget beside it, since both say when to stop')
+    ? fail('--cpu: cannot be combined with --budget, since both set when to stop')
     : readWhole(args, '--cpu', 1, 60);
 }
 

@@ -164,9 +164,9 @@ function curvesOf({ dropped, kept, inevitable }: BranchedRerunResults): Curves {
 
 export function formatHuntReport(report: HuntReport): string {
   const { found, harm, futures, unrelated, off, stopped } = report;
-  const rules = `${off.join(' and ')} on`;
+  const rules = `${off.join(' and ')} enabled`;
   const unrelatedLines = unrelated.flatMap(({ trial, check, words, frames, link }) => [
-    `Trial ${trial} also fails with ${rules}, so this is a known hole or a bug of Raftide: ${check}: ${words}`,
+    `Trial ${trial} also fails with ${rules}, so this is a known protocol gap or a bug in Raftide: ${check}: ${words}`,
     ...indented([...frames, link]),
   ]);
   if (found === null) return [...unrelatedLines, ...triedLines(report), ...knownLines(report)].join('\n');
@@ -179,7 +179,7 @@ export function formatHuntReport(report: HuntReport): string {
     ...noticedLines(found),
     ...(found.control === 'clean' ? [`With ${rules}, the same run is clean.`] : []),
     ...(stopped ? ['Stopped early: the run may not be the smallest.'] : []),
-    `Timers: ${timersText(found.timers)}.`,
+    `Timeouts: ${timersText(found.timers)}.`,
     found.link,
     ...(harm === null ? [] : ['', ...harmLines(harm, stopped)]),
     ...(futures === null ? [] : ['', curvesText(futures)]),
@@ -198,7 +198,7 @@ function knownLines(report: HuntReport): readonly string[] {
   if (story === null || rule === undefined) return [];
   const settings = (rule.given ?? []).map((setting) => ` --set ${setting}`).join('');
   return [
-    `The rule’s own story, ${story}, is known to fail. The hunt leaves it out; this shows it:`,
+    `The rule’s own scenario, ${story}, is known to fail. The hunt skips it; to see it fail, run:`,
     `raftide exhibit ${rule.id} --seeds 0..0`,
     'This shrinks it, and finds when it became inevitable:',
     `raftide hunt ${story} --off ${rule.id}${settings} --futures`,
@@ -211,8 +211,8 @@ function stepLines(
 ): readonly string[] {
   const commandsText =
     commands.length === 0
-      ? 'It takes no command.'
-      : `It takes ${countWithNoun(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
+      ? 'The failure needs no commands.'
+      : `The failure needs ${countWithNoun(commands.length, 'command')}${before > commands.length ? ` of the original ${before}` : ''}:`;
   return [`${lead} ${commandsText}`, ...indented(commands)];
 }
 
@@ -222,11 +222,11 @@ function indented(lines: readonly string[]): string[] {
 
 function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: boolean): readonly string[] {
   if (found === null && stopped)
-    return [`The hunt for the harm was stopped after ${countWithNoun(runs, 'run')}.`];
+    return [`The hunt for a client-visible anomaly was stopped after ${countWithNoun(runs, 'run')}.`];
   if (found === null)
-    return [`${countWithNoun(runs, 'more run')} found no harm that a client or target could notice.`];
+    return [`${countWithNoun(runs, 'more run')} found no client-visible anomaly.`];
   return [
-    ...stepLines(`The harm shows in trial ${found.trial}.`, found),
+    ...stepLines(`A client-visible anomaly appears in trial ${found.trial}.`, found),
     `At ${moment(found.atMs)}, ${found.check} fails: ${found.words}`,
     found.link,
   ];
@@ -239,14 +239,14 @@ function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: bo
 function noticedLines({ check, noticed }: FailureSummary): readonly string[] {
   if (noticed === null || !CHECKS.some(({ id }) => id === check)) return [];
   return noticed.length === 0
-    ? ['No client or target noticed: only an internal invariant broke.']
-    : [`A client or target could notice: ${noticed.join(', ')}.`];
+    ? ['No client or downstream was affected: only an internal invariant was violated.']
+    : [`Visible to a client or the downstream: ${noticed.join(', ')}.`];
 }
 
 function inevitableLines({ inevitable, each }: Curves): readonly string[] {
   if (inevitable === null) return [];
   const cause = inevitable.command === null ? '' : ` (${inevitable.command.replace(/^at=\S+ /, '')})`;
-  return [`From ${moment(inevitable.atMs)} on${cause}, ${each} of ${each} futures fail.`];
+  return [`From ${moment(inevitable.atMs)} on${cause}, ${each} of ${each} continuations fail.`];
 }
 
 function curvesText({ moments, each }: Curves): string {
@@ -256,7 +256,7 @@ function curvesText({ moments, each }: Curves): string {
     return [justBefore ? `before ${moment(nextMs)}` : moment(atMs), String(dropped), String(kept ?? '')];
   });
   return formatTable(
-    [[`futures of ${each} that fail, from`, 'later commands dropped', 'kept'], ...rows],
+    [[`failing continuations (of ${each}), from`, 'later commands dropped', 'kept'], ...rows],
     [0, 1, 2],
   );
 }
@@ -276,13 +276,13 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
       ? `, and ${countWithNoun(actions.length - ACTIONS_SHOWN, 'other kind')}`
       : '';
   return [
-    `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} judged to the end, ${reachedCount} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
+    `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} checked to the end, ${reachedCount} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
 
     ...(actions.length > 0
       ? [`    commands: ${formatCounts(actions.slice(0, ACTIONS_SHOWN))}${overflowText}`]
       : []),
-    ...(notAtRest.length > 0 ? [`    did not come to rest: ${countWithNoun(notAtRest.length, 'run')}`] : []),
-    `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
+    ...(notAtRest.length > 0 ? [`    did not quiesce: ${countWithNoun(notAtRest.length, 'run')}`] : []),
+    `This does not prove that there is no bug. To continue, repeat the command with --from ${next}.`,
   ];
 }
 

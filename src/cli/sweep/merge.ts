@@ -107,7 +107,7 @@ function foreign(shardReports: readonly ShardReport[]): string | null {
     for (const [field, value] of Object.entries(identityOf(report))) {
       const [one, other] = [JSON.stringify(expectedIdentity[field]), JSON.stringify(value)];
       if (one !== other)
-        return `${first.name} and ${name} are of different sweeps: ${field} is ${one} in one and ${other} in the other`;
+        return `${first.name} and ${name} are from different sweeps: ${field} is ${one} in one and ${other} in the other`;
     }
   }
   return null;
@@ -133,7 +133,7 @@ function gapOrOverlap(shardReports: readonly ShardReport[], from: number): strin
     if (expectedSeed === null || firstSeedOf(shardReport) < expectedSeed)
       return `shard ${index}/${shard.of} is repeated: ${last?.name} and ${shardReport.name} overlap`;
     if (firstSeedOf(shardReport) > expectedSeed)
-      return `shard ${index}/${shard.of} lacks its seeds in ${expectedSeed}..${coverage.from - 1}, before those of ${shardReport.name}`;
+      return `shard ${index}/${shard.of} is missing its seeds in ${expectedSeed}..${coverage.from - 1}, before those of ${shardReport.name}`;
     lastReportByShard.set(index, shardReport);
   }
   for (const [index, { name, report }] of lastReportByShard) {

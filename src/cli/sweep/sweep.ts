@@ -27,7 +27,7 @@ const SWEEP_FLAGS: FlagsByName = {
   ...SCENARIO_FLAGS,
   '--seed': { value: 'N', about: 'Not allowed: a sweep takes --seeds.' },
   '--seeds': { value: 'RANGE', about: 'Run these seeds: a range such as 0..999, or a single one.' },
-  '--nemesis': { about: 'Add random faults and actions, then heal the cluster.' },
+  '--nemesis': { about: 'Add random faults and actions, then heal all faults.' },
   '--mix': { about: "Replace the scenario's commands with any actions in any order. Not with --nemesis." },
   '--shard': {
     value: 'I/N',
@@ -49,7 +49,7 @@ const SWEEP_FLAGS: FlagsByName = {
 export const SWEEP_COMMAND: CliCommand = {
   name: 'sweep',
   summary: 'Run a scenario with many seeds and print each failure as a link.',
-  details: '`sweep merge` adds up the reports of all shards, and takes no flags but --json and --strict.',
+  details: '`sweep merge` combines the reports of all shards, and takes only --json and --strict.',
   usage: ['<scenario> --seeds 0..999', 'merge <file>…'],
   arguments: {
     ...ONE_SCENARIO_USAGE.arguments,
@@ -77,7 +77,7 @@ async function sweep(args: Args, io: Io, deps: CliDependencies): Promise<Result<
       return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
     return mergeShardReports(rest, args, io, deps.heapBytes);
   }
-  if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
+  if (rest.length > 0) return fail(`sweep: unexpected argument ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printsJob = wantsSchedulerJob(args);
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
   const plan = await readPlan(args, io, deps, printsJob ? 1 : deps.cpus);
@@ -173,7 +173,7 @@ async function runSweep(
     ...(io.program ?? ['raftide']),
     ...resumeArgs.map(withoutSecretsInText),
   ]);
-  io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${resumeCommand}\n`);
+  io.err(`interrupted after ${totals.seeds} of ${count} seeds; to continue, run:\n    ${resumeCommand}\n`);
   return ok(Number(stop.reason));
 }
 

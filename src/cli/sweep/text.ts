@@ -24,7 +24,7 @@ export function summaryText(report: SweepReport): string {
   const paths = Object.entries(report.paths);
   const counts = report.nemesis || report.mix ? [actions, paths, Object.entries(report.agents)] : [paths];
   const findings = [
-    ...(judged < seeds && !isJudgedInPart(report) ? [`${judged} judged`] : []),
+    ...(judged < seeds && !isJudgedInPart(report) ? [`${judged} checked`] : []),
     `${failures.length} ${failures.length === 1 ? 'failure' : 'failures'}`,
     ...(damage.length > 0 ? [`${seedsIn(damage).length} with damage`] : []),
     ...(coverage.complete ? [] : [`${seedCount(coverage, coverage.shard) - seeds} not run`]),
@@ -37,7 +37,7 @@ export function summaryText(report: SweepReport): string {
   const degradedCount = report.results?.['degraded'] ?? 0;
   const hasMoments = failures.length + damage.length + report.notJudged.length > 0;
   const lines = [
-    hasMoments && report.timers !== undefined ? `timers: ${timersText(report.timers)}\n` : '',
+    hasMoments && report.timers !== undefined ? `timeouts: ${timersText(report.timers)}\n` : '',
     ...counts.map(countsLine),
     degradedCount === 0 ? '' : `${degradedCount} of the seeds ended degraded\n`,
   ];
@@ -46,9 +46,9 @@ export function summaryText(report: SweepReport): string {
 
 const NOT_JUDGED_REASONS: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
   memory: 'the memory budget stopped the run',
-  script: 'commands were left',
-  idle: 'no check judged anything',
-  rest: 'the run did not come to rest',
+  script: 'some commands were not executed',
+  idle: 'nothing was checked',
+  rest: 'the run did not quiesce',
   check: 'a check could not finish',
 };
 
@@ -62,7 +62,7 @@ function unjudgedText(report: SweepReport): string {
       why === 'recovery' ? words.split(':')[0] : (NOT_JUDGED_REASONS[why] ?? NOT_JUDGED_REASONS.check),
     ),
   );
-  return `${seeds - judged} ${isJudgedInPart(report) ? 'judged only in part' : 'not judged'} (${[...reasons].join('; ')})`;
+  return `${seeds - judged} ${isJudgedInPart(report) ? 'only partially checked' : 'not checked'} (${[...reasons].join('; ')})`;
 }
 
 /** Applies `--strict` to a sweep's report: it is then not `ok` if any seed's run is degraded or has no verdict. */

@@ -6,10 +6,10 @@ export const formatInteger = (value: number): string =>
   String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 export const formatOneDecimal = (value: number): string => String(Math.round(value * 10) / 10);
 export const formatShare = (part: number, all: number): string =>
-  `${formatOneDecimal(all === 0 ? 0 : (100 * part) / all)} %`;
+  `${formatOneDecimal(all === 0 ? 0 : (100 * part) / all)}%`;
 /** Formats the used share of a disk, such as `64 %` or `0.4 %`. */
 export const formatPercent = (part: number): string =>
-  part < 0.1 ? formatShare(part, 1) : `${Math.round(100 * part)} %`;
+  part < 0.1 ? formatShare(part, 1) : `${Math.round(100 * part)}%`;
 export const formatDollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : formatInteger(usd)}`;
 
 /** Formats a duration, such as `13 ms`, `7.7 s` or `5 h 15 min 47 s`. */

@@ -18,45 +18,45 @@ function demandOf(count: number, role: string, where: string, level: string, isE
 export const placementSentences = {
   'topic.placement': 'Placement rules and replication',
   'rules.withheld':
-    'The texts point to placement rules that they do not give. Verdicts that depend on the rules are withheld.',
+    'The pasted output refers to placement rules that it does not include. Findings that depend on those rules are omitted.',
   'doubt.groups': (names: string) =>
     `A list of rules does not say whether a group (${names}) overrides others. Paste \`pd-ctl config placement-rules rule-group show\`.`,
   'doubt.part': `Only some of the rules were read. ${PASTE}`,
   'doubt.policies': `Placement policies name tables, not their keys. ${PASTE}`,
   'doubt.dr': `DR auto-sync places replicas by rules. ${PASTE}`,
   'doubt.voters': (ids: Ids, wanted: number) =>
-    `${regionListWithHave(ids)} another number of voters than ${wanted}. ${PASTE}`,
+    `${regionListWithHave(ids)} a voter count other than ${wanted}. ${PASTE}`,
   'doubt.learners': (ids: Ids) => `${regionListWithHave(ids)} a learner on a TiKV store. ${PASTE}`,
   'doubt.counts': (each: number, wanted: number) =>
-    `The stores count ${formatOneDecimal(each)} replicas for each leader, not ${wanted}. ${PASTE}`,
+    `The stores have ${formatOneDecimal(each)} replicas per leader, not ${wanted}. ${PASTE}`,
   'doubt.reserved': (ids: Ids) => `A label reserves ${storeList(ids)} for rules that name it. ${PASTE}`,
   'doubt.leaders': (zone: string) =>
     `No store in ${zone} has a leader, as if a rule allowed only followers there. ${PASTE}`,
   'doubt.tiflash': `That depends on how many TiFlash replicas the tables have. ${PASTE}`,
-  'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is off.',
+  'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is disabled.',
   'rules.read': (count: number, overridden: number, isAll: boolean) =>
-    `${plural(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${formatInteger(overridden)} overridden`}.`,
+    `${plural(count, 'placement rule')} ${isAll ? 'in effect' : 'read'}${overridden === 0 ? '' : `, and ${formatInteger(overridden)} overridden`}.`,
   'rules.asks': (name: string, others: number, ...rule: Parameters<typeof demandOf>) =>
     `${andOthers(name, others)}: ${demandOf(...rule)}.`,
   'rules.unmet': (name: string, count: number, room: number) =>
-    `The rule \`${name}\` cannot be met: it asks for ${plural(count, 'replica')}, and the stores that stay can hold ${room}.`,
+    `The rule \`${name}\` cannot be met: it requires ${plural(count, 'replica')}, and the remaining stores can hold ${room}.`,
   'rules.needs': 'Add a store that meets its constraints and its isolation level, or change the rule.',
   'rules.missing': (ids: Ids, count: number, role: string) =>
-    `${regionListWithHave(ids)} fewer than the ${plural(count, role)} that a rule asks for, on the stores that it allows.`,
+    `${regionListWithHave(ids)} fewer than the ${plural(count, role)} that a rule requires, on the stores that it allows.`,
   'rules.role': (ids: Ids, count: number, role: string) =>
-    `${regionListWithHave(ids)} a replica in the wrong role, where a rule asks for ${plural(count, role)}.`,
-  'rules.repair': 'PD repairs that by itself, if a store can take the replica.',
+    `${regionListWithHave(ids)} a replica in the wrong role, where a rule requires ${plural(count, role)}.`,
+  'rules.repair': 'PD repairs this automatically, if a store can take the replica.',
   'rules.extra': (ids: Ids) =>
-    `${regionListWithHave(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
+    `${regionListWithHave(ids)} more replicas than required. That is normal during a move, and PD removes the extra ones.`,
   'all.fit': (count: number) => `Every Region meets its placement rules (${formatInteger(count)} checked).`,
   'policy.PENDING': (target: string, others: number) =>
-    `PD is not moving ${andOthers(target, others)} to where the policy asks. If that lasts, compare the policy with \`SHOW PLACEMENT LABELS\`: too few stores may meet it.`,
+    `PD is not moving ${andOthers(target, others)} to satisfy the policy. If this persists, compare the policy with \`SHOW PLACEMENT LABELS\`: too few stores may meet it.`,
   'policy.INPROGRESS': (target: string, others: number) =>
-    `PD is moving ${andOthers(target, others)} to where the policy asks.`,
+    `PD is moving ${andOthers(target, others)} to satisfy the policy.`,
   'policy.SCHEDULED': (target: string, others: number) =>
-    `PD has placed ${andOthers(target, others)} as the policy asks.`,
+    `PD has placed ${andOthers(target, others)} as the policy requires.`,
   'limits.read': (least: number, most: number) =>
-    `Store limits let a store take ${least === most ? '' : `${formatInteger(least)} to `}${plural(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
+    `Store limits let a store take ${least === most ? '' : `${formatInteger(least)} to `}${plural(most, 'replica')} per minute. With \`pd-ctl store\`, they determine how long a move takes.`,
   'dr.mode': (primary: string, dr: string) =>
     `DR auto-sync is on: a write needs a voter in ${primary} and one in ${dr}.`,
   'dr.waits': (ms: number) =>
@@ -64,38 +64,38 @@ export const placementSentences = {
   'dr.sites':
     'DR auto-sync is on. For its sites and its timeout, paste `pd-ctl config show replication-mode`.',
   'dr.behind': (state: string) =>
-    `DR auto-sync is in the state \`${state}\`, not \`sync\`: the DR site may lack acknowledged writes.`,
+    `DR auto-sync is in state \`${state}\`, not \`sync\`: the DR site may be missing acknowledged writes.`,
   'dr.zone': (zone: string, ms: number) =>
-    `If ${zone} dies, writes wait for at least ${formatDurationMs(ms)}.`,
+    `If ${zone} goes down, writes wait for at least ${formatDurationMs(ms)}.`,
   'dr.stores': (ids: Ids, ms: number) =>
     `Without ${storeList(ids)}, writes wait for at least ${formatDurationMs(ms)}.`,
   'dr.then':
-    'Majorities hold, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
+    'Regions keep their majority, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
   'dr.maybe':
     'Under DR auto-sync, writes wait if a Region loses all its voters in one site. Paste `pd-ctl region`.',
   'dr.unknown':
-    'Under DR auto-sync, writes may wait although majorities hold. Paste `pd-ctl config show replication-mode`.',
+    'Under DR auto-sync, writes may wait even though Regions keep their majority. Paste `pd-ctl config show replication-mode`.',
   'offline.rule': (id: number, name: string, count: number, room: number) =>
-    `Store ${id} stays Offline: the rule \`${name}\` asks for ${plural(count, 'replica')}, and the other stores can hold ${room}.`,
+    `Store ${id} is stuck Offline: the rule \`${name}\` requires ${plural(count, 'replica')}, and the other stores can hold ${room}.`,
   'offline.isolation': (id: number, level: string) =>
-    `Store ${id} stays Offline: \`isolation-level\` allows one replica in each ${level}, and too few are left without it.`,
+    `Store ${id} is stuck Offline: \`isolation-level\` allows one replica in each ${level}, and too few are left without it.`,
   'offline.tiflash': (id: number) =>
-    `Store ${id} stays Offline: no other TiFlash store can take its replicas. Add one, or lower the tables’ replicas with \`ALTER TABLE … SET TIFLASH REPLICA\`.`,
+    `Store ${id} is stuck Offline: no other TiFlash store can take its replicas. Add one, or lower the tables’ replica count with \`ALTER TABLE … SET TIFLASH REPLICA\`.`,
   'offline.full': (id: number) =>
-    `Store ${id} stays Offline: the stores that could take its replicas are full.`,
+    `Store ${id} is stuck Offline: the stores that could take its replicas are full.`,
   'offline.unknown': (id: number) =>
-    `Store ${id} is Offline. The texts do not say whether other stores can take its replicas.`,
+    `Store ${id} is Offline. The pasted output does not say whether other stores can take its replicas.`,
   'offline.least': (ms: number, ids: Ids, perMinute: number) =>
-    `That takes at least ${formatDurationMs(ms)}: \`store limit\` lets ${storeList(ids)} take ${plural(perMinute, 'replica')} a minute.`,
+    `That takes at least ${formatDurationMs(ms)}: \`store limit\` lets ${storeList(ids)} take ${plural(perMinute, 'replica')} per minute.`,
   'offline.own-limit': (ms: number, id: number, perMinute: number) =>
-    `That takes at least ${formatDurationMs(ms)}: its own \`remove-peer\` limit is ${formatInteger(perMinute)} a minute. Raise it with \`store limit ${id} N remove-peer\`.`,
+    `That takes at least ${formatDurationMs(ms)}: its own \`remove-peer\` limit is ${formatInteger(perMinute)} per minute. Raise it with \`store limit ${id} N remove-peer\`.`,
   'offline.usual-limit': 'That assumes the default limits. Paste `pd-ctl store limit` for yours.',
-  'offline.by-count': 'It is less if many Regions are small: up to 20 MiB, one counts a fifth.',
+  'offline.by-count': 'It takes less time if many Regions are small: a Region of up to 20 MiB counts as one fifth.',
   'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${storeList(ids)}.`,
   'leaders.unknown': (most: number, count: number, least: number, others: number) =>
-    `Leaders are uneven, perhaps by rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
-  'loss.unknown': 'What stops when stores die cannot be told from their counts alone. Paste `pd-ctl region`.',
+    `Leaders are uneven, perhaps because of a placement rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
+  'loss.unknown': 'Region counts alone do not show what becomes unavailable when stores go down. Paste `pd-ctl region`.',
   'region.counted': (ids: Ids) => `${regionList(ids)} may have too few voters.`,
-  'why.other-rule': 'Another placement rule begins between the two, as for each table on TiFlash.',
-  'why.rules': 'The reason depends on placement rules that are not in the texts.',
+  'why.other-rule': 'Another placement rule starts between the two, as for each table on TiFlash.',
+  'why.rules': 'The reason depends on placement rules that are not in the pasted output.',
 };

@@ -14,12 +14,12 @@ import {
 
 const REFERENCE_SOURCE = 'tiflow: cdc/api/v1/api.go';
 
-const CHANGEFEED_PARAM = param('name', 'its id');
+const CHANGEFEED_PARAM = param('name', 'the changefeed ID');
 
 const FILTER = optional(
   param(
     'filter',
-    'rules that choose its tables by name, such as bank.*,!bank.audit. A database gets the tables that they add, empty',
+    'filter rules that select tables by name, such as bank.*,!bank.audit. Newly matched tables are created empty in a downstream database',
   ),
 );
 
@@ -29,25 +29,25 @@ const TARGET_TS_PARAM = alsoAcceptingTso(
       'duration',
       1_000,
       3_600_000_000,
-      'a moment of PD’s clock, or a TSO that a sink wrote: once everything up to it has arrived, the changefeed is finished',
+      'a time on PD’s clock, or a TSO that a sink wrote: once everything up to it is replicated, the changefeed is finished',
     ),
   ),
 );
 
 export const CHANGEFEED_ACTIONS = {
   createChangefeed: declareAction({
-    words: 'Start replicating a key range to the downstream cluster, or to what `sink` names.',
+    words: 'Start replicating a key range to the downstream cluster, or to the given `sink`.',
     params: {
-      changefeed: param('name', 'a new id'),
+      changefeed: param('name', 'a new ID'),
       startKey: optional(param('boundary', 'first key; the start of the key space when omitted')),
       endKey: optional(
-        param('boundary', 'first key behind the range; the end of the key space when omitted'),
+        param('boundary', 'end key (exclusive); the end of the key space when omitted'),
       ),
       startTs: alsoAcceptingTso(
         optional(
           pointInTimeParam(
             ['now', 'beginning', 'backup'],
-            'the changes from when on: now (when omitted), beginning, backup (the backup ts of the newest one), a past moment such as 5s, or a TSO that a sink wrote. It fails where garbage collection has passed that',
+            'where to start: now (when omitted), beginning, backup (the backup ts of the latest backup), a past time such as 5s, or a TSO that a sink wrote. It fails if GC has already passed that point',
           ),
         ),
       ),
@@ -65,21 +65,21 @@ export const CHANGEFEED_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   pauseChangefeed: declareAction({
-    words: 'Stop a changefeed; its checkpoint stays where it is.',
+    words: 'Pause a changefeed. Its checkpoint is kept.',
     params: { changefeed: CHANGEFEED_PARAM },
     says: ({ changefeed }) => ['do.pause-changefeed', changefeed],
     example: 'pauseChangefeed changefeed=cf-1',
     source: REFERENCE_SOURCE,
   }),
   resumeChangefeed: declareAction({
-    words: 'Let a stopped changefeed go on from its checkpoint.',
+    words: 'Resume a paused changefeed from its checkpoint.',
     params: {
       changefeed: CHANGEFEED_PARAM,
       overwriteCheckpointTs: alsoAcceptingTso(
         optional(
           pointInTimeParam(
             ['now'],
-            'goes on from there instead: now, a past moment such as 5s, or a TSO that a sink wrote. A later one skips changes, an earlier one repeats them',
+            'resume from this point instead: now, a past time such as 5s, or a TSO that a sink wrote. A later one skips changes, an earlier one repeats them',
           ),
         ),
       ),
@@ -97,10 +97,10 @@ export const CHANGEFEED_ACTIONS = {
   }),
   updateChangefeed: declareAction({
     words:
-      'Give a stopped changefeed another sink, end, filter or number of workers. It goes on from its checkpoint when it is resumed.',
+      'Change the sink, target ts, filter or worker count of a paused changefeed. It continues from its checkpoint when it is resumed.',
     params: {
       changefeed: CHANGEFEED_PARAM,
-      sink: optional(param('text', 'the new sink URI; it gets what comes behind the checkpoint')),
+      sink: optional(param('text', 'the new sink URI; it receives the changes after the checkpoint')),
       targetTs: TARGET_TS_PARAM,
       filter: FILTER,
       workerCount: optional(
@@ -108,7 +108,7 @@ export const CHANGEFEED_ACTIONS = {
           'number',
           1,
           1_024,
-          'sets `worker-count` in the URI of an SQL sink, and keeps the rest of it',
+          'sets `worker-count` in the URI of a SQL sink, and keeps the rest of it',
         ),
       ),
     },
@@ -121,16 +121,16 @@ export const CHANGEFEED_ACTIONS = {
   }),
   splitSpans: declareAction({
     words:
-      'Divide the spans of a changefeed anew, so that more captures share its work. It goes on from its checkpoint.',
+      'Re-split the spans of a changefeed, so that more captures share its work. It continues from its checkpoint.',
     params: {
       changefeed: CHANGEFEED_PARAM,
       by: optional(
         choiceParam(
           ['regions', 'written-keys'],
-          'what the spans have about as much of; regions when omitted',
+          'what to balance across the spans; regions when omitted',
         ),
       ),
-      key: optional(param('key', 'divides at this key, and nowhere else anew')),
+      key: optional(param('key', 'split only at this key')),
     },
     says: ({ changefeed }) => ['do.split-spans', changefeed],
     example: 'splitSpans changefeed=cf-1 by=written-keys',
@@ -140,15 +140,15 @@ export const CHANGEFEED_ACTIONS = {
     words: 'Move a span of a changefeed to another capture.',
     params: {
       changefeed: CHANGEFEED_PARAM,
-      key: param('boundary', 'a key of the span'),
-      to: param('process', 'the capture that shall have it'),
+      key: param('boundary', 'a key in the span'),
+      to: param('process', 'the destination capture'),
     },
     says: ({ changefeed, key, to }) => ['do.move-span', changefeed, key, to],
     example: 'moveSpan changefeed=cf-1 key=a to=capture-b',
     source: REFERENCE_SOURCE,
   }),
   drainCapture: declareAction({
-    words: 'Move every span away from a capture, as TiUP does before it stops one. SIGTERM alone moves none.',
+    words: 'Move every span off a capture, as TiUP does before it stops one. SIGTERM alone does not move any spans.',
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
     example: 'drainCapture process=capture-a',
@@ -183,14 +183,14 @@ export const changefeedActionWords: TranslationsFor<ChangefeedActionSentences> =
   'do.pause-changefeed': (changefeed) => `pause changefeed ${changefeed}`,
   'do.resume-changefeed': (changefeed) => `resume changefeed ${changefeed}`,
   'do.remove-changefeed': (changefeed) => `remove changefeed ${changefeed}`,
-  'do.update-changefeed': (changefeed) => `change changefeed ${changefeed}`,
+  'do.update-changefeed': (changefeed) => `update changefeed ${changefeed}`,
   'do.set-workers': (changefeed, count) => `set worker-count of changefeed ${changefeed} to ${count}`,
-  'do.split-spans': (changefeed) => `divide the spans of ${changefeed} anew`,
+  'do.split-spans': (changefeed) => `re-split the spans of ${changefeed}`,
   'do.move-span': (changefeed, key, to) =>
     key === ''
       ? `move the first span of ${changefeed} to ${to}`
-      : `move the span of ${changefeed} that holds ${JSON.stringify(key)} to ${to}`,
+      : `move the span of ${changefeed} that contains ${JSON.stringify(key)} to ${to}`,
   'do.add-capture': (zone) => `add a capture in zone ${zone}`,
   'do.add-named-capture': (process, zone) => `add ${process} in zone ${zone}`,
-  'do.drain-capture': (process) => `move all spans away from ${process}`,
+  'do.drain-capture': (process) => `move all spans off ${process}`,
 };

@@ -7,10 +7,10 @@ const STORAGE = param('storage', 'a folder of the object store, such as s3://bac
 const BR_PARAMS = {
   storage: STORAGE,
   startKey: optional(param('boundary', 'first key; the start of the key space when omitted')),
-  endKey: optional(param('boundary', 'first key behind the range; the end of the key space when omitted')),
-  ratelimit: optional(rangeParam('number', 1, 10_000, 'MiB a second at most')),
+  endKey: optional(param('boundary', 'end key (exclusive); the end of the key space when omitted')),
+  ratelimit: optional(rangeParam('number', 1, 10_000, 'rate limit, in MiB per second')),
   checksum: optional(
-    choiceParam(['yes', 'no'], 'compares files and cluster at the end; writes meanwhile make them differ'),
+    choiceParam(['yes', 'no'], 'compare the files with the cluster at the end; concurrent writes cause a mismatch'),
   ),
 };
 const HOUR_US = 3_600_000_000;
@@ -18,7 +18,7 @@ const HOUR_US = 3_600_000_000;
 /** Actions for the loss of the whole upstream cluster, and for recovery on the downstream cluster. */
 export const DISASTER_ACTIONS = {
   disaster: declareAction({
-    words: 'Lose the upstream cluster for good, with all that is on its disks. Clients stay.',
+    words: 'Permanently destroy the upstream cluster, including all data on its disks. Clients keep running.',
     params: {},
     says: () => ['do.disaster'],
     example: 'disaster',
@@ -26,16 +26,16 @@ export const DISASTER_ACTIONS = {
   }),
   recover: declareAction({
     words:
-      'After a disaster, bring the downstream into a state that upstream once had. Redo also works as a drill, on a paused changefeed.',
+      'After a disaster, restore the downstream to a consistent past state of the upstream. Redo also works as a drill, on a paused changefeed.',
     params: {
       way: choiceParam(
         RECOVERY_METHODS,
-        'undo: back to the last syncpoint, by the change log of the downstream cluster; redo: forward to the end of the redo log; flashback: back to a syncpoint, by the old versions in the stores',
+        'undo: back to the last syncpoint, using the change log of the downstream cluster; redo: forward to the end of the redo log; flashback: back to a syncpoint, using the old versions in the stores',
       ),
       mode: optional(
         choiceParam(
           UNDO_MODES,
-          'of undo. collapse (when omitted): each key once; reverse: each transaction, the newest first',
+          'for undo. collapse (when omitted): each key once; reverse: each transaction, the latest first',
         ),
       ),
       tso: optional(
@@ -43,18 +43,18 @@ export const DISASTER_ACTIONS = {
           'number',
           1,
           999_999_999_999_999,
-          'of flashback: the secondary_ts of a syncpoint; that of the newest when omitted',
+          'for flashback: the secondary_ts of a syncpoint; the latest syncpoint when omitted',
         ),
       ),
-      storage: optional(param('storage', 'of redo: where the log is, such as s3://redo/cf-1')),
-      sink: optional(param('text', 'of redo: the sink URI to write to; that of the changefeed when omitted')),
+      storage: optional(param('storage', 'for redo: the location of the log, such as s3://redo/cf-1')),
+      sink: optional(param('text', 'for redo: the sink URI to write to; the changefeed’s sink when omitted')),
     },
     says: ({ way }) => ['do.recover', way],
     example: 'recover way=undo',
     source: 'tiflow#2352',
   }),
   redoMeta: declareAction({
-    words: 'Read how far a redo log reaches.',
+    words: 'Read the checkpoint and resolved ts of a redo log.',
     params: { storage: STORAGE },
     says: ({ storage }) => ['do.redo-meta', storage],
     example: 'redoMeta storage=s3://redo/cf-1',
@@ -62,18 +62,18 @@ export const DISASTER_ACTIONS = {
   }),
   switchover: declareAction({
     words:
-      'Move the application to the downstream cluster as planned: stop writes, wait for the checkpoint, reverse the changefeed.',
+      'Do a planned switchover to the downstream cluster: stop writes, wait for the checkpoint, reverse the changefeed.',
     params: {},
     says: () => ['do.switchover'],
     example: 'switchover',
     source: 'tiflow: cdc/api/v2/changefeed.go',
   }),
   backup: declareAction({
-    words: 'Copy the raw keys of the upstream cluster into the object store, Region by Region.',
+    words: 'Back up the raw keys of the upstream cluster to the object store, Region by Region.',
     params: {
       ...BR_PARAMS,
       safeInterval: optional(
-        rangeParam('duration', 0, HOUR_US, 'the backup ts is so much before now; 1 min when omitted'),
+        rangeParam('duration', 0, HOUR_US, 'how far in the past the backup ts is; 1 min when omitted'),
       ),
       gcttl: optional(
         rangeParam(
@@ -89,7 +89,7 @@ export const DISASTER_ACTIONS = {
     source: 'migration: br/pkg/task/backup_raw.go',
   }),
   restore: declareAction({
-    words: 'Write a backup of raw keys into the downstream cluster.',
+    words: 'Restore a backup of raw keys to the downstream cluster.',
     params: BR_PARAMS,
     says: ({ storage }) => ['do.restore', storage],
     example: 'restore storage=s3://backup/monday',
@@ -107,10 +107,10 @@ export type DisasterActionSentences = {
 };
 
 export const disasterActionWords: TranslationsFor<DisasterActionSentences> = {
-  'do.disaster': 'lose the upstream cluster for good',
+  'do.disaster': 'permanently lose the upstream cluster',
   'do.switchover': 'switch over to the downstream cluster',
-  'do.redo-meta': (storage) => `read how far the redo log in ${storage} reaches`,
-  'do.backup': (storage) => `back raw keys up into ${storage}`,
+  'do.redo-meta': (storage) => `read the metadata of the redo log in ${storage}`,
+  'do.backup': (storage) => `back up raw keys to ${storage}`,
   'do.restore': (storage) => `restore the backup in ${storage}`,
   'do.recover': (way) => `recover the downstream cluster (${way})`,
 };

@@ -5,14 +5,14 @@ import { declareAction } from './declaration.ts';
 /** Actions that make a leader elected through etcd resign: the TiCDC owner or the PD leader. */
 export const ELECTION_ACTIONS = {
   resignOwner: declareAction({
-    words: 'Make the owner of the capture cluster give up its election.',
+    words: 'Make the TiCDC owner resign.',
     params: {},
     says: () => ['do.resign-owner'],
     example: 'resignOwner',
     source: 'tiflow: cdc/api/v1/api.go',
   }),
   resignPd: declareAction({
-    words: 'Make the leader of PD give up its leadership.',
+    words: 'Make the PD leader resign.',
     params: {},
     says: () => ['do.resign-pd-leader'],
     example: 'resignPd',
@@ -27,7 +27,7 @@ export type ElectionActionSentences = {
 };
 
 export const electionActionWords: TranslationsFor<ElectionActionSentences> = {
-  'do.resign-owner': 'make the owner of the captures resign',
-  'do.resign-pd-leader': 'make the leader of PD resign',
-  'do.resign-pd-member': (leader) => `make ${leader} resign as leader of PD`,
+  'do.resign-owner': 'make the TiCDC owner resign',
+  'do.resign-pd-leader': 'make the PD leader resign',
+  'do.resign-pd-member': (leader) => `make ${leader} resign as PD leader`,
 };

@@ -8,9 +8,9 @@ const SALT_MAX = 1_000_000;
 /** Actions that begin or heal a fault of `src/faults/`, change the random draws, or demand that the cluster recovers. */
 export const FAULT_ACTIONS = {
   fault: declareAction({
-    words: 'Begin a fault of the catalogue; it lasts until it is healed.',
+    words: 'Inject a fault. It stays active until it is healed.',
     params: {
-      id: param('name', 'a name for healing it'),
+      id: param('name', 'an ID, used to heal it later'),
       fault: param('fault', 'its kind, see the list of faults'),
       with: param('faultParams', "the fault's own parameters"),
     },
@@ -19,22 +19,22 @@ export const FAULT_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   heal: declareAction({
-    words: 'End a fault.',
-    params: { id: param('name', 'the name given when it began') },
+    words: 'Heal a fault.',
+    params: { id: param('name', 'the ID given when it was injected') },
     says: ({ id }) => ['do.heal-fault', id],
     example: 'heal id=f1',
     source: REFERENCE_SOURCE,
   }),
   reroll: declareAction({
     words: 'Change every later random draw: latencies, timeouts, and what clients do.',
-    params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives another future') },
+    params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives a different continuation') },
     says: ({ salt }) => ['do.reroll', salt],
     example: 'reroll salt=1',
     source: 'Antithesis documentation, “Causality analysis”',
   }),
   expectRecovery: declareAction({
     words:
-      'Demand that every Region serves and everything catches up. A run that hangs instead violates a check. Open named transactions are rolled back.',
+      'Require every Region to be available and everything to catch up. A run that hangs instead violates a check. Open named transactions are rolled back.',
     params: {},
     says: () => ['do.expect-recovery'],
     example: 'expectRecovery',
@@ -52,9 +52,9 @@ export type FaultActionSentences = {
 };
 
 export const faultActionWords: TranslationsFor<FaultActionSentences> = {
-  'do.begin-fault-of-kind': (id, kind) => `begin fault ${id}: ${kind}`,
-  'do.reroll': (salt) => `change the random draws from here on (future ${salt})`,
-  'do.expect-recovery': 'demand that the cluster recovers',
+  'do.begin-fault-of-kind': (id, kind) => `inject fault ${id}: ${kind}`,
+  'do.reroll': (salt) => `reseed the rest of the run (continuation ${salt})`,
+  'do.expect-recovery': 'require the cluster to recover',
   'do.heal-fault': (id) => `heal fault ${id}`,
-  'do.begin-fault': (id, fault) => `begin fault ${id}: ${fault}`,
+  'do.begin-fault': (id, fault) => `inject fault ${id}: ${fault}`,
 };

@@ -19,14 +19,14 @@ const MESSAGE_PARAM = rangeParam(
 
 export const MESSAGE_ACTIONS = {
   dropMessage: declareAction({
-    words: 'Lose one message on its way.',
+    words: 'Drop one message in flight.',
     params: { message: MESSAGE_PARAM },
     says: ({ message }) => ['do.drop-message', ['message.number', message]],
     example: 'dropMessage message=1207',
     source: REFERENCE_SOURCE,
   }),
   delayMessage: declareAction({
-    words: 'Let one message arrive later; what was sent behind it on its connection waits for it.',
+    words: 'Delay one message. Later messages on the same connection queue behind it.',
     params: {
       message: MESSAGE_PARAM,
       byUs: rangeParam('duration', 1, DELAY_MAX_US, 'how much later, for example 50ms'),
@@ -36,7 +36,7 @@ export const MESSAGE_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   duplicateMessage: declareAction({
-    words: 'Let one raft message arrive twice.',
+    words: 'Deliver one Raft message twice.',
     params: {
       message: MESSAGE_PARAM,
       byUs: optional(
@@ -44,7 +44,7 @@ export const MESSAGE_ACTIONS = {
           'duration',
           0,
           DELAY_MAX_US,
-          'how long after the first, for example 50ms; right behind it when omitted',
+          'how long after the first, for example 50ms; immediately when omitted',
         ),
       ),
     },

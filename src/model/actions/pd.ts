@@ -9,21 +9,21 @@ const REFERENCE_SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 /** Actions that change PD's operators, store labels, schedulers, placement rules and settings. */
 export const PD_ACTIONS = {
   removeOperator: declareAction({
-    words: 'Make PD forget what it is doing to a Region (pd-ctl operator remove).',
+    words: 'Cancel the PD operator on a Region (pd-ctl operator remove).',
     params: { region: param('region', 'the Region') },
     says: ({ region }) => ['do.remove-operator', region],
     example: 'removeOperator region=3',
     source: REFERENCE_SOURCE,
   }),
   labelStore: declareAction({
-    words: 'Say in which zone a store counts as being (pd-ctl store label). It stays where it is.',
-    params: { store: param('store', 'the store'), zone: param('az', 'the zone that its label names') },
+    words: 'Change the zone label of a store (pd-ctl store label). The store does not physically move.',
+    params: { store: param('store', 'the store'), zone: param('az', 'the new zone label') },
     says: ({ store, zone }) => ['do.label-store', store, zone],
     example: 'labelStore store=3 zone=az-1',
     source: REFERENCE_SOURCE,
   }),
   pdScheduler: declareAction({
-    words: 'Switch one of PD’s schedulers or checkers on or off.',
+    words: 'Enable or disable a PD scheduler or checker.',
     params: {
       name: choiceParam(PD_SCHEDULERS, `one of ${PD_SCHEDULERS.join(', ')}`),
       state: choiceParam(['on', 'off'], 'on or off'),
@@ -34,17 +34,17 @@ export const PD_ACTIONS = {
   }),
   placeLeaders: declareAction({
     words:
-      'Keep Region leaders in a zone or out of it, with placement rules (pd-ctl config placement-rules rule-bundle save). It switches the rule checker on.',
+      'Keep Region leaders in a zone or out of it, with placement rules (pd-ctl config placement-rules rule-bundle save). This enables the rule checker.',
     params: {
       az: param('az', 'the zone'),
-      where: choiceParam(['in', 'out', 'any'], 'in, out, or any to lift the zone’s rule'),
+      where: choiceParam(['in', 'out', 'any'], 'in, out, or any to remove the zone’s rule'),
     },
     says: ({ az, where }) => ['do.place-leaders', az, where],
     example: 'placeLeaders az=az-3 where=out',
     source: 'pd: pkg/schedule/placement/rule_manager.go',
   }),
   pdConfig: declareAction({
-    words: 'Change one of PD’s settings while the cluster runs (pd-ctl config set).',
+    words: 'Change a PD setting online (pd-ctl config set).',
     params: {
       name: choiceParam(PD_OPTIONS, `one of ${PD_OPTIONS.join(', ')}`),
       value: param('text', 'a number, MiB for a size, or a time such as 10s'),
@@ -65,12 +65,12 @@ export type PdActionSentences = {
 };
 
 export const pdActionWords: TranslationsFor<PdActionSentences> = {
-  'do.remove-operator': (region) => `remove PD's operator of Region ${region}`,
-  'do.label-store': (store, zone) => `label store ${store} as in ${zone}`,
-  'do.switch-scheduler': (name, state) => `switch PD's ${name} ${state}`,
+  'do.remove-operator': (region) => `remove the PD operator on Region ${region}`,
+  'do.label-store': (store, zone) => `label store ${store} with zone ${zone}`,
+  'do.switch-scheduler': (name, state) => `${state === 'on' ? 'enable' : 'disable'} PD's ${name}`,
   'do.place-leaders': (zone, where) =>
     where === 'any'
-      ? `lift the rule for leaders in zone ${zone}`
+      ? `remove the leader placement rule for zone ${zone}`
       : `keep leaders ${where === 'in' ? 'in' : 'out of'} zone ${zone}`,
   'do.set-pd-option': (name, value) => `set PD's ${name} to ${value}`,
 };

@@ -11,7 +11,7 @@ const ZONE = param('az', 'the zone, for example az-2');
 
 export const PROCESS_ACTIONS = {
   kill: declareAction({
-    words: 'Crash a process: what was not on its disk is lost.',
+    words: 'Crash a process. Data not yet on disk is lost.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.kill', process],
     example: 'kill process=capture-a',
@@ -19,7 +19,7 @@ export const PROCESS_ACTIONS = {
   }),
   terminate: declareAction({
     words:
-      'Stop a capture, a store or a member of PD gracefully (SIGTERM): it signs off first, so nobody waits for its lease or for an election timeout. The exception is the owner in a run with raw keys, which keeps its key until its lease ends, as in TiKV-CDC.',
+      'Stop a capture, a store or a PD member gracefully (SIGTERM): it hands off its roles first, so nothing has to wait for its lease or for an election timeout. The exception is the owner in a run with raw keys, which keeps its key until its lease expires, as in TiKV-CDC.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.terminate', process],
     example: 'terminate process=capture-a',
@@ -27,35 +27,35 @@ export const PROCESS_ACTIONS = {
   }),
   restart: declareAction({
     words:
-      'Start a process that is down again from its disk. One that is shutting down starts once it has exited.',
+      'Restart a stopped process from its disk. A process that is shutting down starts once it has exited.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
     example: 'restart process=capture-a',
     source: REFERENCE_SOURCE,
   }),
   pause: declareAction({
-    words: 'Freeze a process (SIGSTOP): it keeps its memory while the world goes on.',
+    words: 'Pause a process (SIGSTOP). It keeps its memory while the rest of the cluster continues.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.pause', process],
     example: 'pause process=store-2',
     source: REFERENCE_SOURCE,
   }),
   resume: declareAction({
-    words: 'Let a paused process continue (SIGCONT).',
+    words: 'Resume a paused process (SIGCONT).',
     params: { process: PROCESS },
     says: ({ process }) => ['do.resume', process],
     example: 'resume process=store-2',
     source: REFERENCE_SOURCE,
   }),
   killAz: declareAction({
-    words: 'Crash every process of a zone at once, as a power cut does.',
+    words: 'Crash every process in a zone simultaneously, as in a power outage.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.kill-zone', zone],
     example: 'killAz az=az-2',
     source: REFERENCE_SOURCE,
   }),
   restartAz: declareAction({
-    words: 'Start every crashed process of a zone again from its disk.',
+    words: 'Restart every crashed process in a zone from its disk.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.restart-zone', zone],
     example: 'restartAz az=az-2',
@@ -80,5 +80,5 @@ export const processActionWords: TranslationsFor<ProcessActionSentences> = {
   'do.pause': (process) => `pause ${process}`,
   'do.resume': (process) => `resume ${process}`,
   'do.kill-zone': (zone) => `take zone ${zone} down`,
-  'do.restart-zone': (zone) => `bring zone ${zone} up again`,
+  'do.restart-zone': (zone) => `bring zone ${zone} back up`,
 };

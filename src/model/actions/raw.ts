@@ -16,10 +16,10 @@ const SCAN_MAX = 1_000_000;
 const KEY_PARAM = param('typedKey', 'the user key');
 const KEYS_PARAM = param('keys', 'the user keys: a,b,c');
 const TTL_PARAM = optional(
-  param('seconds', 'how long it shall live, for example 10s; for ever when omitted'),
+  param('seconds', 'the TTL, for example 10s; no expiry when omitted'),
 );
 const STORE = optional(
-  param('store', 'ask this store whoever leads, and take its answer; by the routes when omitted'),
+  param('store', 'send to this store even if it is not the leader, and return its response; routed normally when omitted'),
 );
 
 export const RAW_ACTIONS = {
@@ -53,10 +53,10 @@ export const RAW_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   cas: declareAction({
-    words: 'Write a key if it holds what is expected (compare-and-swap in atomic mode).',
+    words: 'Write a key if it has the expected value (compare-and-swap in atomic mode).',
     params: {
       key: KEY_PARAM,
-      expected: optional(param('text', 'what it must hold; nothing when omitted')),
+      expected: optional(param('text', 'the expected value; the key must be absent when omitted')),
       value: param('text', 'the new value'),
       store: STORE,
     },
@@ -86,14 +86,14 @@ export const RAW_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   scan: declareAction({
-    words: 'Read a range of keys in order through a client, Region after Region.',
+    words: 'Read a range of keys in order through a client, one Region at a time.',
     params: {
       from: optional(param('typedKey', 'first key; the very first when omitted')),
-      to: optional(param('typedKey', 'first key behind the range; the end when omitted')),
+      to: optional(param('typedKey', 'end key (exclusive); the end when omitted')),
       limit: optional(
-        rangeParam('number', 1, SCAN_MAX, `how many at most; ${SCAN_LIMIT_DEFAULT} when omitted`),
+        rangeParam('number', 1, SCAN_MAX, `the maximum number of keys; ${SCAN_LIMIT_DEFAULT} when omitted`),
       ),
-      reverse: optional(choiceParam(['yes', 'no'], 'yes: from the end backwards')),
+      reverse: optional(choiceParam(['yes', 'no'], 'yes: scan in reverse')),
       keyOnly: optional(choiceParam(['yes', 'no'], 'yes: keys without values')),
     },
     says: typedActionStatement,

@@ -8,18 +8,18 @@ import { declareAction, choiceParam, optional, param, rangeParam } from './decla
 
 /** Actions on a `reads` workload: changing its read policy, and reading one record. */
 
-const READER_PARAM = param('name', 'the id of a reads workload');
+const READER_PARAM = param('name', 'the ID of a reads workload');
 
 export const READ_ACTIONS = {
   setReads: declareAction({
-    words: 'Change how a reader reads, from its next read on.',
+    words: 'Change how a reader reads, starting with its next read.',
     params: {
       reader: READER_PARAM,
-      replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it asks')),
+      replicaRead: optional(choiceParam(REPLICA_READS, 'which replicas it reads from')),
       stalenessUs: optional(
-        rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of this long ago; 0: the present'),
+        rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of this long ago; 0: the latest data'),
       ),
-      bounded: optional(choiceParam(['yes', 'no'], 'yes: as new as is known to be safe, within that time')),
+      bounded: optional(choiceParam(['yes', 'no'], 'yes: read the latest data known to be safe, within that bound')),
     },
     says: ({ reader, replicaRead = null, stalenessUs, bounded }) => [
       'do.set-reads',
@@ -35,7 +35,7 @@ export const READ_ACTIONS = {
     params: {
       reader: READER_PARAM,
       key: param('key', 'a record such as t1_r3'),
-      store: optional(param('store', 'ask this replica, and take its answer')),
+      store: optional(param('store', 'send to this replica, and return its response')),
     },
     says: ({ reader, key, store = null }) => ['do.read', reader, key, store],
     example: 'read reader=far key=t1_r3 store=3',
@@ -70,7 +70,7 @@ const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
   leader: 'the leader',
   follower: 'a follower',
   'leader-and-follower': 'any replica',
-  'prefer-leader': 'the leader if it answers',
+  'prefer-leader': 'the leader if it responds',
   'closest-replicas': 'the nearest replica',
   learner: 'a learner',
 };
@@ -80,7 +80,7 @@ export const readActionWords: TranslationsFor<ReadActionSentences> = {
     `let reader ${reader} read${when === null ? '' : ` ${when}`}${replicas === null ? '' : ` from ${REPLICAS[replicas]}`}`,
   'do.read': (reader, key, store) =>
     `let reader ${reader} read ${JSON.stringify(key)}${store === null ? '' : ` from store ${store}`}`,
-  'as-of.present': 'the present',
+  'as-of.present': 'the latest data',
   'as-of.past': (us) => `as of ${formatStaleness(us)} ago`,
   'as-of.within': (us) => `as of at most ${formatStaleness(us)} ago`,
   'as-of.bounded': 'with bounded staleness',

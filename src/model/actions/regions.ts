@@ -21,10 +21,10 @@ export const REGION_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   mergeRegion: declareAction({
-    words: 'Merge a Region into its neighbour.',
+    words: 'Merge a Region into its neighbor.',
     params: {
       region: REGION,
-      target: optional(param('region', 'the adjacent Region that absorbs it; the one after it when omitted')),
+      target: optional(param('region', 'the adjacent Region that absorbs it; the next Region when omitted')),
     },
     says: ({ region, target }) =>
       target === undefined ? ['do.merge-region-into-neighbour', region] : ['do.merge-region', region, target],
@@ -32,22 +32,22 @@ export const REGION_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   transferLeader: declareAction({
-    words: 'Hand the leadership of a Region to its peer on another store.',
-    params: { region: REGION, store: param('store', 'the store that shall lead') },
+    words: 'Transfer the leadership of a Region to its peer on another store.',
+    params: { region: REGION, store: param('store', 'the store of the new leader') },
     says: ({ region, store }) => ['do.transfer-leader', region, store],
     example: 'transferLeader region=3 store=2',
     source: REFERENCE_SOURCE,
   }),
   addPeer: declareAction({
-    words: 'Give a Region one more replica: a learner first, a voter once it has caught up.',
-    params: { region: REGION, store: param('store', 'the store that shall hold it') },
+    words: 'Add a replica to a Region. It starts as a learner, and is promoted to voter once it has caught up.',
+    params: { region: REGION, store: param('store', 'the destination store') },
     says: ({ region, store }) => ['do.add-replica', region, store],
     example: 'addPeer region=3 store=4',
     source: REFERENCE_SOURCE,
   }),
   removePeer: declareAction({
-    words: 'Take a replica of a Region away from a store.',
-    params: { region: REGION, store: param('store', 'the store that holds it') },
+    words: 'Remove a replica of a Region from a store.',
+    params: { region: REGION, store: param('store', 'the store that has the replica') },
     says: ({ region, store }) => ['do.remove-replica', region, store],
     example: 'removePeer region=3 store=2',
     source: REFERENCE_SOURCE,
@@ -56,8 +56,8 @@ export const REGION_ACTIONS = {
     words: 'Move a replica of a Region to another store, through joint consensus.',
     params: {
       region: REGION,
-      from: param('store', 'the store that holds it'),
-      to: param('store', 'the store that shall hold it'),
+      from: param('store', 'the store that has the replica'),
+      to: param('store', 'the destination store'),
     },
     says: ({ region, from, to }) => ['do.move-replica', region, from, to],
     example: 'movePeer region=3 from=2 to=4',
@@ -79,7 +79,7 @@ export type RegionActionSentences = {
 export const regionActionWords: TranslationsFor<RegionActionSentences> = {
   'do.split-region-in-the-middle': (region) => `split Region ${region} in the middle of its data`,
   'do.split-region': (region, key) => `split Region ${region} at ${JSON.stringify(key)}`,
-  'do.merge-region-into-neighbour': (region) => `merge Region ${region} into its neighbour`,
+  'do.merge-region-into-neighbour': (region) => `merge Region ${region} into its neighbor`,
   'do.merge-region': (region, target) => `merge Region ${region} into Region ${target}`,
   'do.transfer-leader': (region, store) => `transfer the leader of Region ${region} to store ${store}`,
   'do.add-replica': (region, store) => `add a replica of Region ${region} on store ${store}`,

@@ -11,7 +11,7 @@ export const RUN_ACTIONS = {
       script: optional(
         choiceParam(
           ['unfinished'],
-          'commands were still to come, so the run has not drained before; the engine fills it in',
+          'commands were still pending, so the run has not drained yet; the engine fills it in',
         ),
       ),
     },
@@ -21,7 +21,7 @@ export const RUN_ACTIONS = {
   }),
   setLoad: declareAction({
     words:
-      'Run the workloads at a multiple of their planned rate, with shorter pauses and more threads. The factor replaces the last one, and outlives a restart of a client. Readers and hot Regions keep their own rate.',
+      'Run the workloads at a multiple of their planned rate, with shorter pauses and more threads. The factor replaces the last one, and survives a client restart. Readers and hot Regions keep their own rate.',
     params: {
       times: rangeParam('number', 0, 100, 'the factor: 1 is the load of the document, and 0 is none'),
     },
@@ -33,7 +33,7 @@ export const RUN_ACTIONS = {
     words: 'Make a Region hot: for a while, a client also writes to 16 raw keys at its start.',
     params: {
       region: param('region', 'the Region'),
-      perSecond: rangeParam('number', 10, 2_000, 'writes a second, as long as the Region keeps up'),
+      perSecond: rangeParam('number', 10, 2_000, 'writes per second, as long as the Region keeps up'),
       forUs: rangeParam('duration', 100 * US_PER_MS, 600 * US_PER_S, 'for how long, for example 10s'),
     },
     says: ({ region, perSecond, forUs }) => ['do.hot-region', region, perSecond, forUs],
@@ -52,5 +52,5 @@ export const runActionWords: TranslationsFor<RunActionSentences> = {
   'do.continue-run': 'keep the run going',
   'do.set-load': (times) => (times === 0 ? 'stop the load' : `set the load to × ${times}`),
   'do.hot-region': (region, perSecond, forUs) =>
-    `make Region ${region} hot with ${perSecond} writes a second for ${forUs / US_PER_S} s`,
+    `make Region ${region} hot with ${perSecond} writes per second for ${forUs / US_PER_S} s`,
 };

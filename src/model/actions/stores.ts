@@ -13,14 +13,14 @@ const STORE = param('store', 'the store');
 
 export const STORE_ACTIONS = {
   deleteStore: declareAction({
-    words: 'Take a store out of service (pd-ctl store delete): PD empties it, then it is gone for good.',
+    words: 'Scale in a store (pd-ctl store delete). PD moves its replicas away, and then it becomes Tombstone.',
     params: { store: STORE },
     says: ({ store }) => ['do.delete-store', store],
     example: 'deleteStore store=2',
     source: `${PD_CTL}/store_command.go`,
   }),
   cancelDeleteStore: declareAction({
-    words: 'Keep a store that is being emptied (pd-ctl store cancel-delete).',
+    words: 'Cancel the removal of an Offline store (pd-ctl store cancel-delete).',
     params: { store: STORE },
     says: ({ store }) => ['do.cancel-delete-store', store],
     example: 'cancelDeleteStore store=2',
@@ -31,7 +31,7 @@ export const STORE_ACTIONS = {
     params: {
       az: param('az', 'the zone, for example az-2; it may be a new one'),
       addressOf: optional(
-        param('store', 'a Tombstone store of that zone, whose machine it gets; a new machine when omitted'),
+        param('store', 'a Tombstone store in that zone, whose machine it reuses; a new machine when omitted'),
       ),
       labels: optional(param('text', 'its other labels, for example host=h7,engine=tiflash')),
       capacityGib: optional(
@@ -45,10 +45,10 @@ export const STORE_ACTIONS = {
   }),
   evictLeader: declareAction({
     words:
-      'Evict all leaders from a store (pd-ctl scheduler add evict-leader-scheduler), or let it lead again.',
+      'Evict all leaders from a store (pd-ctl scheduler add evict-leader-scheduler), or stop evicting them.',
     params: {
       store: STORE,
-      state: optional(choiceParam(['on', 'off'], 'on, or off to let it lead again; on when omitted')),
+      state: optional(choiceParam(['on', 'off'], 'on, or off to stop evicting; on when omitted')),
     },
     says: ({ store, state }) => [state === 'off' ? 'do.let-lead' : 'do.evict-leaders', store],
     example: 'evictLeader store=2',
@@ -56,10 +56,10 @@ export const STORE_ACTIONS = {
   }),
   storeConfig: declareAction({
     words:
-      'Change one of TiKV’s settings while the cluster runs (SET CONFIG tikv). The change outlives a restart, and a store that is down or frozen misses it.',
+      'Change a TiKV setting online (SET CONFIG tikv). The change survives a restart, but a store that is down or paused misses it.',
     params: {
       name: choiceParam(STORE_OPTIONS, `one of ${STORE_OPTIONS.join(', ')}`),
-      value: param('text', 'a number, a time such as 200ms, or a size such as 64MiB; 0 lifts a speed limit'),
+      value: param('text', 'a number, a time such as 200ms, or a size such as 64MiB; 0 removes a speed limit'),
       store: optional(param('store', 'the store; all upstream stores when omitted')),
       scale: SCALE_PARAM,
     },
@@ -68,7 +68,7 @@ export const STORE_ACTIONS = {
     source: 'tikv: src/config/mod.rs',
   }),
   rollingRestart: declareAction({
-    words: 'Restart every store, one after the other, each without leaders (tiup cluster reload).',
+    words: 'Do a rolling restart of all stores, evicting the leaders from each one first (tiup cluster reload).',
     params: {
       downUs: optional(
         rangeParam('duration', 1, 3_600_000_000, 'how long each is down; three Raft ticks when omitted'),
@@ -80,14 +80,14 @@ export const STORE_ACTIONS = {
   }),
   removeFailedStores: declareAction({
     words:
-      'Give stores up as lost for good, so that Regions without a majority go on with what is left (pd-ctl unsafe remove-failed-stores).',
-    params: { stores: param('text', 'their ids, for example 2,3') },
+      'Declare stores permanently lost, so that Regions without a majority recover from their remaining replicas (pd-ctl unsafe remove-failed-stores).',
+    params: { stores: param('text', 'their IDs, for example 2,3') },
     says: ({ stores }) => ['do.remove-failed-stores', stores],
     example: 'removeFailedStores stores=2,3',
     source: `${PD_CTL}/unsafe_command.go`,
   }),
   loseDisk: declareAction({
-    words: 'Lose the disk of a store with all that is on it: it cannot come back.',
+    words: 'Destroy the disk of a store and all data on it. The store cannot restart.',
     params: { store: STORE },
     says: ({ store }) => ['do.lose-disk', store],
     example: 'loseDisk store=3',
@@ -109,16 +109,16 @@ export type StoreActionSentences = {
 };
 
 export const storeActionWords: TranslationsFor<StoreActionSentences> = {
-  'do.delete-store': (store) => `take store ${store} out of service`,
-  'do.cancel-delete-store': (store) => `keep store ${store} in service`,
+  'do.delete-store': (store) => `scale in store ${store}`,
+  'do.cancel-delete-store': (store) => `cancel the scale-in of store ${store}`,
   'do.add-store': (zone) => `add a store in zone ${zone}`,
   'do.add-store-at': (store) => `add a store at the address of store ${store}`,
-  'do.let-lead': (store) => `let store ${store} lead again`,
+  'do.let-lead': (store) => `stop evicting leaders from store ${store}`,
   'do.evict-leaders': (store) => `evict leaders from store ${store}`,
   'do.set-store-option': (name, value, store, missedBy) =>
     `set ${name} to ${value} on ${store === null ? 'all stores' : `store ${store}`}` +
-    (missedBy.length === 0 ? '' : ` but ${missedBy.map((id) => `store ${id}`).join(', ')} (not running)`),
-  'do.rolling-restart': 'restart every store, one after the other',
-  'do.remove-failed-stores': (stores) => `give the stores ${stores} up as lost for good`,
-  'do.lose-disk': (store) => `lose the disk of store ${store}`,
+    (missedBy.length === 0 ? '' : ` except ${missedBy.map((id) => `store ${id}`).join(', ')} (not running)`),
+  'do.rolling-restart': 'do a rolling restart of all stores',
+  'do.remove-failed-stores': (stores) => `declare stores ${stores} permanently lost`,
+  'do.lose-disk': (store) => `destroy the disk of store ${store}`,
 };

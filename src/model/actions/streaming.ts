@@ -3,7 +3,7 @@ import { formatDuration } from '../time.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, optional, param, rangeParam } from './declaration.ts';
 
-const stream = optional(param('name', 'the streaming cluster; all of them when left out'));
+const stream = optional(param('name', 'the streaming cluster; all of them when omitted'));
 const view = param('text', 'a materialized view, such as rich or audit.rich');
 const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 
@@ -20,7 +20,7 @@ export const STREAM_ACTIONS = {
     source: CHECKPOINTS,
   }),
   slowView: declareAction({
-    words: 'Set what one changed row costs the actor of a materialized view.',
+    words: 'Set how long the actor of a materialized view takes to process one changed row.',
     params: { view, rowUs: rangeParam('duration', 1, STREAM_LIMITS.rowUs, 'the time for one row'), stream },
     says: ({ view: name, rowUs }) => ['do.slow-view', name, rowUs],
     example: 'slowView view=levels rowUs=100000',

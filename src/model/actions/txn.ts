@@ -39,7 +39,7 @@ export const TXN_ACTIONS = {
       rowBytes: optional(rangeParam('number', 0, 262_144, 'pad each note to this length')),
       to: optional(rangeParam('number', 0, ACCOUNT_MAX, 'the account that is paid')),
       amount: optional(
-        rangeParam('number', 1, 1_000_000_000, 'how much; nothing moves if the payer has less'),
+        rangeParam('number', 1, 1_000_000_000, 'the amount; nothing is transferred if the payer has less'),
       ),
     },
     says: ({ txn, account, rows = 1, to, amount }) =>
@@ -57,7 +57,7 @@ export const TXN_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   txnRollback: declareAction({
-    words: 'Roll a named transaction back.',
+    words: 'Roll back a named transaction.',
     params: { txn: TXN_PARAM },
     says: ({ txn }) => ['do.txn-rollback', txn],
     example: 'txnRollback txn=a',
@@ -79,7 +79,7 @@ export const txnActionWords: TranslationsFor<TxnActionSentences> = {
   'do.txn-update': (txn, account, rows) =>
     `update ${rows === 1 ? `account ${account}` : `accounts ${account} to ${account + rows - 1}`} in “${txn}”`,
   'do.txn-transfer': (txn, amount, from, to) =>
-    `move ${amount} from account ${from} to account ${to} in “${txn}”`,
+    `transfer ${amount} from account ${from} to account ${to} in “${txn}”`,
   'do.txn-commit': (txn) => `commit “${txn}”`,
-  'do.txn-rollback': (txn) => `roll “${txn}” back`,
+  'do.txn-rollback': (txn) => `roll back “${txn}”`,
 };

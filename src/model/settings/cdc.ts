@@ -7,27 +7,27 @@ export type RawResolvedTs = (typeof RAW_RESOLVED_TS)[number];
 /** Change data capture inside TiKV: resolved timestamps, incremental scans and the streams to captures. */
 export const CDC_SETTINGS = {
   /**
-   * How often a store advances the resolved ts of its captured Regions. TiKV: `cdc.min-ts-interval`. The fast value is the
-   * default of TiKV 6.5.0, and of that release only (tikv#12839).
+   * How often a store advances the resolved ts of its captured Regions. TiKV: `cdc.min-ts-interval`. The shortened value is the default of
+   * TiKV 6.5.0, and of that release only (tikv#12839).
    */
   minTsIntervalUs: intervalSetting(1 * US_PER_S, 200 * US_PER_MS),
   /**
-   * How long a store waits for a quorum to confirm that it still leads, before it gives up that round. TiKV: the timeout of
+   * How long a store waits for a quorum to confirm that it is still the leader, before it abandons that round. TiKV: the timeout of
    * `CheckLeader`.
    */
   checkLeaderTimeoutUs: intervalSetting(5 * US_PER_S, 500 * US_PER_MS),
-  /** Incremental scans that a store runs at once. TiKV: `cdc.incremental-scan-concurrency`. */
+  /** The number of incremental scans that a store runs concurrently. TiKV: `cdc.incremental-scan-concurrency`. */
   scanConcurrency: countSetting(6),
   /** How fast all incremental scans of a store may read together. TiKV: `cdc.incremental-scan-speed-limit`. */
   scanBytesPerS: bytesSetting(128 * MIB),
-  /** How long one task takes the CDC endpoint. Modelled: the endpoint is one thread, and each task costs the same. */
+  /** How long the CDC endpoint takes to process one task. Modeled: the endpoint is one thread, and each task costs the same. */
   endpointTaskUs: durationSetting(20),
   /**
-   * Incremental scans that may wait for a thread. A subscription beyond that is refused with `ServerIsBusy`. TiKV:
+   * The maximum number of queued incremental scans. A subscription beyond that is rejected with `ServerIsBusy`. TiKV:
    * `cdc.incremental-scan-concurrency-limit`.
    */
   scanQueueMax: countSetting(10_000),
-  /** Bytes that may wait in a store to be sent, to all captures together (R-CONGESTION). TiKV: `cdc.sink-memory-quota`. */
+  /** The maximum number of bytes that a store buffers for all captures together (R-CONGESTION). TiKV: `cdc.sink-memory-quota`. */
   sinkMemoryQuotaBytes: bytesSetting(512 * MIB),
   /**
    * Bytes that a store may send to a capture before the capture must acknowledge some. TiKV:

@@ -4,8 +4,8 @@ import { intervalSetting, integerSetting } from './setting.ts';
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT_SETTINGS = {
   /**
-   * How long a client waits for the answer to a request, and at most 3 s for PD's. client-go: `ReadTimeoutShort`, in
-   * client-go: internal/client/client.go.
+   * How long a client waits for the response to a request, and at most 3 s for PD's. client-go: `ReadTimeoutShort`, in client-go:
+   * internal/client/client.go.
    */
   rpcTimeoutUs: intervalSetting(30 * US_PER_S, 1 * US_PER_S),
   /**

@@ -2,12 +2,10 @@ import { bytesSetting, durationSetting } from './setting.ts';
 
 /** The disk of each server. */
 export const DISK_SETTINGS = {
-  /**
-   * The least time that an fsync takes. Modelled: with the default of `fsyncJitterUs`, the median is 0.5 ms and p99 is 2.2 ms.
-   */
+  /** The minimum time that an fsync takes. Modeled: with the default of `fsyncJitterUs`, the median is 0.5 ms and p99 is 2.2 ms. */
   fsyncUs: durationSetting(200),
-  /** The mean of a random time that is added to each fsync. Modelled: an exponential tail. */
+  /** The mean of a random time that is added to each fsync. Modeled: an exponential tail. */
   fsyncJitterUs: durationSetting(430),
-  /** How fast a disk writes. Modelled: an NVMe volume of a cloud machine. */
+  /** How fast a disk writes. Modeled: an NVMe volume of a cloud machine. */
   bytesPerS: bytesSetting(500_000_000),
 };

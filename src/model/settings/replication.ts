@@ -8,25 +8,25 @@ import { booleanSetting, enumSetting, intervalSetting, durationSetting, integerS
  */
 export const REPLICATION_SETTINGS = {
   /**
-   * Who sends entries to the replicas of another zone. `leader`: the leader, to each replica. `broadcast`: the leader sends
-   * them once to each zone, where one replica, the agent, passes them on. `ranges`: the same without terms in the message, so
-   * that an agent that cannot take the entries itself passes nothing on. `forward`: as `broadcast`, and a replica that was away
-   * is caught up by a neighbour. `pull`: the other replicas of a zone are told who has the entries, and ask there.
+   * Who sends entries to the replicas of another zone. `leader`: the leader, to each replica. `broadcast`: the leader sends them once to
+   * each zone, where one replica, the agent, passes them on. `ranges`: the same without terms in the message, so that an agent that cannot
+   * take the entries itself passes nothing on. `forward`: as `broadcast`, and a replica that was away is caught up by a neighbor. `pull`:
+   * the other replicas of a zone are told who has the entries, and ask there.
    */
   mode: enumSetting(['leader', 'broadcast', 'ranges', 'forward', 'pull'], 'leader'),
   /**
-   * Which replica of a zone passes entries on, among the voters heard from lately: the oldest (`first`), the most or the least
+   * Which replica of a zone passes entries on, among the voters that were recently active: the oldest (`first`), the most or the least
    * advanced (`max-match`, `min-match`), any (`random`), or the same as before (`sticky`).
    */
   agent: enumSetting(['first', 'max-match', 'min-match', 'random', 'sticky'], 'first'),
   /**
-   * When the agent passes entries on. `append`: at once, as the proposal says. `fsync`: once its own disk has them, which is
-   * the order that raft-rs keeps.
+   * When the agent passes entries on. `append`: immediately, as in the proposal. `fsync`: once its own disk has them, which is the order
+   * that raft-rs keeps.
    */
   relayAfter: enumSetting(['append', 'fsync'], 'append'),
   /**
    * What a zone's other replicas get when its relay agent cannot take the entries. `empty-append`: an append without entries, to find out
-   * what they lack. `abort`: nothing.
+   * what they are missing. `abort`: nothing.
    */
   onReject: enumSetting(['empty-append', 'abort'], 'empty-append'),
   /**
@@ -40,18 +40,18 @@ export const REPLICATION_SETTINGS = {
    */
   snapshotFrom: enumSetting(['leader', 'agent', 'nearest'], 'leader'),
   /**
-   * Whether a write needs a copy in two zones, besides a majority, to be committed. It works in every mode, `leader` too. It is
-   * the group commit of raft-rs, which TiKV uses with the replication mode `dr-auto-sync`
-   * (tikv: components/raftstore/src/store/peer.rs). PD's switch to `async` after the loss of a zone is not modelled.
+   * Whether a write needs a copy in two zones, besides a majority, to be committed. It works in every mode, `leader` too. It is the group
+   * commit of raft-rs, which TiKV uses with the replication mode `dr-auto-sync` (tikv: components/raftstore/src/store/peer.rs). PD's switch
+   * to `async` after the loss of a zone is not modeled.
    */
   groupCommit: booleanSetting(false),
   /**
-   * What becomes of entries that a replica must read from disk to pass them on, since it has applied them and no longer has
-   * them in memory. They are `used`, or `dropped`, as TiKV does with entries read for a peer that does not lead
-   * (tikv: components/raftstore/src/store/fsm/peer.rs, `on_raft_log_fetched`).
+   * What happens to entries that a replica must read from disk to pass them on, since it has applied them and no longer has them in memory.
+   * They are `used`, or `dropped`, as TiKV does with entries read for a non-leader peer (tikv: components/raftstore/src/store/fsm/peer.rs,
+   * `on_raft_log_fetched`).
    */
   logReads: enumSetting(['used', 'dropped'], 'used'),
-  /** How long it takes to read such entries from disk. Modelled: a random read of an NVMe volume of a cloud machine. */
+  /** How long it takes to read such entries from disk. Modeled: a random read of an NVMe volume of a cloud machine. */
   logReadUs: durationSetting(300),
   /**
    * Where a store keeps what it knows of zones. `store`: once for all peers. `peer`: in each peer; they must then be told one

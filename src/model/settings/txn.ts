@@ -4,8 +4,8 @@ import { booleanSetting, enumSetting, intervalSetting } from './setting.ts';
 /** Settings of pessimistic transactions. Optimistic ones use none of them. */
 export const TXN_SETTINGS = {
   /**
-   * Where a leader keeps a pessimistic lock: in its `memory` only, in the Raft log but answered once proposed (`pipelined`), or answered
-   * once applied (`sync`). TiKV: `pessimistic-txn.in-memory` and `pessimistic-txn.pipelined`.
+   * Where a leader keeps a pessimistic lock: in its `memory` only, in the Raft log but acknowledged once proposed (`pipelined`), or
+   * acknowledged once applied (`sync`). TiKV: `pessimistic-txn.in-memory` and `pessimistic-txn.pipelined`.
    */
   pessimisticLocks: enumSetting(['memory', 'pipelined', 'sync'], 'memory'),
   /**
@@ -13,10 +13,13 @@ export const TXN_SETTINGS = {
    * it must ask again, and a later request may get there first. TiDB: `tidb_pessimistic_txn_fair_locking`.
    */
   fairLocking: booleanSetting(true),
-  /** How long a pessimistic transaction's locks outlive its last sign of life. It sends a heartbeat at half of this. client-go: `ManagedLockTTL`. */
+  /**
+   * How long a pessimistic transaction's locks outlive its last heartbeat. It sends a heartbeat at half of this. client-go:
+   * `ManagedLockTTL`.
+   */
   managedTtlUs: intervalSetting(20 * US_PER_S, 2 * US_PER_S),
   /** How long a request waits for a lock at the store, before its client checks on the holder. TiKV: `wait-for-lock-timeout`. */
   lockWaitUs: intervalSetting(1 * US_PER_S, 100 * US_PER_MS),
-  /** How long a statement waits for locks in all. TiDB: `innodb_lock_wait_timeout`. */
+  /** How long a statement waits for locks in total. TiDB: `innodb_lock_wait_timeout`. */
   lockWaitTimeoutUs: intervalSetting(50 * US_PER_S, 5 * US_PER_S),
 };

@@ -91,7 +91,7 @@ export interface StreamingSpec extends SystemParams {
    * barrier.
    */
   readonly barrierRpc: BarrierRpc;
-  /** Rows that a channel takes before its sender stops. */
+  /** The number of rows that a channel buffers before its sender blocks. */
   readonly channelRows: number;
   /** How many epochs the reader of a view's change log fetches ahead. */
   readonly logBufferEpochs: number;

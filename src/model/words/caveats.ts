@@ -42,55 +42,55 @@ export type CaveatSentences = {
 export type CaveatStatement = StatementOf<CaveatSentences>;
 
 const describeLostTxns = (lost: number, torn: number) =>
-  `downstream lacks ${countWithNoun(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
+  `the downstream is missing ${countWithNoun(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
 
 export const caveatWords: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => describeLostTxns(lost, torn),
-  'damage.unrecovered': (lost, torn, why) => `${describeLostTxns(lost, torn)}; the recovery gave up: ${why}`,
+  'damage.unrecovered': (lost, torn, why) => `${describeLostTxns(lost, torn)}; the recovery was abandoned: ${why}`,
   'damage.entries-forgotten': (process, entries) =>
-    `${process} panics: its disk forgot ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
+    `${process} panics: its disk lost ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
   'damage.changes-forgotten': (changefeed, server, changes, keys) =>
-    `the disk of ${server} forgot ${countWithNoun(changes, 'change')} that changefeed ${changefeed} had delivered (${keys})`,
+    `the disk on ${server} lost ${countWithNoun(changes, 'change')} that changefeed ${changefeed} had delivered (${keys})`,
   'damage.not-backed-up': (writes, keys) =>
-    `the restored backup lacks ${countWithNoun(writes, 'write')} that took effect only after it began (${keys})`,
+    `the restored backup is missing ${countWithNoun(writes, 'write')} that took effect only after the backup started (${keys})`,
   'damage.left-behind': (count, keys) =>
-    `${countWithNoun(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
+    `${countWithNoun(count, 'key')} left stale in the downstream cluster (${keys}): no changefeed will replicate the skipped changes`,
   'damage.skipped': (changefeed, changes, count, keys) =>
-    `changefeed ${changefeed} skipped ${countWithNoun(changes, 'change')} of ${countWithNoun(count, 'key')} (${keys})`,
+    `changefeed ${changefeed} skipped ${countWithNoun(changes, 'change')} to ${countWithNoun(count, 'key')} (${keys})`,
   'damage.ddl-skipped': (changefeed, count, changes) =>
-    `the target of changefeed ${changefeed} never got ${countWithNoun(count, 'schema change')} (${changes})`,
+    `the downstream of changefeed ${changefeed} never received ${countWithNoun(count, 'schema change')} (${changes})`,
   'damage.writes-lost': (writes, count, keys) =>
-    `${countWithNoun(writes, 'acknowledged write')} of ${countWithNoun(count, 'key')} given up (${keys})`,
+    `${countWithNoun(writes, 'acknowledged write')} to ${countWithNoun(count, 'key')} discarded (${keys})`,
   'damage.never-copied': (changefeed, count, keys) =>
-    `the database lacks ${countWithNoun(count, 'row')} from before changefeed ${changefeed} began (${keys}), so updates of them changed nothing`,
+    `the database is missing ${countWithNoun(count, 'row')} from before changefeed ${changefeed} started (${keys}), so updates to them had no effect`,
   'damage.not-carried': (changefeed, changes) =>
-    `changefeed ${changefeed} dropped ${countWithNoun(changes, 'change')} of raw keys: its format carries only tables`,
+    `changefeed ${changefeed} dropped ${countWithNoun(changes, 'change')} to raw keys: its format supports only tables`,
   'damage.index-missing': (changefeed, table) =>
-    `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it yet`,
+    `changefeed ${changefeed} continued without waiting for an index on ${table}, and TiDB does not have it yet`,
   'damage.out-of-range': (changefeed, table, id, changes) =>
-    `changefeed ${changefeed} lost ${table} and ${countWithNoun(changes, 'later change')} of it: TRUNCATE gave it the id ${id}, outside the key range; a filter would follow it by name`,
+    `changefeed ${changefeed} lost ${table} and ${countWithNoun(changes, 'later change')} to it: TRUNCATE gave it the ID ${id}, outside the key range; a filter would follow it by name`,
   'damage.renamed-out': (changefeed, from, to, changes) =>
-    `changefeed ${changefeed} left out ${countWithNoun(changes, 'change')} of ${from} after it was renamed to ${to}, which the filter does not choose`,
+    `changefeed ${changefeed} skipped ${countWithNoun(changes, 'change')} to ${from} after it was renamed to ${to}, which the filter does not match`,
   'damage.taken-in-late': (changefeed, count, keys) =>
-    `changefeed ${changefeed} never copied the last change of ${countWithNoun(count, 'row')} (${keys}): its filter took the table in only later`,
+    `changefeed ${changefeed} never replicated the last change to ${countWithNoun(count, 'row')} (${keys}): its filter only matched the table later`,
   'damage.name-taken': (changefeed, from, to) =>
-    `the database of changefeed ${changefeed} did not rename ${from}, and keeps its old rows: it still has the ${to} that left the filter earlier`,
+    `the downstream database of changefeed ${changefeed} did not rename ${from}, and keeps its old rows: it still has the ${to} that left the filter earlier`,
   'unjudged.unfinished': (changefeed, changes) =>
-    `changefeed ${changefeed} did not get to the last ${countWithNoun(changes, 'change')}, so its target was compared only up to its checkpoint`,
+    `changefeed ${changefeed} did not replicate the last ${countWithNoun(changes, 'change')}, so its downstream was compared only up to its checkpoint`,
   'unjudged.memory': (atUs, untilUs) =>
     `the memory budget stopped the run at ${formatRoundedMs(atUs / US_PER_MS)} of ${formatRoundedMs(untilUs / US_PER_MS)}`,
   'unjudged.script': (commands, firstUs) =>
-    `the run stopped before ${countWithNoun(commands, 'command')} of its script, due from ${formatRoundedMs(firstUs / US_PER_MS)} on`,
-  'unjudged.gave-up': (why) => `the recovery gave up: ${why}`,
-  'unjudged.refused': (action, why) => `the command ${action} was refused: ${why}`,
-  'unjudged.recovering': 'the recovery did not end',
+    `the run stopped before ${countWithNoun(commands, 'command')} in its script, starting at ${formatRoundedMs(firstUs / US_PER_MS)}`,
+  'unjudged.gave-up': (why) => `the recovery was abandoned: ${why}`,
+  'unjudged.refused': (action, why) => `the command ${action} was rejected: ${why}`,
+  'unjudged.recovering': 'the recovery did not finish',
   'unjudged.unsafe-recovery':
     'the unsafe recovery has not finished: some keys may have no Region with a majority',
-  'unjudged.rehearsal': 'the rehearsal did not come to its end',
-  'unjudged.idle': 'no check has judged anything yet',
-  'unjudged.rest': 'the run did not come to rest before its end',
+  'unjudged.rehearsal': 'the dry run did not finish',
+  'unjudged.idle': 'nothing has been checked yet',
+  'unjudged.rest': 'the run did not quiesce before it ended',
   'unjudged.old-reads': (answers) =>
-    `snapshot-isolation left ${countWithNoun(answers, 'answer')} unchecked, older than the versions that it keeps`,
+    `snapshot-isolation left ${countWithNoun(answers, 'response')} unchecked: they are older than the versions that it keeps`,
   'unjudged.keys': (answers, count, keys) =>
-    `linearizability gave up on ${countWithNoun(count, 'key')} with too many open operations (${keys}), and left ${countWithNoun(answers, 'answer')} unchecked`,
+    `linearizability gave up on ${countWithNoun(count, 'key')} with too many concurrent operations (${keys}), and left ${countWithNoun(answers, 'response')} unchecked`,
 };

@@ -141,7 +141,7 @@ export function keyVersionAnswerTexts(spell: (ts: Ts) => string) {
     'answer.written': (ts) => `ok, version ${spell(ts)}`,
     'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${spell(ts)}`,
     'answer.not-found': (ts) =>
-      ts === TS_ZERO ? 'not found' : `not found: deleted, or expired, version ${spell(ts)}`,
+      ts === TS_ZERO ? 'not found' : `not found: deleted or expired, version ${spell(ts)}`,
     'answer.swapped': (ts) => `swapped, version ${spell(ts)}`,
     'row.version': (key, value, ts) =>
       `${key}: ${value === null ? 'not found' : `${JSON.stringify(value)}, version ${spell(ts)}`}`,
@@ -152,29 +152,29 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
   'failure.connection-lost': 'connection lost',
   'failure.no-route': 'no route',
-  'failure.no-replica': 'no replica could answer',
+  'failure.no-replica': 'no replica could respond',
   'failure.no-timestamp': 'no timestamp',
   'failure.cancelled': 'cancelled',
-  'failure.held-back': 'held back',
+  'failure.held-back': 'blocked',
   'failure.rolled-back': 'rolled back on request',
   'failure.error': (name) => name,
-  'failure.undetermined': (name) => `${name}, but it may be committed`,
+  'failure.undetermined': (name) => `${name}, but it may have committed`,
 
   'failure.not-leader': (region, leader) =>
     leader === 0
-      ? `NotLeader: Region ${region} has no leader that this store knows of`
-      : `NotLeader: Region ${region} is led by store ${leader}`,
+      ? `NotLeader: this store does not know the leader of Region ${region}`
+      : `NotLeader: the leader of Region ${region} is on store ${leader}`,
   'failure.epoch-not-match': (regions) => `EpochNotMatch: ${regions.join(', ')}`,
   'region.at-version': (region, version) => `Region ${region} is at version ${version}`,
   'failure.region-not-found': (region) => `RegionNotFound: this store has no peer of Region ${region}`,
-  'failure.key-not-in-region': (region) => `KeyNotInRegion: Region ${region} does not hold this key`,
+  'failure.key-not-in-region': (region) => `KeyNotInRegion: Region ${region} does not contain this key`,
   'failure.no-timestamps': (reason) => `Fail to get ts: ${reason}`,
   'failure.server-is-busy': (reason) => `ServerIsBusy: ${reason}`,
   'failure.merging': (region) => `ProposalInMergingMode: Region ${region} is being merged`,
-  'failure.fenced': (scope) => `Fenced: a later writer has taken ${scope} over`,
+  'failure.fenced': (scope) => `Fenced: a later writer has taken over ${scope}`,
   'failure.stale-command': 'StaleCommand: the leader changed before it was applied',
-  'failure.proposal-dropped': 'ProposalDropped: the leader is handing over',
-  'failure.max-ts-not-synced': 'MaxTimestampNotSynced: the new leader has not flushed its timestamps yet',
+  'failure.proposal-dropped': 'ProposalDropped: a leader transfer is in progress',
+  'failure.max-ts-not-synced': 'MaxTimestampNotSynced: the new leader has not flushed its TSO cache yet',
   'failure.gc-too-early': (safePoint) =>
     `error 9006: GC life time is shorter than transaction duration, the safe point is ${formatTs(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady: the Region is being merged',
@@ -185,9 +185,9 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'failure.key-too-large': (bytes, max) =>
     `KeyTooLarge: the key has ${bytes} bytes, the limit is ${max} (storage.max-key-size)`,
   'failure.invalid-key-mode': (command, key) =>
-    `InvalidKeyMode: ${command} in storage API V2 takes keys of RawKV, and ${JSON.stringify(key)} is a key of a table`,
+    `InvalidKeyMode: ${command} in storage API V2 accepts only RawKV keys, and ${JSON.stringify(key)} is a table key`,
   'failure.entry-too-large': (bytes, max) =>
-    `RaftEntryTooLarge: the entry has ${bytes} bytes and more, the limit is ${max} (raftstore.raft-entry-max-size)`,
+    `RaftEntryTooLarge: the entry has at least ${bytes} bytes, the limit is ${max} (raftstore.raft-entry-max-size)`,
   'failure.scan-too-long': (limit, max) => `MaxScanLimitExceeded: ${limit}, the limit is ${max}`,
 
   'busy.timestamps-used-up': 'TsoBatchUsedUp',
@@ -198,11 +198,11 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
   'answer.not-swapped': (value) =>
-    `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
+    `not swapped: the current value is ${value === null ? 'absent' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
   'answer.txn-updated': (rows) => `ok, ${counted(rows, 'row')}`,
   'answer.txn-not-moved': (balance) =>
-    `nothing moved: ${balance === null ? 'an account is not open yet' : `the payer has only ${balance}`}`,
+    `nothing transferred: ${balance === null ? 'an account is not open yet' : `the payer has only ${balance}`}`,
   'answer.txn-committed': (commitTs, protocol) =>
     protocol === null
       ? 'ok, nothing to write'
@@ -211,12 +211,12 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'answer.txn-failed': (error) => `${error}: the transaction is rolled back`,
   'answer.txn-skipped': (txn) => `skipped: transaction ${txn} has ended`,
   'answer.failed': (error) => error,
-  'answer.unknown': (error) => `it may or may not have happened: ${error}`,
+  'answer.unknown': (error) => `outcome unknown: ${error}`,
   'answer.all-written': (keys, regions) => `ok, ${keys} of ${keys} keys, ${counted(regions, 'Region')}`,
   'answer.all-read': (found, more) => listed(found, more),
   'answer.some-failed': (done, keys, error) => `${done} of ${keys} keys; the rest failed: ${error}`,
   'answer.some-unknown': (done, keys, error) =>
-    `${done} of ${keys} keys; the rest may or may not have happened: ${error}`,
+    `${done} of ${keys} keys; the outcome of the rest is unknown: ${error}`,
   'answer.scanned': (keys, regions, found, more) =>
     `${counted(keys, 'key')}, ${counted(regions, 'Region')}${found.length === 0 ? '' : `: ${listed(found, more)}`}`,
   'row.pair': (key, value) => `${key}: ${JSON.stringify(value)}`,
@@ -224,15 +224,15 @@ export const clientWords: TranslationsFor<ClientSentences> = {
 
   'append.steps': (reads, appends) =>
     `do ${counted(reads, 'read')} and ${counted(appends, 'append')} on lists`,
-  'probe.region': 'see whether a Region serves',
+  'probe.region': 'check whether a Region is available',
   'bank.probe': 'read all accounts and write one back unchanged',
   'ddl.job': (verb, table) => `finish ${verb} on ${table}`,
   'ddl.reload': 'reload the schema',
   'journal.write': (rows, table) => `write ${counted(rows, 'row')} of ${table}`,
   'bank.open': 'open the accounts',
-  'bank.add-up': 'add all accounts up',
+  'bank.add-up': 'sum all accounts',
   'bank.read': (accounts) => `read ${counted(accounts, 'account')}`,
-  'bank.move': (amount, from, to) => `move ${amount} from account ${from} to account ${to}`,
+  'bank.move': (amount, from, to) => `transfer ${amount} from account ${from} to account ${to}`,
   'bank.named': (txn) => `run the statements of “${txn}”`,
 };
 

@@ -32,31 +32,31 @@ export type FaultStatement = StatementOf<FaultSentences>;
 
 const WRITE_KIND_LABELS = {
   all: 'writes',
-  rows: 'writes of rows',
+  rows: 'row writes',
   'schema-changes': 'schema changes',
-  metadata: 'writes of metadata',
+  metadata: 'metadata writes',
 };
 
 export const faultWords: TranslationsFor<FaultSentences> = {
-  'fault.zone-cut-off': (zone) => `zone ${zone} is cut off from the others`,
-  'fault.link-cut': (from, to, ways) => `nothing passes ${link(from, to, ways)}`,
+  'fault.zone-cut-off': (zone) => `zone ${zone} is isolated from the other zones`,
+  'fault.link-cut': (from, to, ways) => `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${place(from)} to ${place(to)}` : `between ${place(from)} and ${place(to)}`}`,
   'fault.link-slow': (from, to, ways, addUs) =>
-    `${link(from, to, ways)} is slower by ${formatDuration(addUs)}`,
+    `${link(from, to, ways)} has ${formatDuration(addUs)} of extra latency`,
   'fault.link-lossy': (from, to, ways, lossPpm) =>
-    `${link(from, to, ways)} resets at ${lossPpm / 10_000} % of its messages`,
+    `${link(from, to, ways)} resets on ${lossPpm / 10_000}% of messages`,
   'fault.disk-slow': (process, addUs, io) =>
-    `every ${io === 'all' ? 'disk write' : 'fsync'} of ${process} takes ${formatDuration(addUs)} longer`,
-  'fault.disk-lies': (process) => `the disk of ${process} acknowledges what it has not written`,
-  'fault.disk-stalled': (process, io) => `the ${io === 'all' ? 'whole ' : ''}disk of ${process} stalls`,
+    `every ${io === 'all' ? 'disk write' : 'fsync'} on ${process} takes ${formatDuration(addUs)} longer`,
+  'fault.disk-lies': (process) => `the disk on ${process} acknowledges writes that it has not persisted`,
+  'fault.disk-stalled': (process, io) => `the ${io === 'all' ? 'whole ' : ''}disk on ${process} is stalled`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => {
     const error =
       offsetUs === 0 ? 'right' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs > 0 ? 'ahead' : 'behind'}`;
-    return `the clock of ${process} is ${error}${driftPpm === 0 ? '' : ` and drifts by ${driftPpm} ppm`}`;
+    return `the clock on ${process} is ${error}${driftPpm === 0 ? '' : ` and drifts by ${driftPpm} ppm`}`;
   },
   'fault.worker-stalled': (process, lane, region) =>
-    `the ${lane} worker of ${process} stalls${region === 0 ? '' : ` for Region ${region}`}`,
+    `the ${lane} worker on ${process} is stalled${region === 0 ? '' : ` for Region ${region}`}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>
-    `${process} answers ${percent === 100 ? '' : `${percent} % of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
+    `${process} rejects ${percent === 100 ? '' : `${percent}% of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
 /** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */

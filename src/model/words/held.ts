@@ -67,65 +67,65 @@ export type ResolvedTsHoldReason = StatementOf<ResolvedTsHoldSentences>;
 export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.no-leader': 'no leader',
   'held.index-not-applied': (index, applied) => `the next one needs entry ${index}; applied up to ${applied}`,
-  'held.no-word-from-leader': 'no newer one has come from the leader',
-  'held.merge-source': 'the Region is being merged away',
+  'held.no-word-from-leader': 'no newer safe ts has arrived from the leader',
+  'held.merge-source': 'the Region is being merged into another',
   'held.waits-for-snapshot': (sinceUs) => `waiting for its snapshot for ${formatDuration(sinceUs)}`,
   'held.scan-queued': (scansAhead, sinceUs) =>
     `incremental scan queued behind ${scansAhead} others for ${formatDuration(sinceUs)}`,
   'held.scan-running': (sinceUs) => `incremental scan running for ${formatDuration(sinceUs)}`,
   'held.no-timestamp': (stillUs) => `no timestamp from PD${unchanged(stillUs)}`,
-  'held.no-quorum': (stillUs) => `CheckLeader: no quorum agrees that this store leads${unchanged(stillUs)}`,
+  'held.no-quorum': (stillUs) => `CheckLeader: no quorum has confirmed this store as leader${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
-    `memory lock of key "${key}" in Region ${region} on store ${store}, in flight for ${formatDuration(sinceUs)}`,
+    `memory lock on key "${key}" in Region ${region} on store ${store}, in flight for ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>
-    `write of key "${key}" in Region ${region} on store ${store}, not applied after ${formatDuration(sinceUs)}`,
+    `write to key "${key}" in Region ${region} on store ${store}, not applied after ${formatDuration(sinceUs)}`,
   'held.transaction-lock': (startTs, key, sinceUs) =>
-    `transaction lock of start ts ${formatTs(startTs)} on "${key}", since ${formatDuration(sinceUs)}`,
+    `transaction lock with start ts ${formatTs(startTs)} on "${key}", held for ${formatDuration(sinceUs)}`,
   'held.feed-congested': (messages, capture, stillUs) =>
-    `sink congested: ${messages} messages wait until ${capture} takes them in${unchanged(stillUs)}`,
+    `sink congested: ${messages} messages are waiting for ${capture} to receive them${unchanged(stillUs)}`,
   'held.endpoint-busy': (tasks, stillUs) =>
-    `endpoint: ${tasks} tasks of the Region wait${unchanged(stillUs)}`,
+    `endpoint: ${tasks} tasks are queued for the Region${unchanged(stillUs)}`,
 
-  'held.no-owner': 'the changefeed has no owner, so its checkpoint does not advance',
-  'held.changefeed-stands-still': (state) => `the changefeed is ${state}: its captures replicate nothing`,
-  'held.captures-have-not-reported': 'the owner waits for every capture to report',
+  'held.no-owner': 'the changefeed has no owner, so its checkpoint is not advancing',
+  'held.changefeed-stands-still': (state) => `the changefeed is ${state}: its captures are not replicating`,
+  'held.captures-have-not-reported': 'the owner is waiting for every capture to report',
   'held.no-span': 'no span is known',
   'held.span': (span) => `span ${span}`,
-  'held.on-no-capture': 'on no capture',
+  'held.on-no-capture': 'not assigned to a capture',
   'held.capture': (capture) => capture,
-  'held.capture-gone': (capture) => `${capture} is gone; its writes may still be on the way`,
+  'held.capture-gone': (capture) => `${capture} is down; its writes may still be in flight`,
   'held.capture-silent': (capture, sinceUs) => `${capture} has not reported for ${formatDuration(sinceUs)}`,
   'held.table-preparing': 'preparing',
   'held.table-prepared': 'prepared, not yet promoted',
   'held.table-stopping': (rows) =>
-    `stopping with ${rows} ${rows === 1 ? 'row' : 'rows'} on the way downstream`,
+    `stopping with ${rows} ${rows === 1 ? 'row' : 'rows'} in flight to the downstream`,
   'held.table-without-sink': (state) => state.toLowerCase(),
   'held.rows-not-acknowledged': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row' : 'rows'} not acknowledged downstream`,
   'held.redo': (durableTs) =>
-    `the redo log, which reaches up to ${formatTs(durableTs)}: nothing later may go downstream`,
+    `the redo log, which is flushed up to ${formatTs(durableTs)}: later changes cannot be written downstream yet`,
   'held.syncpoint': (primaryTs) =>
-    `the syncpoint of ${formatTs(primaryTs)}: nothing later may go downstream before it`,
+    `the syncpoint at ${formatTs(primaryTs)}: later changes must wait until it is written`,
   'held.ddl-jobs': (resolvedTs) =>
-    `the table of DDL jobs, which is resolved up to ${formatTs(resolvedTs)}: no table may pass a schema change that is not known yet`,
+    `the DDL job table, which is resolved up to ${formatTs(resolvedTs)}: tables cannot advance past a schema change that may still arrive`,
   'held.ddl-waits': (verb, table, ts) =>
-    `${verb} on ${table}: the owner stores its barrier at ${formatTs(ts)}`,
+    `${verb} on ${table}: the owner is saving its barrier at ${formatTs(ts)}`,
   'held.ddl-redo': (verb, table) =>
-    `${verb} on ${table}: it waits until it is in the redo log and the checkpoint of the log has reached it`,
+    `${verb} on ${table}: waiting until it is in the redo log and the redo checkpoint has reached it`,
   'held.ddl-running': (verb, table, sinceUs) =>
     `${verb} on ${table}, running downstream for ${formatDuration(sinceUs)}`,
   'held.ddl-index': (verb, table, sinceUs) =>
-    `${verb} on ${table}, waiting for ${formatDuration(sinceUs)} until TiDB has built an index of that table`,
-  'held.ddl-error': (verb, table, error) => `${verb} on ${table}, tried again after an error: ${error}`,
-  'held.sink-rebuilt': (error) => `sink: tries again after an error: ${error}`,
+    `${verb} on ${table}, waiting for ${formatDuration(sinceUs)} until TiDB has built an index on that table`,
+  'held.ddl-error': (verb, table, error) => `${verb} on ${table}, retrying after an error: ${error}`,
+  'held.sink-rebuilt': (error) => `sink: retrying after an error: ${error}`,
   'held.rows-wait-for-tick': (rows) =>
-    `sink: ${rows} ${rows === 1 ? 'row waits' : 'rows wait'} for the next tick`,
+    `sink: ${rows} ${rows === 1 ? 'row is' : 'rows are'} waiting for the next tick`,
   'held.oldest-region': (region, process) => `Region ${region} on ${process} has the oldest resolved ts`,
   'held.region-not-initialized': (region, process) => `Region ${region} on ${process} not initialized`,
   'held.subscribed': (agoUs) => `subscribed ${(agoUs / 1_000_000).toFixed(1)} s ago`,
-  'held.region-waits-for-range': (region) => `Region ${region} waits for its range`,
-  'held.asks-pd-for-regions': 'asking PD for Regions',
-  'held.subscribes-again': 'a Region is about to be subscribed again',
+  'held.region-waits-for-range': (region) => `Region ${region} is waiting for its range lock`,
+  'held.asks-pd-for-regions': 'requesting Regions from PD',
+  'held.subscribes-again': 'a Region is about to be resubscribed',
   'held.region-without-leader': (region) => `Region ${region} has no leader`,
 };
 

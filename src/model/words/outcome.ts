@@ -114,94 +114,94 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'name.changefeed': (id) => `changefeed ${id}`,
   'effect.readGap': (reader, ms, otherMs) =>
     ms === 0
-      ? `reader “${reader}” was spared ${formatRoundedMs(otherMs)} without an answer`
-      : `reader “${reader}” had no answer for ${formatRoundedMs(ms)}${otherMs === 0 ? '' : `, not ${formatRoundedMs(otherMs)}`}`,
+      ? `reader “${reader}” avoided ${formatRoundedMs(otherMs)} without a response`
+      : `reader “${reader}” got no response for ${formatRoundedMs(ms)}${otherMs === 0 ? '' : ` instead of ${formatRoundedMs(otherMs)}`}`,
   'effect.failedReads': (reader, count, other) =>
-    `${countWithNoun(count, 'read')} of “${reader}” failed, not ${formatCount(other)}`,
+    `${countWithNoun(count, 'read')} by “${reader}” failed instead of ${formatCount(other)}`,
   'effect.missedReads': (reader, count, other) =>
-    `reader “${reader}” got ${formatCount(count + other)} ${count > other ? 'fewer' : 'more'} answers`,
+    `reader “${reader}” got ${formatCount(count + other)} ${count > other ? 'fewer' : 'more'} responses`,
   'effect.readLatency': (reader, ms, otherMs) =>
-    `reads of “${reader}” take ${formatRoundedMs(ms)} on average, not ${formatRoundedMs(otherMs)}`,
+    `reads by “${reader}” take ${formatRoundedMs(ms)} on average instead of ${formatRoundedMs(otherMs)}`,
   'effect.readBytes': (reader, bytes, other) =>
-    `a read of “${reader}” sends ${kilobytes(bytes)} between zones, not ${kilobytes(other)}`,
+    `a read by “${reader}” sends ${kilobytes(bytes)} across zones instead of ${kilobytes(other)}`,
 
   'outcome.nothing-yet': 'Nothing has run yet.',
-  'outcome.no-writes': 'No write was made.',
+  'outcome.no-writes': 'No writes were issued.',
   'outcome.all-answered': (count, slowestMs) =>
     count === 1
-      ? `${allWrites(count)} answered in ${formatRoundedMs(slowestMs)}.`
-      : `${allWrites(count)} answered, the ${count === 2 ? 'slower' : 'slowest'} in ${formatRoundedMs(slowestMs)}.`,
-  'outcome.answered-in-the-end': (count) => `${allWrites(count)} answered in the end.`,
+      ? `${allWrites(count)} acknowledged in ${formatRoundedMs(slowestMs)}.`
+      : `${allWrites(count)} acknowledged, the ${count === 2 ? 'slower' : 'slowest'} in ${formatRoundedMs(slowestMs)}.`,
+  'outcome.answered-in-the-end': (count) => `${allWrites(count)} eventually acknowledged.`,
   'outcome.failed': (failed, offered) =>
     `${formatCount(failed)} of ${countWithNoun(offered, 'write')} failed or timed out.`,
   'outcome.silent': (regions, ms) =>
-    `No write ${countOfRegions(regions) === 0 ? '' : `to ${formatRegions(regions)} `}has been answered for ${formatRoundedMs(ms)}.`,
+    `No write ${countOfRegions(regions) === 0 ? '' : `to ${formatRegions(regions)} `}has been acknowledged for ${formatRoundedMs(ms)}.`,
   'outcome.silent-twice': (first, ms, second, otherMs) =>
-    `No write to ${formatRegions(first)} has been answered for ${formatRoundedMs(ms)}, and none to ${formatRegions(second)} for ${formatRoundedMs(otherMs)}.`,
+    `No write to ${formatRegions(first)} has been acknowledged for ${formatRoundedMs(ms)}, and none to ${formatRegions(second)} for ${formatRoundedMs(otherMs)}.`,
   'outcome.gap-open': (regions, ms) =>
     countOfRegions(regions) === 0
-      ? `Writes have had no service for ${formatRoundedMs(ms)}.`
-      : `${formatRegions(regions)} ${verbForCount(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${formatRoundedMs(ms)}.`,
+      ? `Writes have been unavailable for ${formatRoundedMs(ms)}.`
+      : `${formatRegions(regions)} ${verbForCount(countOfRegions(regions), 'has been unavailable for', 'have been unavailable for up to')} ${formatRoundedMs(ms)}.`,
   'outcome.gap-over': (regions, ms) =>
     countOfRegions(regions) === 0
-      ? `Writes had no service for up to ${formatRoundedMs(ms)}.`
-      : `${formatRegions(regions)} had no service for up to ${formatRoundedMs(ms)}.`,
+      ? `Writes were unavailable for up to ${formatRoundedMs(ms)}.`
+      : `${formatRegions(regions)} ${verbForCount(countOfRegions(regions), 'was', 'were')} unavailable for up to ${formatRoundedMs(ms)}.`,
   'outcome.locked': (key, ms, isOver) =>
     `A write ${isOver ? 'waited' : 'has waited'} ${formatRoundedMs(ms)} for the lock on “${key}”.`,
   'outcome.client-stopped': (ms) =>
-    `A client has been stopped for ${formatRoundedMs(ms)}, and sends nothing.`,
-  'outcome.down': (ms) => `There has been no service for ${formatRoundedMs(ms)}.`,
-  'outcome.back': (ms) => `Service was back after ${formatRoundedMs(ms)}.`,
+    `A client has been stopped for ${formatRoundedMs(ms)} and is not sending requests.`,
+  'outcome.down': (ms) => `Writes have been unavailable for ${formatRoundedMs(ms)}.`,
+  'outcome.back': (ms) => `Service was restored after ${formatRoundedMs(ms)}.`,
   'outcome.waiting': (count, oldestMs) =>
     count === 1
-      ? `One write has waited for ${formatRoundedMs(oldestMs)}.`
-      : `${countedNoun(count, 'write')} wait, the oldest for ${formatRoundedMs(oldestMs)}.`,
+      ? `One write has been waiting for ${formatRoundedMs(oldestMs)}.`
+      : `${countedNoun(count, 'write')} are waiting, the oldest for ${formatRoundedMs(oldestMs)}.`,
   'outcome.all-threads-wait': (threads) =>
-    threads === 1 ? 'The only thread waits.' : `All ${spellCount(threads)} threads wait.`,
+    threads === 1 ? 'The only thread is waiting.' : `All ${spellCount(threads)} threads are waiting.`,
   'outcome.blocked': (threads) =>
-    `${countedNoun(threads, 'thread')} ${verbForCount(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
+    `${countedNoun(threads, 'thread')} ${verbForCount(threads, 'is', 'are')} stuck in a read or while ending a transaction.`,
   'outcome.reads-failed': (count) => `${countedNoun(count, 'read')} failed.`,
   'outcome.reads-stuck': (count) =>
-    `${countedNoun(count, 'read')} ${verbForCount(count, 'gets', 'get')} no answer.`,
+    `${countedNoun(count, 'read')} ${verbForCount(count, 'is', 'are')} getting no response.`,
   'outcome.reads-answered': (count) =>
     count === 0
-      ? 'No read was answered.'
-      : `${countedNoun(count, 'read')} ${verbForCount(count, 'was', 'were')} answered.`,
+      ? 'No reads completed.'
+      : `${countedNoun(count, 'read')} completed.`,
   'outcome.readers-silent': (first, readers, ms) =>
-    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${countedNoun(readers, 'reader')} have had no answer for up to`} ${formatRoundedMs(ms)}.`,
+    `${readers === 1 ? `Reader “${first}” has had no response for` : `${countedNoun(readers, 'reader')} have had no response for up to`} ${formatRoundedMs(ms)}.`,
   'outcome.read-gap': (reader, fromMs, ms) =>
-    `Reader “${reader}” had no answer for ${formatRoundedMs(ms)}, from ${formatRoundedMs(fromMs)} on.`,
+    `Reader “${reader}” got no response for ${formatRoundedMs(ms)}, starting at ${formatRoundedMs(fromMs)}.`,
   'outcome.lost': (count, isTransactions) =>
-    `${countWithNoun(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verbForCount(count, 'is', 'are')} lost.`,
+    `${countWithNoun(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verbForCount(count, 'was', 'were')} lost.`,
 
-  'outcome.starting': (name) => `${capitalize(name)} has received nothing yet.`,
+  'outcome.starting': (name) => `${capitalize(name)} has not received any changes yet.`,
   'outcome.follows': (name, lagMs) => `${capitalize(name)} is ${formatRoundedMs(lagMs)} behind.`,
-  'outcome.has-all': (name) => `${capitalize(name)} has every change.`,
+  'outcome.has-all': (name) => `${capitalize(name)} is fully caught up.`,
   'outcome.behind': (name, lagMs, lacking, isOnlyProblem) =>
-    `${isOnlyProblem ? `Every write was answered, but ${name}` : capitalize(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
+    `${isOnlyProblem ? `Every write was acknowledged, but ${name}` : capitalize(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and is missing changes to ${countWithNoun(lacking, 'key')}` : ''}.`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
-    `Changefeed ${id} has been in error since ${formatRoundedMs(sinceMs)}${restarts > 0 ? `, with ${countWithNoun(restarts, 'restart')}` : ''}: ${why}.`,
+    `Changefeed ${id} has been retrying after an error since ${formatRoundedMs(sinceMs)}${restarts > 0 ? `, with ${countWithNoun(restarts, 'restart')}` : ''}: ${why}.`,
   'outcome.stopped': (id, sinceMs, lagMs) =>
     `Changefeed ${id} has been paused since ${formatRoundedMs(sinceMs)}, and is ${formatRoundedMs(lagMs)} behind.`,
   'outcome.has-failed': (id, sinceMs, why) =>
     `Changefeed ${id} failed at ${formatRoundedMs(sinceMs)}: ${why}.`,
   'outcome.more-stuck': (count) =>
-    `${countedNoun(count, 'other changefeed')} ${verbForCount(count, 'does', 'do')} not follow either.`,
+    `${countedNoun(count, 'other changefeed')} ${verbForCount(count, 'is', 'are')} also not keeping up.`,
   'outcome.wrong': (name, keys) =>
-    `${countedNoun(keys, 'key')} that ${name} should have by now ${verbForCount(keys, 'is', 'are')} wrong.`,
+    `${countedNoun(keys, 'key')} that ${name} should have by now ${verbForCount(keys, 'is', 'are')} incorrect.`,
   'outcome.overtaken': (name, keys) =>
     `${capitalize(name)} has ${countWithNoun(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
   'outcome.views-follow': (count, oldestMs) =>
     `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are at most')} ${formatRoundedMs(oldestMs)} old.`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
-    `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verbForCount(count, 'its', 'their')} changefeed follows` : ''}.`,
+    `${countedNoun(count, 'view')} ${verbForCount(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verbForCount(count, 'its', 'their')} changefeed is keeping up` : ''}.`,
   'outcome.views-stopped': (count, why) =>
     `${countedNoun(count, 'view')} ${verbForCount(count, 'has', 'have')} stopped: ${why}.`,
   'outcome.damage': (text) => `Damage: ${text}.`,
-  'outcome.not-judged': (text) => `Not judged: ${text}.`,
+  'outcome.not-judged': (text) => `Not checked: ${text}.`,
   'outcome.not-carried-out': (text, why, isWaiting) =>
-    `“${text}” was not carried out${isWaiting ? ' yet' : ''}: ${why}.`,
-  'outcome.discouraged': (text, why) => `“${text}” would be refused as a new action: ${why}.`,
+    `“${text}” ${isWaiting ? 'has not been executed yet' : 'was not executed'}: ${why}.`,
+  'outcome.discouraged': (text, why) => `“${text}” would be rejected as a new action: ${why}.`,
 };
 
 function allWrites(count: number): string {

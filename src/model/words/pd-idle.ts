@@ -61,66 +61,66 @@ type NeighbourRests = readonly ['rest.neighbour', StatementOf<Omit<PdIdleSentenc
 const regions = (count: number): string => (count === 1 ? 'one Region' : `${count} Regions`);
 
 export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
-  'rest.off': (name) => `${name} is off`,
-  'rest.busy': (region) => `an operator is under way for Region ${region}`,
-  'rest.schedule-limit': (setting, limit) => `as many operators as ${setting} allows are under way: ${limit}`,
-  'rest.nothing-wrong': 'nothing is wrong',
+  'rest.off': (name) => `${name} is disabled`,
+  'rest.busy': (region) => `an operator is in progress for Region ${region}`,
+  'rest.schedule-limit': (setting, limit) => `${setting} has been reached: ${limit} operators are in progress`,
+  'rest.nothing-wrong': 'nothing needs repair',
   'rest.not-prepared': (heard, all) =>
-    `PD began a moment ago and knows who leads ${heard} of ${regions(all)}: it waits for the others`,
+    `PD has just started and knows the leaders of ${heard} of ${regions(all)}: it is waiting for the rest`,
 
-  'rest.one-store': 'there are not two stores to choose from',
+  'rest.one-store': 'fewer than two stores are eligible',
   'rest.leaders-even': (most, count, least, others, tolerance) =>
-    `store ${most} leads ${regions(count)} and store ${least} ${others}: PD moves leaders above a difference of ${tolerance}`,
+    `store ${most} is the leader of ${regions(count)} and store ${least} of ${others}: PD moves leaders only if the difference exceeds ${tolerance}`,
   'rest.sizes-even': (most, size, least, others, tolerance) =>
-    `store ${most} holds ${size} MiB and store ${least} ${others} MiB: PD moves replicas above a difference of ${tolerance} MiB`,
+    `store ${most} has ${size} MiB and store ${least} ${others} MiB: PD moves replicas only if the difference exceeds ${tolerance} MiB`,
   'rest.scores-even': (most, score, least, others) =>
-    `store ${most} has a region score of ${score} and store ${least} of ${others}: too close to move replicas`,
-  'rest.nothing-to-move': (from) => `no Region of store ${from} can move to a store with less`,
+    `store ${most} has a Region score of ${score} and store ${least} of ${others}: too close to move replicas`,
+  'rest.nothing-to-move': (from) => `no Region on store ${from} can move to a store with a lower score`,
   'rest.no-hot-region': 'no Region is hot',
-  'rest.hot-even': 'no transfer would bring the loads of two stores closer to each other',
+  'rest.hot-even': 'no transfer would reduce the load imbalance between stores',
 
   'rest.no-leader': (region) =>
     `PD has not heard from a leader of Region ${region}, and can change a Region only through its leader`,
   'rest.joint-state': (region) => `Region ${region} is in a joint state`,
   'rest.learner-behind': (region, store) => `the learner of Region ${region} on store ${store} is behind`,
   'rest.store-limit': (region, store) =>
-    `Region ${region} waits for store ${store}, whose store limit is used up`,
+    `Region ${region} is waiting for store ${store}, whose store limit is exhausted`,
   'rest.peer-not-down': (region, store) =>
     `store ${store} is Down, but the leader of Region ${region} has not reported its peer there as down (max-peer-down-duration)`,
   'rest.store-silent': (region, store) =>
-    `Region ${region} waits for store ${store}, which is the best isolated, but disconnected`,
+    `Region ${region} is waiting for store ${store}, which offers the best isolation but is Disconnected`,
   'rest.spare-replica': (region, store) =>
-    `Region ${region} keeps its extra replica on store ${store} while another is silent or behind`,
+    `Region ${region} keeps its extra replica on store ${store} while another is unresponsive or behind`,
   'rest.cannot-lead': (region, store) =>
-    `store ${store} should lead Region ${region}, but is disconnected or behind, or its leaders are being evicted`,
+    `store ${store} should be the leader of Region ${region}, but is disconnected or behind, or its leaders are being evicted`,
   'rest.no-store': (region) => `no store can take a replica of Region ${region}`,
   'rest.low-space': (region, store) => `Region ${region} needs store ${store}, which is low on space`,
 
   'rest.pd-started': (leftUs) =>
-    `PD merges nothing for split-merge-interval after its start: ${formatDuration(leftUs)} left`,
+    `PD does not merge Regions for split-merge-interval after it starts: ${formatDuration(leftUs)} left`,
   'rest.split-lately': (region, leftUs) =>
-    `Region ${region} was split lately: split-merge-interval ends in ${formatDuration(leftUs)}`,
+    `Region ${region} was split recently: split-merge-interval ends in ${formatDuration(leftUs)}`,
   'rest.too-large': (region, size, keys) =>
-    `Region ${region} is no small one: ${size} MiB, ${keys === 1 ? 'one key' : `${keys} keys`}`,
+    `Region ${region} is too large to merge: ${size} MiB, ${keys === 1 ? 'one key' : `${keys} keys`}`,
   'rest.unhealthy': (region) => `a replica of Region ${region} is down or behind`,
   'rest.replicas': (region, replicas, wanted) =>
-    `Region ${region} has ${replicas} of ${wanted} replicas that it should have`,
+    `Region ${region} has ${replicas} of the ${wanted} required replicas`,
   'rest.rules-unmet': (region) => `Region ${region} does not meet its placement rules`,
-  'rest.other-rules': (region) => `Region ${region} lies in another range of the placement rules`,
+  'rest.other-rules': (region) => `Region ${region} is under different placement rules`,
   'rest.learner': (region) => `Region ${region} has a learner, and the simulated PD merges only voters`,
   'rest.hot': (region) => `Region ${region} is hot`,
-  'rest.no-neighbour': 'it has no neighbour',
-  'rest.neighbour': (why) => `no neighbour can take it: ${why}`,
+  'rest.no-neighbour': 'it has no neighbor',
+  'rest.neighbour': (why) => `no neighbor can absorb it: ${why}`,
   'rest.other-table': (region) =>
-    `Region ${region} begins in another table, and enable-cross-table-merge is off`,
+    `Region ${region} starts in another table, and enable-cross-table-merge is disabled`,
   'rest.offline-peer': (region, store) =>
-    `Region ${region} has a replica on store ${store}, which is leaving`,
+    `Region ${region} has a replica on store ${store}, which is being removed`,
   'rest.target-too-large': (region, size) => `Region ${region} is too large to merge into: ${size} MiB`,
   'rest.split-again': (region, size) =>
-    `with Region ${region} it would have ${size} MiB, be split, and leave a part that is merged again`,
+    `merged with Region ${region} it would reach ${size} MiB, so it would be split and then merged again`,
 
-  'rest.no-leaders-left': (store) => `store ${store} leads nothing any more`,
-  'rest.no-heir': (region) => `no other replica of Region ${region} can lead`,
+  'rest.no-leaders-left': (store) => `store ${store} has no leaders left`,
+  'rest.no-heir': (region) => `no other replica of Region ${region} can become leader`,
   'rest.no-slow-store': 'no store is slow',
-  'rest.several-slow-stores': 'more than one store is slow: PD evicts leaders only from a single one',
+  'rest.several-slow-stores': 'more than one store is slow: PD evicts leaders only when a single store is slow',
 };

@@ -226,7 +226,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.store-for-rule': (zone, rule) =>
     `${zone} has no store for a voter, so PD refuses: rule '${rule}' from rule group 'pd' can not match any store`,
   'no.voter-in-rules': (zone) =>
-    `no replica outside ${zone} may lead, so PD refuses: needs at least one leader or voter`,
+    `no replica outside ${zone} can be leader, so PD refuses: needs at least one leader or voter`,
   'no.default-rule':
     'max-replicas sets the count of the placement rule pd/default, but that rule is missing or does not apply to all keys',
   'no.voter-on-tiflash': (store) => `store ${store} is a TiFlash store: it can hold only learners`,
@@ -235,7 +235,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.process-already': (process, health) => `${process} is already ${health}`,
   'no.process-stopping': (process) => `${process} is already shutting down`,
   'no.graceful-shutdown': (process) =>
-    `only a capture, a store or a member of PD shuts down gracefully here: kill ${process} instead`,
+    `only a capture, a store or a PD member shuts down gracefully here: kill ${process} instead`,
   'no.process-runs': (process) => `${process} is running`,
   'no.process-not-paused': (process) => `${process} is not paused`,
   'no.zone-all-down': (zone) => `no process is running in zone ${zone}`,
@@ -286,7 +286,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.redo-meta': (storage) => `ErrRedoMetaFileNotFound: there is no redo log meta file in ${storage}`,
   'no.redo-after-undo':
     'the downstream cluster was rolled back to a syncpoint, and the redo log may start after that point',
-  'no.end-of-flashback': 'a flashback has started and cannot be cancelled: run it again to finish it',
+  'no.end-of-flashback': 'a flashback has started and cannot be canceled: run it again to finish it',
   'no.parameter-of-way': (parameter, way) => `${parameter} applies only to way=${way}`,
   'no.tables':
     'this applies only to tables, and no workload writes to a table: for raw keys, use “backup” and “restore”',
@@ -294,7 +294,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.switchover-feed':
     'a switchover needs exactly one changefeed, which must be running, have no target ts, and replicate all keys to the downstream cluster',
   'no.switchover-tables':
-    'a switchover is not modelled with cluster.tables: the downstream cluster cannot run its own schema changes',
+    'a switchover is not modeled with cluster.tables: the downstream cluster cannot run its own schema changes',
   'no.switchover-raw':
     'only the bank workload can switch to the downstream cluster, and another workload writes raw keys',
   'no.switchover-readers': 'readers cannot switch to the downstream cluster',
@@ -331,13 +331,13 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.target-before-start': 'ErrTargetTsBeforeStartTs: the changefeed would end before it starts',
   'no.redo': 'no changefeed has a redo log: set “redo” on a changefeed',
   'no.syncpoints': 'no changefeed writes syncpoints: set syncpointIntervalUs on a changefeed',
-  'no.disk': (process) => `the disk of ${process} is lost: add a new store, and take this one out of service`,
+  'no.disk': (process) => `the disk of ${process} is lost: add a new store, and remove this one`,
   'no.store-given-up': (process) =>
     `${process} was declared failed and is Tombstone: PD does not let it start again`,
-  'no.recovery-twice': 'an unsafe recovery is under way',
+  'no.recovery-twice': 'an unsafe recovery is in progress',
   'no.store-failed': (store) => `PD still receives heartbeats from store ${store}: it has not failed`,
   'no.stores-named': 'specify the stores, as in stores=2,3',
-  'no.rolling-twice': 'a rolling restart is under way',
+  'no.rolling-twice': 'a rolling restart is in progress',
   'no.store-option-value': (name, value, min, max) =>
     `${name} cannot be ${JSON.stringify(value)}: expected ${/\d$/.test(max) ? 'a whole number' : 'a value with its unit,'} from ${min} to ${max}`,
   'no.store-runs': 'no store is running',
@@ -366,7 +366,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.operator-end': 'PD’s operator has not finished',
   'no.rolling-end': 'not every store has restarted',
   'no.operator-kept': 'PD lost the operator when it lost its leader',
-  'no.schema-to-copy': 'a schema change is under way, so the tables cannot be copied',
+  'no.schema-to-copy': 'a schema change is in progress, so the tables cannot be copied',
   'no.answer-yet': (process) => `${process} has not received a response yet`,
   'no.answer-before-crash': (process) =>
     `${process} went down before it received a response, so the result is unknown`,
@@ -413,9 +413,9 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.message-twice': (label) =>
     `${label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
 
-  'no.endless-load': 'a workload never ends, so the run cannot settle; give it an endAtUs',
+  'no.endless-load': 'a workload never ends, so the run cannot quiesce; give it an endAtUs',
   'no.raw-keys-in': (region) =>
-    `this load writes raw keys, and Region ${region} has no room for them: it holds table rows, or is too narrow`,
+    `this load writes raw keys, and Region ${region} has no room for them: it contains table rows, or is too narrow`,
   'no.load-threads': (times, threads, max) =>
     `× ${times} would take ${threads} client threads, and a run has at most ${max}`,
   'no.continued': 'the run has already been continued',
@@ -439,8 +439,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.target-error': (process, error, all) =>
     `${process} cannot return the error ${error}; expected one of ${all}`,
   'no.target-metadata': (process) =>
-    `${process} is a database, and gets no metadata; expected on=all, rows or schema-changes`,
-  'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is already active; heal it or use another id`,
+    `${process} is a database, and does not receive metadata; expected on=all, rows or schema-changes`,
+  'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is already active; heal it or use another ID`,
   'no.fault-kind': (kind, all) => `no fault ${JSON.stringify(kind)}; there are ${all}`,
   'no.fault-parameter': (kind, name, all) =>
     `fault ${kind}: no parameter ${JSON.stringify(name)}; it takes ${all}`,

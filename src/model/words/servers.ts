@@ -92,48 +92,48 @@ export type ServerSentences = MessageLossSentences &
   ChangefeedStateSentences;
 
 export const serverWords: TranslationsFor<ServerSentences> = {
-  'loss.backlog-full': 'no more messages can wait',
-  'loss.sender-down': 'the sender died before it got through',
-  'loss.receiver-restarted': 'the receiver has restarted, and resets the old connection',
+  'loss.backlog-full': 'the connection’s send queue is full',
+  'loss.sender-down': 'the sender went down before it was delivered',
+  'loss.receiver-restarted': 'the receiver restarted and reset the old connection',
   'loss.receiver-down': 'the receiver is down',
   'loss.connection-stalled': 'the connection has stalled',
   'loss.connection-broken': 'the connection is broken',
-  'loss.on-the-way': 'lost on its way',
+  'loss.on-the-way': 'dropped in transit',
   'loss.discarded': 'discarded',
 
   'gone.merged': (target) => `merged into Region ${target}`,
   'gone.no-member': 'it is no longer a member',
-  'gone.removed-meanwhile': 'it was removed meanwhile',
-  'gone.removed-says-pd': 'PD says that it was removed',
-  'gone.replaced': 'a newer peer takes its place',
+  'gone.removed-meanwhile': 'it was removed in the meantime',
+  'gone.removed-says-pd': 'PD reports that it was removed',
+  'gone.replaced': 'it was replaced by a newer peer',
   'gone.given-up': 'unsafe recovery found it obsolete',
   'gone.range-taken': 'its range belongs to a newer Region',
 
   'pd.resigned': 'it resigned',
-  'pd.shuts-down': 'it shuts down',
+  'pd.shuts-down': 'it is shutting down',
   'pd.lease-expired': 'its lease expired',
   'pd.lease-gone': 'etcd no longer has its lease',
   'pd.leader-key-gone': 'etcd no longer has its leader key',
-  'pd.etcd-led-elsewhere': 'it no longer leads etcd',
-  'pd.window-not-saved': 'etcd did not take its timestamp window',
+  'pd.etcd-led-elsewhere': 'it is no longer the etcd leader',
+  'pd.window-not-saved': 'etcd did not save its timestamp window',
 
-  'tso.no-answer': 'no answer from PD',
-  'tso.not-leader': 'not the leader of PD',
+  'tso.no-answer': 'no response from PD',
+  'tso.not-leader': 'not the PD leader',
   'tso.clock-overflow': 'logical clock overflow',
-  'tso.too-many': (count) => `cannot grant ${count} timestamps at once`,
+  'tso.too-many': (count) => `cannot allocate ${count} timestamps at once`,
   'tso.fell-back': 'timestamp fall back',
 
-  'sink.no-answer': 'the downstream does not answer',
+  'sink.no-answer': 'the downstream is not responding',
   'sink.error': (name) => name,
 
   'feed.created': 'created',
-  'feed.starts-over': 'starts over',
-  'feed.recovered': 'its checkpoint moves again',
+  'feed.starts-over': 'restarting',
+  'feed.recovered': 'its checkpoint is advancing again',
   'feed.stuck': (stuckUs) =>
     `errors and no progress for ${formatDuration(stuckUs)}; an operator can resume it`,
   'feed.set-by-operator': (state) => `${state} by the operator`,
   'feed.resumed-by-operator': 'resumed by the operator',
-  'feed.updated': 'changed by the operator',
+  'feed.updated': 'updated by the operator',
   'feed.target-reached': (targetTs) => `its checkpoint has reached ${formatTs(targetTs)}`,
   'feed.replicated-twice': (span, capture, other) =>
     `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
@@ -141,7 +141,7 @@ export const serverWords: TranslationsFor<ServerSentences> = {
   'feed.ddl-failed': (verb, table, error) => `${verb} on ${table} failed downstream: ${error}`,
   'feed.watermark-failed': (error) => `writing a watermark failed: ${error}`,
   'feed.renamed-in': (from, to, ts) =>
-    `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${formatTs(ts)}, and the filter has only the new name; add the old one, and resume`,
+    `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${formatTs(ts)}, and the filter matches only the new name; add the old one, and resume`,
   'feed.renamed-twice': (table, ts) =>
     `ErrHandleDDLFailed: the statement of ${formatTs(ts)} renames ${table} twice (ErrSnapshotTableNotFound); swap names in separate statements`,
   'feed.start-collected': (startTs, safePoint) =>

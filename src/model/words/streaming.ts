@@ -98,15 +98,15 @@ export type StreamSentences = SqlErrors & SqlResults & EpochChoices & ViewHolds 
 export function restartCauseText(cause: RestartCause, culprit: string): string {
   return {
     actor: `the actor of ${culprit} failed`,
-    memory: `${culprit} has more rows than fit into memory`,
+    memory: `${culprit} has more rows than fit in memory`,
     channel: `a channel of ${culprit} broke`,
-    read: `an object that ${culprit} needs is gone`,
+    read: `an object that ${culprit} needs no longer exists`,
     node: `the control stream to ${culprit} broke`,
     upload: `an upload of ${culprit} failed`,
     commit: `a commit of ${culprit} failed`,
-    meta: `${culprit} has started again`,
-    regroup: 'the views form other graphs now',
-    recover: 'an operator asked for it',
+    meta: `${culprit} has restarted`,
+    regroup: 'the views were regrouped into different graphs',
+    recover: 'an operator requested it',
   }[cause];
 }
 
@@ -117,73 +117,73 @@ export const streamWords: TranslationsFor<StreamSentences> = {
   'sql.no-column': (column, all) => `there is no column ${column}; there are ${all}`,
   'sql.no-node': (node, nodes) => `there is no compute node ${node}; expected 1 to ${nodes}`,
   'sql.ambiguous': (column) =>
-    `both sides of the join have a column ${column}; name the side by an alias of its own`,
+    `both sides of the join have a column ${column}; qualify it with an alias`,
   'sql.column-twice': (column) => `two columns are named ${column}; rename one with AS`,
   'sql.type': (column, type, expected) => `column ${column} is ${type}, expected ${expected}`,
-  'sql.not-grouped': (column) => `column ${column} must stand in GROUP BY or in an aggregate`,
-  'sql.join-sides': 'ON must compare a column of each side',
+  'sql.not-grouped': (column) => `column ${column} must appear in GROUP BY or in an aggregate`,
+  'sql.join-sides': 'ON must compare a column from each side',
   'sql.feed': 'only a view defined as SELECT * FROM feed reads the changefeed; select from such a view',
   'sql.exists': (view) => `the name ${view} is taken`,
   'sql.views-max': (max) => `a cluster has at most ${max} views`,
   'sql.paths-max': (max) => `too many joins: at most ${max} paths may lead from the changefeed to a view`,
   'sql.rows-max': (max, pairs) =>
-    `the query makes more than ${max} rows, or its join has more than ${pairs} pairs to consider`,
+    `the query produces more than ${max} rows, or its join has more than ${pairs} pairs to consider`,
   'sql.depended-on': (view, others) => `${view} is needed by ${others}; drop those first, or add CASCADE`,
-  'sql.not-ready': (view) => `${view} cannot be read yet: it has published nothing`,
+  'sql.not-ready': (view) => `${view} cannot be read yet: it has not published an epoch`,
   'sql.no-epoch': (view, epoch, first, last) => `${view} has no epoch ${epoch}; it has ${first} to ${last}`,
   'sql.vacuumed': 'the epoch was deleted while the query read it',
   'sql.commit-failed': 'the commit failed, and nothing was changed',
   'sql.no-meta': 'the connection to meta broke; the statement may or may not take effect',
-  'sql.timeout': (us) => `no answer within ${formatDuration(us)}; a change may still take effect`,
+  'sql.timeout': (us) => `no response within ${formatDuration(us)}; a change may still take effect`,
   'sql.done': 'done',
   'sql.creating': (view) => `${view} is being created in the background`,
   'sql.dropped': (views) => `dropped ${views}`,
   'sql.flushed': (epoch) => `every view has published epoch ${epoch}`,
   'sql.jobs': (jobs) => jobs.join('; ') || 'no view is being created',
   'sql.rows': (rows, why) => `${rows} ${rows === 1 ? 'row' : 'rows'} at ${why}`,
-  'read.global-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all views`,
-  'read.created-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all finished views`,
+  'read.global-min': (epoch, view) => `epoch ${epoch}: the epoch of ${view}, the oldest of all views`,
+  'read.created-min': (epoch, view) => `epoch ${epoch}: the epoch of ${view}, the oldest of all finished views`,
   'read.involved-min': (epoch, each) =>
     listsOneView(each)
-      ? `epoch ${epoch}: the newest that the view has`
-      : `epoch ${epoch}: the newest that all views of the query have (${each})`,
+      ? `epoch ${epoch}: the latest that the view has`
+      : `epoch ${epoch}: the latest that all views of the query have (${each})`,
   'read.latest': (each) =>
     listsOneView(each)
-      ? 'the newest epoch of the view'
-      : `the newest epoch of each view, which need not be one moment (${each})`,
+      ? 'the latest epoch of the view'
+      : `the latest epoch of each view, which may be different points in time (${each})`,
   'read.monotone': (epoch, before) =>
     `epoch ${epoch}: not below ${before}, which this session has read before`,
   'read.pinned': (epoch) => `epoch ${epoch}: this session has pinned it`,
-  'late.waits': (view, process, us) => `waits for ${view} on ${process}, for ${formatDuration(us)}`,
-  'late.upstream': (view) => `${view} has published nothing newer`,
+  'late.waits': (view, process, us) => `waiting for ${view} on ${process}, for ${formatDuration(us)}`,
+  'late.upstream': (view) => `${view} has not published a newer epoch`,
   'late.busy': (view, process, rows, rowUs) =>
-    `${view} on ${process} has ${rows} ${rows === 1 ? 'row' : 'rows'} to go, ${formatDuration(rowUs)} each`,
+    `${view} on ${process} has ${rows} ${rows === 1 ? 'row' : 'rows'} left to process, ${formatDuration(rowUs)} each`,
   'late.channel-full': (view) => `the channel to ${view} is full`,
   'late.lag-limit': (view, epochs) => `${view} has reached the lag limit of ${epochs} epochs`,
-  'late.storage': (process, storage) => `${process} waits for ${storage}`,
+  'late.storage': (process, storage) => `${process} is waiting for ${storage}`,
   'late.network': (process) => `a message from or to ${process} has not arrived`,
-  'late.commit': (process, us) => `waits for a commit of ${process}, for ${formatDuration(us)}`,
+  'late.commit': (process, us) => `waiting for a commit on ${process}, for ${formatDuration(us)}`,
   'late.commit-backlog': (checkpoints, commitUs, intervalUs) =>
     `has ${checkpoints} of its checkpoints queued: one is due every ${formatDuration(intervalUs)}, and a commit takes ${formatDuration(commitUs)}`,
-  'late.merge': (view) => `waits for ${view} to join the graph`,
+  'late.merge': (view) => `waiting for ${view} to join the graph`,
   'late.down': (process) => `${process} is down`,
   'late.paused': (process) => `${process} is paused`,
   'late.restart': (cause, culprit, us) =>
     `restarting for ${formatDuration(us)}: ${restartCauseText(cause, culprit)}`,
-  'late.next': 'waits for the next checkpoint',
+  'late.next': 'waiting for the next checkpoint',
   'late.feed': (changefeed, us) =>
-    `the newest watermark read from ${changefeed} came ${formatDuration(us)} ago`,
+    `the latest watermark read from ${changefeed} arrived ${formatDuration(us)} ago`,
   'late.truncated': (view, upstream) =>
     `the log of ${upstream} was truncated: drop ${view} and create it again`,
   'late.snapshot': (view, done, total) => `${view} has read ${done} of ${total} rows of its snapshot`,
-  'late.topic': (view, rows) => `${view} reads the topic from its beginning, with ${rows} fetched rows to go`,
+  'late.topic': (view, rows) => `${view} is reading the topic from its beginning, with ${rows} fetched rows left to process`,
   'late.log': (view, epochs) =>
-    `${view} reads the log, ${epochs} ${epochs === 1 ? 'epoch' : 'epochs'} behind`,
+    `${view} is reading the log, ${epochs} ${epochs === 1 ? 'epoch' : 'epochs'} behind`,
   'late.never': (view, epochs, workUs) =>
-    `${view} is ${epochs} epochs behind and will never catch up at this rate: a second of changes takes it ${formatDuration(workUs)}`,
+    `${view} is ${epochs} epochs behind and will never catch up at this rate: each second of changes takes ${formatDuration(workUs)} to process`,
   'no.streaming': 'this scenario has no streaming cluster',
   'no.stream': (stream, all) => `there is no streaming cluster ${stream}; there are ${all}`,
-  'no.last-node': (process) => `${process} is the last compute node, so its views have nowhere to go`,
+  'no.last-node': (process) => `${process} is the last compute node, so its views cannot be moved`,
   'no.registered': (process) => `${process} is not registered with meta`,
   'no.compute-node': (process) => `${process} is not a compute node`,
   'no.actor': (view) => `${view} has no running actor`,

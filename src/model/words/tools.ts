@@ -34,25 +34,25 @@ export const recoveryToolWords: TranslationsFor<RecoveryToolSentences> = {
     `expected the secondary_ts of a recent syncpoint, such as ${newest}, got ${tso}`,
   'tool.future': 'cannot set flashback timestamp to future time',
   'tool.collected': (wanted, safePoint) =>
-    `snapshot is older than GC safe point ${formatTs(safePoint)}: it is of ${formatTs(wanted)}`,
+    `snapshot is older than GC safe point ${formatTs(safePoint)}: the snapshot is at ${formatTs(wanted)}`,
   'tool.no-inverse': (verb, table, ts, primaryTs) =>
-    `${verb} on ${table} of ${formatTs(ts)} was executed since the syncpoint of ${formatTs(primaryTs)}, and a schema change leaves no row changes to invert`,
+    `${verb} on ${table} at ${formatTs(ts)} was executed after the syncpoint at ${formatTs(primaryTs)}, and schema changes do not emit row changes, so undo has nothing to reverse`,
   'tool.job-under-way': (verb, table, tso) =>
     `Detected another DDL job at ${formatTs(tso)}, can't do flashback: ${verb} on ${table} ran while that syncpoint was written`,
   'tool.drill-ddl': (ts) =>
-    `the log has a schema change of ${formatTs(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
-  'tool.sql-error': (error) => `the database answers with error ${error}`,
+    `the log has a schema change at ${formatTs(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
+  'tool.sql-error': (error) => `the database returned error ${error}`,
   'tool.no-redo-log': (storage) =>
-    `ErrRedoMetaFileNotFound: there is no meta file of a redo log in ${storage}`,
-  'tool.no-store': 'the object store does not answer',
-  'tool.store-error': (error) => `the object store answers ${error}`,
-  'tool.no-database': (server) => `${server} does not answer`,
+    `ErrRedoMetaFileNotFound: there is no redo log meta file in ${storage}`,
+  'tool.no-store': 'the object store is not responding',
+  'tool.store-error': (error) => `the object store returned ${error}`,
+  'tool.no-database': (server) => `${server} is not responding`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
-  'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: name another folder`,
-  'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: name another folder`,
+  'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: choose another folder`,
+  'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: choose another folder`,
   'tool.no-backupmeta': (storage) => `load backupmeta failed: there is no finished backup in ${storage}`,
   'tool.not-backed-up': 'the backup does not cover the range to be restored',
   'tool.flush': (reason) => `fail to flush causal ts: ${reason}`,
   'tool.checksum': (inFiles, inCluster) =>
-    `checksum mismatch: ${inFiles} of the files, ${inCluster} of the cluster`,
+    `checksum mismatch: ${inFiles} in the files, ${inCluster} in the cluster`,
 };

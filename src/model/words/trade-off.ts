@@ -11,7 +11,7 @@ export interface TradeOffRemark {
 const progressLabelOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
 
 export const tradeOffRemarkWords = {
-  violated: (checks: string): string => `A guarantee is broken: ${checks}.`,
+  violated: (checks: string): string => `An invariant was violated: ${checks}.`,
   crashed: (error: string): string => `The run did not finish: ${error}.`,
   defaultDelay: (value: string): string =>
     `${value} is a default, and without raw keys RawKV’s default delays do not apply.`,
@@ -27,23 +27,23 @@ export const tradeOffRemarkWords = {
   ignored: (names: string): string =>
     `The simulated sink ignores ${names}, so these runs say nothing about the real effect.`,
   throttled: (opsPerS: string): string =>
-    `targetOpsPerS throttles all threads together to ${opsPerS} operations a second; 0 lifts the limit.`,
-  rpoMoment: (): string => 'RPO depends on the moment of the disaster; the median data at risk is fairer.',
+    `targetOpsPerS throttles all threads together to ${opsPerS} operations per second; 0 removes the limit.`,
+  rpoMoment: (): string => 'RPO depends on the timing of the disaster; the median data at risk is a fairer comparison.',
   shortSyncpoints: (): string =>
-    'Real TiCDC refuses a syncpoint interval under 30 s, and its default is 10 min.',
+    'Real TiCDC rejects a syncpoint interval under 30 s, and its default is 10 min.',
   shortSession: (): string => 'Real TiCDC replaces a lease under 5 s with its default of 10 s.',
   leaseShortened: (): string =>
-    'Where the leader lease would outlast the election timeout, it is cut to 90 % of it.',
+    'Where the leader lease would outlast the election timeout, it is shortened to 90% of it.',
 };
 
 /** The English text for each reason why a trade-off curve is flat (`FlatCurveReason`). */
 export const flatCurveWords = {
-  unmeasured: 'Neither figure was measured in these runs.',
-  identical: 'These runs are identical: the setting never came into play here.',
+  unmeasured: 'Neither metric was measured in these runs.',
+  identical: 'These runs are identical: the setting had no effect here.',
   otherFigure: (name: string, least: string, most: string): string =>
-    `The clearest change is in another figure. ${name} ranges from ${least} to ${most}.`,
+    `The clearest change is in another metric. ${name} ranges from ${least} to ${most}.`,
   undecided: (name: string, least: string, most: string): string =>
     least === most
       ? `${name} stays at ${most}, but one seed cannot rule out a small effect.`
-      : `${name} ranges from ${least} to ${most}, but one seed cannot tell that from chance.`,
+      : `${name} ranges from ${least} to ${most}, but one seed cannot distinguish that from noise.`,
 };

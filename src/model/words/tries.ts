@@ -14,7 +14,7 @@ import { writeUpWordsEn } from './write-up.ts';
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 const usualAfter = (ms: number) =>
-  ms === 0 ? 'all is usual at once' : `all is usual again after ${formatRoundedMs(ms)}`;
+  ms === 0 ? 'the cluster recovers immediately' : `the cluster recovers after ${formatRoundedMs(ms)}`;
 
 const beFor = (subjects: readonly string[]) => (subjects.length === 1 ? 'is' : 'are');
 const LISTED_MAX = 3;
@@ -29,44 +29,44 @@ export const triesWordsEn = {
     (parts.length > LISTED_MAX ? `; and ${parts.length - LISTED_MAX} more` : ''),
   cluster: 'the cluster',
   violatedAnyway: (checks: readonly string[]) =>
-    `If nothing is done, ${listed(checks)} ${beFor(checks)} violated.`,
+    `Without intervention, ${listed(checks)} ${beFor(checks)} violated.`,
   violatedBy: (names: readonly string[]) =>
-    `${listed(names)} ${names.length === 1 ? 'breaks' : 'break'} a guarantee.`,
+    `${listed(names)} ${names.length === 1 ? 'violates' : 'violate'} an invariant.`,
   stoppedBeforeFork: (ms: number) =>
-    `The memory budget stopped the run at ${formatRoundedMs(ms)}, before the tries begin.`,
+    `The memory budget stopped the run at ${formatRoundedMs(ms)}, before any mitigation was applied.`,
   stoppedByMemory: (names: readonly string[]) => `The memory budget stopped ${listed(names)} before the end.`,
   cannotTell: (subjects: readonly string[]) =>
-    `Raftide cannot tell what is usual: even without an incident, ${listed(subjects)} ${beFor(subjects)} in trouble. So usual here only means that nothing is held up.`,
+    `Raftide cannot tell what is normal, because ${listed(subjects)} ${beFor(subjects)} unhealthy even without the incident. Here, “recovered” only means that nothing is blocked.`,
   leftOut: (subjects: readonly string[]) =>
-    `Raftide cannot tell what is usual for ${listed(subjects)}, which ${beFor(subjects)} in trouble even without the incident, and judges only the rest.`,
-  stays: 'Nothing is amiss: all stays usual if nothing is done.',
-  heals: (ms: number) => `If nothing is done, ${usualAfter(ms)}.`,
+    `Raftide cannot tell what is normal for ${listed(subjects)}, which ${beFor(subjects)} unhealthy even without the incident. Only the rest is evaluated.`,
+  stays: 'The cluster is healthy and needs no intervention.',
+  heals: (ms: number) => `Without intervention, ${usualAfter(ms)}.`,
   lasts: (ms: number, isUnconfirmed: boolean) =>
     isUnconfirmed
-      ? `If nothing is done, all looks usual after ${formatRoundedMs(ms)}, but not yet for long enough to be sure.`
-      : `If nothing is done, the trouble is still there after ${formatRoundedMs(ms)}.`,
-  noneHelps: (ms: number) => `No try brings everything back to usual within ${formatRoundedMs(ms)}.`,
+      ? `Without intervention, the cluster looks healthy after ${formatRoundedMs(ms)}, but the simulation ends too soon to confirm a recovery.`
+      : `Without intervention, the cluster has not recovered after ${formatRoundedMs(ms)}.`,
+  noneHelps: (ms: number) => `No mitigation achieves a full recovery within ${formatRoundedMs(ms)}.`,
   noneFit: (ms: number) =>
-    `No try that can be recommended brings everything back to usual within ${formatRoundedMs(ms)}.`,
-  inPart: (name: string) => `${name} helps in part.`,
-  waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} by itself.`,
-  waitingTies: (ms: number) => `No try beats waiting: ${usualAfter(ms)} by itself.`,
+    `No recommended mitigation achieves a full recovery within ${formatRoundedMs(ms)}.`,
+  inPart: (name: string) => `${name} partially helps.`,
+  waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} without intervention.`,
+  waitingTies: (ms: number) => `No mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
   tie: (names: readonly string[], ms: number) =>
-    `${listed(names)} are about as fast. With the first, ${usualAfter(ms)}.`,
-  waitingKeepsUp: (ms: number) => `For writes and lag, no try beats waiting: ${usualAfter(ms)} by itself.`,
-  noWait: 'No write or changefeed is held up.',
-  remains: (parts: readonly string[]) => `But ${listed(parts)}.`,
-  speedsUp: (name: string) => `${name} is best, since it leaves less of that.`,
+    `${listed(names)} are about equally fast. With the first, ${usualAfter(ms)}.`,
+  waitingKeepsUp: (ms: number) => `For writes and lag, no mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
+  noWait: 'No writes or changefeeds are blocked.',
+  remains: (parts: readonly string[]) => `However, ${listed(parts)}.`,
+  speedsUp: (name: string) => `${name} is best, because it reduces this impact.`,
   wholeWith: (name: string, ms: number) =>
-    `With ${name}, all Regions are whole after ${formatRoundedMs(ms)}.`,
-  wholeAlone: (ms: number) => `If nothing is done, all Regions are whole after ${formatRoundedMs(ms)}.`,
+    `With ${name}, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
+  wholeAlone: (ms: number) => `Without intervention, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
-    `If nothing is done, Regions are still short of a replica after ${formatRoundedMs(ms)}.`,
+    `Without intervention, Regions are still under-replicated after ${formatRoundedMs(ms)}.`,
   staysOffline: (stores: readonly number[]) =>
     `Without intervention, ${listed(stores.map((store) => `store ${store}`))} will stay Offline: the scale-in cannot finish.`,
   scaleInEndsWith: (name: string, ms: number) =>
-    `With ${name}, the scale-in ends after ${formatRoundedMs(ms)}.`,
+    `With ${name}, the scale-in finishes after ${formatRoundedMs(ms)}.`,
   unconfirmed: (name: string) =>
     `With ${name} the cluster looks healthy, but the simulation ends too soon to confirm a recovery.`,
   endsByItself: (ms: number) =>
@@ -76,48 +76,48 @@ export const triesWordsEn = {
   outranked: (name: string, ms: number, why: string) =>
     `${name} recovers sooner, after ${formatRoundedMs(ms)}, but ranks lower because ${why}.`,
   outrankedBecause: {
-    'stops-server': 'it stops a server for a small gain',
+    'stops-server': 'it stops a server for a small benefit',
     'longer-outage': 'writes are unavailable for longer',
     'slower-repair': 'Regions stay under-replicated for longer',
-    'slower-writes': 'it leaves requests slower',
+    'slower-writes': 'requests remain slower afterward',
     'side-effects': 'its side effects are worse',
   },
-  noCause: 'Raftide cannot name the cause.',
-  inForce: (parts: readonly string[]) => `Still in force: ${parts.join('; ')}.`,
-  broken: (parts: readonly string[]) => `To be repaired: ${parts.join('; ')}.`,
+  noCause: 'Raftide cannot identify the cause.',
+  inForce: (parts: readonly string[]) => `Still active: ${parts.join('; ')}.`,
+  broken: (parts: readonly string[]) => `Still needs fixing: ${parts.join('; ')}.`,
   repairStuck: (why: string) => `PD cannot replace the replicas: ${why}.`,
   lastResort: (name: string, price: string) => `The last resort is ${name}: ${price}.`,
   wouldHelp: (name: string, system: string) => `${name} would help, but ${system} has no such command.`,
   searched: ({ weaker, inVain, untried }: SearchCounts) => [
-    ...(weaker > 0 ? [`${weaker} more would help, but less.`] : []),
-    ...(inVain > 0 ? [`${inVain} more ${inVain === 1 ? 'was' : 'were'} tried in vain.`] : []),
-    ...(untried > 0 ? [`${untried} less likely ${untried === 1 ? 'one is' : 'ones are'} untried.`] : []),
+    ...(weaker > 0 ? [`${countWithNoun(weaker, 'other mitigation')} would help less.`] : []),
+    ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} had no effect.`] : []),
+    ...(untried > 0 ? [`${untried} less likely ${untried === 1 ? 'mitigation was' : 'mitigations were'} not tested.`] : []),
   ],
   barred: {
     'last-resort': (_system: string) => 'a last resort',
     'sheds-load': (_system: string) => 'not recommended',
     'no-command': (system: string) => `${system} has no such command`,
-    luck: (_system: string) => 'does not beat waiting in repeats',
+    luck: (_system: string) => 'does not beat waiting in repeated runs',
   },
   onRealCluster: (name: string) => `“${name}” on a real cluster`,
   plotted: {
-    lag: 'Lag',
+    lag: 'Checkpoint lag',
     latency: 'Slowest write',
-    repair: 'Regions short of a replica',
+    repair: 'Under-replicated Regions',
     'scale-in': 'Offline stores',
   },
   runbook: runbookWordsEn,
   writeUp: writeUpWordsEn,
-  isFree: 'The model shows no price.',
-  modelLeavesOut: (costs: readonly string[]) => `The model leaves out ${listed(costs)}.`,
-  costs: (parts: readonly string[]) => `The price: ${parts.join('; ')}.`,
-  withoutService: (ms: number) => `${formatRoundedMs(ms)} more without service`,
+  isFree: 'The model shows no side effects.',
+  modelLeavesOut: (costs: readonly string[]) => `The model does not include ${listed(costs)}.`,
+  costs: (parts: readonly string[]) => `Side effects: ${parts.join('; ')}.`,
+  withoutService: (ms: number) => `writes are unavailable for ${formatRoundedMs(ms)} longer`,
   failedWrites: (count: number) => `${countWithNoun(count, 'more failed write')}`,
   violated: (checks: readonly string[]) => `${listed(checks)} violated`,
   lost: (count: number) => `${countWithNoun(count, 'change')} lost`,
   down: (process: string) => `${process} stays down`,
   stopped: (changefeed: string) => `${changefeed} stays stopped`,
-  deleted: (store: number) => `store ${store} is gone for good`,
+  deleted: (store: number) => `store ${store} is permanently removed`,
   lessLoad: (times: number) =>
     times === 0 ? 'the load is paused' : `the load is reduced to × ${Number(times.toFixed(2))}`,
   diverted: (changefeed: string, to: string | null) =>
@@ -125,44 +125,44 @@ export const triesWordsEn = {
       ? `${changefeed} no longer replicates all of its data`
       : `${changefeed} sends its changes to ${to} instead of the original downstream`,
   dropped: (name: string) => `the data in “${name}” is dropped`,
-  givenUp: (store: number) => `store ${store} is gone for good, with any writes that only it had`,
-  evicted: (store: number) => `store ${store} leads nothing until the eviction is lifted`,
-  drained: (process: string) => `${process} takes no work until it is restarted`,
+  givenUp: (store: number) => `store ${store} is permanently removed, along with any writes that only it had`,
+  evicted: (store: number) => `store ${store} has no leaders until the evict-leader scheduler is removed`,
+  drained: (process: string) => `${process} gets no spans until it is restarted`,
   leaderRule: (zone: string, where: 'in' | 'out') =>
     `leaders stay ${where === 'in' ? 'in' : 'out of'} ${zone}`,
-  added: (process: string) => `${process} is one more machine`,
+  added: (process: string) => `${process} needs an extra machine`,
   setting: (name: string, value: string) => `${name} is set to ${value}`,
   unmodelled: {
     scans: 'the load that faster scans put on the stores',
     snapshots: 'the load that more snapshots put on the stores’ disks',
-    memory: 'the memory that this takes on the stores',
+    memory: 'the memory that this uses on the stores',
     'needless-repairs': 'the replicas that PD would move off any store whose restart takes longer than this',
   },
-  notModelled: (cost: string) => `not modelled: ${cost}`,
+  notModelled: (cost: string) => `not modeled: ${cost}`,
   remaining: {
     latency: ({ a, b }: RemainingEffect) =>
       `writes take ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`,
     readLatency: ({ subject, a, b }: RemainingEffect) =>
-      `reads of “${subject}” take ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`,
+      `reads by “${subject}” take ${formatRoundedMs(b)} instead of ${formatRoundedMs(a)}`,
     crossZoneBytes: ({ a, b }: RemainingEffect) =>
-      `a write sends ${kilobytes(b)} between zones instead of ${kilobytes(a)}`,
+      `a write sends ${kilobytes(b)} across zones instead of ${kilobytes(a)}`,
     readBytes: ({ subject, a, b }: RemainingEffect) =>
-      `a read of “${subject}” sends ${kilobytes(b)} between zones instead of ${kilobytes(a)}`,
+      `a read by “${subject}” sends ${kilobytes(b)} across zones instead of ${kilobytes(a)}`,
   },
   stoppedAt: (ms: number) => `stopped by the memory budget at ${formatRoundedMs(ms)}`,
-  notCarriedOut: (why: string) => `not carried out: ${why}`,
+  notCarriedOut: (why: string) => `not executed: ${why}`,
   worse: 'worse than doing nothing',
-  never: 'not yet',
-  modelOnly: 'These are the model’s figures, not a real cluster’s.',
-  scaleInColumn: 'Scale-in ends after',
+  never: 'not recovered',
+  modelOnly: 'These numbers come from the model, not from a real cluster.',
+  scaleInColumn: 'Time to finish scale-in',
   columns: {
-    name: 'Try',
-    recovered: 'Usual again after',
-    lag: 'Worst lag',
-    outage: 'Without service',
+    name: 'Mitigation',
+    recovered: 'Time to recover',
+    lag: 'Peak lag',
+    outage: 'Writes unavailable',
     failed: 'Failed writes',
-    whole: 'Whole after',
-    price: 'Other price',
+    whole: 'Time to full replication',
+    price: 'Side effects',
   },
 };
 

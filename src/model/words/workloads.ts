@@ -23,11 +23,11 @@ export const workloadWords: TranslationsFor<WorkloadSentences> = {
   'workload.append': (threads, lists) =>
     `${threads} threads read and append to ${lists} lists in transactions`,
   'workload.bank': (threads, accounts, transfers, sums) =>
-    `${threads} threads over ${accounts} accounts: ${transfers} % transfer, ${sums} % add all up`,
+    `${threads} threads over ${accounts} accounts: ${transfers}% transfer, ${sums}% sum all accounts`,
   'workload.counter': (threads, keys, readBack) =>
     `${threads} threads × ${keys} keys: put v, put v+1${readBack === 1 ? ', read back' : ''}`,
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
-    `${threads} threads over ${keys} keys: ${puts} % put, ${deletes} % delete, ${gets} % get`,
+    `${threads} threads over ${keys} keys: ${puts}% put, ${deletes}% delete, ${gets}% get`,
   'workload.journal': (threads, rows) =>
     `${threads} threads insert, update and delete among ${rows} rows of each table`,
   'workload.journal-of': (threads, rows, tables) =>
@@ -35,17 +35,17 @@ export const workloadWords: TranslationsFor<WorkloadSentences> = {
   'workload.reads': (threads, keys, accounts) =>
     `${threads} threads read ${keys} of ${accounts} accounts at a time`,
   'workload.ranges': (threads, ranges) =>
-    `${threads} threads put and get by the weights of key ranges: ${ranges}`,
+    `${threads} threads put and get in weighted key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>
-    `${threads} threads take and give up ${locks} ${locks === 1 ? 'lock' : 'locks'} by compare-and-swap`,
+    `${threads} threads acquire and release ${locks} ${locks === 1 ? 'lock' : 'locks'} by compare-and-swap`,
   'workload.ycsb': (mix, threads, records, opsPerS) =>
-    `YCSB ${mix.toUpperCase()}: ${threads} threads over ${records} records: ${YCSB_MIX_LABELS[mix]}, ${opsPerS === 0 ? 'as fast as answered' : `${opsPerS} operations/s`}`,
+    `YCSB ${mix.toUpperCase()}: ${threads} threads over ${records} records: ${YCSB_MIX_LABELS[mix]}, ${opsPerS === 0 ? 'unthrottled' : `${opsPerS} operations/s`}`,
 };
 
 const YCSB_MIX_LABELS: Readonly<Record<YcsbMix, string>> = {
-  a: '50 % read, 50 % update, zipfian',
-  b: '95 % read, 5 % update, zipfian',
-  c: '100 % read, zipfian',
-  d: '95 % read, 5 % insert, latest',
-  f: '50 % read, 50 % read-modify-write, zipfian',
+  a: '50% read, 50% update, zipfian',
+  b: '95% read, 5% update, zipfian',
+  c: '100% read, zipfian',
+  d: '95% read, 5% insert, latest',
+  f: '50% read, 50% read-modify-write, zipfian',
 };

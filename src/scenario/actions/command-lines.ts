@@ -104,7 +104,7 @@ const BR_FLAGS: CommandLine['flags'] = {
   ratelimit: (value) =>
     /^\d+$/.test(value)
       ? ok(value === '0' ? {} : { ratelimit: Number(value) })
-      : failExpected('MiB a second', value),
+      : failExpected('MiB per second', value),
   checksum: (value) =>
     value === 'true' || value === 'false'
       ? ok({ checksum: value === 'true' ? 'yes' : 'no' })
@@ -221,7 +221,7 @@ export function readCommandLine(source: string): Result<Fields> {
   }
   const fields = fieldsOf(line, flagValues);
   if (fields.ok && fields.value['do'] === 'createChangefeed' && !flagValues.has('changefeed-id'))
-    return fail(`${name}: Raftide does not make up an id, as the real tool does; give --changefeed-id`);
+    return fail(`${name}: Raftide does not generate an ID as the real tool does; specify --changefeed-id`);
   return fields.ok ? fields : fail(`${name}: ${fields.error}`);
 }
 

@@ -70,12 +70,12 @@ function readTimed(source: string): Result<TimedCommand> {
   const timeTokens = tokens.value.filter((token) => token.name === 'at');
   const moment = timeTokens[0];
   if (moment === undefined || timeTokens.length > 1) {
-    return fail(`expected exactly one moment such as at=5s in ${JSON.stringify(source)}`);
+    return fail(`expected exactly one time such as at=5s in ${JSON.stringify(source)}`);
   }
   const at = parseDuration(moment.value);
   if (at === null || at > LIMITS.untilUs) {
     return fail(
-      `at: expected a moment such as 5s or 300ms, at most ${LIMITS.untilUs / US_PER_S}s, got ${JSON.stringify(moment.value)}`,
+      `at: expected a time such as 5s or 300ms, at most ${LIMITS.untilUs / US_PER_S}s, got ${JSON.stringify(moment.value)}`,
     );
   }
   const line = source.replace(/(?:^|\s)at=\S+/, '');

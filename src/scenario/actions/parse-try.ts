@@ -11,14 +11,14 @@ import { parseAction, parseTimedCommand } from './parse-action.ts';
 export function parseTry(text: string, at: SimTime): Result<Try> {
   const commands: ScenarioCommand[] = [];
   const refuse = (why: string) =>
-    fail(errorWithoutSecrets(text, `try ${JSON.stringify(text.slice(0, 200))}: ${why}`));
+    fail(errorWithoutSecrets(text, `mitigation ${JSON.stringify(text.slice(0, 200))}: ${why}`));
   for (const part of text.match(/(?:[^;"]|"(?:[^"\\]|\\.)*"?)+/g) ?? ['']) {
     const action = parseAction(part);
     const timed = /(^|\s)at=/.test(part) && !action.ok ? parseTimedCommand(part) : action;
     if (!timed.ok) return refuse(timed.error);
     const command =
       'action' in timed.value ? { at: timed.value.at, ...timed.value.action } : { at, ...timed.value };
-    if (command.at < at) return refuse(`expected no command before the fork at ${formatSeconds(at)}`);
+    if (command.at < at) return refuse(`expected no command before the mitigations start at ${formatSeconds(at)}`);
     commands.push(command);
   }
   return ok({ name: '', commands: sortCommands(commands) });

@@ -121,7 +121,7 @@ const VALUES: {
   duration: ({ min, max }) => durationSchema(min, max),
   moment: ({ choices }) =>
     scalarSchema<string | number>(
-      `${choices.join(', ')} or a moment such as 5s`,
+      `${choices.join(', ')} or a time such as 5s`,
       (input) => {
         const parsedDuration = v.safeParse(durationSchema(US_PER_MS), input);
         return parsedDuration.success ? parsedDuration.output : choices.find((choice) => choice === input);
@@ -152,7 +152,7 @@ const storeOptionName = v.pipe(
 );
 
 const tsoText = scalarSchema(
-  'a timestamp as sinks write it',
+  'a TSO as written by a sink',
   (input) => (typeof input === 'string' && parseRealTso(input) !== null ? input : undefined),
   { type: 'string', pattern: '^\\d+$' },
 );

@@ -45,11 +45,11 @@ export function whyNotStoreOption(name: string): string {
   const find = (table: typeof NEED_A_RESTART) => Object.entries(table).find(([full]) => isMeant(full));
   const [atStart, fixed] = [find(NEED_A_RESTART), find(FIXED_FOR_A_RUN)];
   if (atStart !== undefined)
-    return `TiKV cannot change ${atStart[0]} while it runs; set config.${atStart[1]} for the whole run`;
+    return `TiKV cannot change ${atStart[0]} online; set config.${atStart[1]} for the whole run`;
   if (fixed !== undefined)
-    return `TiKV can change ${fixed[0]} while it runs, but that is not simulated; set config.${fixed[1]} for the whole run`;
-  if (PD_OPTIONS.some(isMeant)) return `${name} is a setting of PD; use pdConfig`;
+    return `TiKV can change ${fixed[0]} online, but that is not simulated; set config.${fixed[1]} for the whole run`;
+  if (PD_OPTIONS.some(isMeant)) return `${name} is a PD setting; use pdConfig`;
   const fullName = STORE_OPTIONS.find(isMeant);
   const hint = fullName === undefined ? didYouMean(name, STORE_OPTIONS) : ` (did you mean ${fullName}?)`;
-  return `${JSON.stringify(name)} is no setting that a simulated store changes while it runs${hint || `; there are ${STORE_OPTIONS.join(', ')}`}`;
+  return `${JSON.stringify(name)} is not a setting that a simulated store can change online${hint || `; there are ${STORE_OPTIONS.join(', ')}`}`;
 }

@@ -30,7 +30,7 @@ export function tokenize(source: string): Result<Token[]> {
       tokens.push({ name, value: unescape(source.slice(offset + 1, end)), quoted: true });
       offset = end + 1;
       if (offset < source.length && !isBlank(source[offset]))
-        return fail(`expected a blank after the quote at character ${offset + 1}`);
+        return fail(`expected a space after the quote at character ${offset + 1}`);
       continue;
     }
     let end = offset;

@@ -35,7 +35,7 @@ export function divideRanges(scenario: ScenarioDoc, workload: RangesWorkload, co
     );
     const [left, right] = [
       must(regions[idlestPairIndex], 'a Region'),
-      must(regions[idlestPairIndex + 1], 'its neighbour'),
+      must(regions[idlestPairIndex + 1], 'its neighbor'),
     ];
     regions.splice(idlestPairIndex, 2, merged(left, right));
   }

@@ -39,7 +39,7 @@ export interface ScenarioDoc {
   readonly config: SystemConfig;
   /** Protocol rules that are switched off or on. */
   readonly rules: RuleSet;
-  /** Lowers limits of the servers, such as the size of a chunk. Absent: all have their default values. */
+  /** Lowers limits of the servers, such as the size of a chunk. Default: all have their default values. */
   readonly limits?: LoweredLimits;
   /** What the clients do. */
   readonly workload: readonly WorkloadSpec[];
@@ -54,7 +54,7 @@ export interface ScenarioDoc {
   readonly beats: readonly CaptionSpec[];
   /** Marks the run as the rehearsal of a plan for a real cluster: it counts PD's moves, and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
-  /** A write that takes longer counts as an outage. Absent: 50 ms more than the distances explain. */
+  /** A write that takes longer counts as an outage. Default: 50 ms more than the distances explain. */
   readonly waitsUs?: number;
   /** The run ends at this time at the latest. */
   readonly untilUs: number;
@@ -75,10 +75,10 @@ export interface ClusterSpec {
   readonly stores: readonly StoreSpec[];
   /** The user keys between the initial Regions, in ascending order: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
-  /** The initial Regions in key order, one more than `splitKeys`. Absent: they are empty, and spread evenly. */
+  /** The initial Regions in key order, one more than `splitKeys`. Default: they are empty, and spread evenly. */
   readonly regions?: readonly RegionSpec[];
   /**
-   * In an imported cluster, the ids from which stores and Regions without a `realId` are numbered. Absent: the document names stores and
+   * In an imported cluster, the ids from which stores and Regions without a `realId` are numbered. Default: the document names stores and
    * Regions by position, and is converted to real ids when it is read.
    */
   readonly firstNewIds?: {
@@ -133,7 +133,7 @@ export interface ClusterSpec {
     readonly replicas: number;
     /** The zone in which the downstream cluster runs. */
     readonly az: string;
-    /** The user keys between the initial downstream Regions. Absent: there is one Region. */
+    /** The user keys between the initial downstream Regions. Default: there is one Region. */
     readonly splitKeys?: readonly string[];
     /** How long the downstream cluster keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
     readonly gcLifeTimeUs?: number;
@@ -155,8 +155,7 @@ export interface ZoneSpec {
   /** What the page calls the zone. */
   readonly name: string;
   /**
-   * The zone's city, which is also the label `city` of its stores. Absent: it shares a city with the zones that are less than 5
-   * ms away.
+   * The zone's city, which is also the label `city` of its stores. Default: it shares a city with the zones that are less than 5 ms away.
    */
   readonly city?: string;
 }
@@ -190,9 +189,9 @@ export interface StoreSpec {
   readonly learners?: boolean;
   /** Replaces `config.cdc.rawResolvedTs` for this store. */
   readonly rawResolvedTs?: RawResolvedTs;
-  /** The store's disk. Absent: it never fills, and only the size of the replicas counts in the region score. */
+  /** The store's disk. Default: it never fills, and only the size of the replicas counts in the region score. */
   readonly disk?: DiskSpec;
-  /** The store's region score is divided by this (pd-ctl `store weight`). Absent: 1. */
+  /** The store's region score is divided by this (pd-ctl `store weight`). Default: 1. */
   readonly regionWeight?: number;
   /** Replaces `config.pd.storeLimitPerMinute` for this store. */
   readonly limits?: StoreLimits;
@@ -227,7 +226,7 @@ export interface RegionSpec {
   readonly keys: number;
   /** The Region's id in the real cluster from which the document was imported. It has this id in the run too. */
   readonly realId?: number;
-  /** How many real Regions this Region represents, from `realId` on in key order. Absent: one. */
+  /** How many real Regions this Region represents, from `realId` on in key order. Default: one. */
   readonly standsFor?: number;
 }
 
@@ -240,26 +239,29 @@ export interface ChangefeedSpec extends DisasterRecoverySpec {
   readonly startKey: string;
   /** The user key before which the changefeed's range ends; `""`: the end of the key space. */
   readonly endKey: string;
-  /** Into how many spans the changefeed's range is divided. Each is replicated by one capture at a time. A real TiKV-CDC makes only one. */
+  /**
+   * The number of spans that the changefeed's range is split into. Each is replicated by one capture at a time. A real TiKV-CDC makes only
+   * one.
+   */
   readonly spans: number;
   /**
-   * Counts `atUs` from a moment of the workload, so that a story means the same at any size. `first-puts`: when every thread of
-   * every `counter` workload has its first round of puts answered, and begins to wait `pauseBetweenUs`. `workload`: when every
-   * workload has finished. Absent: from the start of the run.
+   * Counts `atUs` from a point in the workload, so that a scenario means the same at any size. `first-puts`: when every thread of every
+   * `counter` workload has its first round of puts acknowledged, and begins to wait `pauseBetweenUs`. `workload`: when every workload has
+   * finished. Default: from the start of the run.
    */
   readonly after?: 'first-puts' | 'workload';
   /**
-   * Rules that choose among the tables of the changefeed's range by name, such as `bank.*` and `!bank.audit` (TiCDC: `filter.rules`).
-   * Absent: all.
+   * Filter rules that select among the tables of the changefeed's range by name, such as `bank.*` and `!bank.audit` (TiCDC:
+   * `filter.rules`). Default: all.
    */
   readonly filter?: readonly string[];
-  /** The URI of the changefeed's target (docs/protocols/sinks.md). Absent: the downstream cluster. */
+  /** The URI of the changefeed's sink (docs/protocols/sinks.md). Default: the downstream cluster. */
   readonly sink?: string;
-  /** A time on PD's clock. Once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
+  /** A time on PD's clock. Once everything up to it has arrived, the changefeed is finished. Default: it runs indefinitely. */
   readonly targetTs?: number;
   /**
    * Whether the changefeed replicates in both directions. The downstream cluster then runs a changefeed `ID-back` of the same tables, and
-   * neither carries what the other wrote (TiCDC: `bdr-mode`).
+   * neither replicates what the other wrote (TiCDC: `bdr-mode`).
    */
   readonly bdrMode?: boolean;
   /**

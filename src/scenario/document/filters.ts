@@ -17,10 +17,10 @@ export function filterWarnings(
   const remarksOn = (whose: string, rules: readonly string[] | undefined): readonly string[] => {
     if (rules === undefined) return [];
     if (choosesNone(rules))
-      return [`${whose}: ${rules.join(',')} chooses no table; a table that no rule accepts is left out`];
+      return [`${whose}: ${rules.join(',')} does not match any table; tables that match no rule are not replicated`];
     return rules
       .filter((rule) => choosesNone([rule.trim().replace(/^!/, '')]))
-      .map((rule) => `${whose}: the rule ${rule} matches no table`);
+      .map((rule) => `${whose}: the rule ${rule} does not match any table`);
   };
   return [
     ...cluster.changefeeds.flatMap(({ id, filter }) => remarksOn(`the filter of ${id}`, filter)),

@@ -43,7 +43,7 @@ export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly 
     const remarks = [
       whyNotCarried(changefeed, scenario),
       ignoredParameters(changefeed.sink),
-      refusalReason === null ? null : `TiCDC would refuse it: ${refusalReason}`,
+      refusalReason === null ? null : `TiCDC would reject it: ${refusalReason}`,
     ];
     return remarks.flatMap((remark) =>
       remark === null ? [] : [`the sink of ${changefeed.changefeed}: ${remark}`],
@@ -52,7 +52,7 @@ export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly 
   return [
     ...ofSinks,
     ...[...ids].map(
-      (id) => `TiCDC would refuse the id ${id}: it takes letters and digits, joined by hyphens`,
+      (id) => `TiCDC would reject the ID ${id}: it accepts only letters and digits, joined by hyphens`,
     ),
   ];
 }
@@ -95,10 +95,10 @@ export function whyNotCarried(
   );
   const advice = 'raw keys need tikv:// or kafka:// with protocol=open-protocol';
   if (!workload.some(writesRows) || !rangesOverlap(table, encodeRange(startKey, endKey)))
-    return `this format carries only tables, and the changefeed has none; ${advice}`;
+    return `this format supports only tables, and the changefeed has none; ${advice}`;
   // All raw keys sort before all table keys.
   return workload.some(writesRawKeys) && !isRecordKey(startKey)
-    ? `this format carries only tables, and the changefeed's range has raw keys too; startKey=${first} leaves them out, and ${advice}`
+    ? `this format supports only tables, and the changefeed's range has raw keys too; startKey=${first} excludes them, and ${advice}`
     : null;
 }
 

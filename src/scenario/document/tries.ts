@@ -91,7 +91,7 @@ export function scenarioOfTry(
 /** Returns an error message if a request to compare remedies exceeds a limit or ends too early; otherwise null. */
 export function whyUnplayable({ scenario, at, until, tries }: TriesRequest): string | null {
   const last = Math.max(at, ...tries.flat().map((command) => command.at));
-  if (tries.length > TRIES_MAX) return `expected at most ${TRIES_MAX} tries, got ${tries.length}`;
+  if (tries.length > TRIES_MAX) return `expected at most ${TRIES_MAX} mitigations, got ${tries.length}`;
   if (until <= last)
     return `until: expected an end after ${formatTimeToMs(last)}, got ${formatTimeToMs(until)}`;
   const isTooLong = tries.some((commands) => scenario.commands.length + commands.length > LIMITS.commands);

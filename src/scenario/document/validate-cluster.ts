@@ -27,7 +27,7 @@ function validateCluster(scenario: ScenarioDoc): string | null {
   const zones = cluster.azs.map((zone) => zone.id);
   const duplicateIndex = firstDuplicate(zones);
   if (duplicateIndex >= 0)
-    return expectedError(['cluster', 'azs', duplicateIndex, 'id'], 'an id of its own', zones[duplicateIndex]);
+    return expectedError(['cluster', 'azs', duplicateIndex, 'id'], 'a unique ID', zones[duplicateIndex]);
   const zoneReferences: { path: Path; zone: string }[] = [
     ...cluster.stores.map((store, i) => ({ path: ['cluster', 'stores', i, 'az'], zone: store.az })),
     { path: ['cluster', 'pd', 'az'], zone: cluster.pd.az },
@@ -69,7 +69,7 @@ function validateCluster(scenario: ScenarioDoc): string | null {
 function validatePriorities({ pd: { otherAzs, priorities }, etcd }: ScenarioDoc['cluster']): string | null {
   const path = ['cluster', 'pd', 'priorities'];
   if (priorities === undefined) return null;
-  if (etcd !== null) return expectedError(path, 'none while etcd is a process of its own', priorities);
+  if (etcd !== null) return expectedError(path, 'none while etcd is a separate process', priorities);
   const members = otherAzs.length + 1;
   return priorities.length === members
     ? null
@@ -139,7 +139,7 @@ function validateRegions({ cluster }: ScenarioDoc): string | null {
         (store) => specOf(store)?.learners === true || specOf(store)?.labels?.['engine'] === 'tiflash',
       )
     )
-      return expectedError([...path, 'voters'], 'no store of learners', voters);
+      return expectedError([...path, 'voters'], 'no learner-only store', voters);
     if (leader !== 0 && !voters.includes(leader))
       return expectedError([...path, 'leader'], 'a voter, or 0', leader);
     if (pending.some((store) => !replicaStores.includes(store)))
@@ -164,18 +164,18 @@ function validateTables({ cluster: { tables, changefeeds }, workload }: Scenario
       ? null
       : `${pathText(['workload', invalidWorkloadIndex])}: expected cluster.tables to write to, such as [{"name": "journal"}]`;
   if (invalidWorkloadIndex >= 0)
-    return `${pathText(['workload', invalidWorkloadIndex])}: expected no lists beside cluster.tables, since they have no schema`;
+    return `${pathText(['workload', invalidWorkloadIndex])}: expected no lists together with cluster.tables, since they have no schema`;
   const duplicateIndex = firstDuplicate(tables.map(({ name }) => name));
   if (duplicateIndex >= 0)
     return expectedError(
       ['cluster', 'tables', duplicateIndex, 'name'],
-      'a name of its own',
+      'a unique name',
       tables[duplicateIndex]?.name,
     );
   const bdrFeedIndex = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   return bdrFeedIndex < 0
     ? null
-    : expectedError(['cluster', 'changefeeds', bdrFeedIndex, 'bdrMode'], 'none beside cluster.tables', true);
+    : expectedError(['cluster', 'changefeeds', bdrFeedIndex, 'bdrMode'], 'none together with cluster.tables', true);
 }
 
 function validateChangefeeds(scenario: ScenarioDoc): string | null {
@@ -184,7 +184,7 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
   if (duplicateIndex >= 0)
     return expectedError(
       ['cluster', 'changefeeds', duplicateIndex, 'id'],
-      'an id of its own',
+      'a unique ID',
       cluster.changefeeds[duplicateIndex]?.id,
     );
   const servers = new Map<string, ProcessKind>();
@@ -197,12 +197,12 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
     const server = sinkServerOf(sink.value);
     const knownServerKind = server === null ? undefined : servers.get(server.id);
     if (server !== null && knownServerKind !== undefined && knownServerKind !== server.kind)
-      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverTraitsOf(knownServerKind).name} of a changefeed before`;
+      return `${pathText([...path, 'sink'])}: expected another server, since ${server.id} is the ${serverTraitsOf(knownServerKind).name} of an earlier changefeed`;
     if (server !== null) servers.set(server.id, server.kind);
     if (cluster.recovery === null && sink.value.kind === 'tikv')
       return `${pathText(path)}: expected a cluster to write to in cluster.recovery, got null`;
     if (cluster.captures.length === 0)
-      return `${pathText(path)}: expected at least one entry in cluster.captures to work on it, got none`;
+      return `${pathText(path)}: expected at least one entry in cluster.captures to run it, got none`;
     // Keys are compared in encoded order, like Region boundaries.
     if (changefeed.endKey !== '' && encodeRawKey(changefeed.endKey) <= encodeRawKey(changefeed.startKey)) {
       return expectedError(
@@ -238,7 +238,7 @@ function validateSinkOptions(
     changefeed.syncpointIntervalUs === undefined &&
     (changefeed.syncpointAlign ?? changefeed.syncpointRetentionUs) !== undefined
   )
-    return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
+    return `${pathText(path)}: expected syncpointIntervalUs together with the other syncpoint settings`;
   if (changefeed.splitKeys !== undefined && sinkTraits(sink).wholeTables)
     return expectedError(
       [...path, 'splitKeys'],

@@ -18,13 +18,13 @@ export function validatePlacement(cluster: ClusterSpec): string | null {
   const { rules, groups = [] } = placement;
   if (leaderZone !== undefined) {
     const path = ['cluster', 'leaderAz'];
-    if (rules !== undefined) return expectedError(path, 'none beside cluster.placement.rules', leaderZone);
+    if (rules !== undefined) return expectedError(path, 'none together with cluster.placement.rules', leaderZone);
     if (
       !stores.some(
         (each) => each.az === leaderZone && each.learners !== true && meetsConstraints(withZoneLabel(each)),
       )
     )
-      return expectedError(path, 'a zone with a store that can lead', leaderZone);
+      return expectedError(path, 'a zone with a store that can have leaders', leaderZone);
   }
   for (const [i, { labels = {} }] of stores.entries()) {
     const path = ['cluster', 'stores', i, 'labels'];
@@ -39,18 +39,18 @@ export function validatePlacement(cluster: ClusterSpec): string | null {
   if (duplicateIndex >= 0)
     return expectedError(
       [...PLACEMENT, 'groups', duplicateIndex, 'id'],
-      'an id of its own',
+      'a unique ID',
       groups[duplicateIndex]?.id,
     );
   if (rules === undefined) return validateLevel(PLACEMENT, isolationOf(cluster)) ?? validateRanges(cluster);
   if ((placement.locationLabels ?? placement.isolationLevel) !== undefined)
-    return `${pathText(PLACEMENT)}: expected locationLabels and isolationLevel in each rule, not beside the rules`;
+    return `${pathText(PLACEMENT)}: expected locationLabels and isolationLevel in each rule, not next to the rules`;
   const duplicateRuleIndex = firstDuplicate(rules.map(ruleName));
   for (const [i, rule] of rules.entries()) {
     const path = [...PLACEMENT, 'rules', i];
     const problem =
       i === duplicateRuleIndex
-        ? expectedError([...path, 'id'], 'an id of its own in its group', rule.id)
+        ? expectedError([...path, 'id'], 'a unique ID within its group', rule.id)
         : validateRule(path, rule);
     if (problem !== null) return problem;
   }
@@ -95,7 +95,7 @@ function validateRanges(cluster: ClusterSpec): string | null {
     const range =
       ruleRanges.length === 1
         ? ''
-        : ` for the keys from ${JSON.stringify(startKey && decodeRawKey(startKey))} on`;
+        : ` for the keys starting at ${JSON.stringify(startKey && decodeRawKey(startKey))}`;
     const errorExpecting = (what: string, got: number) => expectedError(path, what + range, got);
     const count = (role: string): number => replicaCountOf(rules.filter((rule) => rule.role === role));
     if (count('leader') > 1) return errorExpecting('at most one leader', count('leader'));
@@ -107,7 +107,7 @@ function validateRanges(cluster: ClusterSpec): string | null {
       if (rule.role !== 'learner' && allowedStores.some(isTiFlash))
         return expectedError(
           path,
-          `the role learner in ${ruleName(rule)}, which TiFlash stores meet`,
+          `the role learner in ${ruleName(rule)}, which TiFlash stores match`,
           rule.role,
         );
     }

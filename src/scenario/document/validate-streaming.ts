@@ -24,11 +24,11 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
   for (const [i, spec] of (cluster.streaming ?? []).entries()) {
     const path = ['cluster', 'streaming', i];
     if (resolvedStreams.some((other) => other.spec.id === spec.id))
-      return fail(expectedError([...path, 'id'], 'an id of its own', spec.id));
+      return fail(expectedError([...path, 'id'], 'a unique ID', spec.id));
     const wrongChangefeed = (what: string) =>
       fail(expectedError([...path, 'changefeed'], what, spec.changefeed));
     const changefeed = cluster.changefeeds.find(({ id }) => id === spec.changefeed);
-    if (changefeed === undefined) return wrongChangefeed('the id of an entry in cluster.changefeeds');
+    if (changefeed === undefined) return wrongChangefeed('the ID of an entry in cluster.changefeeds');
     const queue = queueOf(changefeed);
     if (queue?.protocol !== 'canal-json' || !queue.extension)
       return wrongChangefeed(
@@ -42,7 +42,7 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
       cluster.changefeeds.map(queueOf).filter((other) => other?.server === server && other.topic === topic)
         .length > 1
     )
-      return wrongChangefeed('a changefeed that has its topic to itself');
+      return wrongChangefeed('a changefeed that does not share its topic');
     const definitions: ViewDefinition[] = [];
     for (const [k, view] of spec.views.entries()) {
       const viewDefinition = defineView(view, definitions, spec.computeNodes);

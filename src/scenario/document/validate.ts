@@ -50,7 +50,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
       return expectedError(['cluster', 'changefeeds', index, field], 'none with bdrMode', changefeed[field]);
   for (const [i, { id, sink = DEFAULT_SINK }] of changefeeds.entries()) {
     if (id === reverseChangefeedId(changefeed.id))
-      return expectedError(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
+      return expectedError(['cluster', 'changefeeds', i, 'id'], 'a unique ID', id);
     if (writesToTikv(sink) !== (i === index))
       return expectedError(
         ['cluster', 'changefeeds', i, 'sink'],
@@ -105,18 +105,18 @@ function validateConfig(scenario: ScenarioDoc): string | null {
 function validateRun(scenario: ScenarioDoc): string | null {
   for (const [i, rule] of scenario.rules.off.entries()) {
     if (!RULE_IDS.includes(rule))
-      return `${expectedError(['rules', 'off', i], 'the id of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
+      return `${expectedError(['rules', 'off', i], 'the ID of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
   }
   const offByDefaultRuleIds = RULES.filter((entry) => entry.initially === 'off').map((entry) => entry.id);
   for (const [i, rule] of (scenario.rules.on ?? []).entries()) {
     if (!offByDefaultRuleIds.includes(rule))
-      return `${expectedError(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, offByDefaultRuleIds)}`;
+      return `${expectedError(['rules', 'on', i], 'the ID of a rule that is disabled by default', rule)}${didYouMean(rule, offByDefaultRuleIds)}`;
   }
   const duplicateWorkload = firstDuplicate(scenario.workload.map((entry) => entry.id));
   if (duplicateWorkload >= 0)
     return expectedError(
       ['workload', duplicateWorkload, 'id'],
-      'an id of its own',
+      'a unique ID',
       scenario.workload[duplicateWorkload]?.id,
     );
   let keys = 0;
@@ -125,7 +125,7 @@ function validateRun(scenario: ScenarioDoc): string | null {
     if (keys > LIMITS.keysTotal)
       return expectedError(
         ['workload', i, 'keys'],
-        `at most ${LIMITS.keysTotal} keys of all threads and workloads together`,
+        `at most ${LIMITS.keysTotal} keys in total across all threads and workloads`,
         keys,
       );
     const problem = workloadProblem(entry, scenario);
@@ -135,7 +135,7 @@ function validateRun(scenario: ScenarioDoc): string | null {
   if (duplicateBeat >= 0)
     return expectedError(
       ['beats', duplicateBeat, 'id'],
-      'an id of its own',
+      'a unique ID',
       scenario.beats[duplicateBeat]?.id,
     );
   for (const [i, beat] of scenario.beats.entries()) {

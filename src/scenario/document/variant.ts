@@ -115,7 +115,7 @@ export function parseChanges(text: string): Result<VariantChanges> {
     const value = words.value[i + 1];
     const kind = CHANGE_KINDS.find((each) => `--${each}` === flag);
     if (kind === undefined) return fail(`expected --set, --on, --off or --do, got ${JSON.stringify(flag)}`);
-    if (value === undefined) return fail(`${flag}: what comes behind it is missing`);
+    if (value === undefined) return fail(`${flag}: its value is missing`);
     changes[kind].push(value);
   }
   return ok(changes);

@@ -26,11 +26,11 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const dead = deadStoresOf({ ...scenario, cluster: { ...cluster, stores } });
   if (stores.length > LIMITS.stores)
     return fail(
-      `with those that hold its silent replicas, it has ${stores.length} stores; expected at most ${LIMITS.stores}`,
+      `including the stores of its unresponsive replicas, it has ${stores.length} stores; expected at most ${LIMITS.stores}`,
     );
   if (regions !== null && regions.length > LIMITS.workloads)
     return fail(
-      `its replicas lie over its zones in ${regions.length} ways; expected at most ${LIMITS.workloads}`,
+      `its replicas are spread over its zones in ${regions.length} different ways; expected at most ${LIMITS.workloads}`,
     );
   const { recovery, placement } = cluster;
   return ok({
@@ -101,9 +101,9 @@ function pastedConfig(config: SystemConfig): SystemConfig {
 
 function whyNoLayout({ changefeeds, placement }: ClusterSpec): string | null {
   if (changefeeds.some(({ bdrMode }) => bdrMode === true))
-    return 'both of its clusters take writes (bdrMode); expected one application that writes to the first';
+    return 'both of its clusters accept writes (bdrMode); expected one application that writes to the first';
   if (placement?.rules?.some(isOverAllKeys) === false)
-    return 'each of its placement rules is for a range of keys; expected one for all keys, since a layout brings its own';
+    return 'each of its placement rules is for a range of keys; expected one for all keys, since a topology run uses its own keys';
   return null;
 }
 

@@ -76,7 +76,7 @@ export async function writeAddress(
   if (!params.ok) return params;
   const link = `#/${pathOf(address)}${queryString([...params.value, `r=${RELEASE_NAME}`])}`;
   if (link.length <= LIMITS.linkChars) return ok(link);
-  return fail(`these layouts do not fit into a link (${LIMITS.linkChars} characters); compare fewer`);
+  return fail(`these topologies do not fit in a link (${LIMITS.linkChars} characters); compare fewer`);
 }
 
 function paramsOf(address: PageAddress): string[] {

@@ -129,7 +129,7 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
 
 export function readRoute(address: string): Result<Route> {
   if (address.length > LIMITS.linkChars)
-    return fail(`link: ${address.length} characters, at most ${LIMITS.linkChars} are read`);
+    return fail(`link: too long: ${address.length} characters, and the limit is ${LIMITS.linkChars}`);
   const route = routeOf(address);
   return route === null
     ? fail(`link: expected something like #/first-light?seed=7, got ${formatArgument(address)}`)
@@ -180,7 +180,7 @@ function findStory(id: string): Result<LinkedRun> {
   const scenario = libraryDoc(id);
   if (scenario !== null) return ok({ scenario, fp: '', params: [], dropped: [], ids: null });
   const ids = libraryList().map((entry) => entry.id);
-  return fail(`link: no story ${formatArgument(id)}${didYouMean(id, ids)}`);
+  return fail(`link: no built-in scenario ${formatArgument(id)}${didYouMean(id, ids)}`);
 }
 
 function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSecrets'> {
@@ -219,8 +219,8 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   const inflatedJson = await unpackPayload(match[2] ?? '', LIMITS.linkJsonBytes);
   if (!inflatedJson.ok) {
     const errorMessages = {
-      'not-base64': damaged('it is incomplete or has characters that do not belong there'),
-      'not-deflate': damaged('it does not unpack'),
+      'not-base64': damaged('it is incomplete or has invalid characters'),
+      'not-deflate': damaged('it cannot be decompressed'),
       'too-large': `link: its contents are larger than ${LIMITS.linkJsonBytes} bytes`,
     };
     return fail(errorMessages[inflatedJson.error]);
@@ -263,7 +263,7 @@ function openEnvelope(
     return fail(damaged('it is not JSON'));
   }
   if (typeof value !== 'object' || value === null || !('doc' in value))
-    return fail(damaged('it carries no scenario'));
+    return fail(damaged('it does not contain a scenario'));
   return ok({
     scenario: value.doc,
     words: 'words' in value ? value.words : null,
@@ -300,7 +300,7 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
       at = parseDuration(value);
       if (at === null || at > LIMITS.untilUs)
         return fail(
-          `link: t: expected a moment such as 12.5s within the first hour, got ${formatArgument(value)}`,
+          `link: t: expected a time such as 12.5s within the first hour, got ${formatArgument(value)}`,
         );
     } else if (name === 'sel') {
       if (!SELECTION_PATTERN.test(value))
@@ -441,9 +441,9 @@ function words(scenario: ScenarioDoc): Pick<ScenarioDoc, 'title' | 'shows' | 'be
 }
 
 function damaged(why: string): string {
-  return `link: damaged or cut short: ${why}; ask for it again`;
+  return `link: damaged or truncated: ${why}; ask for it again`;
 }
 
 function tooLarge(): string {
-  return `this run does not fit into a link (${LIMITS.linkChars} characters); save its scenario as JSON instead`;
+  return `this run does not fit in a link (${LIMITS.linkChars} characters); save its scenario as JSON instead`;
 }

@@ -31,7 +31,7 @@ export async function readLayouts(params: readonly QueryParam[]): Promise<Result
   if (load === undefined) return fail('link: expected load=txn or load=raw');
   const layoutTokens = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;
   if (layoutTokens.length > LAYOUTS_MAX)
-    return fail(`link: expected at most ${LAYOUTS_MAX} layouts, got ${layoutTokens.length}`);
+    return fail(`link: expected at most ${LAYOUTS_MAX} topologies, got ${layoutTokens.length}`);
   const layoutChoices: LayoutsRequest['of'][number][] = [];
   for (const word of layoutTokens) {
     if (isPreset(word)) {
@@ -45,7 +45,7 @@ export async function readLayouts(params: readonly QueryParam[]): Promise<Result
       return isDocument
         ? link
         : fail(
-            `link: no layout ${JSON.stringify(word.slice(0, 40))}; the presets are ${PRESET_IDS.join(', ')}`,
+            `link: no topology ${JSON.stringify(word.slice(0, 40))}; the presets are ${PRESET_IDS.join(', ')}`,
           );
   }
   return ok({ of: layoutChoices, load });

@@ -117,14 +117,14 @@ export const CAPTURE_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-STORE-ID',
-    'A capture sends the store id that PD reports, even if it has seen a different store at the same address before.',
+    'A capture sends the store ID that PD reports, even if it has seen a different store at the same address before.',
     ['store-id'],
     'tiflow#12162',
     'address-reused',
   ),
   defineRule(
     'R-BDR-SOURCE',
-    'In BDR mode a sink marks every transaction with a source id, even after its capture has restarted.',
+    'In BDR mode a sink marks every transaction with a source ID, even after its capture has restarted.',
     ['no-loop'],
     'tiflow#10925',
     'both-directions',

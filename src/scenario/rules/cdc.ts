@@ -76,7 +76,7 @@ export const CDC_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-OBSERVE-ID',
-    'Batches of changes with an outdated observe id are dropped.',
+    'Batches of changes with an outdated observe ID are dropped.',
     [PROGRESS, RESOLVED],
     'tikv: components/cdc/src/delegate.rs',
     'old-observation',

@@ -38,7 +38,7 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
     ),
     defineRule(
       'R-REDO-MONOTONE',
-      'The redo log’s resolved ts does not go back when a span that has moved reports an older one.',
+      'The redo log’s resolved ts does not regress when a span that has moved reports an older one.',
       ['watermark-order'],
       'tiflow#7884; tiflow#8601',
     ),

@@ -54,7 +54,7 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-FILTER-RENAME',
-    'A changefeed fails if a rename makes a table match its filter, because the target has neither that table nor its rows.',
+    'A changefeed fails if a rename makes a table match its filter, because the downstream has neither that table nor its rows.',
     ['tables-covered', 'target-completeness'],
     'tiflow#3607',
     'ddl-by-name',

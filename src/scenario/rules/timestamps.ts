@@ -15,14 +15,14 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   ...TSO_RULES,
   defineRule(
     'R-FLUSH-LEADER',
-    'A new leader discards its cached timestamps before it assigns one to a write.',
+    'A new leader flushes its TSO cache before it assigns a timestamp to a write.',
     [CAUSALITY, READS],
     'tikv#13520',
     'h1-transfer-without-flush',
   ),
   defineRule(
     'R-FLUSH-MERGE',
-    'After a merge, the leader of the target Region discards its cached timestamps.',
+    'After a merge, the leader of the target Region flushes its TSO cache.',
     [CAUSALITY, READS],
     'tikv#12697',
     'h5-merge-without-flush',
@@ -46,7 +46,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-CLEAR-ON-FAILED-FLUSH',
-    'A flush empties the timestamp cache even if it fails to fetch a new batch.',
+    'A flush empties the TSO cache even if it fails to fetch a new batch.',
     [PROVIDER, CAUSALITY],
     'tikv: components/causal_ts/src/tso.rs',
     'h10-failed-flush',
@@ -54,7 +54,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   ruleWithCommands(
     [{ at: 3_145 * US_PER_MS, do: 'get', key: 'a' }],
     'R-CLEAR-INSERT-ATOMIC',
-    'A flush empties the timestamp cache and inserts the new batch in one atomic step.',
+    'A flush empties the TSO cache and inserts the new batch in one atomic step.',
     [PROVIDER, CAUSALITY],
     'tikv: components/causal_ts/src/tso.rs',
     'h12-clear-after-insert',

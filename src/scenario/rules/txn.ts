@@ -137,7 +137,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-FAIR-SAME-LOCK',
-    'A prewrite fails (PessimisticLockNotFound) if a fair lock has another for-update ts than its client was told: a delayed request has taken it again.',
+    'A prewrite fails (PessimisticLockNotFound) if a fair lock has a different for-update ts from the one that its client was told: a delayed request has taken it again.',
     [SNAPSHOT, BANK_SUM_CHECK],
     'tikv: src/storage/txn/actions/prewrite.rs (expected_for_update_ts)',
   ),

@@ -53,7 +53,7 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
   const roundTrips = distances.map(({ roundTripUs }, i) => ({
     path: `cluster.distances.${i}.roundTripUs`,
     value: roundTripUs,
-    meaning: 'The distance between two zones: twice the latency of a message.',
+    meaning: 'The round-trip time between two zones: twice the one-way latency.',
   }));
   // If every pair of zones has its own distance, the default one has no effect.
   const hasAllPairs = distances.length > 0 && 2 * distances.length === zones.length * (zones.length - 1);

@@ -159,10 +159,10 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
   const [first] = lists.value;
   if (first !== undefined) return withValues(scenario, lists.value, first.values);
   const qualifierText = Object.hasOwn(TRADE_OFF_DIALS, scenario.id)
-    ? ' with other timers, stores or commands'
+    ? ' with different timeouts, stores or commands'
     : '';
   return fail(
-    `${scenario.id} has no dial${qualifierText}; expected --over with a path and values, such as workload.threads=1,2,4`,
+    `${scenario.id} has no preset trade-off${qualifierText}; expected --over with a path and values, such as workload.threads=1,2,4`,
   );
 }
 

@@ -125,7 +125,7 @@ export function parseMetricPair(text: string): Result<PlottedFigurePair> {
   const unknownFigure = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
   if (unknownFigure !== undefined)
     return fail(
-      `--figures: no figure ${JSON.stringify(unknownFigure)}${didYouMean(unknownFigure, PLOTTED_FIGURE_IDS) || `; there are ${PLOTTED_FIGURE_IDS.join(', ')}`}`,
+      `--figures: no metric ${JSON.stringify(unknownFigure)}${didYouMean(unknownFigure, PLOTTED_FIGURE_IDS) || `; there are ${PLOTTED_FIGURE_IDS.join(', ')}`}`,
     );
   const [upper, lower, third] = names as PlottedFigureId[];
   return upper !== undefined && lower !== undefined && third === undefined

@@ -13,26 +13,26 @@ export function variableSinkUriParams(uri: string): SinkField[] {
         [
           'worker-count',
           sink.workers,
-          'Workers that write to the SQL database at once, each on its own connection.',
+          'The number of workers that write to the SQL database concurrently, each on its own connection.',
         ],
         ['max-txn-row', sink.txnRowsMax, 'The number of rows at which a worker commits its batch.'],
-        ['max-multi-update-row', sink.multiUpdateRowsMax, 'The most rows in one UPDATE.'],
+        ['max-multi-update-row', sink.multiUpdateRowsMax, 'The maximum number of rows in one UPDATE.'],
         [
           'max-multi-update-row-size',
           sink.multiUpdateBytesMax,
-          'Rows of more bytes than this get an UPDATE each.',
+          'Rows larger than this many bytes each get their own UPDATE.',
         ],
         ['safe-mode', sink.safeMode, 'Whether the sink writes only with REPLACE and DELETE.'],
         ['batch-dml-enable', sink.batch, 'Whether several rows of a transaction become one statement.'],
         ['write-timeout', sink.writeTimeoutUs, 'How long the statements of a transaction may run.'],
-        ['read-timeout', sink.readTimeoutUs, 'How long a worker waits for any answer of the SQL database.'],
+        ['read-timeout', sink.readTimeoutUs, 'How long a worker waits for a response from the SQL database.'],
         ['timeout', sink.dialTimeoutUs, 'How long a worker waits for a new connection to the SQL database.'],
       ];
     case 'kafka':
       return [
         ['partition-num', sink.partitions, 'The number of partitions of the Kafka topic.'],
-        ['max-message-bytes', sink.messageBytesMax, 'The size of the largest message to Kafka.'],
-        ['max-batch-size', sink.batchMax, 'The most events in one message of the Open Protocol.'],
+        ['max-message-bytes', sink.messageBytesMax, 'The maximum size of a Kafka message.'],
+        ['max-batch-size', sink.batchMax, 'The maximum number of events in one Open Protocol message.'],
       ];
     case 's3':
       return [

@@ -18,25 +18,25 @@ export interface AppendWorkload {
   readonly kind: 'append';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one transaction at a time. */
+  /** The number of concurrent threads, each running one transaction at a time. */
   readonly threads: number;
   /** Lists in use at a time: the records `t2_r0`, `t2_r1000000`, and so on. */
   readonly lists: number;
-  /** The most reads and appends in one transaction. */
+  /** The maximum number of reads and appends in one transaction. */
   readonly steps: number;
   /** The percentage of steps that are appends. The others are reads. */
   readonly appendPercent: number;
-  /** After this many transactions each list gives way to the record after it, which keeps reads short. */
+  /** After this many transactions each list is replaced by the next record, which keeps reads short. */
   readonly rotateAfter: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No transaction begins after this time; 0: no end. */
+  /** No transaction starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
   /**
-   * For how many milliseconds others leave a transaction's locks alone. It is short by default, since two transactions that
-   * each hold a lock which the other wants wait for this long.
+   * The TTL of a transaction's locks, in milliseconds. It is short by default, since two transactions that each hold a lock which the other
+   * wants wait for this long.
    */
   readonly lockTtlMs: number;
   /**

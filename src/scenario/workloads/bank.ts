@@ -25,25 +25,25 @@ export interface BankWorkload {
   readonly kind: 'bank';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one transaction at a time. */
+  /** The number of concurrent threads, each running one transaction at a time. */
   readonly threads: number;
   /** How many accounts there are. */
   readonly accounts: number;
-  /** The number of the first account. Absent: 0. */
+  /** The number of the first account. Default: 0. */
   readonly firstAccount?: number;
-  /** The cluster in which the workload runs. Absent: upstream. The downstream cluster, `recovery`, takes writes only with `bdrMode`. */
+  /** The cluster in which the workload runs. Default: upstream. The downstream cluster, `recovery`, accepts writes only with `bdrMode`. */
   readonly cluster?: ClusterName;
   /** The balance of each account at the start. */
   readonly balance: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No transaction begins after this time; 0: no end. */
+  /** No transaction starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
-  /** The percentage of transactions that add all accounts up instead of moving money. */
+  /** The percentage of transactions that sum all accounts instead of transferring money. */
   readonly sumPercent: number;
-  /** For how many milliseconds others leave an optimistic transaction's locks alone. The default is client-go's. */
+  /** The TTL of an optimistic transaction's locks, in milliseconds. The default is client-go's. */
   readonly lockTtlMs: number;
   /**
    * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key

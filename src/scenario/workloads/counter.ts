@@ -18,11 +18,11 @@ export interface CounterWorkload {
   readonly kind: 'counter';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one operation at a time. */
+  /** The number of concurrent threads, each running one operation at a time. */
   readonly threads: number;
   /** Keys per thread. */
   readonly keys: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
   /** The mean pause of a thread between its operations. */
   readonly thinkUs: number;

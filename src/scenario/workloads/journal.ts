@@ -21,23 +21,23 @@ export interface JournalWorkload {
   readonly kind: 'journal';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one transaction at a time. */
+  /** The number of concurrent threads, each running one transaction at a time. */
   readonly threads: number;
-  /** Filter rules for the tables that the workload writes to, such as `bank.journal`. Absent: all. It never writes to the accounts. */
+  /** Filter rules for the tables that the workload writes to, such as `bank.journal`. Default: all. It never writes to the accounts. */
   readonly tables?: readonly string[];
   /** Primary keys in use in each table. A row that is not there is inserted. */
   readonly rows: number;
   /** The percentage of writes to an existing row that delete it. The others update it. */
   readonly deletePercent: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No transaction begins after this time; 0: no end. */
+  /** No transaction starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
-  /** How often the workload looks for schema changes. Until then it writes by the schema that it has. */
+  /** How often the workload looks for schema changes. Until then it writes with its cached schema. */
   readonly reloadUs: number;
-  /** For how many milliseconds others leave an optimistic transaction's locks alone. */
+  /** The TTL of an optimistic transaction's locks, in milliseconds. */
   readonly lockTtlMs: number;
   /**
    * Whether a transaction is committed as soon as all its locks are written, without waiting for the commit of its primary key

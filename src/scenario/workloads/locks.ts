@@ -15,13 +15,13 @@ export interface LocksWorkload {
   readonly kind: 'locks';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one operation at a time. */
+  /** The number of concurrent threads, each running one operation at a time. */
   readonly threads: number;
   /** How many locks the threads compete for. Each is one key. */
   readonly locks: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No operation begins after this time; 0: no end. */
+  /** No operation starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** The mean pause of a thread between its operations. */
   readonly thinkUs: number;

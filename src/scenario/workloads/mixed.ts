@@ -16,13 +16,13 @@ export interface MixedWorkload {
   readonly kind: 'mixed';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one operation at a time. */
+  /** The number of concurrent threads, each running one operation at a time. */
   readonly threads: number;
   /** How many keys there are. They are spread evenly over the alphabet, and divided among the threads. */
   readonly keys: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No operation begins after this time; 0: no end. */
+  /** No operation starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean time between operations of one thread. */
   readonly thinkUs: number;
@@ -62,7 +62,7 @@ export function mixedProblem(spec: MixedWorkload): WorkloadProblem | null {
   if (spec.readPercent + spec.deletePercent > 100) {
     return {
       field: 'deletePercent',
-      expected: `at most ${100 - spec.readPercent} beside ${spec.readPercent} % reads`,
+      expected: `at most ${100 - spec.readPercent} together with ${spec.readPercent}% reads`,
       got: spec.deletePercent,
     };
   }

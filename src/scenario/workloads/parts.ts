@@ -20,7 +20,7 @@ export function endTimeProblem(spec: {
   if (spec.endAtUs === 0 || spec.endAtUs >= spec.startAtUs) return null;
   return {
     field: 'endAtUs',
-    expected: `0 or a moment after startAtUs (${spec.startAtUs})`,
+    expected: `0 or a time after startAtUs (${spec.startAtUs})`,
     got: spec.endAtUs,
   };
 }

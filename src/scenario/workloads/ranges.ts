@@ -19,7 +19,7 @@ export interface RangesWorkload {
   readonly kind: 'ranges';
   /** The workload's name. */
   readonly id: string;
-  /** Threads that work at once, each on one operation at a time. */
+  /** The number of concurrent threads, each running one operation at a time. */
   readonly threads: number;
   /** The ranges of keys, with their weights. Each weight counts against the sum of all weights. */
   readonly ranges: readonly {
@@ -30,9 +30,9 @@ export interface RangesWorkload {
     /** The weight of gets in this range. */
     readonly gets: number;
   }[];
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No operation begins after this time; 0: no end. */
+  /** No operation starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean time between operations of one thread. */
   readonly thinkUs: number;

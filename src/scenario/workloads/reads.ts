@@ -26,21 +26,21 @@ export interface ReadsWorkload extends ReadPolicy {
   readonly kind: 'reads';
   /** The workload's name. */
   readonly id: string;
-  /** The zone in which the reader runs. Absent: that of the other clients. */
+  /** The zone in which the reader runs. Default: that of the other clients. */
   readonly az?: ZoneId;
-  /** The labels of the stores that `closest-replicas` counts as close. Absent: the stores of the reader's zone. */
+  /** The labels of the stores that `closest-replicas` counts as close. Default: the stores of the reader's zone. */
   readonly labels?: Labels;
   /** Accounts that are read at one timestamp; 0: all. */
   readonly keys: number;
-  /** The number of the first account that the reader reads. Absent: the bank's first. */
+  /** The number of the first account that the reader reads. Default: the bank's first. */
   readonly firstAccount?: number;
-  /** How many accounts the reader chooses from. Absent: all up to the bank's last. */
+  /** How many accounts the reader chooses from. Default: all up to the bank's last. */
   readonly accounts?: number;
-  /** Threads that work at once, each on one read at a time. */
+  /** The number of concurrent threads, each running one read at a time. */
   readonly threads: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
-  /** No read begins after this time; 0: no end. */
+  /** No read starts after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each read. */
   readonly thinkUs: number;

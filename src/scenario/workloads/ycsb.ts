@@ -18,11 +18,11 @@ export interface YcsbWorkload {
   /** The workload's name. */
   readonly id: string;
   /**
-   * Which of YCSB's workloads is run. `a`: 50 % reads, and updates. `b`: 95 % reads, and updates. `c`: only reads. `d`: 95 % reads, and
-   * inserts. `f`: 50 % reads, and read-modify-writes.
+   * Which of YCSB's workloads is run. `a`: 50% reads, and updates. `b`: 95% reads, and updates. `c`: only reads. `d`: 95% reads, and
+   * inserts. `f`: 50% reads, and read-modify-writes.
    */
   readonly mix: 'a' | 'b' | 'c' | 'd' | 'f';
-  /** Threads that work at once, each on one operation at a time. YCSB: `threadcount`. */
+  /** The number of concurrent threads, each running one operation at a time. YCSB: `threadcount`. */
   readonly threads: number;
   /** Records loaded before the mix begins. YCSB: `recordcount`. */
   readonly records: number;
@@ -30,13 +30,13 @@ export interface YcsbWorkload {
   readonly fields: number;
   /** The size of each field. YCSB: `fieldlength`. */
   readonly fieldBytes: number;
-  /** When the workload begins. */
+  /** When the workload starts. */
   readonly startAtUs: number;
   /** Operations of all threads together, after the records are loaded; 0: no end. YCSB: `operationcount`. */
   readonly operations: number;
-  /** No operation begins after this time; 0: no end. */
+  /** No operation starts after this time; 0: no end. */
   readonly endAtUs: number;
-  /** Operations per second of all threads together; 0: each thread goes as fast as it is answered. YCSB: `target`. */
+  /** Operations per second of all threads together; 0: unthrottled. YCSB: `target`. */
   readonly targetOpsPerS: number;
   /**
    * How operations are spaced. `even`: by YCSB's throttle. `random`: an open loop of random arrivals, which needs

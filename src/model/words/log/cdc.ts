@@ -10,7 +10,7 @@ export const cdcLogLines: LogLinesFor<CdcEvent['kind']> = {
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>
     `Region ${region}: store ${store} takes a snapshot at entry ${index} for the incremental scan of request ${requestId}`,
   'cdc.initialized': ({ region, store, requestId, rows }) =>
-    `Region ${region}: store ${store} has scanned ${rows === 1 ? 'one row' : `${rows} rows`} for request ${requestId}; from here on it streams`,
+    `Region ${region}: store ${store} has scanned ${rows === 1 ? 'one row' : `${rows} rows`} for request ${requestId}; it now streams changes`,
   'cdc.sent': ({ region, store, op, key, ts, from }) =>
     `Region ${region}: store ${store} sends the ${op} of ${key} at ${formatTs(ts)}${scanned(from)}`,
   'cdc.sent-txn': ({ region, store, what, key, startTs, from }) =>
@@ -20,7 +20,7 @@ export const cdcLogLines: LogLinesFor<CdcEvent['kind']> = {
   'cdc.unsubscribed': ({ region, store, requestId }) =>
     `Region ${region}: request ${requestId} is no longer subscribed on store ${store}`,
   'cdc.sink-memory': ({ store, used, quota }) =>
-    `Store ${store}: ${formatByteCount(used, 'bytes')} of ${formatByteCount(quota, 'bytes')} wait to be sent to captures`,
+    `Store ${store}: ${formatByteCount(used, 'bytes')} of ${formatByteCount(quota, 'bytes')} are waiting to be sent to captures`,
   'cdc.error': ({ region, store, requestId, error }) =>
     `Region ${region}: store ${store} ends the subscription of request ${requestId}: ${error}`,
 };

@@ -6,20 +6,20 @@ export const ddlLogLines: LogLinesFor<DdlEvent['kind']> = {
   'ddl.submitted': ({ version, sql }) => `Schema change ${version} is submitted: ${sql}`,
   'ddl.done': ({ verb, table, ts }) => `${verb} on ${table} is done upstream at ${formatTs(ts)}`,
   'ddl.followed': ({ changefeed, filter }) =>
-    `Changefeed ${changefeed} follows the schema changes of its tables${filter === undefined ? '' : `: ${filter.join(', ')}`}`,
+    `Changefeed ${changefeed} tracks the schema changes of its tables${filter === undefined ? '' : `: ${filter.join(', ')}`}`,
   'ddl.pulled': ({ changefeed, verb, table, ts, global }) =>
-    `Changefeed ${changefeed}: ${verb} on ${table} holds ${global ? 'all tables' : 'its table'} at ${formatTs(ts)}`,
+    `Changefeed ${changefeed}: ${verb} on ${table} blocks ${global ? 'all tables' : 'its table'} at ${formatTs(ts)}`,
   'ddl.sent': ({ changefeed, process, verb, table }) =>
     `Changefeed ${changefeed}: the checkpoint has reached ${verb} on ${table}, and ${process} sends it downstream`,
   'ddl.postponed': ({ changefeed, process, verb, table }) =>
-    `Changefeed ${changefeed}: ${process} holds ${verb} on ${table} back while TiDB builds an index of that table`,
-  'ddl.queued': ({ process, verb, table }) => `${process} queues ${verb} on ${table} behind an index`,
+    `Changefeed ${changefeed}: ${process} postpones ${verb} on ${table} while TiDB builds an index on that table`,
+  'ddl.queued': ({ process, verb, table }) => `${process} queues ${verb} on ${table} behind an index build`,
   'ddl.failed': ({ changefeed, verb, table, error }) =>
-    `Changefeed ${changefeed} will send ${verb} on ${table} again: ${error}`,
+    `Changefeed ${changefeed} will retry ${verb} on ${table}: ${error}`,
   'ddl.applied': ({ changefeed, process, verb, table, error }) =>
     error === null
-      ? `${process} has ${verb} on ${table}, from ${changefeed}`
-      : `${process} answers ${verb} on ${table} with ${error}, which ${changefeed} takes for success`,
+      ? `${process} has applied ${verb} on ${table}, from ${changefeed}`
+      : `${process} responds to ${verb} on ${table} with ${error}, which ${changefeed} treats as success`,
   'ddl.finished': ({ changefeed, verb, table, waited }) =>
-    `Changefeed ${changefeed} ${waited ? 'is done with' : 'waits no longer for'} ${verb} on ${table}`,
+    `Changefeed ${changefeed} ${waited ? 'has finished' : 'stops waiting for'} ${verb} on ${table}`,
 };

@@ -9,21 +9,21 @@ export const processLogLines: LogLinesFor<ProcessEvent['kind']> = {
   'process.crashed': ({ process, panic, isGraceful }) => {
     if (panic !== undefined) return `${process} panics: “${panic}”`;
     return isGraceful
-      ? `${process} has shut down, and exits`
-      : `${process} crashes: what it had not written to disk is lost`;
+      ? `${process} shuts down and exits`
+      : `${process} crashes: data not yet on disk is lost`;
   },
   'process.paused': ({ process }) =>
-    `${process} freezes: it does nothing, but the others still take it for running`,
-  'process.resumed': ({ process }) => `${process} goes on where it was frozen`,
+    `${process} pauses: it stops responding, but other processes still consider it up`,
+  'process.resumed': ({ process }) => `${process} resumes`,
   'store.configured': ({ store, name, value, was }) =>
     `Store ${store} changes ${name} from ${storeOptionText(name, was)} to ${storeOptionText(name, value)}`,
   'net.dropped': ({ message, from, to, reason }) => `${message} from ${from} to ${to} is lost: ${reason}`,
-  'net.waiting': ({ message, from, to }) => `${message} from ${from} waits: ${to} cannot be reached`,
+  'net.waiting': ({ message, from, to }) => `${message} from ${from} is queued: ${to} is unreachable`,
   'net.resumed': ({ from, to, messages }) =>
-    `${from} reaches ${to} again, and delivers ${countWithNoun(messages, 'waiting message')}`,
+    `${from} reconnects to ${to} and delivers ${countWithNoun(messages, 'queued message')}`,
   'net.connection-lost': ({ from, to }) => `The connection from ${from} to ${to} breaks`,
-  'fault.began': ({ id, words }) => `Fault “${id}” begins: ${words}`,
+  'fault.began': ({ id, words }) => `Fault “${id}” starts: ${words}`,
   'fault.healed': ({ id, words }) => `Fault “${id}” is healed: ${words}`,
   'command.applied': ({ words }) => `Command: ${words}`,
-  'command.refused': ({ action, reason }) => `Command: ${action} is not possible: ${reason}`,
+  'command.refused': ({ action, reason }) => `Command: ${action} is rejected: ${reason}`,
 };

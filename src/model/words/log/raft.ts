@@ -11,7 +11,7 @@ export const raftLogLines: LogLinesFor<RaftEvent['kind']> = {
   'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
     `Region ${region}: store ${store} votes for ${peerName(candidate, candidateStore)} in term ${term}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
-    `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${VOTE_ROUND_LABELS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
+    `Region ${region}: store ${store} ${reason === null ? 'accepts' : 'rejects'} the ${VOTE_ROUND_LABELS[what]} from store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
   'raft.agent-changed': ({ region, store, to, agent }) =>
     `Region ${region}: store ${store} now reaches store ${to} ${agent === 0 ? 'directly' : `through store ${agent}`}`,
   'raft.appended': ({ region, store, from, terms }) =>
@@ -26,20 +26,20 @@ export const raftLogLines: LogLinesFor<RaftEvent['kind']> = {
     `Region ${region}: store ${store} sends store ${to} a snapshot of ${formatByteCount(bytes, 'bytes')}, up to entry ${index}`,
   'raft.snapshot-applied': ({ region, store, index }) =>
     index === INITIAL_LOG_INDEX
-      ? `Region ${region}: store ${store} creates its replica; the log starts behind entry ${index}`
-      : `Region ${region}: store ${store} applies a snapshot up to entry ${index}; its log starts behind that`,
+      ? `Region ${region}: store ${store} creates its replica; the log starts after entry ${index}`
+      : `Region ${region}: store ${store} applies a snapshot up to entry ${index}; its log starts after that`,
   'raft.log-compacted': ({ region, store, index }) =>
     `Region ${region}: store ${store} compacts its log up to entry ${index}`,
   'raft.recovered': ({ region, store, term, last, applied }) =>
     `Region ${region}: store ${store} recovers from its disk in term ${term}, with entries up to ${last}, applied up to ${applied}`,
   'raft.forced': ({ region, store, committed, terms }) =>
-    `Region ${region}: store ${store} is forced to lead; its log, up to entry ${committed + terms.length}, is all that is kept`,
+    `Region ${region}: store ${store} is forced to become leader; its log, up to entry ${committed + terms.length}, is all that is kept`,
   'raft.transfer-deferred': ({ region, store, behind }) =>
-    `Region ${region}: store ${store} cannot lead yet: it has ${behind} entries to apply`,
+    `Region ${region}: store ${store} cannot become leader yet: it has ${behind} entries to apply`,
   'raft.transfer-started': ({ region, store, to }) =>
     `Region ${region}: store ${store} starts to transfer leadership to store ${to}`,
   'raft.lease-read': ({ region, store, term }) =>
-    `Region ${region}: store ${store} answers a read under its lease of term ${term}`,
+    `Region ${region}: store ${store} serves a lease read in term ${term}`,
 };
 
 function becomes({ role, term, lead, leadStore }: EventOf<'raft.role-changed'>): string {
@@ -47,9 +47,9 @@ function becomes({ role, term, lead, leadStore }: EventOf<'raft.role-changed'>):
     case 'leader':
       return `becomes leader in term ${term}`;
     case 'candidate':
-      return `asks for votes in term ${term}`;
+      return `requests votes in term ${term}`;
     case 'pre-candidate':
-      return `asks for pre-votes: would it win an election after term ${term}?`;
+      return `requests pre-votes for the election after term ${term}`;
     case 'follower':
       return lead === 0
         ? `is a follower without a leader in term ${term}`
@@ -69,9 +69,9 @@ const VOTE_ROUND_LABELS = {
 
 function because(reason: VoterRefusalReason, other: number): string {
   return {
-    log: `its own log, up to entry ${other}, is newer`,
+    log: `its own log, up to entry ${other}, is more up to date`,
     voted: `it has voted for store ${other}`,
-    'hears-leader': `it hears from its leader, store ${other}`,
+    'hears-leader': `it has recently heard from its leader, store ${other}`,
     'vote-ban': 'it has just restarted',
     term: `it does not follow that store in term ${other}`,
     epoch: 'their epochs differ',

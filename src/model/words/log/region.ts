@@ -6,17 +6,17 @@ export const regionLogLines: LogLinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}, epoch ${event.confVer}.${event.version}`,
   'region.store-not-match': ({ store, region, from, meantFor }) =>
-    `Region ${region}: ${from} asks for ${meantFor}, and finds store ${store} at its address`,
+    `Region ${region}: ${from} requests ${meantFor}, but finds store ${store} at its address`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}: store ${store} destroys its peer: ${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>
     `Region ${region}: store ${store} proposes to split it at ${formatBoundary(splitKey, 'start')}; the new Region will be ${newRegion}`,
   'region.merge-prepared': ({ region, store, target }) =>
-    `Region ${region}: store ${store} stops taking writes before the merge into Region ${target}`,
+    `Region ${region}: store ${store} stops accepting writes before the merge into Region ${target}`,
   'region.merge-committed': ({ region, store, source }) =>
-    `Region ${region}: on store ${store} it takes over the keys of Region ${source}`,
+    `Region ${region}: on store ${store} it absorbs the keys of Region ${source}`,
   'region.merge-rolled-back': ({ region, store, target }) =>
-    `Region ${region}: store ${store} rolls the merge into Region ${target} back and takes writes again`,
+    `Region ${region}: store ${store} rolls back the merge into Region ${target} and accepts writes again`,
 };
 
 /** The log's phrase for each change of a Region. The Region's range follows it. */
@@ -24,11 +24,11 @@ const CHANGES: Readonly<Record<RegionChange, string>> = {
   bootstrap: 'bootstraps it as',
   split: 'applies the split: it keeps',
   'split-new': 'creates it by the split as',
-  'prepare-merge': 'freezes it for the merge as',
+  'prepare-merge': 'applies PrepareMerge to it as',
   'commit-merge': 'applies the merge: it grows to',
-  'rollback-merge': 'gives the merge up: it stays',
-  'conf-change': 'notes its new peers, it stays',
+  'rollback-merge': 'rolls back the merge: it remains',
+  'conf-change': 'applies a membership change: it remains',
   created: 'creates it empty as',
   snapshot: 'learns it from a snapshot as',
-  recovered: 'finds it on its disk as',
+  recovered: 'loads it from disk as',
 };

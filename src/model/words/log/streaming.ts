@@ -16,17 +16,17 @@ export const streamLogLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.moved': ({ stream, view, from, to }) => `${stream}: ${view} moves from ${from} to ${to}`,
   'stream.dropped': ({ stream, view }) => `${stream}: ${view} is dropped`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
-    `${stream}: meta injects ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch} for ${views.join(', ')}${held.length > 0 ? `, and holds ${held.join(', ')}` : ''}`,
+    `${stream}: meta injects ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch} for ${views.join(', ')}${held.length > 0 ? `, and holds back ${held.join(', ')}` : ''}`,
   'stream.took': ({ stream, view, rows, input }) =>
     `${stream}: ${view} has processed ${rows} ${rows === 1 ? 'row' : 'rows'} of input ${input}`,
   'stream.arrived': ({ stream, view, epoch, input }) =>
     `${stream}: input ${input} of ${view} delivers barrier ${epoch}`,
   'stream.passed': ({ stream, view, epoch }) => `${stream}: ${view} passes barrier ${epoch}`,
   'stream.inject-answered': ({ stream, views, epoch }) =>
-    `${stream}: InjectBarrier ${epoch} is answered for ${views.join(', ')}; meta calls BarrierComplete`,
+    `${stream}: InjectBarrier ${epoch} is acknowledged for ${views.join(', ')}; meta calls BarrierComplete`,
   'stream.collected': ({ stream, views, epoch }) =>
     `${stream}: meta has collected barrier ${epoch} from ${views.join(', ')}`,
-  'stream.committing': ({ stream, version }) => `${stream}: meta begins to commit version ${version}`,
+  'stream.committing': ({ stream, version }) => `${stream}: meta starts to commit version ${version}`,
   'stream.committed': ({ stream, view, epoch, rows }) =>
     `${stream}: ${view} commits epoch ${epoch} with ${rows} ${rows === 1 ? 'row' : 'rows'}`,
   'stream.truncated': ({ stream, view, epoch }) =>
@@ -45,5 +45,5 @@ export const streamLogLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.read': ({ stream, views, epochs }) =>
     `${stream}: a query reads ${views.join(', ')} at epoch ${epochs.join(', ')}`,
   'stream.answered': ({ stream, text, ok, words, shown }) =>
-    `${stream}: ${text} ${ok ? 'answers' : 'fails'}: ${words}${shown === '' ? '' : `: ${shown}`}`,
+    `${stream}: ${text} ${ok ? 'returns' : 'fails'}: ${words}${shown === '' ? '' : `: ${shown}`}`,
 };

@@ -6,12 +6,12 @@ export const targetLogLines: LogLinesFor<TargetEvent['kind']> = {
   'queue.appended': ({ process, topic, partition, offset, messages, keys }) =>
     `${process} appends ${messages === 1 ? 'one message' : `${messages} messages`} with ${keys.length === 1 ? 'one change' : `${keys.length} changes`} to ${topic}, partition ${partition}, at offset ${offset}`,
   'queue.watermark': ({ changefeed, topic, partition, ts }) =>
-    `Changefeed ${changefeed}: everything up to ${formatTs(ts)} is in ${topic}, says a watermark in partition ${partition}`,
+    `Changefeed ${changefeed}: a watermark in partition ${partition} confirms that all changes up to ${formatTs(ts)} are in ${topic}`,
   'sql.committed': ({ process, changefeed, statements, keys }) =>
-    `${process} commits ${statements === 1 ? 'one statement' : `${statements} statements`} of ${changefeed} with ${keys.length === 1 ? 'one change' : `${keys.length} changes`}`,
+    `${process} commits ${statements === 1 ? 'one statement' : `${statements} statements`} from ${changefeed} with ${keys.length === 1 ? 'one change' : `${keys.length} changes`}`,
   'target.refused': ({ process, changefeed, write, error }) =>
-    `${process} refuses ${write === 'schema-changes' ? 'a schema change' : write} of ${changefeed}: ${error}`,
+    `${process} rejects ${write === 'schema-changes' ? 'a schema change' : write} from ${changefeed}: ${error}`,
   'storage.deleted': ({ process, path }) => `${process} deletes ${path}`,
   'storage.put': ({ process, path, bytes, keys }) =>
-    `${process} holds ${path}: ${bytes} bytes${keys.length === 0 ? '' : `, ${keys.length === 1 ? 'one change' : `${keys.length} changes`}`}`,
+    `${process} stores ${path}: ${bytes} bytes${keys.length === 0 ? '' : `, ${keys.length === 1 ? 'one change' : `${keys.length} changes`}`}`,
 };

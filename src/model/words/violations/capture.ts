@@ -163,90 +163,90 @@ export const captureViolations: TranslationsFor<
   CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>
-    `Region ${region}: the write of key ${key} at ${formatTs(ts)} took effect on store ${store} after store ${publisher} had published resolved ts ${formatTs(resolved)} for Region ${published} at ${formatTimeToMs(at)}`,
+    `Region ${region}: the write to key ${key} at ${formatTs(ts)} took effect on store ${store} after store ${publisher} had published resolved ts ${formatTs(resolved)} for Region ${published} at ${formatTimeToMs(at)}`,
   'resolved-ts-safety.initialized': (region, store, request, state) =>
-    `Region ${region}: store ${store} said INITIALIZED for request ${request} ${state}`,
+    `Region ${region}: store ${store} sent INITIALIZED for request ${request} ${state}`,
   'resolved-ts-safety.published': (region, store, ts, request, state) =>
     `Region ${region}: store ${store} published resolved ts ${formatTs(ts)} for request ${request} ${state}`,
   'resolved-ts-safety.sent': (region, store, key, ts, request, state) =>
     `Region ${region}: store ${store} sent key ${key} at ${formatTs(ts)} for request ${request} ${state}`,
-  'subscription.unknown': 'that never subscribed',
+  'subscription.unknown': 'without a subscription',
   'subscription.scanning': 'before its scan was complete',
   'subscription.initialized': 'a second time',
   'subscription.ended': 'after it had ended',
   'subscription.resolved': (ts) => `after resolved ts ${formatTs(ts)}`,
 
   'resolved-ts-quorum.no-majority': (region, store, ts, grantedAt, agreedAt) =>
-    `Region ${region}: store ${store} published resolved ts ${formatTs(ts)}, granted at ${formatTimeToMs(grantedAt)}, ` +
-    `but a majority saw it as leader at this epoch ${agreedAt < 0 ? 'never' : `last at ${formatTimeToMs(agreedAt)}`}`,
+    `Region ${region}: store ${store} published resolved ts ${formatTs(ts)}, allocated at ${formatTimeToMs(grantedAt)}, ` +
+    `but a majority ${agreedAt < 0 ? 'never confirmed it as leader at this epoch' : `last confirmed it as leader at this epoch at ${formatTimeToMs(agreedAt)}`}`,
 
   'resolved-ts-progress.never-told': (region, store, sinceUs, request) =>
-    `Region ${region} left store ${store} ${formatDuration(sinceUs)} ago, but the subscriber of request ${request} was never told`,
+    `Region ${region} left store ${store} ${formatDuration(sinceUs)} ago, but the subscriber of request ${request} was never notified`,
   'resolved-ts-progress.stands-still': (region, store, sinceUs) =>
-    `Region ${region}: its resolved ts on store ${store} has not risen for ${formatDuration(sinceUs)}, though its leader commits writes and gets timestamps`,
+    `Region ${region}: its resolved ts on store ${store} has not advanced for ${formatDuration(sinceUs)}, though its leader is committing writes and getting timestamps`,
   'resolved-ts-progress.dead-lock': (region, startTs, key, store, sinceUs) =>
-    `Region ${region}: the lock of transaction ${formatTs(startTs)} on ${key} holds its resolved ts on store ${store}, though it expired ${formatDuration(sinceUs)} ago`,
+    `Region ${region}: the lock of transaction ${formatTs(startTs)} on ${key} is blocking its resolved ts on store ${store}, though it expired ${formatDuration(sinceUs)} ago`,
 
   'snapshot-cut.out-of-order': (region, request, store, key, ts, skipped, skippedTs) =>
-    `${sent(region, request, store, key, ts)} before key ${skipped} at ${formatTs(skippedTs)}, which stands before it in the log`,
+    `${sent(region, request, store, key, ts)} before key ${skipped} at ${formatTs(skippedTs)}, which precedes it in the log`,
   'snapshot-cut.before-snapshot': (...row) => `${sent(...row)} from the stream before its snapshot was taken`,
   'snapshot-cut.sent-again': (...row) =>
-    `${sent(...row)} from the stream, though it lies in its snapshot or was sent before`,
+    `${sent(...row)} from the stream, though it is in its snapshot or was sent before`,
   'snapshot-cut.not-sent': (region, request, store, resolved, key, ts) =>
     `Region ${region}: for request ${request} store ${store} published resolved ts ${formatTs(resolved)} without having sent key ${key} at ${formatTs(ts)}`,
 
   'sink-memory.over-quota': (store, used, quota) =>
-    `Store ${store} keeps ${used} bytes for captures that do not take them, with a quota of ${quota}`,
+    `Store ${store} buffers ${used} bytes for captures that are not receiving them, with a quota of ${quota}`,
   'sink-memory.of-target': (capture, changefeed, used, quota) =>
-    `${capture} keeps ${used} bytes for the target of ${changefeed}, with a quota of ${quota}`,
+    `${capture} buffers ${used} bytes for the sink of ${changefeed}, with a quota of ${quota}`,
   'downstream-equality.not-restored': (backupTs, key, ts) =>
-    `The backup is said to be complete up to ${formatTs(backupTs)}, but after its restore the downstream cluster lacks ${key} of ${formatTs(ts)}`,
+    `The backup is reported as complete up to ${formatTs(backupTs)}, but after its restore the downstream cluster is missing ${key} at ${formatTs(ts)}`,
   'store-id.outdated': (region, capture, gone, store) =>
-    `After a second of refusals, ${capture} still asks ${gone} for Region ${region}, although store ${store} has that address now.`,
+    `After a second of rejections, ${capture} is still requesting Region ${region} from ${gone}, although store ${store} has that address now.`,
   'no-loop.came-back': (key, copiedTs, ts) =>
-    `A changefeed wrote ${key} at ${formatTs(copiedTs)}, and the other one carried that back at ${formatTs(ts)}.`,
+    `A changefeed wrote ${key} at ${formatTs(copiedTs)}, and the other one replicated it back at ${formatTs(ts)}.`,
   'redo-coverage.outrun': (changefeed, key, ts, durable) =>
-    `${key} of ${formatTs(ts)} is downstream, but the redo log of ${changefeed} reaches only up to ${formatTs(durable)}`,
+    `${key} at ${formatTs(ts)} is downstream, but the redo log of ${changefeed} is flushed only up to ${formatTs(durable)}`,
   'redo-coverage.lacks': (changefeed, key, ts, durable) =>
-    `The redo log of ${changefeed} is said to reach up to ${formatTs(durable)}, but no file has ${key} of ${formatTs(ts)}`,
+    `The redo log of ${changefeed} is reported as flushed up to ${formatTs(durable)}, but no file contains ${key} at ${formatTs(ts)}`,
   'redo-coverage.ddl-early': (changefeed, verb, table, ts, checkpoint) =>
-    `${verb} on ${table} of ${formatTs(ts)} is sent downstream, but the redo log of ${changefeed} has the checkpoint ${formatTs(checkpoint)}`,
+    `${verb} on ${table} at ${formatTs(ts)} is sent downstream, but the redo log of ${changefeed} has the checkpoint ${formatTs(checkpoint)}`,
   'redo-coverage.deleted': (path, ts, checkpoint) =>
-    `${path} was deleted with a row of ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
+    `${path} was deleted with a row at ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
   'watermark-order.ahead': (changefeed, checkpoint, resolved) =>
     `Changefeed ${changefeed}: the checkpoint ${formatTs(checkpoint)} is ahead of its resolved ts ${formatTs(resolved)}`,
   'watermark-order.went-back': (changefeed, watermark, before, now) =>
-    `Changefeed ${changefeed}: its ${watermark} went back from ${formatTs(before)} to ${formatTs(now)}`,
+    `Changefeed ${changefeed}: its ${watermark} regressed from ${formatTs(before)} to ${formatTs(now)}`,
   'point-in-time.schema': (upstreamTs, verb, table, ts) =>
-    `The downstream is said to be what upstream was at ${formatTs(upstreamTs)}, but it ${ts > upstreamTs ? 'has' : 'lacks'} ${verb} on ${table} of ${formatTs(ts)}`,
+    `The downstream should match upstream at ${formatTs(upstreamTs)}, but it ${ts > upstreamTs ? 'has' : 'is missing'} ${verb} on ${table} at ${formatTs(ts)}`,
   'point-in-time.differs': (upstreamTs, key, more) =>
-    `The downstream cluster is said to be what upstream was at ${formatTs(upstreamTs)}, and ${key}${more === 0 ? '' : ` and ${more} more`} ${more === 0 ? 'is' : 'are'} not`,
+    `The downstream cluster should match upstream at ${formatTs(upstreamTs)}, but ${key}${more === 0 ? '' : ` and ${more} more`} ${more === 0 ? 'differs' : 'differ'}`,
   'sink-order.beyond-resolved': (capture, key, ts, span, resolved) =>
-    `${capture} wrote the change of key ${key} at ${formatTs(ts)} in span ${span} while its resolved ts was ${formatTs(resolved)}`,
+    `${capture} wrote the change to key ${key} at ${formatTs(ts)} in span ${span} while its resolved ts was ${formatTs(resolved)}`,
   'sink-order.older': (capture, key, ts, span, newest) =>
-    `${capture} wrote the change of key ${key} at ${formatTs(ts)} in span ${span} after the one at ${formatTs(newest)}`,
+    `${capture} wrote the change to key ${key} at ${formatTs(ts)} in span ${span} after the one at ${formatTs(newest)}`,
   'single-writer.former-holder': (capture, key, sourceTs, span, holder, since) =>
     `${capture} wrote key ${key}, changed upstream at ${formatTs(sourceTs)}, in ${span}, which ${holder} has been writing since ${formatTimeToMs(since)}`,
 
   'owner-writes.former-owner': (process, checkpoint, changefeed, owner) =>
-    `${process} wrote checkpoint ${formatTs(checkpoint)} of ${changefeed} to etcd, although ${owner} became owner after it and writes there`,
+    `${process} wrote checkpoint ${formatTs(checkpoint)} of ${changefeed} to etcd, although ${owner} became owner after it and is already writing to etcd`,
   'owner-writes.went-back': (changefeed, before, checkpoint, process) =>
-    `The checkpoint of ${changefeed} in etcd went back from ${formatTs(before)} to ${formatTs(checkpoint)}, which ${process} wrote`,
+    `The checkpoint of ${changefeed} in etcd regressed from ${formatTs(before)} to ${formatTs(checkpoint)}, which ${process} wrote`,
   'gc-safe-point.value-gone': (store, key, ts, safePoint) =>
-    `Store ${store} has collected ${key} of ${formatTs(ts)}, which a read at the safe point ${formatTs(safePoint)} still needs`,
+    `Store ${store} has garbage collected ${key} at ${formatTs(ts)}, which a read at the safe point ${formatTs(safePoint)} still needs`,
   'gc-safe-point.collected': (region, changefeed, store, checkpoint, safePoint) =>
-    `Region ${region}: ${changefeed} subscribes on store ${store} from ${formatTs(checkpoint)}, but versions up to ${formatTs(safePoint)} may have been collected`,
+    `Region ${region}: ${changefeed} subscribes on store ${store} from ${formatTs(checkpoint)}, but versions up to ${formatTs(safePoint)} may have been garbage collected`,
 
   'target-completeness.lacks': (changefeed, checkpoint, key, ts, more) =>
-    `Changefeed ${changefeed} published checkpoint ${formatTs(checkpoint)}, but its target lacks the change of ${key} at ${formatTs(ts)}${more === 0 ? '' : `, and ${more} more`}`,
+    `Changefeed ${changefeed} published checkpoint ${formatTs(checkpoint)}, but its downstream is missing the change to ${key} at ${formatTs(ts)}${more === 0 ? '' : `, and ${more} more`}`,
   'checkpoint-soundness.lacks': (changefeed, checkpoint, key, ts, instead, more) =>
-    `Changefeed ${changefeed} published checkpoint ${formatTs(checkpoint)}, but the downstream cluster lacks key ${key} written at ${formatTs(ts)}: it ${instead}${more === 0 ? '' : `, and ${more} more`}`,
+    `Changefeed ${changefeed} published checkpoint ${formatTs(checkpoint)}, but the downstream cluster is missing key ${key} written at ${formatTs(ts)}: it ${instead}${more === 0 ? '' : `, and ${more} more`}`,
   'instead.nothing': 'has nothing there',
-  'instead.unknown-value': 'has a value there that came from nowhere',
-  'instead.version': (ts) => `shows its version of ${formatTs(ts)}`,
+  'instead.unknown-value': 'has a value there that was never written upstream',
+  'instead.version': (ts) => `shows the version at ${formatTs(ts)}`,
 
   'downstream-equality.spoiled': (changefeed, difference) =>
-    `A write to the downstream cluster left a key wrong behind the checkpoint of ${changefeed}: ${difference}`,
+    `A write to the downstream cluster left an incorrect key behind the checkpoint of ${changefeed}: ${difference}`,
   'downstream-equality.differs': (different, keys, missing, stale, extra, example) => {
     const parts = [
       ...(missing > 0 ? [`${missing} missing`] : []),
@@ -258,7 +258,7 @@ export const captureViolations: TranslationsFor<
   'difference.missing': (key, ts) => `key ${key}, written upstream at ${formatTs(ts)}, is missing`,
   'difference.extra': (key) => `key ${key} should not be there`,
   'difference.stale': (key, ts, shown) =>
-    `key ${key}, written upstream at ${formatTs(ts)}, shows the version of ${formatTs(shown)}`,
+    `key ${key}, written upstream at ${formatTs(ts)}, shows the version at ${formatTs(shown)}`,
 };
 
 function sent(...[region, request, store, key, ts]: SentRow): string {

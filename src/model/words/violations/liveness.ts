@@ -15,14 +15,14 @@ export type LivenessViolations = {
 
 export const livenessViolations: TranslationsFor<LivenessViolations> = {
   'not-drained.unhealed': (what) =>
-    `the run does not come to rest, and nothing has healed or resumed ${what}`,
-  'not-drained.region': (region) => `the run was healed, and Region ${region} does not serve`,
-  'not-drained.delivery': (changefeed) => `the run was healed, and ${changefeed} does not catch up`,
-  'not-drained.recovery': 'the run was healed, and the recovery does not end',
-  'not-drained.order': 'the run was healed, and a command is never carried out',
-  'not-drained.request': 'the run was healed, and a request never ends',
+    `the run does not quiesce, and ${what} was never healed or resumed`,
+  'not-drained.region': (region) => `all faults were healed, but Region ${region} is unavailable`,
+  'not-drained.delivery': (changefeed) => `all faults were healed, but ${changefeed} does not catch up`,
+  'not-drained.recovery': 'all faults were healed, but the recovery does not finish',
+  'not-drained.order': 'all faults were healed, but a command is never executed',
+  'not-drained.request': 'all faults were healed, but a request never completes',
   'not-drained.leak': (process) =>
-    `the run is at rest, and ${process} never gives back memory quota, a scan thread or a memory lock`,
+    `the run has quiesced, but ${process} never releases memory quota, a scan thread or a memory lock`,
   'replicas-differ.region': (region) =>
-    `the run was healed, and the replicas of Region ${region} still hold different logs or data`,
+    `all faults were healed, but the replicas of Region ${region} still have different logs or data`,
 };

@@ -115,9 +115,9 @@ export const raftViolations: TranslationsFor<RaftViolations> = {
   'log-matching.gap': (region, store, entry, before) =>
     `Region ${region}: the log of store ${store} has a gap: entry ${entry} came after entry ${before}`,
   'log-matching.other-command': (region, store, entry, term) =>
-    `Region ${region}, store ${store}: entry ${entry} of term ${term} is another command than the entry with that index and term elsewhere`,
+    `Region ${region}, store ${store}: entry ${entry} of term ${term} has a different command from the entry with that index and term elsewhere`,
   'log-matching.other-past': (region, store, entry, term, before, elsewhere) =>
-    `Region ${region}, store ${store}: entry ${entry} of term ${term} follows an entry of term ${before}, elsewhere it follows one of term ${elsewhere}: the logs differ before it`,
+    `Region ${region}, store ${store}: entry ${entry} of term ${term} follows an entry of term ${before}, but elsewhere it follows one of term ${elsewhere}: the logs differ before it`,
 
   'leader-completeness.leader-lacks': (region, store, leaderTerm, entry, term, committedIn) =>
     `Region ${region}: store ${store} became leader in term ${leaderTerm} without entry ${entry} of term ${term}, which was committed in term ${committedIn}`,
@@ -135,16 +135,16 @@ export const raftViolations: TranslationsFor<RaftViolations> = {
   'state-machine-safety.restarted-ahead': (region, store, entry, before) =>
     `Region ${region}: store ${store} restarted with entries applied up to ${entry}, but had applied only up to ${before}`,
   'state-machine-safety.other-than-before': (region, store, entry) =>
-    `Region ${region}: store ${store} applied another command at entry ${entry} than before its restart`,
+    `Region ${region}: store ${store} applied a different command at entry ${entry} than it did before its restart`,
   'state-machine-safety.other-command': (region, store, entry, term, other, otherTerm) =>
-    `Region ${region}: store ${store} applied another command at entry ${entry} (term ${term}) than store ${other} (term ${otherTerm})`,
+    `Region ${region}: store ${store} applied a different command at entry ${entry} (term ${term}) than store ${other} (term ${otherTerm})`,
   'state-machine-safety.snapshot-goes-back': (region, store, before, entry) =>
     `Region ${region}: a snapshot took store ${store} back from entry ${before} to entry ${entry}`,
   'state-machine-safety.snapshot-of-other-term': (region, store, entry, term, applied) =>
-    `Region ${region}: store ${store} took a snapshot that ends with entry ${entry} of term ${term}, where the entry of term ${applied} was applied`,
+    `Region ${region}: store ${store} applied a snapshot that ends with entry ${entry} of term ${term}, where the entry of term ${applied} was applied`,
 
   'commit-order.commit-fell': (region, store, from, to) =>
-    `Region ${region} on store ${store}: the commit index fell from ${from} to ${to}`,
+    `Region ${region} on store ${store}: the commit index regressed from ${from} to ${to}`,
   'commit-order.out-of-order': (region, store, entry, applied) =>
     `Region ${region} on store ${store}: entry ${entry} was applied when ${applied} was the last applied one`,
   'commit-order.not-committed': (region, store, entry, committed) =>
@@ -153,12 +153,12 @@ export const raftViolations: TranslationsFor<RaftViolations> = {
     `Region ${region} on store ${store}: entry ${entry} was applied, but its log is on disk only up to ${persisted}`,
 
   'leader-calm.lonely': (region, store, term, before) =>
-    `Region ${region}: store ${store} has started term ${term} and ${before} terms before it, and no other peer answered: when it is back it will depose the leader`,
+    `Region ${region}: store ${store} has started term ${term} and ${before} terms before it, and no other peer responded: when it reconnects it will depose the leader`,
   'leader-calm.still-leads': (region, store, elected) =>
-    `Region ${region}: store ${store} still believes that it leads, long after store ${elected} was elected: its clients wait in vain`,
+    `Region ${region}: store ${store} still believes that it is the leader, long after store ${elected} was elected: its clients are left waiting`,
 
   'lease-disjoint.merged': (region, store, other, into) =>
-    `Region ${region}: store ${store} answers a read under its lease, although on store ${other} the Region has been merged into Region ${into}`,
+    `Region ${region}: store ${store} serves a lease read, although on store ${other} the Region has been merged into Region ${into}`,
   'lease-disjoint.later-term': (region, store, term, other, otherTerm) =>
-    `Region ${region}: store ${store} answers a read under its lease of term ${term}, although store ${other} has applied an entry of term ${otherTerm}`,
+    `Region ${region}: store ${store} serves a lease read in term ${term}, although store ${other} has applied an entry of term ${otherTerm}`,
 };

@@ -85,32 +85,32 @@ export const regionViolations: TranslationsFor<RegionViolations & EpochRules> = 
   'range-partition.two-ranges': (region, version, keys, store, otherKeys, other) =>
     `Region ${region} at version ${version} is ${keys} on store ${store}, but ${otherKeys} on store ${other}`,
   'range-partition.gap': (cluster, keys) =>
-    `No Region of the ${nameOf(cluster)} cluster holds the keys ${keys}`,
+    `No Region of the ${nameOf(cluster)} cluster covers the keys ${keys}`,
   'range-partition.overlap': (cluster, region, keys, other, otherKeys) =>
     `Region ${region} ${keys} and Region ${other} ${otherKeys} of the ${nameOf(cluster)} cluster overlap`,
   'range-partition.overlap-on-store': (store, region, keys, other, otherKeys) =>
-    `Store ${store} holds Region ${region} ${keys} and Region ${other} ${otherKeys}, which overlap`,
+    `Store ${store} has Region ${region} ${keys} and Region ${other} ${otherKeys}, which overlap`,
 
   'epoch-arithmetic.first': (region, store, change, entry, epoch, rule) =>
     `Region ${region} on store ${store}: ${change} at entry ${entry} went to ${epoch} (version/confVer): ${rule}`,
   'epoch-arithmetic.step': (region, store, change, entry, before, epoch, rule) =>
     `Region ${region} on store ${store}: ${change} at entry ${entry} went from ${before} to ${epoch} (version/confVer): ${rule}`,
-  'epoch.split': 'a split raises the version only',
-  'epoch.change-of-peers': 'a change of peers raises the confVer by the number of peers it touches',
-  'epoch.prepare-merge': 'PrepareMerge raises both by one',
-  'epoch.rollback': 'a rollback raises the version by one',
-  'epoch.commit-merge': (version) => `CommitMerge makes the version ${version}, one above the higher of both`,
-  'epoch.restart': 'a restart changes no epoch',
-  'epoch.never-falls': 'an epoch never falls',
+  'epoch.split': 'a split increases only the version',
+  'epoch.change-of-peers': 'a membership change increases the confVer by the number of peers it touches',
+  'epoch.prepare-merge': 'PrepareMerge increases both by one',
+  'epoch.rollback': 'a rollback increases the version by one',
+  'epoch.commit-merge': (version) => `CommitMerge makes the version ${version}, one above the higher of the two`,
+  'epoch.restart': 'a restart does not change the epoch',
+  'epoch.never-falls': 'an epoch never decreases',
   'epoch.same-everywhere': (other) => `another store had ${other} after the same entry`,
 
   'split-keys.no-user-key': (region, store, bytes) =>
-    `Region ${region} on store ${store}: a boundary of ${bytes} bytes is no whole user key`,
+    `Region ${region} on store ${store}: a boundary of ${bytes} bytes is not a complete user key`,
 
   'merge-completeness.late-write': (region, key, store, entry, prepared) =>
-    `Region ${region}: the write of key ${key} through store ${store} took effect at entry ${entry}, after the PrepareMerge at ${prepared}`,
+    `Region ${region}: the write to key ${key} through store ${store} took effect at entry ${entry}, after the PrepareMerge at ${prepared}`,
   'merge-completeness.source-gone': (store, region, source, entry) =>
-    `store ${store}: Region ${region} absorbed Region ${source} up to entry ${entry}, but the peer of Region ${source} there was gone before`,
+    `store ${store}: Region ${region} absorbed Region ${source} up to entry ${entry}, but the peer of Region ${source} there had already been destroyed`,
   'merge-completeness.source-behind': (store, region, source, entry, applied) =>
     `store ${store}: Region ${region} absorbed Region ${source} up to entry ${entry}, but the peer of Region ${source} there had applied only up to ${applied}`,
 

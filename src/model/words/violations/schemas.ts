@@ -34,19 +34,19 @@ export type SchemaViolations = {
 
 export const schemaViolations: TranslationsFor<SchemaViolations> = {
   'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} before the earlier ${verb} on ${table} of ${formatTs(jobTs)} had arrived`,
+    `Changefeed ${changefeed} wrote ${key} at ${formatTs(ts)} before the earlier ${verb} on ${table} at ${formatTs(jobTs)} had arrived`,
   'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} wrote ${key} of ${formatTs(ts)} only after the later ${verb} on ${table} of ${formatTs(jobTs)}`,
+    `Changefeed ${changefeed} wrote ${key} at ${formatTs(ts)} only after the later ${verb} on ${table} at ${formatTs(jobTs)}`,
   'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
-    `Changefeed ${changefeed} sent ${verb} on ${table} of ${formatTs(jobTs)} to ${server} again, when rows up to ${formatTs(rowTs)} were there already`,
+    `Changefeed ${changefeed} sent ${verb} on ${table} at ${formatTs(jobTs)} to ${server} again, when rows up to ${formatTs(rowTs)} were already there`,
   'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) =>
-    `Changefeed ${changefeed} has queued ${verb} on ${table} of ${formatTs(jobTs)} ${copies} times behind an index in ${server}, which will execute each`,
+    `Changefeed ${changefeed} has queued ${verb} on ${table} at ${formatTs(jobTs)} ${copies} times behind an index build in ${server}, which will execute each`,
   'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
-    `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} of ${formatTs(jobTs)} never reached its target`,
+    `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} at ${formatTs(jobTs)} never reached its downstream`,
   'tables-covered.checkpoint': (changefeed, ts, table, id) =>
     `Changefeed ${changefeed} has checkpoint ${formatTs(ts)}, but no span has written ${table} (table ${id}) up to there`,
   'tables-covered.unchosen': (changefeed, table, ts) =>
-    `Changefeed ${changefeed} sent a change of ${table} of ${formatTs(ts)}, although its filter leaves that table out`,
+    `Changefeed ${changefeed} sent a change to ${table} at ${formatTs(ts)}, although its filter excludes that table`,
   'tables-covered.redo': (changefeed, ts, table, id) =>
     `The redo log of ${changefeed} claims to reach ${formatTs(ts)}, but no span has pulled ${table} (table ${id}) up to there`,
 };

@@ -26,7 +26,7 @@ export const streamViolations: TranslationsFor<StreamViolations> = {
   'stream-content.two-positions': (stream, view, epoch, table) =>
     `${stream}: ${view} at epoch ${epoch} has read ${table} up to two different positions`,
   'stream-epoch-order.not-next': (stream, view, epoch, last) =>
-    `${stream}: ${view} commits epoch ${epoch}, which is not the checkpoint that its present actor got next after ${last}`,
+    `${stream}: ${view} commits epoch ${epoch}, which is not the checkpoint that its current actor received next after ${last}`,
   'stream-epoch-order.other-base': (stream, view, epoch, prev, last) =>
     `${stream}: epoch ${epoch} of ${view} builds on ${prev}, but ${last} is committed`,
   'stream-upstream-first.ahead': (stream, view, epoch, upstream, has) =>
@@ -34,19 +34,19 @@ export const streamViolations: TranslationsFor<StreamViolations> = {
   'stream-created-below.ahead': (stream, view, epoch, upstream, has) =>
     `${stream}: ${view} is being created and works on epoch ${epoch} while ${upstream} is at ${has}`,
   'stream-alignment.took': (stream, view, epoch, input) =>
-    `${stream}: ${view} takes rows behind barrier ${epoch} from input ${input} before the other input has delivered that barrier`,
+    `${stream}: ${view} processes rows that follow barrier ${epoch} from input ${input} before the other input has delivered that barrier`,
   'stream-alignment.passed': (stream, view, epoch, input) =>
-    `${stream}: ${view} passes barrier ${epoch} on before input ${input} has delivered it`,
+    `${stream}: ${view} forwards barrier ${epoch} before input ${input} has delivered it`,
   'stream-one-epoch.differs': (stream, view, epoch, table, found) =>
-    `${stream}: ${view} restarts from epoch ${epoch}, but its state table "${table}" is of epoch ${found}`,
+    `${stream}: ${view} restarts from epoch ${epoch}, but its state table "${table}" is at epoch ${found}`,
   'stream-log-kept.truncated': (stream, view, epoch, reader, has) =>
     `${stream}: the log of ${view} is truncated up to epoch ${epoch} while ${reader} is at ${has}`,
   'stream-isolation.restarted': (stream, view, culprit) =>
     `${stream}: ${view} restarts although the failure of ${culprit} is outside its scope`,
   'stream-isolation.stalled': (stream, view, other, us) =>
-    `${stream}: meta has let ${view} wait for ${formatDuration(us)} while ${other} restarts`,
+    `${stream}: meta has kept ${view} waiting for ${formatDuration(us)} while ${other} restarts`,
   'stream-answer.differs': (stream, text) =>
-    `${stream}: the answer to ${text} is not what its views have committed at the epochs that it names`,
+    `${stream}: the result of ${text} is not what its views have committed at the epochs that it names`,
   'stream-answer.two-epochs': (stream, text, first, second) =>
     `${stream}: ${text} joins epoch ${first} with epoch ${second}`,
   'stream-answer.went-back': (stream, text, epoch, before) =>

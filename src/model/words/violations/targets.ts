@@ -61,14 +61,14 @@ export const targetWords: TranslationsFor<TargetSentences> = {
   'target-contents.untrue': (changefeed, type, key, server, mistake) =>
     `Changefeed ${changefeed} wrote ${type} ${key} to ${server}, but ${mistake}`,
   'target-contents.lacks': (changefeed, server, changes, checkpoint, key, culprit) =>
-    `${server} lacks ${changes} of the changes that changefeed ${changefeed} owes up to checkpoint ${formatTs(checkpoint)}, such as one of ${key}${culprit}`,
+    `${server} is missing ${changes} of the changes that changefeed ${changefeed} must deliver up to checkpoint ${formatTs(checkpoint)}, such as one to ${key}${culprit}`,
   'target-contents.differs': (changefeed, server, wrong, rows, balances, upstream, key, culprit) =>
     `Changefeed ${changefeed} left ${wrong} of ${rows} rows in ${server} different from upstream: their balances add up to ${balances} there and to ${upstream} upstream. One is ${key}${culprit}`,
   'mistake.value': 'upstream made no such change',
-  'mistake.type': (type) => `upstream the change was of type ${type}`,
-  'mistake.old-value': 'its old value is not the row that upstream had before',
+  'mistake.type': (type) => `the upstream change was of type ${type}`,
+  'mistake.old-value': 'its old value is not the row that upstream had before the change',
   'culprit.none': ': no late or overwriting write explains it',
-  'culprit.format': ': the sink’s format carries only tables',
+  'culprit.format': ': the sink’s format supports only tables',
   'culprit.other-changefeed': (changefeed) => `: changefeed ${changefeed} wrote it last`,
   'culprit.truncated': ': a TRUNCATE removed it after it was written',
   'culprit.former-writer': (process, at) =>

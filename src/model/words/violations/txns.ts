@@ -65,11 +65,11 @@ export type TxnViolations = {
 
 export const txnViolations: TranslationsFor<TxnViolations> = {
   'txn-atomicity.half': (cluster, startTs, committed, commitTs, rolledBack) =>
-    `Half a transaction ${cluster === 'recovery' ? 'downstream' : 'upstream'}: of transaction ${formatTs(startTs)}, ${committed} is committed at ${formatTs(commitTs)} and ${rolledBack} is rolled back`,
+    `Partially committed transaction ${cluster === 'recovery' ? 'downstream' : 'upstream'}: in transaction ${formatTs(startTs)}, ${committed} is committed at ${formatTs(commitTs)} but ${rolledBack} is rolled back`,
   'txn-atomicity.two-commits': (startTs, key, ts, other, otherTs) =>
     `Transaction ${formatTs(startTs)} committed ${key} at ${formatTs(ts)}, but ${other} at ${formatTs(otherTs)}`,
   'txn-atomicity.carried-in-part': (ts, key, sourceTs, missing) =>
-    `The commit of ${formatTs(ts)} downstream carries ${key} of the upstream transaction that committed at ${formatTs(sourceTs)}, but not its ${missing}`,
+    `The downstream commit at ${formatTs(ts)} contains ${key} of the upstream transaction that committed at ${formatTs(sourceTs)}, but not its ${missing}`,
   'txn-atomicity.told-other-ts': (client, startTs, ackedTs, commitTs) =>
     `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(ackedTs)}, but it is at ${formatTs(commitTs)}`,
   'txn-atomicity.told-too-much': (client, startTs, ackedTs, rolledBack) =>
@@ -80,26 +80,26 @@ export const txnViolations: TranslationsFor<TxnViolations> = {
     `Transaction ${formatTs(startTs)} is committed at ${formatTs(commitTs)}, but its ${missing} never was`,
 
   'snapshot-isolation.lost-update': (key, startTs, ts, otherStartTs, otherTs) =>
-    `Lost update: ${key} was committed by transaction ${formatTs(startTs)} at ${formatTs(ts)} and by transaction ${formatTs(otherStartTs)} at ${formatTs(otherTs)}, though each began before the other had committed`,
+    `Lost update: ${key} was committed by transaction ${formatTs(startTs)} at ${formatTs(ts)} and by transaction ${formatTs(otherStartTs)} at ${formatTs(otherTs)}, though each started before the other had committed`,
   'snapshot-isolation.past-changed': (key, ts, reader, readTs) =>
-    `${key} got a version of ${formatTs(ts)} after ${reader} had read it as of ${formatTs(readTs)}: what was read is not what was committed by then`,
+    `${key} got a version at ${formatTs(ts)} after ${reader} had read it as of ${formatTs(readTs)}: the read missed a committed version`,
   'snapshot-isolation.wrong-version': (client, key, startTs, got, expected, ts) =>
-    `${client} read ${key} as of ${formatTs(startTs)} and got ${quoted(got, 'nothing')}; the newest version committed by then is ` +
-    `${quoted(expected, 'nothing')}${ts === TS_ZERO ? '' : ` of ${formatTs(ts)}`}`,
+    `${client} read ${key} as of ${formatTs(startTs)} and got ${quoted(got, 'nothing')}; the latest version committed by then is ` +
+    `${quoted(expected, 'nothing')}${ts === TS_ZERO ? '' : ` at ${formatTs(ts)}`}`,
 
   'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
-    `Region ${region}: store ${store} had the safe ts ${formatTs(safeTs)} without the commit of ${key} at ${formatTs(ts)}`,
+    `Region ${region}: store ${store} had safe ts ${formatTs(safeTs)} without the commit of ${key} at ${formatTs(ts)}`,
 
   'gc-safe-point.read': (reader, key, readTs, safePoint) =>
-    `${reader} read ${key} as of ${formatTs(readTs)}, but versions up to ${formatTs(safePoint)} have been collected`,
+    `${reader} read ${key} as of ${formatTs(readTs)}, but versions up to ${formatTs(safePoint)} have been garbage collected`,
 
   'lock-exclusive.taken': (store, key, startTs, holderTs) =>
-    `store ${store} gives ${key} to transaction ${formatTs(startTs)}, though transaction ${formatTs(holderTs)} has locked it`,
+    `store ${store} grants the lock on ${key} to transaction ${formatTs(startTs)}, though transaction ${formatTs(holderTs)} holds it`,
   'deadlock-ends.lasts': (startTs, key, holderTs, transactions, us) =>
     `transaction ${formatTs(startTs)} waits for the lock of transaction ${formatTs(holderTs)} on ${key}, in a cycle of ${transactions} that has lasted ${formatDuration(us)}`,
   'old-value.wrong': (store, key, ts, sent, right, rightTs) =>
-    `store ${store} sends the change of ${key} at ${formatTs(ts)} with the old value ${quoted(sent, 'nothing')}; it was ${quoted(right, 'nothing')} since ${formatTs(rightTs)}`,
+    `store ${store} sends the change to ${key} at ${formatTs(ts)} with the old value ${quoted(sent, 'nothing')}; it was ${quoted(right, 'nothing')} since ${formatTs(rightTs)}`,
 
   'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
-    `${client} as of ${formatTs(startTs)} adds ${accounts} accounts up to ${sum}; ${before} as of ${formatTs(beforeTs)} it was ${beforeSum}`,
+    `${client} as of ${formatTs(startTs)} read a total of ${sum} over ${accounts} accounts, but ${before} as of ${formatTs(beforeTs)} read ${beforeSum}`,
 };

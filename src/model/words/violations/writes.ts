@@ -82,59 +82,59 @@ export type TsFloorStatement = StatementOf<TsFloorSentences>;
 
 export const writeViolations: TranslationsFor<WriteViolations & TsFloorSentences> = {
   'tso-monotonic.granted-again': (pd, to, from, before, last) =>
-    `${pd} granted ${to} timestamps from ${formatTs(from)} on, although ${before} had already granted ${formatTs(last)}`,
+    `${pd} allocated timestamps to ${to} starting at ${formatTs(from)}, although ${before} had already allocated ${formatTs(last)}`,
   'tso-single-issuer.deposed': (pd, to, elected) =>
-    `${pd} granted timestamps to ${to}, although ${elected} had been elected after it and grants them too`,
+    `${pd} allocated timestamps to ${to}, although ${elected} had been elected after it and is allocating them too`,
   'tso-window.bound-fell': (pd, savedMs, before, beforeMs) =>
-    `${pd} saved ${savedMs} ms as the bound of timestamps, although ${before} had saved ${beforeMs} ms before`,
+    `${pd} saved ${savedMs} ms as the timestamp upper bound, although ${before} had already saved ${beforeMs} ms`,
   'tso-window.not-saved': (pd, last, savedMs) =>
-    `${pd} granted ${formatTs(last)}, but only timestamps below ${savedMs} ms were covered by a saved bound`,
+    `${pd} allocated ${formatTs(last)}, but only timestamps below ${savedMs} ms were covered by a saved bound`,
   'provider-order.went-back': (store, ts, floor) =>
-    `Store ${store} handed out ${formatTs(ts)}, although ${floor}`,
-  'floor.handed-out': (ts) => `it had handed out ${formatTs(ts)} before`,
-  'floor.flushed': (ts) => `its flush had fetched timestamps from ${formatTs(ts)} on`,
+    `Store ${store} issued ${formatTs(ts)}, although ${floor}`,
+  'floor.handed-out': (ts) => `it had already issued ${formatTs(ts)}`,
+  'floor.flushed': (ts) => `its flush had fetched timestamps starting at ${formatTs(ts)}`,
   'floor.flush-failed': (cached) =>
-    `a flush had failed, and all up to ${formatTs(cached)} was cached before it`,
+    `a flush had failed, and all timestamps up to ${formatTs(cached)} were cached before it`,
   'write-availability.refused': (store, sinceUs) =>
-    `Store ${store} refused a write ${formatDuration(sinceUs)} after PD was gone: it had no timestamps left, though nothing else is wrong`,
+    `Store ${store} rejected a write ${formatDuration(sinceUs)} after PD became unavailable: it had no timestamps left, though nothing else is wrong`,
 
   'stamped-under-leadership.not-leader': (...write) =>
-    `${stamped(...write)} that store did not lead the Region`,
+    `${stamped(...write)} that store was not the Region’s leader`,
   'stamped-under-leadership.not-synced': (...write) => `${stamped(...write)} its timestamps were not synced`,
   'stamped-under-leadership.earlier-term': (region, key, ts, store, term, stampedIn) =>
-    `${stamped(region, key, ts, store, term)} it led in term ${stampedIn}, and others may have led since`,
+    `${stamped(region, key, ts, store, term)} it was the leader in term ${stampedIn}, and other stores may have been leader since`,
   'region-max-ts.clock-behind': (region, store, clock, key, written) =>
-    `Region ${region}: store ${store} came to lead it with its clock at ${formatTs(clock)}, although key ${key} had been written at ${formatTs(written)}`,
+    `Region ${region}: store ${store} became leader with its clock at ${formatTs(clock)}, although key ${key} had been written at ${formatTs(written)}`,
 
   'causality.earlier': (key, ts, store, acknowledged) =>
-    `Key ${key}: a write got timestamp ${formatTs(ts)}${store === 0 ? '' : ` on store ${store}`}, although it began after the write at ${formatTs(acknowledged)} had been acknowledged`,
+    `Key ${key}: a write got timestamp ${formatTs(ts)}${store === 0 ? '' : ` on store ${store}`}, although it started after the write at ${formatTs(acknowledged)} had been acknowledged`,
   'read-your-writes.never-written': (key, client, value) =>
     `Key ${key}: ${client} read ${show(value)}, although no client wrote that`,
   'read-your-writes.older': (key, client, value, written, ts) =>
-    `Key ${key}: ${client} read ${show(value)}, although ${show(written)} at ${formatTs(ts)} was acknowledged before the read began`,
+    `Key ${key}: ${client} read ${show(value)}, although ${show(written)} at ${formatTs(ts)} was acknowledged before the read started`,
   'scan-sees-writes.too-many': (client, keys, limit) =>
-    `A scan of ${client} returned ${keys} keys, though at most ${limit} were asked for`,
+    `A scan by ${client} returned ${keys} keys, but its limit was ${limit}`,
   'scan-sees-writes.outside': (client, key) =>
-    `A scan of ${client} returned key ${key}, which is outside of its range`,
+    `A scan by ${client} returned key ${key}, which is outside its range`,
   'scan-sees-writes.out-of-order': (client, key) =>
-    `A scan of ${client} returned key ${key} out of order, or twice`,
+    `A scan by ${client} returned key ${key} out of order, or twice`,
   'scan-sees-writes.never-held': (client, key) =>
-    `A scan of ${client} returned key ${key} with a value that it did not hold at any moment of the scan`,
+    `A scan by ${client} returned key ${key} with a value that it never had during the scan`,
   'scan-sees-writes.left-out': (client, key) =>
-    `A scan of ${client} left out key ${key}, which was there all the time`,
+    `A scan by ${client} omitted key ${key}, which existed throughout the scan`,
 
   'linearizability.read': (key, client, value, others) =>
     `Key ${key}: ${client} read ${show(value)}, ${unexplained(others)}`,
   'linearizability.swapped': (key, value, others) =>
-    `Key ${key}: a compare-and-swap to ${show(value)} was told that it swapped, ${unexplained(others)}`,
+    `Key ${key}: a compare-and-swap to ${show(value)} reported success, ${unexplained(others)}`,
   'linearizability.not-swapped': (key, value, seen, others) =>
-    `Key ${key}: a compare-and-swap to ${show(value)} was told that the key holds ${show(seen)}, ${unexplained(others)}`,
+    `Key ${key}: a compare-and-swap to ${show(value)} reported the current value as ${show(seen)}, ${unexplained(others)}`,
   'linearizability.acknowledged': (key, op, others) =>
     `Key ${key}: a ${op} was acknowledged, ${unexplained(others)}`,
 
   'version-uniqueness.twice': (key, ts, entry, region, otherEntry, otherRegion, same) =>
     `Key ${key}: two proposals took effect at ${formatTs(ts)}, entry ${otherEntry} of Region ${otherRegion} and entry ${entry} of Region ${region}` +
-    (same === 1 ? ', with one value' : ': which value it holds depends on the replica'),
+    (same === 1 ? ', with one value' : ': its value depends on the replica'),
   'cas-chain.earlier': (key, value, before, ts, beforeTs) =>
     `Key ${key}: the swap to ${show(value)} took effect after the one to ${show(before)}, but at ${formatTs(ts)}, which is before ${formatTs(beforeTs)}: no client will read it`,
   'cas-chain.broken': (key, value, ts, expected, before) =>
@@ -143,9 +143,9 @@ export const writeViolations: TranslationsFor<WriteViolations & TsFloorSentences
   'key-guard.no-lock': (region, request, store, ts) =>
     `Region ${region}: request ${request} on store ${store} got ${formatTs(ts)} for its data, while its store holds no memory lock for it`,
   'key-guard.lock-not-earlier': (region, request, store, ts) =>
-    `Region ${region}: request ${request} on store ${store} got ${formatTs(ts)} for its data, while its memory lock has the same timestamp: a resolved ts may reach it`,
+    `Region ${region}: request ${request} on store ${store} got ${formatTs(ts)} for its data, while its memory lock has the same timestamp: a resolved ts could reach it`,
   'key-guard.dropped-early': (region, store, request, ts) =>
-    `Region ${region}: store ${store} dropped the memory lock of request ${request} before its write at ${formatTs(ts)} was applied or refused`,
+    `Region ${region}: store ${store} released the memory lock of request ${request} before its write at ${formatTs(ts)} was applied or rejected`,
 };
 
 function show(value: string | null): string {
@@ -153,9 +153,9 @@ function show(value: string | null): string {
 }
 
 function stamped(...[region, key, ts, store, term]: StampedWrite): string {
-  return `Region ${region}: the write of key ${key} at ${formatTs(ts)} entered the log of store ${store} in term ${term}, but when it was stamped`;
+  return `Region ${region}: the write to key ${key} at ${formatTs(ts)} entered the log of store ${store} in term ${term}, but when its timestamp was assigned,`;
 }
 
 function unexplained(others: number): string {
-  return `and no order of this and of ${others} other open operations explains it`;
+  return `and no ordering of this and ${others} other concurrent operations explains it`;
 }

@@ -44,7 +44,7 @@ export const caveatsZh: TranslationsFor<CaveatSentences> = {
   'unjudged.refused': (action, why) => `命令 ${action} 被拒绝：${why}`,
   'unjudged.recovering': '恢复没有结束',
   'unjudged.unsafe-recovery': '有损恢复没有完成：有些 Region 可能仍未恢复多数派',
-  'unjudged.rehearsal': '演练没有结束',
+  'unjudged.rehearsal': '试运行没有结束',
   'unjudged.idle': '各项检查均尚未得出结论',
   'unjudged.old-reads': (answers) => `有 ${answers} 个响应早于 snapshot-isolation 保留的版本，未经检查`,
   'unjudged.rest': '运行结束时系统仍未稳定',

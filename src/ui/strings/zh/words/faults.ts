@@ -12,7 +12,7 @@ const WRITE_KIND_LABELS = {
 
 export const faultsZh: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `可用区 ${zone} 被网络隔离`,
-  'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 链路中断`,
+  'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 网络分区`,
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 延迟增加 ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) =>
     `${link(from, to, ways)} 在 ${lossPpm / 10_000}% 的消息上重置`,

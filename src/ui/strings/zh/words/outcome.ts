@@ -45,7 +45,7 @@ export const outcomeZh: TranslationsFor<OutcomeSentences> = {
   'outcome.gap-over': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}服务曾中断，最长 ${formatRoundedMs(ms)}。`,
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${formatRoundedMs(ms)}，不再发送请求。`,
-  'outcome.down': (ms) => `服务已中断 ${formatRoundedMs(ms)}。`,
+  'outcome.down': (ms) => `写入已不可用 ${formatRoundedMs(ms)}。`,
   'outcome.back': (ms) => `服务在 ${formatRoundedMs(ms)} 后恢复。`,
   'outcome.waiting': (count, oldestMs) =>
     `${formatCount(count)} 次写入在等待，最长已等待 ${formatRoundedMs(oldestMs)}。`,
@@ -82,7 +82,7 @@ export const outcomeZh: TranslationsFor<OutcomeSentences> = {
     `${changefeedsFollow ? 'changefeed 同步正常，但 ' : ''}${count} 个视图已落后 ${formatRoundedMs(oldestMs)}。`,
   'outcome.views-stopped': (count, why) => `${count} 个视图已停止：${why}。`,
   'outcome.damage': (says) => `损坏：${says}。`,
-  'outcome.not-judged': (says) => `未判定：${says}。`,
+  'outcome.not-judged': (says) => `未检查：${says}。`,
   'outcome.not-carried-out': (says, why, isWaiting) =>
     `“${says}”${isWaiting ? '尚未' : '没有'}执行：${why}。`,
   'outcome.discouraged': (says, why) => `“${says}”若作为新操作执行，将被拒绝：${why}。`,
